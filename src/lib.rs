@@ -36,6 +36,9 @@
 // The page's module has no use for it, and loads protocols in another way.
 #[cfg(not(target_arch = "wasm32"))]
 pub mod api;
+#[cfg(not(target_arch = "wasm32"))]
+#[doc(hidden)]
+pub mod check;
 #[doc(hidden)]
 pub mod course;
 #[doc(hidden)]

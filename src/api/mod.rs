@@ -24,4 +24,5 @@ pub use error::{Error, ErrorKind};
 pub use history::{Verdict, check_history, history_conclusion};
 pub use run::{Counterexample, Run, Violation};
 pub use search::{Search, SearchEnd, SearchResult};
+pub use stdx::conclusion::{Conclusion, Outcome, Reason};
 pub use sweep::SweepResult;

@@ -198,6 +198,12 @@ impl Run {
         violations.collect()
     }
 
+    /// The verdict on this one run, as `consensus-playground run` gives it: on its expectations, its invariants,
+    /// the protocol's consistency model, and liveness.
+    pub fn conclusion(&self) -> super::Conclusion {
+        crate::check::Replay::of(&self.scenario, None).conclusion()
+    }
+
     /// For a run from a link: its false `expect` lines, and where the replay differs from the recorded run.
     pub fn warnings(&self) -> &[String] {
         &self.warnings

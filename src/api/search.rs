@@ -1,7 +1,7 @@
 //! Searching the runs that continue a run.
 
-use super::{Caveat, Counterexample, Error, ErrorKind, Run, SearchReport};
-use crate::explore::{self, Progress};
+use super::{Caveat, Conclusion, Counterexample, Error, ErrorKind, Run, SearchReport};
+use crate::explore::{self, Progress, SearchFacts};
 
 /// A search that has not begun: see [`Run::explore`].
 #[derive(Clone, Debug)]
@@ -34,6 +34,7 @@ pub struct SearchResult {
     counterexample: Option<Counterexample>,
     caveats: Vec<Caveat>,
     report: SearchReport,
+    conclusion: Conclusion,
 }
 
 impl Run {
@@ -99,6 +100,7 @@ impl Search<'_> {
             undecided_histories: view.judged.1,
             property: view.property,
             counterexample,
+            conclusion: SearchFacts::of(&*search).conclusion(),
             caveats: search.caveats(),
             report: search.report().ok_or_else(|| failed("the search has no report".to_owned()))?,
         })
@@ -113,7 +115,12 @@ impl SearchResult {
 
     /// True if the search was exhausted, and checked all that the protocol declares.
     pub fn holds(&self) -> bool {
-        self.end == SearchEnd::Exhausted && self.caveats.iter().all(|caveat| !caveat.inconclusive)
+        self.conclusion.holds()
+    }
+
+    /// The verdict with its reasons, as `consensus-playground explore` prints it.
+    pub fn conclusion(&self) -> &Conclusion {
+        &self.conclusion
     }
 
     /// The verdict on each property, the assumptions, and how much of the protocol ran.

@@ -1,8 +1,7 @@
 //! Randomised simulation testing.
 
-use super::{Caveat, Counterexample, Error, ErrorKind, Run};
-use crate::experiments::sweep::Sweep;
-use crate::model::ids::RuleId;
+use super::{Caveat, Conclusion, Counterexample, Error, ErrorKind, Run};
+use crate::experiments::sweep::{self, Sweep};
 
 /// The result of [`Run::sweep`].
 #[derive(Clone, Debug, Default)]
@@ -18,8 +17,16 @@ pub struct SweepResult {
     pub checked_histories: u64,
     /// The number of runs whose history the checker could not decide.
     pub undecided_histories: u64,
-    /// What the runs did not check. Without failures, they are a pass only if none is inconclusive.
+    /// What the runs did not check.
     pub caveats: Vec<Caveat>,
+}
+
+impl SweepResult {
+    /// The verdict with its reasons, as `consensus-playground sweep` gives it.
+    pub fn conclusion(&self) -> Conclusion {
+        let failures = self.failures.iter().map(|(seed, found)| (*seed, found.reason()));
+        sweep::conclusion(failures, self.actions, &self.caveats)
+    }
 }
 
 impl Run {
@@ -33,9 +40,7 @@ impl Run {
     /// # Errors
     /// The protocol refuses a cluster that a seed chose.
     pub fn sweep(&self, seeds: impl IntoIterator<Item = u64>) -> Result<SweepResult, Error> {
-        let all = self.scenario.sheet().all_rules();
-        let without: Vec<RuleId> =
-            all.iter().filter(|rule| !self.scenario.config.rules.contains(*rule)).collect();
+        let without = sweep::rules_off(&self.scenario);
         let (mut result, mut sweep) =
             (SweepResult::default(), Sweep::new(&self.scenario, &without));
         for seed in seeds {

@@ -16,17 +16,23 @@ use crate::model::caveat::Caveat;
 use crate::model::ids::{ClientId, NodeId, NodeSet, RuleId, RuleSet};
 use crate::model::operation::{GET, Operation, PUT, Text};
 use crate::protocol::SettingRange;
+use crate::scenario::bounds::ACTIONS_MAX;
 use crate::scenario::{Language, Scenario};
 use crate::timeline::{BranchId, Moment, Timeline};
 use crate::world::repair::{progress_ms, repairs_of_all};
-use crate::world::{Coverage, World};
+use crate::world::{Coverage, Refusal, World};
 use consistency::Verdict;
+use stdx::conclusion::{Conclusion, Findings, LIMIT};
 use stdx::stable_hash::{Purpose, draw};
+use stdx::wording::counted;
 
 /// The time that faults go on, in milliseconds.
 const FAULTS_MS: u64 = 5_000;
 /// The mean time between two random events, in milliseconds.
 const BEAT_MS: u64 = 40;
+
+/// The start of the text of a liveness failure.
+const NO_PROGRESS: &str = "no progress";
 
 /// The result of one seed.
 #[derive(Debug)]
@@ -67,6 +73,42 @@ pub fn sweep_seed_of(
     Sweep::new(scenario, without).run(seed)
 }
 
+/// The rules that a scenario's header switches off for all nodes.
+pub fn rules_off(scenario: &Scenario) -> Vec<RuleId> {
+    scenario
+        .sheet()
+        .all_rules()
+        .iter()
+        .filter(|rule| !scenario.config.rules.contains(*rule))
+        .collect()
+}
+
+/// The conclusion of a sweep from its failing seeds, the number of actions in all runs, and its caveats.
+pub fn conclusion<'a>(
+    failures: impl IntoIterator<Item = (u64, &'a str)>,
+    actions: u64,
+    caveats: &[Caveat],
+) -> Conclusion {
+    let (mut findings, mut seeds) = (Findings::default(), Vec::new());
+    for (seed, why) in failures {
+        findings.violation("counterexample", format!("seed {seed}: {why}"));
+        seeds.push(seed);
+    }
+    Caveat::record_gaps(caveats, &mut findings);
+    let text = format!(
+        "No property was violated in random runs of {} in all.",
+        counted(actions, "action")
+    );
+    let conclusion = findings.evidence(actions, text).conclude();
+    match seeds[..] {
+        [] => conclusion,
+        [seed] => conclusion.with_summary(format!("Seed {seed} failed.")),
+        [seed, ..] => {
+            conclusion.with_summary(format!("{} seeds failed; the first is {seed}.", seeds.len()))
+        }
+    }
+}
+
 /// Any number of seeds of one protocol, with the evidence of all.
 pub struct Sweep<'a> {
     scenario: &'a Scenario,
@@ -79,6 +121,10 @@ pub struct Sweep<'a> {
     /// Why a history was not judged.
     unjudged: Option<&'static str>,
     has_run: bool,
+    /// The first limit that cut a run or the check of its history short.
+    limit: Option<String>,
+    keeps_nodes: bool,
+    keeps_settings: bool,
 }
 
 impl<'a> Sweep<'a> {
@@ -94,7 +140,20 @@ impl<'a> Sweep<'a> {
             has_telling_history: false,
             unjudged: None,
             has_run: false,
+            limit: None,
+            keeps_nodes: false,
+            keeps_settings: false,
         }
+    }
+
+    /// Keeps the scenario's number of nodes in every seed.
+    pub fn keep_nodes(&mut self) {
+        self.keeps_nodes = true;
+    }
+
+    /// Keeps all of the scenario's settings, and its number of nodes, since they have to fit together.
+    pub fn keep_settings(&mut self) {
+        (self.keeps_nodes, self.keeps_settings) = (true, true);
     }
 
     /// Runs one seed.
@@ -108,8 +167,7 @@ impl<'a> Sweep<'a> {
         Ok(run)
     }
 
-    /// What the seeds so far have not checked. If none failed, that is a pass only if no caveat is
-    /// inconclusive.
+    /// What the seeds so far have not checked.
     pub fn caveats(&self) -> Vec<Caveat> {
         let Scenario { config, .. } = self.scenario;
         let mut off = RuleSet::default();
@@ -126,7 +184,9 @@ impl<'a> Sweep<'a> {
             caveats
                 .push(Caveat::note("unjudged", format!("Some histories were not checked: {why}.")));
         }
+        caveats.extend(self.limit.clone().map(|text| Caveat::gap(LIMIT, text)));
         caveats.extend(self.left_out.caveat());
+        caveats.extend(self.left_out.declared(config));
         if !self.has_run {
             caveats.push(Caveat::gap("no-evidence", "No seed was run.".to_owned()));
         }
@@ -135,7 +195,7 @@ impl<'a> Sweep<'a> {
 }
 
 fn run_seed(sweep: &mut Sweep<'_>, seed: u64) -> Result<SweepRun, String> {
-    let (scenario, without) = (sweep.scenario, sweep.without);
+    let scenario = sweep.scenario;
     let mut run = SweepRun {
         seed,
         actions: 0,
@@ -154,7 +214,7 @@ fn run_seed(sweep: &mut Sweep<'_>, seed: u64) -> Result<SweepRun, String> {
         let mut chaos = Chaos { seed, salt, count: 0 };
         let definition = scenario.config.definition.clone();
         let empty = Scenario::of(scenario.protocol, definition);
-        let mut scenario = setting_out(empty, without, &mut chaos);
+        let mut scenario = setting_out(empty, sweep, &mut chaos);
         if salt == PLAIN {
             plain::slow_down(&mut scenario.config, &mut chaos);
         }
@@ -165,7 +225,18 @@ fn run_seed(sweep: &mut Sweep<'_>, seed: u64) -> Result<SweepRun, String> {
         let judged_before = run.judged;
         let failure = play(&mut timeline, &mut chaos)
             .or_else(|| plain::read_in_the_end(&mut timeline))
-            .or_else(|| broken_promise(&timeline, &mut run));
+            .or_else(|| broken_promise(&timeline, &mut run, &mut sweep.limit));
+        let end = timeline.world();
+        let too_long =
+            (end.step() >= ACTIONS_MAX).then_some(Refusal::Bound("actions in a run", ACTIONS_MAX));
+        let failure = match end.within_bounds().err().or(too_long) {
+            // A run that cannot continue says nothing about progress.
+            Some(bound) if end.violations().is_empty() => {
+                sweep.limit.get_or_insert(format!("A limit ended a run of seed {seed}: {bound}."));
+                failure.filter(|why| !why.starts_with(NO_PROGRESS))
+            }
+            _ => failure,
+        };
         sweep.coverage.add(timeline.world().coverage());
         sweep.reached.add(&timeline);
         sweep.left_out.add(&timeline);
@@ -191,9 +262,21 @@ fn with_faults(timeline: &mut Timeline, chaos: &mut Chaos) -> Option<String> {
 }
 
 /// The answers to clients that break the protocol's guarantee.
-fn broken_promise(timeline: &Timeline, run: &mut SweepRun) -> Option<String> {
+fn broken_promise(
+    timeline: &Timeline,
+    run: &mut SweepRun,
+    limit: &mut Option<String>,
+) -> Option<String> {
     let (model, violation) = match judge_promise(timeline.world()) {
-        Err(why) | Ok((_, Verdict::NotApplicable(why) | Verdict::GaveUp(why))) => {
+        Ok((_, Verdict::GaveUp(why))) => {
+            limit.get_or_insert(format!(
+                "The check of a history of seed {} reached a limit: {why}.",
+                run.seed
+            ));
+            run.unjudged.push(why);
+            return None;
+        }
+        Err(why) | Ok((_, Verdict::NotApplicable(why))) => {
             run.unjudged.push(why);
             return None;
         }
@@ -230,7 +313,7 @@ impl Chaos {
 }
 
 /// The configuration also depends on the seed, so that a sweep covers many.
-fn setting_out(mut scenario: Scenario, without: &[RuleId], chaos: &mut Chaos) -> Scenario {
+fn setting_out(mut scenario: Scenario, sweep: &Sweep<'_>, chaos: &mut Chaos) -> Scenario {
     let (entry, sheet) = (scenario.entry(), scenario.sheet());
     scenario.title.insert(Language::En, format!("Sweep, seed {}", chaos.seed));
     let config = &mut scenario.config;
@@ -248,6 +331,15 @@ fn setting_out(mut scenario: Scenario, without: &[RuleId], chaos: &mut Chaos) ->
         }
     }
     design::restrict(config);
+    if sweep.keeps_nodes {
+        config.nodes = sweep.scenario.config.nodes;
+    }
+    let is_refused = || {
+        entry.refuses(config.nodes, &config.settings).is_some() || config.source_refusal().is_some()
+    };
+    if sweep.keeps_settings || sweep.keeps_nodes && is_refused() {
+        config.settings.clone_from(&sweep.scenario.config.settings);
+    }
     // The nearest size that the source code accepts.
     let drawn = config.nodes;
     for nodes in (drawn..=high).chain((low..drawn).rev()).chain([drawn]) {
@@ -257,10 +349,10 @@ fn setting_out(mut scenario: Scenario, without: &[RuleId], chaos: &mut Chaos) ->
         }
     }
     // The settings of a design are assumptions, like its cluster.
-    if !config.is_design() {
+    if !config.is_design() && !sweep.keeps_settings {
         numbers::vary(entry, sheet, config);
     }
-    for rule in without {
+    for rule in sweep.without {
         config.rules.remove(*rule);
     }
     scenario
@@ -413,12 +505,17 @@ fn heal_and_demand_progress(timeline: &mut Timeline, chaos: &mut Chaos) -> Optio
             return None;
         }
     }
-    Some(match timeline.world().awaited() {
-        Some(why) => format!("no progress: {span_ms} ms after healing this is not so: {why}"),
-        None => {
-            format!("no progress: {span_ms} ms after healing a client still has no answer")
-        }
-    })
+    let what = match goals.first_false(timeline) {
+        Some(goal) => format!("eventually_{} was still false", goal.name),
+        None => timeline
+            .world()
+            .awaited()
+            .filter(|_| timeline.world().config().code().is_none())
+            .map_or("a client still had no answer".to_owned(), |condition| {
+                format!("“{condition}” was still false")
+            }),
+    };
+    Some(format!("{NO_PROGRESS}: {what} {} s after the faults ended.", span_ms / 1000))
 }
 
 #[cfg(test)]

@@ -44,7 +44,7 @@ pub use result::{
     after, minimise, open, run_caveats, run_of, search_caveats, searchable, tell, tell_with,
     worlds_after,
 };
-pub use result::{HandlerReport, PropertyReport, SearchReport, search_report};
+pub use result::{HandlerReport, PropertyReport, SearchFacts, SearchReport, search_report};
 #[cfg(not(target_arch = "wasm32"))]
 #[allow(deprecated)]
 pub use search::Threads;

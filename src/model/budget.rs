@@ -64,6 +64,20 @@ const KINDS: [(Surprise, &str); 14] = [
 pub const MOST: u8 = 99;
 
 impl Surprise {
+    pub(crate) fn all() -> impl Iterator<Item = Surprise> {
+        KINDS.iter().map(|(kind, _)| *kind)
+    }
+
+    /// The name in messages.
+    pub(crate) fn name(self) -> &'static str {
+        if self == Surprise::Liar { "byzantine" } else { KINDS[self as usize].1 }
+    }
+
+    /// False for the events of a healthy cluster.
+    pub(crate) fn is_fault(self) -> bool {
+        !matches!(self, Surprise::Operation | Surprise::Timer | Surprise::Wait | Surprise::Command)
+    }
+
     /// The kind of this word.
     pub fn of_word(word: &str) -> Option<Surprise> {
         // Budgets are printed with the released name, which stored scenarios have.
@@ -134,6 +148,24 @@ impl Budget {
         Some(self)
     }
 
+    /// A bit for each kind whose number differs.
+    pub(crate) fn differences(&self, other: &Budget) -> u16 {
+        self.0
+            .iter()
+            .zip(other.0)
+            .rev()
+            .fold(0, |bits, (own, other)| bits << 1 | u16::from(*own != other))
+    }
+
+    /// The budget for messages, such as `timers=2, byzantine=1`.
+    pub fn in_words(&self) -> String {
+        let kinds = Surprise::all().filter(|kind| self.of(*kind) > 0);
+        kinds
+            .map(|kind| format!("{}={}", kind.name(), self.of(kind)))
+            .collect::<Vec<_>>()
+            .join(", ")
+    }
+
     /// One of each kind that the text of a budget names, even with the number zero.
     pub(crate) fn named(text: &str) -> Self {
         let words = text.split(',').filter_map(|part| part.trim().split_once('='));
@@ -148,7 +180,7 @@ impl Budget {
     pub fn parse(text: &str) -> Result<Self, String> {
         let mut budget = Budget::default();
         for part in text.split(',').map(str::trim).filter(|part| !part.is_empty()) {
-            let kinds = || KINDS.map(|(_, word)| word).join(", ");
+            let kinds = || KINDS.map(|(kind, _)| kind.name()).join(", ");
             let Some((word, number)) = part.split_once('=') else {
                 return Err(worded!("a budget such as timers=3, found “{0}”", part));
             };

@@ -1,6 +1,7 @@
 //! What a checker says beside its verdict: what it did not check, and what the verdict assumes.
 
 use serde::Serialize;
+use stdx::conclusion::Findings;
 
 /// One limit of a verdict.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -16,6 +17,13 @@ pub struct Caveat {
 }
 
 impl Caveat {
+    /// Records the inconclusive caveats as gaps.
+    pub(crate) fn record_gaps(caveats: &[Caveat], findings: &mut Findings) {
+        for caveat in caveats.iter().filter(|caveat| caveat.inconclusive) {
+            findings.gap(caveat.kind, &caveat.text);
+        }
+    }
+
     /// A limit within which the verdict stands.
     pub(crate) fn note(kind: &'static str, text: String) -> Self {
         Caveat { kind, text, inconclusive: false }

@@ -146,6 +146,11 @@ impl<'a, P: Protocol> Context<'a, P> {
         self.effects.witnessed |= invariants;
     }
 
+    /// Records that this node has won an election. A built-in protocol with a timer `election` must call it.
+    pub(crate) fn witness_election(&mut self) {
+        self.witness(u16::MAX);
+    }
+
     /// A setting's value.
     pub fn setting(&self, place: u8) -> u32 {
         self.settings[usize::from(place)]

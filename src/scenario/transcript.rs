@@ -231,13 +231,21 @@ pub fn report(scenario: &Scenario) -> Report {
 /// As [`report`]. If a step is impossible, also its place among the steps and that of its failure among the
 /// failures, both from zero.
 pub fn report_with_end(scenario: &Scenario) -> (Report, Option<(usize, usize)>) {
-    let mut report = Report::default();
+    let (report, steps, impossible) = report_with_steps(scenario);
+    let end = impossible.and(steps.last()).map(|place| (*place, steps.len() - 1));
+    (report, end)
+}
+
+/// As [`report`], with the step of each of the first failures; the others have none. If the last of these steps
+/// is impossible, also why.
+pub(crate) fn report_with_steps(scenario: &Scenario) -> (Report, Vec<usize>, Option<StepError>) {
+    let (mut report, mut steps) = (Report::default(), Vec::new());
     let entry = scenario.entry();
     let sim = match entry.world(scenario.config.clone()) {
         Ok(sim) => sim,
         Err(error) => {
             report.failures.push(error.to_string());
-            return (report, None);
+            return (report, steps, None);
         }
     };
     let sheet = scenario.sheet();
@@ -255,6 +263,7 @@ pub fn report_with_end(scenario: &Scenario) -> (Report, Option<(usize, usize)>) 
                     Ok(()) => writer.lines.push(format!("{:17}{words}: yes", "")),
                     Err(found) => {
                         writer.lines.push(format!("{:17}{words}: NO, {found}", ""));
+                        steps.push(place);
                         let (number, now_ms) = (writer.sim.step(), writer.sim.now_ms());
                         report.failures.push(format!(
                             "{words}: {found} (after action {number}, at {now_ms} ms)"
@@ -272,9 +281,9 @@ pub fn report_with_end(scenario: &Scenario) -> (Report, Option<(usize, usize)>) 
     }
     let (sim, mut lines) = writer.finish();
     lines.insert(0, format!("# {} · {}", sheet.title, scenario.name()));
-    let end = impossible.as_ref().map(|(place, _)| (*place, report.failures.len()));
-    if let Some((place, error)) = impossible {
-        let words = text::print_step(sheet, &scenario.steps[place]);
+    if let Some((place, error)) = &impossible {
+        steps.push(*place);
+        let words = text::print_step(sheet, &scenario.steps[*place]);
         let failure = format!("{words}: {error} (after action {})", sim.step());
         lines.push(format!("{:17}IMPOSSIBLE {failure}", ""));
         report.failures.push(failure);
@@ -283,13 +292,13 @@ pub fn report_with_end(scenario: &Scenario) -> (Report, Option<(usize, usize)>) 
     report.actions = sim.step();
     report.fingerprint = sim.fingerprint();
     lines.push(format!(
-        "\n= {} actions, {} ms, fingerprint {:016x}",
-        sim.step(),
+        "\n= {}, {} ms, fingerprint {:016x}",
+        stdx::wording::counted(sim.step(), "action"),
         sim.now_ms(),
         sim.fingerprint()
     ));
     report.lines = escaped(lines);
-    (report, end)
+    (report, steps, impossible.map(|(_, error)| error))
 }
 
 /// The transcript of some steps of a scenario, such as those that a search has added. It has all changed

@@ -66,6 +66,36 @@ pub(crate) fn violated_goal(timeline: &Timeline) -> Option<language::Handler> {
     }
 }
 
+/// The property that a whole run violates, and the reason.
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) fn shown_violation(timeline: &Timeline) -> Option<(String, String)> {
+    let (end, branch) = (end_of(timeline), timeline.cursor().branch);
+    let failure = Failure::first(timeline, &end)?;
+    match &failure {
+        Failure::Liveness { goal: kind @ Goal::Property(goal), .. } => {
+            let name = format!("eventually_{}", goal.name);
+            let reason = match timeline.loop_of(branch) {
+                Some(_) if !kind.is_lasting() && end.is_true(goal) => return None,
+                Some(_) => format!("{name} is false in the loop at the end of the run."),
+                None => format!("{name} stayed false after the faults ended."),
+            };
+            return Some((name, reason));
+        }
+        // Stale reads violate this model only after the writes have had time to spread.
+        Failure::Model(Model::Eventual) => {
+            let mut records = end.history().records().iter();
+            let last_ms = records.clone().next_back()?.call_ms;
+            let write = records.rfind(|it| !matches!(it.operation, Operation::Get { .. }));
+            if !repairs(&end).is_empty() || write.is_some_and(|it| it.call_ms + STALL_MS > last_ms)
+            {
+                return None;
+            }
+        }
+        _ => {}
+    }
+    Some((failure.id(&end).to_owned(), failure.reason(&end)?))
+}
+
 /// The line and column at which a handler has failed. All assertions share one invariant, as do all errors.
 fn site(violation: &Violation) -> Option<String> {
     let Phrase::Sentence { template: "{0} failed: {1}.", values } = &violation.said else {

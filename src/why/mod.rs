@@ -16,6 +16,8 @@ pub mod report;
 mod run;
 mod script;
 
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) use failure::shown_violation;
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) use failure::violated_goal;
 pub use failure::violated_property;
@@ -207,6 +209,13 @@ impl Analysis {
         // A stall was judged by sampled futures, and the run that is handed out has to show it.
         Failure::find(&timeline, Some(self.property)).ok()?;
         Some(Run::new(timeline, futures, None, self.options))
+    }
+
+    /// The violation that is explained.
+    #[cfg(not(target_arch = "wasm32"))]
+    pub fn conclusion(&self) -> stdx::conclusion::Conclusion {
+        let text = format!("The run violates {}.", self.property);
+        stdx::conclusion::Conclusion::violated("counterexample", text)
     }
 
     /// The results so far.

@@ -23,7 +23,7 @@ pub struct Coverage {
     /// By their numbers among all kinds of operation.
     operations: u64,
     missed: u64,
-    /// The invariants for which a module has reported facts.
+    /// The invariants for which a module has reported facts; all, once a built-in protocol has a leader.
     pub(super) witnessed: u16,
 }
 
@@ -94,6 +94,17 @@ impl Coverage {
         self.witnessed |= other.witnessed;
     }
 
+    /// True if a node has received a message or a request.
+    pub(crate) fn has_traffic(&self) -> bool {
+        self.messages | self.operations != 0
+    }
+
+    /// True if no handler has run since the start.
+    #[cfg(not(target_arch = "wasm32"))]
+    pub(crate) fn is_idle(&self) -> bool {
+        !self.has_traffic() && self.timers | self.commands == 0
+    }
+
     pub(crate) fn miss(&mut self, rules: RuleSet) {
         self.missed |= rules.0;
     }
@@ -138,6 +149,10 @@ impl Coverage {
     }
 
     fn fact_caveat(&self, sheet: &Sheet, config: &Config) -> Option<Caveat> {
+        if config.definition.is_none() && sheet.timer("election").is_some() && self.witnessed == 0 {
+            let text = "No leader was elected, so the invariants were not tested; an election needs a timer.";
+            return Some(Caveat::gap("no-election", text.to_owned()));
+        }
         config.module()?;
         if sheet.invariants.len() == 1 {
             let text = "The module has no invariant, except that no step may trap.".to_owned();
@@ -155,17 +170,25 @@ impl Coverage {
     pub fn caveats(&self, sheet: &Sheet, config: &Config, off: RuleSet) -> Vec<Caveat> {
         let mut caveats = config.source_caveats();
         caveats.extend(self.fact_caveat(sheet, config));
+        let is_local = self.messages | self.timers | self.commands == 0;
         let (idle, count) = self.idle_handlers(sheet, config);
         let names = idle.join(", ");
         if count == 0 && config.code().is_some_and(|code| code.program().start_line().is_none()) {
             let text = "The source code has no handler, so nothing can happen.";
-            caveats.push(Caveat {
-                kind: "handlers",
-                text: text.to_owned(),
-                inconclusive: config.is_design(),
-            });
-        } else if idle.len() == count && count > 0 && config.user_code().is_some() {
-            caveats.push(Caveat::gap("handlers", worded!("No handler ran: {0}.", names)));
+            caveats.push(Caveat { kind: "handlers", text: text.to_owned(), inconclusive: true });
+        } else if idle.len() == count && count > 0 {
+            let text = match config.user_code() {
+                Some(_) => worded!("No handler ran: {0}.", names),
+                None => "No handler ran; the budget needs operations or timers.".to_owned(),
+            };
+            caveats.push(Caveat::gap("handlers", text));
+        } else if is_local
+            && config.nodes > 1
+            && !sheet.messages.is_empty()
+            && !sheet.timers.is_empty()
+        {
+            let text = "Only client requests were handled: no timer fired, and no node heard from another.";
+            caveats.push(Caveat::gap("handlers", text.to_owned()));
         } else if !idle.is_empty() {
             caveats
                 .push(Caveat::note("handlers", worded!("These handlers never ran: {0}.", names)));

@@ -24,13 +24,15 @@ export function caveatList(app, search) {
   return shown.length > 0 && html`<ul class="explore-caveats">${shown.map(item)}</ul>`;
 }
 
-/** A search's state, or the core's verdict if it is complete. Only `exhausted` is a pass. @param {Search} search */
-export function outcomeOf({ state, isRandomised, caveats, reported }) {
-  const verdicts = reported?.report?.properties.map(({ verdict }) => verdict) ?? [];
+/** A search's state or, once it is complete, the page's word for the core's conclusion. @param {Search} search */
+export function outcomeOf({ state, isRandomised, reported }) {
   if (state !== "exhausted") return state;
-  if (verdicts.includes("unreached")) return "unreached";
-  if (caveats.some(({ inconclusive }) => inconclusive)) return "inconclusive";
-  return isRandomised ? "randomised" : state;
+  const words = /** @type {const} */ ({
+    holds: isRandomised ? "randomised" : state,
+    violated: "unreached",
+    inconclusive: "inconclusive",
+  });
+  return words[reported?.conclusion?.verdict ?? "inconclusive"];
 }
 
 /** The same in a few words. @param {App} app @param {Search} search */
@@ -46,9 +48,8 @@ export function budgetParts(app, { reported }) {
  * @param {App} app
  * @param {Search} search
  * @param {(line: number) => void} goTo shows a line of the source
- * @param {ReturnType<typeof outcomeOf>} [outcome]
  */
-export function reportView(app, search, goTo, outcome = outcomeOf(search)) {
+export function reportView(app, search, goTo) {
   const { report, view } = search.reported ?? {};
   if (!report || !view) return null;
   const { properties, assumptions, notTried, handlers, unreachedLines } = report;
@@ -89,7 +90,7 @@ export function reportView(app, search, goTo, outcome = outcomeOf(search)) {
       ${lines.length > 0 && html`<p class="report-lines">${app.t("report.lines")} ${lines}</p>`}
     </section>`;
   return html`
-    <div class="report" data-outcome=${outcome}>
+    <div class="report" data-outcome=${outcomeOf(search)}>
       <section>
         ${heading(app.t("report.properties"))}
         <ul class="report-properties">${properties.map(property)}</ul>

@@ -126,6 +126,7 @@ const PARTS: &[Part] = &[
             "__wbg_explorer_free",
             "explorer_advance",
             "explorer_caveats",
+            "explorer_conclusion",
             "explorer_doubt",
             "explorer_fromText",
             "explorer_grade",

@@ -1,7 +1,8 @@
 //! Grading a task: the search for each requirement, and what its result means.
 
 use super::{Assignment, Requirement};
-use crate::explore::{Budget, Exploration, Progress};
+use crate::explore::{Budget, Exploration, SearchFacts};
+use stdx::conclusion::{Conclusion, INTERRUPTED, LIMIT, Outcome};
 
 /// The result for one requirement.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -14,40 +15,28 @@ pub enum Grade {
     Undecided,
 }
 
-impl Grade {
-    /// Why finding nothing would be no pass. A misnamed property is a requirement that nothing checks.
-    fn missing_evidence(search: &dyn Exploration) -> Option<String> {
-        // Each search leaves the other requirements out, and those decide whether enough happens.
-        let is_reason =
-            |kind| !["unchecked", "directives", "handlers", "no-invariant"].contains(&kind);
-        search
-            .caveats()
-            .into_iter()
-            .find(|it| it.inconclusive && is_reason(it.kind))
-            .map(|it| it.text)
-    }
+/// The conclusion of a finished search for a goal, or for a property that must always hold.
+pub fn conclusion(search: &dyn Exploration, is_goal: bool) -> Conclusion {
+    // The other requirements of the task have searches of their own.
+    let facts = SearchFacts::of(search).without(&["unchecked", "directives", "no-invariant"]);
+    if is_goal { facts.reachability() } else { facts.conclusion() }
+}
 
+impl Grade {
     /// The grade that a finished search gives to a goal, or to a property that must always hold.
     /// If a complete search leaves it undecided, also why.
     pub fn of(search: &dyn Exploration, is_goal: bool) -> (Self, Option<String>) {
-        let view = search.view();
-        let is_found = view.progress == Progress::Found.word();
-        let is_exhausted = view.progress == Progress::Exhausted.word();
-        if is_exhausted
-            && let Some(report) = search.report()
-            && let Some(caveat) = report.unreached(&search.caveats()).first()
-        {
-            return (Grade::Failed(caveat.text.clone()), None);
+        Grade::with_doubt(&conclusion(search, is_goal))
+    }
+
+    pub(super) fn with_doubt(conclusion: &Conclusion) -> (Self, Option<String>) {
+        let reason = conclusion.reasons()[0].clone();
+        match conclusion.outcome() {
+            Outcome::Holds => (Grade::Met, None),
+            Outcome::Violated => (Grade::Failed(reason.text), None),
+            _ if [LIMIT, INTERRUPTED].contains(&&*reason.kind) => (Grade::Undecided, None),
+            _ => (Grade::Undecided, Some(reason.text)),
         }
-        let doubt = (is_exhausted && !is_goal).then(|| Self::missing_evidence(search)).flatten();
-        let grade = match is_goal {
-            true if is_found => Grade::Met,
-            true if is_exhausted => Grade::Failed("no run reaches it".to_owned()),
-            false if is_found => Grade::Failed(view.why.unwrap_or_default()),
-            false if is_exhausted && doubt.is_none() => Grade::Met,
-            _ => Grade::Undecided,
-        };
-        (grade, doubt)
     }
 }
 

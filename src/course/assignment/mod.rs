@@ -10,12 +10,12 @@ mod markup;
 #[cfg(not(target_arch = "wasm32"))]
 mod review;
 
-pub use grade::Grade;
+pub use grade::{Grade, conclusion};
 #[cfg(not(target_arch = "wasm32"))]
 pub use markup::difference;
 pub use markup::is_task;
 #[cfg(not(target_arch = "wasm32"))]
-pub use review::{grade, grade_handout, grade_with_doubt, review, search};
+pub use review::{grade, grade_handout, grade_with_doubt, handout_conclusion, review, search};
 
 use serde::Serialize;
 

@@ -1,10 +1,11 @@
 //! The searches of a task, run to their end. The page runs the same ones in workers.
 
 use super::markup::error;
-use super::{Assignment, Grade, Requirement, read};
+use super::{Assignment, Grade, Requirement, conclusion, read};
 use crate::course::Complaint;
 use crate::explore::{self, Exploration};
 use crate::scenario::{TextError, text};
+use stdx::conclusion::{Conclusion, Findings};
 
 /// Decides one requirement.
 ///
@@ -42,26 +43,32 @@ pub fn search(
 /// The grade of a teacher's text for what it asks of students: it is met if empty gaps fail. `None` for a
 /// student's text.
 pub fn grade_handout(task: &Assignment) -> Option<Grade> {
-    let graded = |handout: &str| {
-        let (empty, mut found) = (
-            read(handout)?,
-            Grade::Failed(
-                "it passes; add a line “#: reach” or “#: always” that it does not meet".to_owned(),
-            ),
-        );
+    Some(Grade::with_doubt(&handout_conclusion(task)?).0)
+}
+
+/// Whether a teacher's task fails with empty gaps, as it must. `None` for a student's text.
+pub fn handout_conclusion(task: &Assignment) -> Option<Conclusion> {
+    const KIND: &str = "empty-gaps";
+    let conclude = |handout: &str| {
+        let empty = read(handout)?;
+        let advice = "it passes; add a line “#: reach” or “#: always” that it does not meet";
+        let mut result = Conclusion::violated(KIND, advice);
         for requirement in &empty.requirements {
-            match grade(&empty, requirement)? {
-                Grade::Met => {}
-                Grade::Failed(_) => return Ok(Grade::Met),
-                Grade::Undecided => found = Grade::Undecided,
+            let part = conclusion(&*search(&empty, requirement)?, requirement.is_goal);
+            if part.is_violated() {
+                return Ok(Findings::default()
+                    .evidence(1, "The task fails with empty gaps.")
+                    .conclude());
+            }
+            // A task must demand that something happens.
+            if !part.holds() && part.reasons()[0].kind != "handlers" {
+                result = part;
             }
         }
-        Ok(found)
+        Ok(result)
     };
-    Some(
-        graded(task.handout.as_ref()?)
-            .unwrap_or_else(|wrong: TextError| Grade::Failed(wrong.message)),
-    )
+    let result = conclude(task.handout.as_ref()?);
+    Some(result.unwrap_or_else(|error: TextError| Conclusion::violated(KIND, error.message)))
 }
 
 /// Lists the requirements that a text does not meet. A teacher's text must also fail with empty gaps.

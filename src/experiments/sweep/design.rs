@@ -8,7 +8,7 @@ use crate::timeline::{BranchId, Timeline};
 use crate::world::{Config, Status, World};
 
 /// The declared budget for a kind of event; `None` without `budget(…)`.
-fn budget(config: &Config, kind: Surprise) -> Option<u8> {
+pub(super) fn budget(config: &Config, kind: Surprise) -> Option<u8> {
     Some(config.source()?.declarations.budget?.of(kind))
 }
 
@@ -64,6 +64,12 @@ impl Goals {
             left: world.config().code().map_or_else(Vec::new, |code| code.program().goals.clone()),
             world,
         }
+    }
+
+    /// The first function that is not met at the end of the run.
+    pub fn first_false(&mut self, timeline: &Timeline) -> Option<&language::Handler> {
+        let is_met = self.are_met(timeline);
+        self.left.iter().find(|goal| !is_met && !timeline.world().is_true(goal))
     }
 
     /// Follows the run to its end.

@@ -4,11 +4,12 @@
 use super::{Chaos, design};
 use crate::experiments::actions::{PERIOD_MS, run_until};
 use crate::model::action::ActionKind;
+use crate::model::budget::Surprise;
 use crate::model::caveat::Caveat;
 use crate::model::ids::NodeId;
 use crate::protocol::tolerance::{FaultKind, Tolerance};
 use crate::timeline::{BranchId, Timeline};
-use crate::world::World;
+use crate::world::{Config, World};
 
 /// The longest jump of a clock, and the longest that one stands still, in milliseconds.
 const JUMP_MS: u64 = 2_000;
@@ -141,9 +142,36 @@ impl LeftOut {
             (network.loss_permille > 0).then_some("message loss"),
             (network.duplicate_permille > 0).then_some("duplicates"),
         ];
+        let of_network =
+            of_network.into_iter().filter(|_| timeline.world().coverage().has_traffic());
         for name in actions(timeline).map(name).chain(of_network).flatten() {
             self.0.retain(|left| *left != name);
         }
+    }
+
+    /// The gap if the source code declares some of these faults.
+    pub fn declared(&self, config: &Config) -> Option<Caveat> {
+        let may_crash = design::budget(config, Surprise::Crash) != Some(0)
+            && (0..config.nodes).any(|node| config.may_crash(NodeId(node)));
+        let tolerates_loss =
+            config.code()?.program().tolerated(FaultKind::DiskLoss.word()).is_some();
+        let is_declared = |kind| design::budget(config, kind) > Some(0);
+        let missing = self.0.iter().copied().filter(|name| match *name {
+            "crashes" => is_declared(Surprise::Crash),
+            "partitions" => is_declared(Surprise::Cut),
+            "message loss" => is_declared(Surprise::Drop),
+            "duplicates" => is_declared(Surprise::Duplicate),
+            "slow disks" => is_declared(Surprise::Hold),
+            "lost disks" => is_declared(Surprise::Disk) || tolerates_loss && !may_crash,
+            "clock jumps" => is_declared(Surprise::Jump),
+            "Byzantine nodes" => is_declared(Surprise::Liar),
+            _ => false,
+        });
+        let names = missing.collect::<Vec<_>>().join(", ");
+        let text = format!(
+            "These declared faults happened in no run: {names} (`explore` tries the whole budget)."
+        );
+        (!names.is_empty()).then(|| Caveat::gap("missing-fault", text))
     }
 
     pub fn caveat(&self) -> Option<Caveat> {

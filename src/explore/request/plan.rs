@@ -280,7 +280,8 @@ pub(super) fn usual_budget(scenario: &Scenario) -> Budget {
         false => (2, Surprise::Crash),
     };
     let count = |handlers: usize| if handlers > 0 { each } else { 0 };
-    (Budget::default().with(fault, 1))
+    let may_crash = (0..scenario.config.nodes).any(|node| scenario.config.may_crash(NodeId(node)));
+    (Budget::default().with(fault, (may_crash || fault != Surprise::Crash).into()))
         .with(Surprise::Operation, count(sheet.operations.len()))
         .with(Surprise::Timer, count(sheet.timers.len()))
         .with(Surprise::Command, count(sheet.commands.len() - design.actions))

@@ -1,8 +1,7 @@
-//! What a search did not check, and what a found run assumes. A search that finds nothing is a pass only if
-//! no caveat is inconclusive.
+//! What a search did not check, and what a found run assumes.
 
 use super::counterexample::FoundRun;
-use crate::explore::request::{LIVENESS, Plan, Properties};
+use crate::explore::request::{Goal, LIVENESS, Plan, Properties, surprise_of};
 use crate::explore::search::Finding;
 use crate::explore::states::{ACTION_COPIES_MAX, Evidence, Liveness, Worlds};
 use crate::model::action::ActionKind;
@@ -11,7 +10,7 @@ use crate::model::caveat::Caveat;
 use crate::model::command::OUTCOMES_MAX;
 use crate::model::ids::{NodeId, RuleSet, TimerId};
 use crate::protocol::choice::RANDOM_OUTCOMES_MAX;
-use crate::scenario::{Step, text};
+use crate::scenario::{Expectation, Step, text};
 use crate::world::{Status, World};
 use stdx::worded;
 
@@ -31,6 +30,15 @@ pub fn search_caveats(worlds: &Worlds, evidence: &Evidence) -> Vec<Caveat> {
     let mut coverage = evidence.coverage;
     coverage.miss(RuleSet(evidence.outlook.missed));
     caveats.extend(coverage.caveats(origin.sheet(), origin.config(), origin.rules_off_anywhere()));
+    if let [Goal::Leaders(1) | Goal::Expect(Expectation::Leader(Some(_)))] = plan.goal[..] {
+        // That no node can win is the answer to this search.
+        caveats.retain(|caveat| caveat.kind != "no-election");
+    }
+    if origin.step() > 0 && !evidence.has_transition {
+        let text = "No event was possible after the steps of the scenario.";
+        caveats.push(Caveat::gap("handlers", text.to_owned()));
+    }
+    caveats.extend(missing_faults(origin, plan, evidence));
     caveats.extend(idle_offers(origin, plan, evidence.offers));
     caveats.extend(assumptions(origin, plan));
     caveats.extend(abstractions(origin, plan, evidence));
@@ -98,6 +106,25 @@ fn untested_asserts(origin: &World, evidence: &Evidence) -> Option<Caveat> {
     (!lines.is_empty()).then(|| Caveat::gap("assertions", text()))
 }
 
+/// The faults of the budget that were possible in no state.
+fn missing_faults(origin: &World, plan: &Plan, evidence: &Evidence) -> Option<Caveat> {
+    // For actions, `retries` only bounds the copies of a message.
+    let has_actions = origin.config().design().is_some_and(|design| design.actions > 0);
+    let missing: Vec<&str> = Surprise::all()
+        .filter(|kind| kind.is_fault() && !(has_actions && *kind == Surprise::Retry))
+        .filter(|kind| plan.budget.of(*kind) > 0 && evidence.events >> *kind as u8 & 1 == 0)
+        .map(Surprise::name)
+        .collect();
+    let text = match missing[..] {
+        [] => return None,
+        ["disks"] if plan.budget.of(Surprise::Crash) == 0 => {
+            "No disk was lost, because only a crashed node can lose one; add crashes=1 to the budget.".to_owned()
+        }
+        _ => worded!("These declared faults happened in no run: {0}.", missing.join(", ")),
+    };
+    Some(Caveat::gap("missing-fault", text))
+}
+
 /// The allowed operations and actions that were possible in no state.
 fn idle_offers(origin: &World, plan: &Plan, happened: u32) -> Option<Caveat> {
     let act = |kind: &ActionKind| text::print_step(origin.sheet(), &Step::Act(kind.clone()));
@@ -108,7 +135,10 @@ fn idle_offers(origin: &World, plan: &Plan, happened: u32) -> Option<Caveat> {
     let idle = all.enumerate().skip(first).filter(|(place, _)| happened >> place & 1 == 0);
     let idle: Vec<String> = idle.map(|(_, line)| line).collect();
     let text = || worded!("These allowed events never happened: {0}.", idle.join("; "));
-    (!idle.is_empty()).then(|| Caveat::note("allowed", text()))
+    let inconclusive = (plan.offers.len()..).zip(&plan.acts).any(|(place, act)| {
+        happened >> place & 1 == 0 && surprise_of(act).is_some_and(Surprise::is_fault)
+    });
+    (!idle.is_empty()).then(|| Caveat { kind: "allowed", text: text(), inconclusive })
 }
 
 /// The `sometimes_` functions that were never true.
@@ -258,7 +288,9 @@ pub(super) fn absent_kinds(origin: &World, plan: &Plan) -> Vec<&'static str> {
 }
 
 pub(super) fn absent_in_words(absent: &[&str]) -> Option<String> {
-    (!absent.is_empty()).then(|| worded!("The budget has no {0}.", absent.join(", ")))
+    let names: Vec<&str> =
+        absent.iter().filter_map(|word| Some(Surprise::of_word(word)?.name())).collect();
+    (!names.is_empty()).then(|| worded!("The budget has no {0}.", names.join(", ")))
 }
 
 /// The bounds of the model that was searched.

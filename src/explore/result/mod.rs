@@ -2,6 +2,7 @@
 //! scenario, and a look one action ahead.
 
 mod caveats;
+mod conclusion;
 mod counterexample;
 mod exploration;
 mod found;
@@ -10,6 +11,7 @@ mod preview;
 mod report;
 
 pub use caveats::{run_caveats, search_caveats};
+pub use conclusion::SearchFacts;
 pub use counterexample::{
     Caption, FoundRun, Story, add_second_client, searchable, tell, tell_with,
 };

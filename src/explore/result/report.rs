@@ -132,7 +132,14 @@ fn properties(
     let program = origin.config().code().map(|code| code.program());
     let caveats = super::search_caveats(worlds, evidence);
     let has_gap = |kind: &str| caveats.iter().any(|it| it.inconclusive && it.kind == kind);
-    let is_proof = is_complete && !["handlers", "clock", "digest"].into_iter().any(has_gap);
+    // These gaps concern single properties. Any other leaves all of them undecided.
+    let is_specific = |kind| {
+        let of_liveness = ["cycles", "unbounded"];
+        let of_source = [UNREACHED, "assertions", "misnamed", "directives"];
+        let of_request = ["ignored", "unchecked", "no-evidence", "undecided", "no-facts"];
+        of_liveness.contains(&kind) || of_source.contains(&kind) || of_request.contains(&kind)
+    };
+    let is_proof = is_complete && caveats.iter().all(|it| !it.inconclusive || is_specific(it.kind));
     let is_found =
         |id: &str| matches!(finding, Some(Finding::Violation { property, .. }) if property == id);
     let verdict = |is_violated: bool, is_checked: bool| match is_violated {
@@ -202,8 +209,7 @@ fn properties(
 }
 
 fn budget_in_words(budget: Budget) -> Option<String> {
-    (!budget.is_empty())
-        .then(|| worded!("A run has at most: {0}.", budget.to_string().replace(',', ", ")))
+    (!budget.is_empty()).then(|| worded!("A run has at most: {0}.", budget.in_words()))
 }
 
 fn assumptions(worlds: &Worlds) -> Vec<String> {

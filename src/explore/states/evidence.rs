@@ -18,6 +18,9 @@ pub struct Evidence {
     pub(in crate::explore) coverage: Coverage,
     /// A bit for each operation or other action on offer that has happened in some run.
     pub(in crate::explore) offers: u32,
+    /// A bit for each kind of event of the budget that has happened in some run.
+    pub(in crate::explore) events: u16,
+    pub(in crate::explore) has_transition: bool,
     pub(in crate::explore) outlook: Outlook,
     /// True if a judged history had a result that other operations could have made wrong.
     pub(in crate::explore) has_telling_history: bool,
@@ -74,6 +77,8 @@ impl Evidence {
     pub fn add(&mut self, other: Evidence) {
         self.coverage.add(other.coverage);
         self.offers |= other.offers;
+        self.events |= other.events;
+        self.has_transition |= other.has_transition;
         self.digests.add(other.digests);
         self.has_telling_history |= other.has_telling_history;
         self.outlook.add(other.outlook);

@@ -328,6 +328,7 @@ impl<'a> Expansion<'a> {
         if state.is_fair && !is_same_core && !like.is_wait() {
             left = state.fair_budget();
         }
+        space.note_transition(state, &left);
         if let Some(handler) = branch.handler
             && (state.is_fair || self.transitions.is_none())
         {
@@ -448,6 +449,7 @@ impl<'a> Expansion<'a> {
             return;
         }
         let state = self.state;
+        self.space.note_transition(state, &step.left);
         let rest = self.space.bases.renamings.rest(&step.left, step.called);
         let least = change.least_sum(state, [&self.network, &rest], &state.base.sums);
         let (base, branch) = (&state.base, &Branch::default());

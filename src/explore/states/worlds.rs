@@ -14,7 +14,7 @@
 //! deliverable until it is delivered or dead. Liveness and ordered links can tell that from a loss; there a
 //! message is dropped, at the cost of a budget or because its receiver is down or cut off.
 
-use std::sync::atomic::{AtomicBool, AtomicU64, Ordering::Relaxed};
+use std::sync::atomic::{AtomicBool, AtomicU16, AtomicU64, Ordering::Relaxed};
 use std::sync::{Arc, Mutex, MutexGuard, OnceLock};
 
 use language::Handler;
@@ -140,6 +140,9 @@ pub struct Worlds {
     /// The transitions of each handler, within the budget and after the end of faults.
     handlers: Vec<[AtomicU64; 2]>,
     is_counting: AtomicBool,
+    /// See [`Evidence::events`].
+    events: AtomicU16,
+    has_transition: AtomicBool,
     pub(in crate::explore) copies: Copies,
     cycles: Mutex<CycleEvidence>,
     /// What seems to grow without bound within the budget, once that has been asked.
@@ -171,6 +174,8 @@ impl Worlds {
             verdicts: Verdicts::new(origin.config()),
             handlers: (0..handlers).map(|_| Default::default()).collect(),
             is_counting: AtomicBool::new(true),
+            events: AtomicU16::new(0),
+            has_transition: AtomicBool::new(false),
             cycles: Mutex::default(),
             growing: OnceLock::new(),
             copies: Copies::default(),
@@ -287,6 +292,15 @@ impl Worlds {
         }
     }
 
+    /// Records a transition that leaves this much of the budget.
+    #[inline]
+    pub(super) fn note_transition(&self, from: &Situation, left: &Budget) {
+        self.has_transition.store(true, Relaxed);
+        if from.left != *left && !from.is_fair {
+            self.events.store(self.events.load(Relaxed) | from.left.differences(left), Relaxed);
+        }
+    }
+
     pub(in crate::explore) fn cycle_evidence(&self) -> MutexGuard<'_, CycleEvidence> {
         locked(&self.cycles)
     }
@@ -307,6 +321,8 @@ impl Worlds {
         if !evidence.cycles.follows_complete_search {
             evidence.cycles.growing = self.growing.get().cloned().flatten();
         }
+        evidence.events = self.events.load(Relaxed);
+        evidence.has_transition = self.has_transition.load(Relaxed);
         evidence.has_held_action = self.copies.has_held_action.load(Relaxed);
         evidence.has_held_timer = self.copies.has_held_timer.load(Relaxed);
         match self.within_budget.get() {

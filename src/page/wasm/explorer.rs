@@ -157,6 +157,15 @@ impl Explorer {
         Grade::of(&*self.exploration, is_goal).1
     }
 
+    /// The verdict with its reasons, as the field `conclusion` of the command line's JSON.
+    #[wasm_bindgen(
+        unchecked_return_type = "{ verdict: 'holds' | 'violated' | 'inconclusive', summary: string, \
+            checked: number, reasons: { kind: string, text: string }[] }"
+    )]
+    pub fn conclusion(&self) -> Result<JsValue, JsValue> {
+        plain(&explore::SearchFacts::of(&*self.exploration).conclusion())
+    }
+
     /// The progress so far.
     #[wasm_bindgen(unchecked_return_type = "ExplorationView")]
     pub fn view(&self) -> Result<JsValue, JsValue> {

@@ -99,6 +99,7 @@ fn lead(context: &mut Ctx<'_>, node: &mut Node, candidate: Candidate) {
     }
     let last_found = found.last_key_value().map_or(0, |(slot, _)| *slot);
     let last = last_found.max(node.decided.last()).max(first - 1);
+    context.witness_election();
     node.role = Role::Leader(Leader {
         ballot,
         proposals: SortedMap::new(),

@@ -109,6 +109,7 @@ fn count_votes(context: &mut Ctx<'_>, node: &mut Node) {
 }
 
 fn become_leader(context: &mut Ctx<'_>, node: &mut Node) {
+    context.witness_election();
     node.role = Role::Leader(Leader::beginning(context.node_count, node.disk.log.last_index()));
     node.leader = Some(context.me);
     arm_election(context);

@@ -14,13 +14,6 @@ import { marksOf } from "./coverage.js";
 /** True if the page has room for only one of source, report and stage. */
 const isNarrow = () => matchMedia("(max-width: 860px)").matches;
 
-/** A check is about all properties, so one that is undecided leaves it without a verdict. @param {Search} search */
-function outcomeOfAll(search) {
-  const outcome = outcomeOf(search);
-  const isOpen = search.reported?.report?.properties.some(({ verdict }) => verdict === "undecided");
-  return isOpen && search.state === "exhausted" && outcome !== "unreached" ? "inconclusive" : outcome;
-}
-
 /**
  * @param {import("../../run/app.js").App} app
  * @param {import("./code.js").SourceEditor} code
@@ -36,7 +29,7 @@ export function createCheck(app, code, onChange) {
   let isShown = false;
   const rulesOff = () => app.run.frame.rules.filter(({ on }) => !on).map(({ id }) => id);
   const verdict = (/** @type {Search} */ own) =>
-    app.t(own.found ? "check.found" : `explore.state.${outcomeOfAll(own)}`);
+    app.t(own.found ? "check.found" : `explore.state.${outcomeOf(own)}`);
   const fail = (/** @type {unknown} */ error) => app.reportError(error);
 
   /** @param {string[]} without the rules to switch off */
@@ -112,16 +105,17 @@ export function createCheck(app, code, onChange) {
       return button(words, () => start(without).catch(fail), { title: text });
     };
     const why = own.problem || own.found?.view?.why || own.levels[0].why;
-    const outcome = outcomeOfAll(own);
+    const outcome = outcomeOf(own);
     const [state, budget] = [verdict(own), budgetParts(app, own).join(app.t("page.and"))];
     // The reason why there is no verdict must be read before anything that holds.
-    const parts = [reportView(app, own, goTo, outcome), caveatList(app, own)];
+    const parts = [reportView(app, own, goTo), caveatList(app, own)];
     return html`
       <header>
         <h2>${outcome === "exhausted" ? app.t("report.within", { state, budget }) : state}</h2>
         ${button(icon("cross"), () => setShown(false), { look: "plain square", label: app.t("check.close") })}
       </header>
       ${quiet([counts, " ", off.length > 0 && app.t("explore.rulesOff", { names: app.run.named(off) })])}
+      ${outcome === "exhausted" && html`<p>${app.say(own.reported?.conclusion?.summary ?? "")}</p>`}
       ${why && html`<p class="warn">${app.say(why)}</p>`}
       ${own.isOpen && html`<progress aria-label=${stateWords(app, own)}></progress>`}
       ${outcome === "exhausted" ? parts : parts.toReversed()}

@@ -160,7 +160,7 @@ function coverage(app, search) {
   const unlisted = unfinished.length - UNFINISHED_MAX;
   const hitsLimit = search.state === "limited" && search.levels.some(({ view }) => view?.progress === STATES_REACHED);
   const passed = search.isRandomised ? "explore.coveredRandomised" : "explore.covered";
-  const verdict = search.caveats.some(({ inconclusive }) => inconclusive) ? "explore.searched" : passed;
+  const verdict = search.reported?.conclusion?.verdict === "holds" ? passed : "explore.searched";
   return [
     html`<p>${app.t(covered.length > 0 ? verdict : "explore.coveredNothing")}</p>`,
     covered.length > 0 && html`<div class="explore-covered"><ul>${covered.map(item)}</ul></div>`,

@@ -1,0 +1,7 @@
+//! The conclusions of `run` and `check`: on one run, and on a quick test of a protocol.
+
+mod quick_test;
+mod replay;
+
+pub use quick_test::{QuickTest, sample_run};
+pub use replay::{REPRODUCED, RUN_LIMIT, Replay};

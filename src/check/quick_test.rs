@@ -1,0 +1,157 @@
+//! A quick test of all that a protocol declares, by a method that suits the protocol.
+
+use stdx::conclusion::{Conclusion, Findings, LIMIT};
+use stdx::wording::counted;
+
+use crate::experiments::actions::played_for;
+use crate::experiments::sweep::{self, Sweep};
+use crate::explore::{self, Exploration, Progress, SearchFacts};
+use crate::model::caveat::Caveat;
+use crate::model::ids::RuleSet;
+use crate::scenario::Scenario;
+use crate::timeline::{BranchId, Timeline};
+
+/// The length of a protocol's sample run, in milliseconds.
+const SAMPLE_MS: u32 = 2_000;
+/// The seeds that test a consistency model.
+const SEEDS: u64 = 20;
+/// A sample of states. It has no faults, since the source code may assume that there are none.
+const SHORT_SEARCH: &str = "only\nproperty invariants\nstates 200\nbudget timers=0";
+/// The budget for source code that does nothing by itself.
+const STIMULUS: &str = ",commands=1,operations=1";
+/// The most states in the search of a design.
+const DESIGN_STATES: u32 = 100_000;
+
+/// Returns the message of the caller's time limit once it is reached.
+type Deadline<'a> = &'a dyn Fn() -> Option<String>;
+/// The error is a conclusion that ends the test early.
+type Tested = Result<QuickTest, Conclusion>;
+
+/// A scenario without steps, continued for two simulated seconds.
+pub fn sample_run(scenario: Scenario) -> Scenario {
+    played_for(scenario, SAMPLE_MS)
+}
+
+/// The result of a quick test.
+#[non_exhaustive]
+pub struct QuickTest {
+    /// The verdict. If it holds, its summary names the method.
+    pub conclusion: Conclusion,
+    /// The limits within which the verdict stands.
+    pub notes: Vec<String>,
+}
+
+impl QuickTest {
+    /// Tests the protocol of a scenario without steps. With `keeps_cluster`, all runs have the scenario's nodes
+    /// and settings. The caller has checked its [`sample_run`].
+    pub fn of(scenario: &Scenario, keeps_cluster: bool, deadline: Deadline<'_>) -> Self {
+        let config = &scenario.config;
+        let tested = if config.is_design() {
+            search_design(scenario, deadline)
+        } else if config.definition.as_ref().is_none_or(|it| it.promised().is_some()) {
+            sweep_seeds(scenario, keeps_cluster, deadline)
+        } else {
+            run_without_faults(scenario, deadline)
+        };
+        tested.unwrap_or_else(|conclusion| QuickTest { conclusion, notes: Vec::new() })
+    }
+
+    fn new(conclusion: Conclusion, method: String, caveats: Vec<Caveat>) -> Self {
+        let conclusion =
+            if conclusion.holds() { conclusion.with_summary(method) } else { conclusion };
+        let notes = caveats.into_iter().filter(|it| !it.inconclusive).map(|it| it.text).collect();
+        QuickTest { conclusion, notes }
+    }
+}
+
+fn in_time(deadline: Deadline<'_>) -> Result<(), Conclusion> {
+    deadline().map_or(Ok(()), |text| Err(Conclusion::inconclusive(LIMIT, text)))
+}
+
+/// A search that has ended without a counterexample.
+fn search(
+    scenario: &Scenario,
+    request: &str,
+    deadline: Deadline<'_>,
+) -> Result<Box<dyn Exploration>, Conclusion> {
+    let mut search =
+        explore::open(scenario, request).map_err(|why| Conclusion::violated("replay", why))?;
+    while search.advance(1) == Progress::Running {
+        in_time(deadline)?;
+    }
+    let view = search.view();
+    let Some((property, why)) = view.property.zip(view.why) else { return Ok(search) };
+    let text = format!("violated {property}: {why} (`explore` prints the run)");
+    Err(Conclusion::violated("counterexample", text)
+        .with_summary(SearchFacts::of(&*search).conclusion().summary()))
+}
+
+/// A design states its assumptions, so it gets the search of `explore`, with fewer states.
+fn search_design(scenario: &Scenario, deadline: Deadline<'_>) -> Tested {
+    let mut scenario = scenario.clone();
+    explore::add_second_client(&mut scenario);
+    let mut search = search(&scenario, &format!("states {DESIGN_STATES}"), deadline)?;
+    let states = counted(search.view().distinct, "state");
+    let is_cut = search.advance(0) != Progress::Exhausted;
+    let cut =
+        is_cut.then(|| (LIMIT, format!("Nothing failed in {states}; `explore` searches on.")));
+    let method = format!(
+        "A complete search of {states} within the budget found no violation; `explore` prints the report."
+    );
+    Ok(QuickTest::new(
+        SearchFacts::of(&*search).cut_short(cut).conclusion(),
+        method,
+        search.caveats(),
+    ))
+}
+
+fn sweep_seeds(scenario: &Scenario, keeps_cluster: bool, deadline: Deadline<'_>) -> Tested {
+    let without = sweep::rules_off(scenario);
+    let (mut sweep, mut actions) = (Sweep::new(scenario, &without), 0);
+    if keeps_cluster {
+        sweep.keep_settings();
+    }
+    for seed in 1..=SEEDS {
+        in_time(deadline)?;
+        let run = sweep.run(seed).inspect(|run| actions += run.actions);
+        if let Some(why) = run.map_or_else(Some, |run| run.failure) {
+            let why = format!("{why} (`sweep --seeds {seed}` prints the link to this run)");
+            return Err(sweep::conclusion([(seed, &*why)], actions, &[]));
+        }
+    }
+    let method = format!(
+        "All properties were checked in a sweep of {SEEDS} seeds; `explore` tries every run."
+    );
+    let caveats = sweep.caveats();
+    Ok(QuickTest::new(sweep::conclusion([], actions, &caveats), method, caveats))
+}
+
+fn run_without_faults(scenario: &Scenario, deadline: Deadline<'_>) -> Tested {
+    let run = Timeline::open(sample_run(scenario.clone()))
+        .map_err(|error| Conclusion::violated("replay", error.to_string()))?;
+    let end = run.world_at(BranchId(0), run.length(BranchId(0)));
+    let mut caveats = end.coverage().caveats(end.sheet(), &scenario.config, RuleSet(0));
+    let is_of_handlers = |caveat: &Caveat| caveat.kind == "handlers";
+    let is_idle = caveats.iter().any(|caveat| is_of_handlers(caveat) && caveat.inconclusive);
+    let has_liveness = !scenario.config.has_only_invariants();
+    if is_idle || has_liveness {
+        let stimulus = if is_idle { STIMULUS } else { "" };
+        let liveness = if has_liveness { "\nproperty liveness" } else { "" };
+        let search = search(scenario, &[SHORT_SEARCH, stimulus, liveness].concat(), deadline)?;
+        if is_idle {
+            caveats.retain(|caveat| !is_of_handlers(caveat));
+            caveats.extend(search.caveats().into_iter().filter(is_of_handlers));
+        }
+    }
+    let what = if has_liveness { "invariants and eventually_ functions" } else { "invariants" };
+    let how = match (is_idle, has_liveness) {
+        (true, _) => "a short search with one request and one command, without faults",
+        (false, true) => "one run and a short search without requests, commands or faults",
+        (false, false) => "one run without requests, commands or faults",
+    };
+    let method = format!("The {what} were checked in {how}; `explore` tries every run.");
+    let mut findings = Findings::default();
+    Caveat::record_gaps(&caveats, &mut findings);
+    let states = end.step() + 1;
+    Ok(QuickTest::new(findings.evidence(states, &method).conclude(), method, caveats))
+}
