@@ -198,8 +198,8 @@ impl Run {
         violations.collect()
     }
 
-    /// The verdict on this one run, as `consensus-playground run` gives it: on its expectations, its invariants,
-    /// the protocol's consistency model, and liveness.
+    /// The verdict on this one run, as `consensus-playground run` gives it: on its expectations, its
+    /// invariants, the protocol's consistency model, and liveness.
     pub fn conclusion(&self) -> super::Conclusion {
         crate::check::Replay::of(&self.scenario, None).conclusion()
     }

@@ -42,8 +42,8 @@ pub struct QuickTest {
 }
 
 impl QuickTest {
-    /// Tests the protocol of a scenario without steps. With `keeps_cluster`, all runs have the scenario's nodes
-    /// and settings. The caller has checked its [`sample_run`].
+    /// Tests the protocol of a scenario without steps. With `keeps_cluster`, all runs have the scenario's
+    /// nodes and settings. The caller has checked its [`sample_run`].
     pub fn of(scenario: &Scenario, keeps_cluster: bool, deadline: Deadline<'_>) -> Self {
         let config = &scenario.config;
         let tested = if config.is_design() {

@@ -46,7 +46,8 @@ impl<'a> Replay<'a> {
         &self.report
     }
 
-    /// Each way in which the run differs from what its scenario says, with the index of the step if it has one.
+    /// Each way in which the run differs from what its scenario says, with the index of the step if it has
+    /// one.
     pub fn failures(&self) -> impl Iterator<Item = (Option<usize>, Conclusion)> {
         self.report.failures.iter().enumerate().map(|(index, text)| {
             let step = self.steps.get(index).copied();

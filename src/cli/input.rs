@@ -1,112 +1,236 @@
-//! Reading what a person names on the command line, with errors that say what and where.
+//! Resolves an argument to a built-in name, a link, a file or standard input, and reads the run in it.
 
-use std::io::{Error, ErrorKind, Read};
 use std::path::Path;
 
-use consensus_playground::protocols::wasm;
+use consensus_playground::check::sample_run;
+use consensus_playground::input::run_in;
 use consensus_playground::protocols::written::{DESIGNS, EXAMPLES, UNLISTED};
+use consensus_playground::protocols::{self, REGISTRY, wasm};
 use consensus_playground::scenario::bounds::TEXT_BYTES_MAX;
-use consensus_playground::scenario::presets::{self, Preset};
-use consensus_playground::scenario::{Scenario, program, text};
-use stdx::text_file;
+use consensus_playground::scenario::link::{Link, Recorded};
+use consensus_playground::scenario::{Scenario, TextError, presets, program, text};
+use consensus_playground::timeline::{OpenError, Timeline};
+use files::{Diagnostic, Input, Kind, classify};
 
-use crate::cli::{Diagnostic, modules, names, output};
+use super::{modules, report, suggest};
 
-/// Reads a scenario from a file, or from standard input where the file is `-`. A name that no file has may be
-/// that of a shipped scenario.
-pub(super) fn scenario(file: &Path) -> Result<Scenario, Diagnostic> {
-    scenario_with_lines(file).map(|(scenario, _)| scenario)
+const DOCUMENT_BYTES_MAX: usize = 16 << 20;
+const EXPORT_BYTES_MAX: usize = 256 << 20;
+
+/// What an argument names.
+pub enum Argument {
+    /// A built-in protocol or example.
+    Protocol(Box<Run>),
+    /// A built-in scenario, or a link.
+    Text(Text),
+    File(Input),
 }
 
-/// As [`scenario`], with the line of each step.
-pub(super) fn scenario_with_lines(file: &Path) -> Result<(Scenario, Vec<u32>), Diagnostic> {
-    if modules::is_module(file) {
-        return Ok((modules::scenario(file)?, Vec::new()));
+/// The content of an input.
+pub struct Text {
+    pub name: String,
+    pub kind: Kind,
+    pub content: String,
+}
+
+/// A scenario and its origin.
+pub struct Run {
+    /// The input's name, for messages.
+    pub name: String,
+    pub scenario: Scenario,
+    /// The record of a link.
+    pub recorded: Option<Recorded>,
+    /// True if the input was only a protocol: a name, source code or a module.
+    pub is_protocol: bool,
+    /// The scenario's text and the line of each step, if it was read from a text.
+    text: String,
+    lines: Vec<u32>,
+}
+
+impl Argument {
+    /// A file wins over a built-in name, unless it is foreign, such as a program that is called `raft`.
+    pub fn open(argument: &Path) -> Result<Self, Diagnostic> {
+        let (name, file) = (argument.to_string_lossy(), Input::open(argument));
+        if file.as_ref().is_ok_and(|input| input.kind() != Kind::Unknown) {
+            return file.map(Argument::File);
+        }
+        if let Some(scenario) = protocol(&name) {
+            return Ok(Argument::Protocol(Box::new(Run::new(&name, scenario, true))));
+        }
+        if let Some(preset) = presets::find(&name) {
+            return Ok(Argument::Text(Text {
+                name: name.into(),
+                kind: Kind::Scenario,
+                content: preset.text.into(),
+            }));
+        }
+        if name == "-" || argument.exists() {
+            return file.map(Argument::File);
+        }
+        if name.contains("://")
+            || matches!(classify("", name.as_bytes()), Kind::Link | Kind::Document)
+        {
+            return Ok(Argument::link(&name));
+        }
+        let hint = match suggest::closest(&name, &built_in_names().collect::<Vec<_>>()) {
+            Some(known) => format!("did you mean the built-in {known}?"),
+            None => "expected a file, a link, a protocol, or a name that `list` prints".to_owned(),
+        };
+        file.map(Argument::File).map_err(|error| format!("{error}; {hint}").into())
     }
-    let source = match shipped(file) {
-        Some(preset) => preset.text.to_owned(),
-        None => read(file, TEXT_BYTES_MAX, "a scenario")
-            .map_err(|Diagnostic { message: error, .. }| Diagnostic::new(error + &perhaps(file)))?,
-    };
-    let read = match is_program(file) {
-        true => program::read(&source).map(|scenario| (scenario, Vec::new())),
-        false => text::parse_with_lines(&source),
-    };
-    read.map_err(|first| {
-        let errors = program::all_errors(&source, first);
-        let mut lines = errors.iter().map(|error| format!("{}: {error}", file.display()));
-        // Bad input is one line, so all but the last are printed here.
-        let last = lines.next_back().unwrap_or_default();
-        lines.for_each(|line| output::complain(&format!("error: {line}")));
-        Diagnostic::new(last)
-    })
+
+    pub fn link(link: &str) -> Self {
+        Argument::Text(Text {
+            name: "the link".to_owned(),
+            kind: Kind::Link,
+            content: link.to_owned(),
+        })
+    }
+
+    /// The name for messages.
+    pub fn name(&self) -> &str {
+        match self {
+            Argument::Protocol(run) => &run.name,
+            Argument::Text(text) => &text.name,
+            Argument::File(input) => input.name(),
+        }
+    }
+
+    pub fn kind(&self) -> Kind {
+        match self {
+            Argument::Protocol(_) => Kind::Source,
+            Argument::Text(text) => text.kind,
+            Argument::File(input) => input.kind(),
+        }
+    }
+
+    pub fn into_text(self) -> Result<Text, Diagnostic> {
+        let input = match self {
+            Argument::Protocol(run) => {
+                return Err(format!("{}: expected a file or a link", run.name).into());
+            }
+            Argument::Text(text) => return Ok(text),
+            Argument::File(input) => input,
+        };
+        let (name, kind) = (input.name().to_owned(), input.kind());
+        let content = match kind {
+            Kind::Scenario | Kind::Source | Kind::Task => {
+                input.text(TEXT_BYTES_MAX, kind.description())
+            }
+            Kind::Export | Kind::Replay => input.text(EXPORT_BYTES_MAX, kind.description()),
+            _ => input.text(DOCUMENT_BYTES_MAX, "a document"),
+        }?;
+        Ok(Text { name, kind, content })
+    }
+
+    /// Reads the run. Of several errors, all but the last are printed here.
+    pub fn into_run(self) -> Result<Run, Diagnostic> {
+        let kind = self.kind();
+        self.parse().map_err(|mut errors| {
+            let mut last = errors.pop().expect("a refusal has a reason");
+            errors.iter().for_each(report::error);
+            last.kind = Some(kind);
+            last
+        })
+    }
+
+    /// Reads the run, or returns all errors.
+    pub fn parse(self) -> Result<Run, Vec<Diagnostic>> {
+        match self {
+            Argument::Protocol(run) => Ok(*run),
+            Argument::File(input) if input.kind() == Kind::Module => {
+                let name = input.name().to_owned();
+                Ok(Run::new(&name, modules::load(input).map_err(|error| vec![error])?, true))
+            }
+            other => other.into_text().map_err(|error| vec![error])?.parse(),
+        }
+    }
 }
 
-/// True if a file holds a protocol alone: source code, or a module.
-pub(super) fn is_program(file: &Path) -> bool {
-    file.extension().is_some_and(|ending| ending == "py") || modules::is_module(file)
+impl Text {
+    fn parse(self) -> Result<Run, Vec<Diagnostic>> {
+        let Text { name, kind, content } = self;
+        let located = |first| {
+            let at = |TextError { line, column, message }| {
+                Diagnostic::new(message).at(&name, &content, line, column)
+            };
+            program::all_errors(&content, first).into_iter().map(at).collect::<Vec<_>>()
+        };
+        let refused = |why: String| vec![Diagnostic::new(format!("{name}: {why}"))];
+        match kind {
+            Kind::Source | Kind::Task => {
+                Ok(Run::new(&name, program::read(&content).map_err(located)?, true))
+            }
+            Kind::Link | Kind::Export | Kind::Replay => {
+                let Link { scenario, recorded } = run_in(kind, &content).map_err(refused)?;
+                Ok(Run { recorded, ..Run::new(&name, scenario, false) })
+            }
+            _ => match text::parse_with_lines(&content) {
+                Ok((scenario, lines)) => {
+                    Ok(Run { text: content, lines, ..Run::new(&name, scenario, false) })
+                }
+                Err(first) if matches!(kind, Kind::Scenario | Kind::Unknown) => Err(located(first)),
+                Err(_) => Err(refused(kind.refusal("a scenario, a protocol or a link"))),
+            },
+        }
+    }
 }
 
-/// True if a scenario can be looked for there: a file, standard input, or a name.
-pub(super) fn is_scenario(file: &Path) -> bool {
-    file == Path::new("-") || file.exists() || shipped(file).is_some()
+impl Run {
+    fn new(name: &str, scenario: Scenario, is_protocol: bool) -> Self {
+        Run {
+            name: name.to_owned(),
+            scenario,
+            recorded: None,
+            is_protocol,
+            text: String::new(),
+            lines: Vec::new(),
+        }
+    }
+
+    /// The scenario; for a protocol alone, a short run of it.
+    pub fn playable(&self) -> Scenario {
+        if self.is_protocol { sample_run(self.scenario.clone()) } else { self.scenario.clone() }
+    }
+
+    /// A message about a step, at the step's line if that is known.
+    pub fn at_step(&self, step: Option<usize>, message: &str) -> Diagnostic {
+        match step.and_then(|step| self.lines.get(step)) {
+            Some(line) => Diagnostic::new(message).at(&self.name, &self.text, *line, 0),
+            None => Diagnostic::new(message),
+        }
+    }
+
+    /// Carries out the steps of [`Run::playable`]. An impossible step is an error at its line.
+    pub fn timeline(&self) -> Result<Timeline, Diagnostic> {
+        Timeline::open(self.playable()).map_err(|error| match error {
+            OpenError::Step { step, .. } if step < self.lines.len() => {
+                self.at_step(Some(step), &error.to_string())
+            }
+            _ => format!("{}: {error}", self.name).into(),
+        })
+    }
 }
 
-/// A scenario without steps for the example of that name, unless a file has it.
-pub(super) fn example(name: &str) -> Option<Scenario> {
-    if name == wasm::BUILT_IN && !Path::new(name).is_file() {
+/// The scenario without steps of a built-in protocol or example.
+pub fn protocol(name: &str) -> Option<Scenario> {
+    if let Some((index, _)) = protocols::find(name) {
+        return Some(Scenario::new(index));
+    }
+    if name == wasm::BUILT_IN {
         return text::parse(&format!("protocol {} {name}", wasm::ID)).ok();
     }
-    let mut all = EXAMPLES.iter().chain(&DESIGNS).chain(UNLISTED);
-    let (_, source) = all.find(|(known, _)| *known == name && !Path::new(name).is_file())?;
+    let (_, source) =
+        EXAMPLES.iter().chain(&DESIGNS).chain(UNLISTED).find(|(known, _)| *known == name)?;
     program::read(source).ok()
 }
 
-/// The shipped scenario of that name, unless a file has it.
-fn shipped(file: &Path) -> Option<Preset> {
-    if file.exists() { None } else { presets::find(file.to_str()?) }
+pub fn protocol_names() -> impl Iterator<Item = &'static str> {
+    let examples = EXAMPLES.iter().chain(&DESIGNS).map(|(name, _)| *name);
+    REGISTRY.iter().map(protocols::Entry::id).chain([wasm::BUILT_IN]).chain(examples)
 }
 
-/// The names of scenarios that were perhaps meant by one that neither they nor a file have.
-fn perhaps(file: &Path) -> String {
-    if file == Path::new("-") || file.exists() {
-        return String::new();
-    }
-    let ids: Vec<&str> = presets::all().iter().map(|preset| preset.id).collect();
-    match names::near(&file.to_string_lossy(), &ids) {
-        Some(id) => format!("; did you mean the scenario {id}?"),
-        None => "; `list` names the built-in scenarios".to_owned(),
-    }
-}
-
-/// Reads a file up to a limit.
-pub(super) fn bytes(file: &Path, limit: u64) -> Result<Vec<u8>, Diagnostic> {
-    let name = file.display();
-    let bad = |error: Error| match error.kind() {
-        ErrorKind::NotFound => Diagnostic::new(format!("{name}: there is no such file")),
-        _ => Diagnostic::new(format!("{name}: {error}")),
-    };
-    let mut bytes = Vec::new();
-    if file == Path::new("-") {
-        std::io::stdin().take(limit).read_to_end(&mut bytes).map_err(bad)?;
-    } else {
-        let opened = std::fs::File::open(file).map_err(bad)?;
-        opened.take(limit).read_to_end(&mut bytes).map_err(bad)?;
-    }
-    Ok(bytes)
-}
-
-/// Reads a text of at most so many bytes; `what` says what it holds.
-pub(super) fn read(file: &Path, most: usize, what: &str) -> Result<String, Diagnostic> {
-    // UTF-16 takes two bytes for what is one in UTF-8. One more is enough to know that it is too long.
-    let limit = 2 * most as u64 + 3;
-    let (name, bytes) = (file.display(), bytes(file, limit)?);
-    let too_long = || Diagnostic::new(format!("{name}: {what} has at most {most} bytes"));
-    if bytes.len() as u64 == limit {
-        return Err(too_long());
-    }
-    let text = text_file::decode(bytes).map_err(|line| {
-        Diagnostic::new(format!("{name}: line {line}: expected UTF-8 text; save the file as UTF-8"))
-    })?;
-    if text.len() > most { Err(too_long()) } else { Ok(text) }
+/// The names of protocols, examples and listed scenarios.
+pub fn built_in_names() -> impl Iterator<Item = &'static str> {
+    protocol_names().chain(presets::all().into_iter().filter(|it| it.is_listed()).map(|it| it.id))
 }

@@ -1,242 +1,135 @@
-//! The command line: its commands, and its messages about errors.
+//! The command line: one module for each command, over the shared `input`, `output` and `report`.
 
-mod caveats;
 mod child;
 mod commands;
 mod input;
 mod memory;
 mod modules;
-mod names;
+mod options;
 mod output;
 mod progress;
 mod report;
 mod server;
+mod suggest;
 
-use std::path::PathBuf;
 use std::process::ExitCode;
 
-use clap::error::{ContextKind, ContextValue, ErrorKind};
-use clap::{Args, CommandFactory, FromArgMatches, Parser, Subcommand};
+use clap::builder::styling::{AnsiColor, Styles};
+use clap::error::{ContextKind, ContextValue};
+use clap::{CommandFactory, FromArgMatches, Parser};
 use clap_complete::CompleteEnv;
 use files::Diagnostic;
 use stdx::conclusion::Conclusion;
 
-use self::commands::{
-    check, explore, explore::arguments as asked, history, manual, nodes, run, sweep, why,
-};
-use self::output::say;
-use self::server::site;
+use self::commands::{Command, completions, manual, serve};
+use self::output::{GOOD, NOTE, say};
+
+/// The width of the help, unless the terminal is narrower.
+const HELP_COLUMNS: usize = 80;
+const AFTER_HELP: &str = "\
+Examples:
+  consensus-playground --open
+  consensus-playground run raft/figure-8
+  consensus-playground explore paxos --without durable-promise
+  consensus-playground history history.edn
+
+`consensus-playground help COMMAND` has the options and exit statuses.";
 
 /// See, break and understand the protocols that keep copies of data consistent.
 #[derive(Parser)]
 #[command(name = "consensus-playground", version, args_conflicts_with_subcommands = true)]
+#[command(after_help = AFTER_HELP)]
 struct Arguments {
     #[command(subcommand)]
     command: Option<Command>,
     #[command(flatten)]
-    serve: ServeArguments,
+    serve: serve::ServeArguments,
 }
 
-#[derive(Args)]
-struct ServeArguments {
-    /// The port to listen on; 0 picks a free one.
-    #[arg(long, default_value_t = 8080)]
-    port: u16,
-    /// Open the page in the browser.
-    #[arg(long)]
-    open: bool,
-    /// Serve the page's sources instead of its bundle; in a checkout, read them from disk.
-    #[arg(long)]
-    sources: bool,
-}
-
-#[derive(Subcommand)]
-enum Command {
-    /// Serve the page (the default command). Idle connections are closed after a minute.
-    Serve(ServeArguments),
-    /// Open the manual in the browser. It is built in, and served until Ctrl-C.
-    Manual(manual::ManualArguments),
-    /// Run a scenario and print what happens.
-    Run {
-        /// A scenario's name, such as raft/figure-8; a .txt, .py or .wasm file; or `-` for standard input.
-        #[arg(required_unless_present = "link", conflicts_with = "link")]
-        file: Option<PathBuf>,
-        /// A share link instead of a file.
-        #[arg(long)]
-        link: Option<String>,
-        /// Print one JSON object instead of text.
-        #[arg(long)]
-        json: bool,
-        /// Print a Mermaid sequence diagram instead of text.
-        #[arg(long, conflicts_with = "json")]
-        mermaid: bool,
-        /// Write the client history as JSON lines, for the `history` command.
-        #[arg(long, value_name = "FILE")]
-        history: Option<PathBuf>,
-    },
-    /// List the built-in scenarios.
-    List {
-        /// List only this protocol's scenarios.
-        protocol: Option<String>,
-        /// Print one JSON object per scenario instead of text.
-        #[arg(long)]
-        json: bool,
-    },
-    /// Print the share link of a scenario.
-    Link {
-        /// The scenario's file or name, such as raft/figure-8, or `-` for standard input.
-        file: PathBuf,
-        /// Print one JSON object instead of text.
-        #[arg(long)]
-        json: bool,
-    },
-    /// Print the scenario in a share link.
-    Show {
-        /// The link, or its part that starts with `v1.`.
-        link: String,
-        /// Print one JSON object instead of text.
-        #[arg(long)]
-        json: bool,
-    },
-    /// Run randomised simulation tests: inject faults, repair them, and check safety and progress.
-    #[command(after_help = sweep::ENDS)]
-    Sweep(sweep::SweepArguments),
-    /// Explain a violation: its causal past, when the run was lost, and what would have saved it.
-    #[command(after_help = why::ENDS)]
-    Why(why::WhyArguments),
-    /// Check recorded client histories against consistency models.
-    History(history::HistoryArguments),
-    /// Check the scenarios and links in Markdown or HTML, a scenario, a chapter, or a protocol or task.
-    Check(check::CheckArguments),
-    /// Search all runs within a budget, shortest first, for a counterexample to an invariant.
-    #[command(after_help = asked::ENDS)]
-    Explore(Box<asked::ExploreArguments>),
-    /// Run your own programs as the nodes of a distributed system, and check their answers.
-    #[command(after_help = programs::command::ENDS)]
-    Nodes(Box<programs::command::NodesArguments>),
-    /// Run a command line of Maelstrom unchanged: `nodes` with Maelstrom's options and defaults.
-    #[command(after_help = programs::command::TEST_ENDS)]
-    Test(Box<programs::command::TestArguments>),
-    /// Print a recorded run: a `nodes --record` file, a trace of etcd/raft or CCF, or a ShiViz log.
-    Trace(programs::command::TraceArguments),
-    /// Print a shell completion script for commands, options and scenario names. Example:
-    /// `source <(consensus-playground completions bash)`.
-    Completions {
-        /// The shell.
-        shell: names::Shell,
-    },
-}
-
-/// The exit statuses, below the help of each command that does not list its own.
-const ENDS: &str = "It ends with 0 if all held, 1 if an expectation or an invariant failed, 2 for bad input, \
-    and 3 if a limit was reached first or Ctrl-C ended a search.";
-
-/// The end of a command.
+/// The result of a command.
 pub enum Ending {
-    /// The command checked something. `main` prints the verdict.
+    /// The command checks nothing.
+    Done,
+    /// `main` prints the verdict, and derives the exit status from it.
     Concluded(Conclusion),
-    /// All held.
-    Held,
-    /// An expectation or invariant failed; it has been said.
-    Failed,
-    /// Nothing failed, and it could not be decided whether all holds; it has been said.
-    Undecided,
-    /// A limit was reached before all was seen.
-    Limited,
 }
 
-/// All commands, with what goes for each of them.
+/// All commands, with the options that they share.
 fn command() -> clap::Command {
-    Arguments::command().after_help(ENDS).mut_subcommands(|command| {
-        let command = match command.get_after_help() {
-            Some(_) => command,
-            None => command.after_help(ENDS),
-        };
-        names::completed(output::with_options(modules::with_option(command)))
+    let styles = Styles::styled()
+        .header(GOOD)
+        .usage(GOOD)
+        .literal(NOTE)
+        .placeholder(AnsiColor::Cyan.on_default());
+    let root = Arguments::command().styles(styles).max_term_width(HELP_COLUMNS);
+    with_styled_headings(root).mut_subcommands(|command| {
+        with_styled_headings(completions::with_completers(output::with_options(
+            modules::with_option(command),
+        )))
     })
+}
+
+/// Gives the headings below the options the style of clap's own.
+fn with_styled_headings(command: clap::Command) -> clap::Command {
+    let Some(text) = command.get_after_help().map(ToString::to_string) else { return command };
+    let style = |text: String, heading| text.replace(heading, &format!("{GOOD}{heading}{GOOD:#}"));
+    command.after_help(["Examples:", "Exit status:"].into_iter().fold(text, style))
 }
 
 /// Runs the command line.
 pub fn main() -> ExitCode {
     child::end_with_parent();
-    CompleteEnv::with_factory(command).var(names::ASKS).complete();
-    let matches = command().try_get_matches();
-    let (arguments, matches) =
-        match matches.and_then(|it| Ok((Arguments::from_arg_matches(&it)?, it))) {
-            Ok(parsed) => parsed,
-            Err(error) => return usage(&error),
-        };
+    CompleteEnv::with_factory(command).var(completions::VARIABLE).complete();
+    let status = execute().unwrap_or_else(|error| usage(&error));
+    if let Some(error) = output::write_error() {
+        report::error(&format!("could not write to standard output: {error}").into());
+        return report::BAD_INPUT.into();
+    }
+    status.into()
+}
+
+/// Returns the exit status.
+fn execute() -> Result<u8, clap::Error> {
+    let matches = command().try_get_matches()?;
+    let Arguments { command, serve } = Arguments::from_arg_matches(&matches)?;
+    let (name, command) =
+        (matches.subcommand_name().unwrap_or_default(), command.unwrap_or(Command::Serve(serve)));
     output::configure(&matches);
-    let result = modules::add_named(&matches).and_then(|()| match arguments.command {
-        None => run_server(&arguments.serve),
-        Some(Command::Serve(serve)) => run_server(&serve),
-        Some(Command::Manual(arguments)) => manual::open(&arguments),
-        Some(Command::Run { file, link, json, mermaid, history }) => {
-            run::run(file.as_deref(), link.as_deref(), json, mermaid, history.as_deref())
-        }
-        Some(Command::List { protocol, json }) => names::list(protocol.as_deref(), json),
-        Some(Command::Link { file, json }) => run::link(&file, json),
-        Some(Command::Show { link, json }) => run::show(&link, json),
-        Some(Command::Sweep(arguments)) => sweep::sweep(&arguments),
-        Some(Command::Why(arguments)) => why::why(&arguments),
-        Some(Command::History(arguments)) => history::history(&arguments),
-        Some(Command::Check(arguments)) => check::check(&arguments),
-        Some(Command::Explore(arguments)) => explore::explore(&arguments).map(Ending::from),
-        Some(Command::Nodes(arguments)) => nodes::execute(&arguments),
-        Some(Command::Test(arguments)) => commands::test::execute(&arguments),
-        Some(Command::Trace(arguments)) => commands::trace::execute(&arguments),
-        Some(Command::Completions { shell }) => names::completions(shell, &command()),
-    });
-    match result {
+    Ok(match modules::load_named(&matches).and_then(|()| command.execute()) {
+        Ok(Ending::Done) => 0,
         Ok(Ending::Concluded(conclusion)) => {
             report::verdict(&conclusion);
-            ExitCode::from(report::status(
-                matches.subcommand_name().unwrap_or_default(),
-                &conclusion,
-            ))
+            report::status(name, &conclusion)
         }
-        Ok(Ending::Held) => ExitCode::SUCCESS,
-        Ok(Ending::Failed) => ExitCode::from(1),
-        Ok(Ending::Undecided) => ExitCode::from(2),
-        Ok(Ending::Limited) => ExitCode::from(3),
         Err(error) => {
             report::error(&error);
-            ExitCode::from(2)
-        }
-    }
-}
-
-fn run_server(arguments: &ServeArguments) -> Result<Ending, Diagnostic> {
-    let site = if arguments.sources { site::Site::of_sources() } else { site::Site::new() };
-    server::serve(site, arguments.port, "", arguments.open)
-}
-
-/// Help and version go to standard output; anything else is bad input, told in one line.
-fn usage(error: &clap::Error) -> ExitCode {
-    match error.kind() {
-        ErrorKind::DisplayHelp | ErrorKind::DisplayVersion => {
-            print!("{error}");
-            ExitCode::SUCCESS
-        }
-        _ => {
-            let text = error.to_string();
-            let mut lines = text.lines().map(str::trim).filter(|line| !line.is_empty());
-            let mut message = lines.next().unwrap_or("error: bad arguments").to_owned();
-            // The first line of some errors ends with a colon, and the names follow.
-            if message.ends_with(':') {
-                message.push(' ');
-                message.push_str(lines.next().unwrap_or_default());
+            if let Some(page) = manual::page_for(name, error.kind) {
+                report::help(&format!("see `consensus-playground manual {page}`"));
             }
-            let meant =
-                meant(error).map_or(String::new(), |name| format!("; did you mean {name}?"));
-            output::complain(&format!("{message}{meant} (try --help)"));
-            ExitCode::from(2)
+            report::BAD_INPUT
         }
+    })
+}
+
+/// Prints the help, the version, or a wrong use of the options.
+fn usage(error: &clap::Error) -> u8 {
+    if !error.use_stderr() {
+        output::raw(error.render().ansi());
+        return 0;
     }
+    // The first paragraph has the fault, and may list the missing arguments or the possible values.
+    let text = error.to_string();
+    let lines: Vec<&str> =
+        text.lines().map(str::trim).take_while(|line| !line.is_empty()).collect();
+    let hint = suggestion(error).map_or(String::new(), |name| format!("; did you mean {name}?"));
+    report::error(
+        &format!("{}{hint} (try --help)", lines.join(" ").trim_start_matches("error: ")).into(),
+    );
+    report::BAD_INPUT
 }
 
 /// The command, option or value that was perhaps meant.
-fn meant(error: &clap::Error) -> Option<&str> {
+fn suggestion(error: &clap::Error) -> Option<&str> {
     let suggested =
         [ContextKind::SuggestedSubcommand, ContextKind::SuggestedArg, ContextKind::SuggestedValue];
     suggested.into_iter().find_map(|kind| match error.get(kind)? {

@@ -1,48 +1,45 @@
 //! Reading the WebAssembly modules that a command names.
 
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::sync::{Mutex, PoisonError};
 
 use clap::{Arg, ArgAction, ArgMatches, Command, value_parser};
 use consensus_playground::protocols::wasm;
 use consensus_playground::scenario::Scenario;
-
-use crate::cli::{Diagnostic, input};
+use files::{Diagnostic, Input};
 
 const OPTION: &str = "module";
 
-/// The files that this process has read.
+/// The loaded files. Modules are registered for the whole process, and every printed command needs them.
 static FILES: Mutex<Vec<PathBuf>> = Mutex::new(Vec::new());
 
 /// Gives `--module` to a command that reads scenarios or links.
 pub(super) fn with_option(command: Command) -> Command {
-    if !["run", "link", "show", "explore", "why", "check"].contains(&command.get_name()) {
+    if !["run", "link", "show", "explore", "sweep", "why", "check"].contains(&command.get_name()) {
         return command;
     }
     let option = Arg::new(OPTION).long(OPTION).value_name("FILE").action(ArgAction::Append);
     let help = "The file of a WebAssembly module that the scenario or link names";
-    command.arg(option.value_parser(value_parser!(PathBuf)).help(help))
+    command.arg(
+        option
+            .value_parser(value_parser!(PathBuf))
+            .help(help)
+            .help_heading(super::options::HEADING),
+    )
 }
 
-/// Adds the files of `--module`.
-pub(super) fn add_named(matches: &ArgMatches) -> Result<(), Diagnostic> {
+/// Loads the files of `--module`.
+pub(super) fn load_named(matches: &ArgMatches) -> Result<(), Diagnostic> {
     let files = matches.subcommand().and_then(|(_, it)| it.try_get_many::<PathBuf>(OPTION).ok()?);
-    files.into_iter().flatten().try_for_each(|file| scenario(file).map(drop))
+    files.into_iter().flatten().try_for_each(|file| load(Input::open(file)?).map(drop))
 }
 
-/// True if a file is taken for a module.
-pub(super) fn is_module(file: &Path) -> bool {
-    file.extension().is_some_and(|ending| ending.eq_ignore_ascii_case("wasm"))
-        || file.is_file() && input::bytes(file, 4).is_ok_and(|start| start == b"\0asm")
-}
-
-/// The empty scenario of the module in a file.
-pub(super) fn scenario(file: &Path) -> Result<Scenario, Diagnostic> {
-    FILES.lock().unwrap_or_else(PoisonError::into_inner).push(file.to_owned());
-    let added = wasm::add_module(&input::bytes(file, wasm::FILE_BYTES_MAX as u64 + 1)?);
-    added
-        .map(Scenario::defined)
-        .map_err(|why| Diagnostic::new(format!("{}: {why}", file.display())))
+/// Loads a module, and returns its scenario without steps.
+pub(super) fn load(input: Input) -> Result<Scenario, Diagnostic> {
+    let name = input.name().to_owned();
+    FILES.lock().unwrap_or_else(PoisonError::into_inner).push(name.clone().into());
+    let added = wasm::add_module(&input.bytes(wasm::FILE_BYTES_MAX as u64 + 1)?);
+    added.map(Scenario::defined).map_err(|why| format!("{name}: {why}").into())
 }
 
 /// The options that give another command the same modules, each after a space.

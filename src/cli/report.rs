@@ -2,12 +2,14 @@
 
 use annotate_snippets::{AnnotationKind, Group, Level, Renderer, Snippet};
 use clap::builder::styling::Style;
+use consensus_playground::check::{REPRODUCED, RUN_LIMIT};
+use consensus_playground::model::caveat::Caveat;
 use files::{Diagnostic, Position};
 use serde_json::{Value, json};
 use stdx::conclusion::{Conclusion, NOTHING_CHECKED, Outcome};
 use stdx::one_line::shown;
 
-use super::output::{self, BAD, GOOD, WARNING, say};
+use super::output::{self, BAD, GOOD, NOTE, WARNING, say};
 
 /// The exit status for bad input, and for output that could not be written.
 pub const BAD_INPUT: u8 = 2;
@@ -16,8 +18,10 @@ pub const BAD_INPUT: u8 = 2;
 pub fn status(command: &str, conclusion: &Conclusion) -> u8 {
     let only = |kind| conclusion.reasons().iter().all(|reason| reason.kind == kind);
     match (conclusion.outcome(), command) {
-        (Outcome::Holds, _) => 0,
+        (Outcome::Holds, _) | (Outcome::Violated, "why") => 0,
+        (Outcome::Violated, "run") if only(REPRODUCED) => 0,
         (Outcome::Violated, _) => 1,
+        (_, "run" | "check") if conclusion.reasons().iter().any(|it| it.kind == RUN_LIMIT) => 1,
         (_, "history") => BAD_INPUT,
         (_, "trace") if only(NOTHING_CHECKED) => 0,
         _ => 3,
@@ -50,6 +54,40 @@ pub fn json(mut object: Value, conclusion: Option<&Conclusion>) {
     say!("{object}");
 }
 
+/// Prints the lines of a transcript, some of which begin with an empty line.
+pub fn transcript(lines: &[String]) {
+    for line in lines.iter().flat_map(|line| line.split('\n')) {
+        match line.split_whitespace().next() {
+            Some("VIOLATED" | "IMPOSSIBLE" | "FALSE") => output::styled(BAD, line, ""),
+            Some("#" | "--") => output::styled(Style::new().bold(), line, ""),
+            _ => output::line(line),
+        }
+    }
+}
+
+pub fn note(text: &str) {
+    output::styled(NOTE, "note", &format!(": {text}"));
+}
+
+/// Prints the notes, and then the gaps that the verdict's own line will not state.
+pub fn caveats(caveats: &[Caveat], conclusion: &Conclusion) {
+    caveats.iter().filter(|it| !it.inconclusive).for_each(|it| note(&it.text));
+    for gap in caveats.iter().filter(|it| it.inconclusive && it.text != conclusion.summary()) {
+        output::styled(WARNING, "warning", &format!(": {}", gap.text));
+    }
+}
+
+/// Prints a failure that is part of the result, with its line and a caret if it has a position.
+pub fn failure(failure: &Diagnostic) {
+    if !output::mode().is_quiet {
+        output::raw(render(Level::ERROR.with_name("failed"), failure));
+    }
+}
+
+pub fn help(advice: &str) {
+    output::raw_error(format_args!("{NOTE}help{NOTE:#}: {advice}\n"));
+}
+
 pub fn warning(message: &str) {
     if !output::mode().is_quiet {
         output::raw_error(format_args!("{WARNING}warning{WARNING:#}: {}\n", shown(message)));
@@ -58,17 +96,20 @@ pub fn warning(message: &str) {
 
 /// Prints an error, with the line and a caret if it has a position.
 pub fn error(error: &Diagnostic) {
-    let mut group = Group::with_title(Level::ERROR.primary_title(shown(&error.message)));
+    output::raw_error(render(Level::ERROR, error));
+}
+
+fn render(level: Level<'_>, error: &Diagnostic) -> String {
+    let mut group = Group::with_title(level.primary_title(shown(&error.message)));
     if let Some(Position { file, line, column, excerpt, .. }) = error.position.as_deref() {
-        // One character for each, so that the column stays right. The blank is for a caret after the end.
+        // One character for each, so that the column stays right.
         let visible =
             |c: char| if shown(&c.to_string()).len() > c.len_utf8() { '\u{fffd}' } else { c };
-        let source: String = excerpt.chars().map(visible).chain([' ']).collect();
-        let (start, marked) =
-            source.char_indices().take(*column as usize).last().unwrap_or_default();
-        let caret = AnnotationKind::Primary.span(start..start + marked.len_utf8());
+        let source: String = excerpt.chars().map(visible).collect();
+        let offset = |column: u32| source.chars().take(column as usize).map(char::len_utf8).sum();
+        let caret = AnnotationKind::Primary.span(offset(column - 1)..offset(*column));
         let snippet = Snippet::source(source).path(shown(file)).line_start(*line as usize);
         group = group.element(snippet.annotation(caret));
     }
-    output::raw_error(format_args!("{}\n", Renderer::styled().render(&[group])));
+    Renderer::styled().render(&[group]) + "\n"
 }

@@ -236,8 +236,8 @@ pub fn report_with_end(scenario: &Scenario) -> (Report, Option<(usize, usize)>) 
     (report, end)
 }
 
-/// As [`report`], with the step of each of the first failures; the others have none. If the last of these steps
-/// is impossible, also why.
+/// As [`report`], with the step of each of the first failures; the others have none. If the last of these
+/// steps is impossible, also why.
 pub(crate) fn report_with_steps(scenario: &Scenario) -> (Report, Vec<usize>, Option<StepError>) {
     let (mut report, mut steps) = (Report::default(), Vec::new());
     let entry = scenario.entry();

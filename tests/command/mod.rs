@@ -1,7 +1,9 @@
 //! The command line, as people call it.
 
+mod any_input;
 mod bounds;
 mod commands;
+mod conclusions;
 mod designs;
 mod documents;
 mod explore;
@@ -14,8 +16,11 @@ mod node_files;
 mod nodes;
 #[cfg(feature = "parallel")]
 mod parallel;
+mod readability;
 mod tasks;
 mod why;
+#[cfg(target_os = "linux")]
+mod writer;
 
 /// Sends Ctrl-C to a process, by the shell's `kill`: a minimal system has no program of that name.
 #[cfg(target_os = "linux")]

@@ -30,19 +30,37 @@ pub fn ends(code: i32, arguments: &[&str], input: Option<&str>) -> String {
     String::from_utf8(output.stdout).unwrap()
 }
 
-/// The one line on standard error of a command that must find its input bad, without its pointer to the
-/// manual (tests/manual/command.test.mjs).
+/// The one error of a command that must find its input bad, in the form of [`concise`].
 pub fn complains(arguments: &[&str], input: &[u8]) -> String {
     let output = playground(arguments, Some(input));
     let errors = String::from_utf8(output.stderr).unwrap();
     assert_eq!(output.status.code(), Some(2), "{arguments:?}: {errors}");
     assert_eq!(String::from_utf8(output.stdout).unwrap(), "", "{arguments:?}");
+    let errors = concise(&errors);
     assert_eq!(errors.lines().count(), 1, "{arguments:?}: {errors}");
-    assert!(errors.starts_with("error: ") && errors.ends_with('\n'), "{errors:?}");
-    match errors.split_once(" (help: `consensus-playground manual ") {
-        Some((message, _)) => format!("{message}\n"),
-        None => errors,
+    assert!(errors.starts_with("error: "), "{errors:?}");
+    errors
+}
+
+/// Output with each diagnostic on one line, as `error: FILE:LINE:COLUMN: message`, and without the pointer to
+/// the manual.
+pub fn concise(output: &str) -> String {
+    let mut lines: Vec<String> = Vec::new();
+    for line in output.lines().filter(|line| !line.starts_with("help: ")) {
+        let gutter = line.trim_start_matches(|c: char| c == ' ' || c.is_ascii_digit());
+        if let (Some(position), Some(title)) = (gutter.strip_prefix("--> "), lines.last_mut()) {
+            *title = title.replacen(": ", &format!(": {position}: "), 1);
+        } else if !gutter.starts_with('|') {
+            lines.push(line.to_owned());
+        }
     }
+    lines
+        .into_iter()
+        .map(|line| {
+            line + "
+"
+        })
+        .collect()
 }
 
 /// One object on one line.

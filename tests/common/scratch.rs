@@ -31,6 +31,50 @@ impl Drop for Scratch {
     }
 }
 
+/// A folder that is gone when it is dropped.
+pub struct Folder(PathBuf);
+
+impl Folder {
+    /// A folder with these files, each by its relative path.
+    pub fn with(files: &[(&str, &str)]) -> Folder {
+        let folder = Folder(unused_path("folder"));
+        std::fs::create_dir(&folder.0).unwrap();
+        for (name, content) in files {
+            let path = folder.0.join(name);
+            std::fs::create_dir_all(path.parent().unwrap()).unwrap();
+            std::fs::write(path, content).unwrap();
+        }
+        folder
+    }
+
+    pub fn path(&self, name: &str) -> String {
+        self.0.join(name).to_str().unwrap().to_owned()
+    }
+
+    pub fn read(&self, name: &str) -> String {
+        std::fs::read_to_string(self.0.join(name)).unwrap()
+    }
+
+    /// The exit status, standard output and standard error of a line for `sh`, in which `$P` is the binary.
+    #[cfg(unix)]
+    pub fn shell(&self, line: &str) -> (i32, String, String) {
+        let mut shell = std::process::Command::new("sh");
+        shell
+            .args(["-c", line])
+            .current_dir(&self.0)
+            .env("P", env!("CARGO_BIN_EXE_consensus-playground"));
+        let output = shell.output().unwrap();
+        let text = |bytes| String::from_utf8(bytes).unwrap();
+        (output.status.code().unwrap(), text(output.stdout), text(output.stderr))
+    }
+}
+
+impl Drop for Folder {
+    fn drop(&mut self) {
+        let _ = std::fs::remove_dir_all(&self.0);
+    }
+}
+
 #[test]
 fn two_files_of_one_name_do_not_meet() {
     let kept = Scratch::new("same.txt", b"kept");

@@ -2,6 +2,8 @@
 
 use std::fmt;
 
+use crate::Kind;
+
 /// Bad input, or an output that cannot be written.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
@@ -10,6 +12,8 @@ pub struct Diagnostic {
     pub message: String,
     /// The position of the fault.
     pub position: Option<Box<Position>>,
+    /// The kind of the faulty input.
+    pub kind: Option<Kind>,
 }
 
 /// A position in a file.
@@ -29,7 +33,7 @@ pub struct Position {
 impl Diagnostic {
     /// An error without a position.
     pub fn new(message: impl Into<String>) -> Self {
-        Diagnostic { message: message.into(), position: None }
+        Diagnostic { message: message.into(), position: None, kind: None }
     }
 
     /// Places the error in the file with this text. Column 0 stands for the first word of the line.
@@ -60,3 +64,24 @@ impl fmt::Display for Diagnostic {
 }
 
 impl std::error::Error for Diagnostic {}
+
+impl Kind {
+    /// The message for an input of this kind where something else was expected, with the command that reads
+    /// it.
+    pub fn refusal(self, expected: &str) -> String {
+        let found = format!("expected {expected}, found {}", self.description());
+        let command = match self {
+            Kind::Task | Kind::Chapter | Kind::Document => "check",
+            Kind::History | Kind::ForeignHistory => "history",
+            Kind::Recording | Kind::ForeignRecording => "trace",
+            Kind::Scenario
+            | Kind::Source
+            | Kind::Module
+            | Kind::Export
+            | Kind::Replay
+            | Kind::Link => "run",
+            Kind::Report | Kind::Picture | Kind::Unknown => return found,
+        };
+        format!("{found}; `consensus-playground {command}` reads it")
+    }
+}

@@ -1,14 +1,20 @@
 //! The built-in manual: the command that opens it, and the page that an error points to.
 
 use clap::Args;
+use files::Kind;
 
 use crate::cli::server::site::Site;
-use crate::cli::{Diagnostic, Ending, names, server};
+use crate::cli::{Diagnostic, Ending, server, suggest};
 
 /// The manual's folder on the built-in server.
 const FOLDER: &str = "pkg/manual/";
 
+const AFTER_HELP: &str = "\
+Examples:
+  consensus-playground manual protocols/raft";
+
 #[derive(Args)]
+#[command(after_help = AFTER_HELP)]
 pub struct ManualArguments {
     /// The page to open, such as scenarios or protocols/raft.
     #[arg(default_value = "index")]
@@ -19,12 +25,12 @@ pub struct ManualArguments {
 }
 
 /// Serves the manual on a free port, since the playground may be running already.
-pub fn open(arguments: &ManualArguments) -> Result<Ending, Diagnostic> {
+pub fn execute(arguments: &ManualArguments) -> Result<Ending, Diagnostic> {
     let site = Site::new();
     let pages = pages(&site);
     let name = arguments.page.as_str();
     if !pages.contains(&name) {
-        let hint = match names::near(name, &pages) {
+        let hint = match suggest::closest(name, &pages) {
             Some(page) => format!("did you mean {page}?"),
             None => "expected one like scenarios, or no name for the first page".to_owned(),
         };
@@ -38,35 +44,35 @@ fn pages(site: &Site) -> Vec<&str> {
 }
 
 /// The page for an error in a file of this kind, whichever command read it.
-const OF_FILES: [(&str, &str); 4] = [
-    (".py:", "writing-protocols"),
-    (".wasm:", "modules"),
-    (".md:", "embedding"),
-    (".txt:", "scenarios"),
+const OF_FILES: [(Kind, &str); 6] = [
+    (Kind::Source, "writing-protocols"),
+    (Kind::Task, "tasks"),
+    (Kind::Module, "modules"),
+    (Kind::Document, "embedding"),
+    (Kind::Scenario, "scenarios"),
+    (Kind::Link, "sharing"),
 ];
 
-/// The page for any other error of a command, and whether the command reads those kinds of files.
-const OF_COMMANDS: [(&str, &str, bool); 12] = [
-    ("run", "scenarios", true),
-    ("link", "scenarios", true),
-    ("check", "command-line", true),
-    ("show", "sharing", true),
-    ("explore", "exploring", true),
-    ("sweep", "sweeping", true),
-    ("why", "why", true),
-    ("list", "protocols", false),
-    ("history", "histories", false),
-    ("nodes", "programs", false),
-    ("test", "programs", false),
-    ("trace", "programs", false),
+/// The page for any other error of a command.
+const OF_COMMANDS: [(&str, &str); 12] = [
+    ("run", "scenarios"),
+    ("link", "scenarios"),
+    ("check", "command-line"),
+    ("show", "sharing"),
+    ("explore", "exploring"),
+    ("sweep", "sweeping"),
+    ("why", "why"),
+    ("list", "protocols"),
+    ("history", "histories"),
+    ("nodes", "programs"),
+    ("test", "programs"),
+    ("trace", "programs"),
 ];
 
-/// The end of an error message, which names the page to read. An error in a file starts with `FILE:`.
-pub fn pointer(command: &str, message: &str) -> Option<String> {
-    let (_, usual, reads_files) = OF_COMMANDS.iter().find(|(name, ..)| *name == command)?;
-    let of_file = OF_FILES.iter().find(|(ending, _)| *reads_files && message.contains(ending));
-    let page = of_file.map_or(usual, |(_, page)| page);
-    Some(format!(" (help: `consensus-playground manual {page}`)"))
+/// The page to read after an error of a command, given the kind of the input that it could not read.
+pub fn page_for(command: &str, unreadable: Option<Kind>) -> Option<&'static str> {
+    let of_file = OF_FILES.iter().find(|(kind, _)| Some(*kind) == unreadable).map(|it| it.1);
+    of_file.or_else(|| Some(OF_COMMANDS.iter().find(|(name, _)| *name == command)?.1))
 }
 
 #[cfg(test)]

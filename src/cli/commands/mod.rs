@@ -1,12 +1,93 @@
-//! One module for each command.
+//! One module for each command. Each has its arguments and a function `execute`.
 
-pub(super) mod check;
-pub(super) mod explore;
-pub(super) mod history;
-pub(super) mod manual;
-pub(super) mod nodes;
-pub(super) mod run;
-pub(super) mod sweep;
-pub(super) mod test;
-pub(super) mod trace;
-pub(super) mod why;
+mod check;
+pub mod completions;
+mod explore;
+mod history;
+mod link;
+mod list;
+pub mod manual;
+mod nodes;
+mod run;
+pub mod serve;
+mod show;
+mod sweep;
+mod test;
+mod trace;
+mod why;
+
+use clap::Subcommand;
+
+use super::{Diagnostic, Ending};
+
+#[derive(Subcommand)]
+pub enum Command {
+    /// Serve the page (the default command).
+    ///
+    /// Idle connections are closed after a minute.
+    Serve(serve::ServeArguments),
+    /// Open the manual in the browser.
+    ///
+    /// The manual is built in, and is served until Ctrl-C.
+    Manual(manual::ManualArguments),
+    /// List the built-in scenarios.
+    List(list::ListArguments),
+    /// Run a scenario and print what happens.
+    Run(run::RunArguments),
+    /// Print the share link of a run.
+    Link(link::LinkArguments),
+    /// Print a run as the text of a scenario.
+    Show(show::ShowArguments),
+    /// Check documents, scenarios, source code, tasks or folders.
+    Check(check::CheckArguments),
+    /// Test a protocol with random faults.
+    ///
+    /// Each seed gives two runs. The first has random faults; after they are repaired, every client must get
+    /// an answer. In the second the network is slow and unreliable, and clients retry early. An even seed
+    /// adds a third, with the lost disks and clock skew that the protocol tolerates. All histories must
+    /// satisfy the protocol's consistency model. Nodes and settings vary with the seed, unless a scenario or
+    /// an option gives them.
+    Sweep(sweep::SweepArguments),
+    /// Search all runs within a budget for a counterexample.
+    Explore(Box<explore::ExploreArguments>),
+    /// Explain the violation in a run.
+    ///
+    /// A long run is first reduced to a short one that fails in the same way. From each step, random futures
+    /// are run, and the share that ends in the violation shows when the run was lost. A share of 100% is a
+    /// sample, not a proof.
+    Why(why::WhyArguments),
+    /// Check recorded client histories against consistency models.
+    History(history::HistoryArguments),
+    /// Run your own programs as nodes, and check their answers.
+    #[command(after_help = programs::command::ENDS)]
+    Nodes(Box<programs::command::NodesArguments>),
+    /// Like `nodes`, with Maelstrom's options and defaults.
+    #[command(after_help = programs::command::TEST_ENDS)]
+    Test(Box<programs::command::TestArguments>),
+    /// Print a recording, a trace of etcd/raft or CCF, or a ShiViz log.
+    Trace(programs::command::TraceArguments),
+    /// Print a completion script for a shell.
+    Completions(completions::CompletionsArguments),
+}
+
+impl Command {
+    pub fn execute(&self) -> Result<Ending, Diagnostic> {
+        match self {
+            Command::Serve(arguments) => serve::execute(arguments),
+            Command::Manual(arguments) => manual::execute(arguments),
+            Command::List(arguments) => list::execute(arguments),
+            Command::Run(arguments) => run::execute(arguments),
+            Command::Link(arguments) => link::execute(arguments),
+            Command::Show(arguments) => show::execute(arguments),
+            Command::Check(arguments) => check::execute(arguments),
+            Command::Sweep(arguments) => sweep::execute(arguments),
+            Command::Explore(arguments) => explore::execute(arguments),
+            Command::Why(arguments) => why::execute(arguments),
+            Command::History(arguments) => history::execute(arguments),
+            Command::Nodes(arguments) => nodes::execute(arguments),
+            Command::Test(arguments) => test::execute(arguments),
+            Command::Trace(arguments) => trace::execute(arguments),
+            Command::Completions(arguments) => completions::execute(arguments),
+        }
+    }
+}

@@ -1,179 +1,124 @@
-//! `run`, `link` and `show`: a scenario in and out.
+//! `run`: one run, with its transcript and its verdict.
 
-use std::path::Path;
+use std::path::PathBuf;
 
-use consensus_playground::experiments::actions;
+use clap::Args;
+use consensus_playground::check::{REPRODUCED, Replay};
 use consensus_playground::history::from_world;
-use consensus_playground::model::command::Command;
-use consensus_playground::model::ids::NodeId;
-use consensus_playground::scenario::link::{self, Link};
-use consensus_playground::scenario::{Scenario, Step, text, transcript};
-use consensus_playground::timeline::{BranchId, Moment, Timeline};
+use consensus_playground::timeline::BranchId;
 use consistency::history_files;
+use files::Kind;
 use serde_json::json;
+use stdx::conclusion::Outcome;
 
-use super::check::{self, Verdict};
-use crate::cli::{Diagnostic, Ending, input, say};
+use super::check::{TIME_LIMIT, quick_test};
+use crate::cli::input::Run;
+use crate::cli::options::RunOptions;
+use crate::cli::{Diagnostic, Ending, output, report, say};
 
-/// Runs a scenario from a file or a link and prints its transcript.
-pub fn run(
-    file: Option<&Path>,
-    link: Option<&str>,
-    as_json: bool,
-    as_mermaid: bool,
-    history: Option<&Path>,
-) -> Result<Ending, Diagnostic> {
-    let ((scenario, lines), recorded) = match (file, link) {
-        (Some(file), _) => (played_with_lines(file)?, None),
-        (None, Some(link)) => {
-            let Link { scenario, recorded } = decode(link)?;
-            ((scenario, Vec::new()), recorded)
+const AFTER_HELP: &str = "\
+Examples:
+  consensus-playground run raft/figure-8
+  consensus-playground run raft/leader-election --without pre-vote --quiet
+  consensus-playground run 'http://127.0.0.1:8080/#v1.…'
+
+Exit status:
+  0  holds, or a violation was reproduced as the scenario expects
+  1  violated, or a limit of the simulator ended the run
+  2  bad input
+  3  inconclusive";
+
+#[derive(Args)]
+#[command(after_help = AFTER_HELP)]
+pub struct RunArguments {
+    #[command(flatten)]
+    run: RunOptions,
+    /// Print one JSON object instead of text.
+    #[arg(long, help_heading = output::HEADING)]
+    json: bool,
+    /// Print a Mermaid sequence diagram instead of text.
+    #[arg(long, conflicts_with = "json", help_heading = output::HEADING)]
+    mermaid: bool,
+    /// Write the client history as JSON lines.
+    #[arg(long, value_name = "FILE", help_heading = output::HEADING)]
+    history: Option<PathBuf>,
+}
+
+pub fn execute(arguments: &RunArguments) -> Result<Ending, Diagnostic> {
+    let history_file =
+        arguments.run.reserve("--history", arguments.history.as_deref(), Kind::History)?;
+    let run = arguments.run.read()?;
+    if let Some(file) = history_file {
+        file.replace(history(&run)?)?;
+    }
+    let scenario = run.playable();
+    let replay = Replay::of(&scenario, run.recorded.as_ref());
+    let mut failures: Vec<Diagnostic> = replay
+        .failures()
+        .map(|(step, failure)| run.at_step(step, &failure.reasons()[0].text))
+        .collect();
+    // Two seconds without requests say nothing about liveness or consistency.
+    let (conclusion, mut notes) = match run.is_protocol && failures.is_empty() {
+        true => {
+            let test = quick_test(&run, &arguments.run.cluster, TIME_LIMIT);
+            (test.conclusion, test.notes)
         }
-        (None, None) => return Err(Diagnostic::new("expected a file or --link".to_owned())),
+        false => (replay.conclusion(), Vec::new()),
     };
-    if let Some(history) = history {
-        write_history(&scenario, history)?;
-    }
-    let (mut report, end) = transcript::report_with_end(&scenario);
-    if let Some((step, failure)) = end {
-        if let Some(line) = lines.get(step) {
-            report.failures[failure] += &format!(", in line {line}");
-        }
-    } else if let Some(recorded) = &recorded
-        && let Ok(timeline) = Timeline::open(scenario.clone())
-    {
-        report.failures.extend(timeline.divergence(recorded));
-    }
-    let (mut notes, mut undecided) = (Vec::new(), Vec::new());
-    if file.is_some_and(input::is_program) && report.failures.is_empty() {
-        // Two seconds without requests say nothing about liveness or a guarantee.
-        let source = Scenario { steps: Vec::new(), ..scenario.clone() };
-        for (message, verdict) in check::source::properties(&source, check::TIME_LIMIT) {
-            undecided.extend((verdict == Verdict::Undecided).then(|| message.clone()));
-            match verdict {
-                Verdict::Passed | Verdict::Undecided => notes.push(message),
-                _ => report.failures.push(message),
+    let mut undecided = Vec::new();
+    if failures.is_empty() {
+        for reason in conclusion.reasons().iter().cloned() {
+            match conclusion.outcome() {
+                Outcome::Holds => {}
+                Outcome::Violated if reason.kind == REPRODUCED => notes.push(reason.text),
+                Outcome::Violated => failures.push(reason.text.into()),
+                _ => undecided.push(reason.text),
             }
         }
-        report.lines.extend(notes.iter().cloned());
     }
-    if as_json {
-        let value = json!({
+    notes.extend(undecided.iter().filter(|text| *text != conclusion.summary()).cloned());
+    let transcript = replay.report();
+    if arguments.json {
+        let notes = notes.iter().filter(|_| run.is_protocol).map(|note| format!("note: {note}"));
+        let object = json!({
             "title": scenario.name(),
             "protocol": scenario.sheet().id,
-            "actions": report.actions,
-            "fingerprint": format!("{:016x}", report.fingerprint),
-            "expectations": report.expectations,
-            "failures": report.failures,
+            "actions": transcript.actions,
+            "fingerprint": format!("{:016x}", transcript.fingerprint),
+            "expectations": transcript.expectations,
+            "failures": failures.iter().map(with_line).collect::<Vec<_>>(),
             "undecided": undecided,
-            "transcript": report.lines,
+            "transcript": transcript.lines.iter().cloned().chain(notes).collect::<Vec<_>>(),
         });
-        say!("{value}");
-    } else if as_mermaid {
-        let timeline =
-            Timeline::open(scenario).map_err(|error| Diagnostic::new(error.to_string()))?;
-        timeline.mermaid(BranchId(0), &mut |note| note).iter().for_each(|line| say!("{line}"));
-        notes.iter().for_each(|note| say!("    %% {note}"));
-        report.failures.iter().for_each(|failure| say!("    %% FAILED {failure}"));
+        report::json(object, Some(&conclusion));
+    } else if arguments.mermaid {
+        run.timeline()?
+            .mermaid(BranchId(0), &mut |note| note)
+            .iter()
+            .for_each(|line| say!("{line}"));
+        if run.is_protocol {
+            notes.iter().for_each(|note| say!("    %% note: {note}"));
+            say!("    %% {conclusion}");
+        }
+        failures.iter().for_each(|failure| say!("    %% FAILED {}", with_line(failure)));
     } else {
-        // Some hold an empty line before their own.
-        for line in report.lines.iter().flat_map(|line| line.split('\n')) {
-            say!("{line}");
-        }
-        match report.failures.len() {
-            0 if !undecided.is_empty() => say!("= no verdict"),
-            0 if scenario.steps.contains(&Step::Act(Command::Loop.at(NodeId(0)))) => {
-                say!("= replayed as expected; `explore` decides liveness")
-            }
-            0 => say!("= all held: {} expectations", report.expectations),
-            _ => {
-                for failure in &report.failures {
-                    say!("= FAILED {failure}");
-                }
-            }
-        }
+        report::transcript(&transcript.lines);
+        notes.iter().for_each(|note| report::note(note));
+        failures.iter().for_each(report::failure);
     }
-    Ok(check::ending(report.failures.len(), undecided.len()))
+    Ok(Ending::Concluded(conclusion))
 }
 
-/// The default length of a protocol's run, in milliseconds.
-const PLAY_MS: u32 = 2_000;
-
-/// Reads a scenario; of a protocol's text alone, one in which it runs for a while.
-pub fn played(file: &Path) -> Result<Scenario, Diagnostic> {
-    played_with_lines(file).map(|(scenario, _)| scenario)
+fn with_line(failure: &Diagnostic) -> String {
+    match &failure.position {
+        Some(position) => format!("{}, in line {}", failure.message, position.line),
+        None => failure.message.clone(),
+    }
 }
 
-/// As [`played`], with the line of each step that the file has.
-fn played_with_lines(file: &Path) -> Result<(Scenario, Vec<u32>), Diagnostic> {
-    let (scenario, lines) = input::scenario_with_lines(file)?;
-    Ok((if input::is_program(file) { for_a_while(scenario) } else { scenario }, lines))
-}
-
-/// The scenario of a protocol's text alone, in which the protocol runs.
-pub fn for_a_while(scenario: Scenario) -> Scenario {
-    actions::played_for(scenario, PLAY_MS)
-}
-
-/// Writes what the clients of a scenario's run saw.
-fn write_history(scenario: &Scenario, file: &Path) -> Result<(), Diagnostic> {
-    let bad =
-        |error: &dyn std::fmt::Display| Diagnostic::new(format!("{}: {error}", file.display()));
-    let timeline = Timeline::open(scenario.clone()).map_err(|error| bad(&error))?;
+fn history(run: &Run) -> Result<String, Diagnostic> {
+    let timeline = run.timeline()?;
     let end = timeline.world_at(BranchId(0), timeline.length(BranchId(0)));
-    let (history, object) = from_world(&end).map_err(|error| bad(&error))?;
-    std::fs::write(file, history_files::write(&history, object)).map_err(|error| bad(&error))
-}
-
-/// Prints the link of a scenario's run.
-pub fn link(file: &Path, as_json: bool) -> Result<Ending, Diagnostic> {
-    let scenario = played(file)?;
-    let link = encode(scenario, file)?;
-    if as_json {
-        say!("{}", json!({ "link": link, "characters": link.len() }));
-    } else {
-        say!("#{link}");
-    }
-    Ok(Ending::Held)
-}
-
-fn encode(scenario: Scenario, file: &Path) -> Result<String, Diagnostic> {
-    let timeline = Timeline::open(scenario.clone())
-        .map_err(|error| Diagnostic::new(format!("{}: {error}", file.display())))?;
-    let end = Moment { branch: BranchId(0), index: timeline.length(BranchId(0)) };
-    let recorded = Some(timeline.record(end));
-    let link = link::encode(&Link { scenario, recorded });
-    let most = consensus_playground::scenario::bounds::LINK_CHARS_MAX;
-    if link.len() > most {
-        let found = link.len();
-        return Err(Diagnostic::new(format!(
-            "{}: its link would have {found} characters, at most {most} are allowed",
-            file.display()
-        )));
-    }
-    Ok(link)
-}
-
-/// Prints the text of a link.
-pub fn show(source: &str, as_json: bool) -> Result<Ending, Diagnostic> {
-    let Link { scenario, recorded } = decode(source)?;
-    let printed = text::print(&scenario);
-    if as_json {
-        let recorded = recorded.map(|recorded| {
-            json!({
-                "actions": recorded.actions,
-                "fingerprint": format!("{:016x}", recorded.fingerprint),
-            })
-        });
-        say!("{}", json!({ "scenario": printed, "recorded": recorded }));
-    } else {
-        for line in printed.trim_end().split('\n') {
-            say!("{line}");
-        }
-    }
-    Ok(Ending::Held)
-}
-
-pub fn decode(source: &str) -> Result<Link, Diagnostic> {
-    link::decode(source).map_err(|error| Diagnostic::new(format!("the link: {error}")))
+    let (history, object) = from_world(&end).map_err(|why| format!("--history: {why}"))?;
+    Ok(history_files::write(&history, object))
 }

@@ -1,54 +1,47 @@
-//! `sweep`: many seeds, each a run through random faults and one through a plain day; a failure prints the
-//! line that replays it.
+//! `sweep`: random runs with faults, and a link for each seed that fails.
 
-use std::path::Path;
 use std::sync::atomic::Ordering;
 
 use clap::Args;
-use consensus_playground::experiments::sweep::{Sweep, SweepRun};
-use consensus_playground::model::ids::RuleId;
-use consensus_playground::protocols;
-use consensus_playground::scenario::Scenario;
+use consensus_playground::experiments::sweep::{self, Sweep, SweepRun};
+use consensus_playground::scenario::default_config;
 use consensus_playground::scenario::link::{self, Link};
 use serde_json::json;
+use stdx::conclusion::{Findings, INTERRUPTED};
+use stdx::wording::counted;
 
-use crate::cli::caveats;
+use crate::cli::options::RunOptions;
 use crate::cli::progress::{ProgressLine, listen};
-use crate::cli::{Diagnostic, Ending, input, say};
+use crate::cli::{Diagnostic, Ending, modules, output, report, say};
 
-/// The end of `sweep --help`.
-pub const ENDS: &str = "Each seed gives two runs. The first has random faults; after they are \
-    repaired, every client must get an answer. In the second no node or link fails, but the network is \
-    slow and unreliable, and clients retry early. \
-    An even seed adds a third, with the lost disks and clock skew that the protocol \
-    tolerates. All histories must satisfy the protocol's consistency model. The protocol's \
-    settings vary with the seed.\n\n\
-    A rule may be necessary even if no seed fails without it, because a sweep tries only random runs. \
-    `explore PROTOCOL --counterexample RULE` finds the run that the rule prevents. \
-    docs/sweeping.md lists the rules that sweeps miss.\n\n\
-    It ends with 0 if all held, 1 if a seed failed, 2 for bad input, and 3 if none failed, but Ctrl-C was \
-    pressed before the last seed or something declared was not checked.";
+const AFTER_HELP: &str = "\
+Examples:
+  consensus-playground sweep raft --without session-dedup
+  consensus-playground sweep raft --nodes 3 --set reads=lease --seeds 1..50
 
-/// The arguments of `sweep`.
+Exit status:
+  0  holds
+  1  violated: a seed failed
+  2  bad input
+  3  inconclusive: a limit or Ctrl-C, or something declared was not checked";
+
 #[derive(Args)]
+#[command(after_help = AFTER_HELP)]
 pub struct SweepArguments {
-    /// The name of a protocol or an example, such as raft or kafka, or a file: election.py, node.wasm.
-    protocol: String,
-    /// The seeds, such as 1..200; both ends are included.
-    #[arg(long, default_value = "1..200")]
+    #[command(flatten)]
+    run: RunOptions,
+    /// The seeds; both ends are included.
+    #[arg(long, alias = "seed", default_value = "1..200", value_name = "RANGE")]
     seeds: String,
-    /// Rules to switch off.
-    #[arg(long, value_name = "RULE")]
-    without: Vec<String>,
     /// Print one JSON object instead of text.
-    #[arg(long)]
+    #[arg(long, help_heading = output::HEADING)]
     json: bool,
 }
 
 /// The results so far.
 #[derive(Default)]
-struct Found {
-    runs: u64,
+struct Totals {
+    seeds: u64,
     actions: u64,
     answered: usize,
     judged: u64,
@@ -57,9 +50,9 @@ struct Found {
     failures: Vec<(SweepRun, String)>,
 }
 
-impl Found {
+impl Totals {
     fn add(&mut self, run: SweepRun) {
-        self.runs += 1;
+        self.seeds += 1;
         self.actions += run.actions;
         self.answered += run.answered;
         self.judged += u64::from(run.judged);
@@ -72,110 +65,94 @@ impl Found {
     }
 }
 
-/// Sweeps a range of seeds.
-pub fn sweep(arguments: &SweepArguments) -> Result<Ending, Diagnostic> {
-    let SweepArguments { protocol, seeds, without, json } = arguments;
-    let scenario = match protocols::find(protocol)
-        .map(|(place, _)| Scenario::new(place))
-        .or_else(|| input::example(protocol))
-    {
-        Some(scenario) => scenario,
-        None if input::is_program(Path::new(protocol)) => input::scenario(Path::new(protocol))?,
-        None => {
-            let names: Vec<&str> = protocols::REGISTRY.iter().map(protocols::Entry::id).collect();
-            let names = names.join(", ");
-            return Err(format!(
-                "there is no protocol “{protocol}”; expected a file such as election.py or node.wasm, \
-                 raft-rs, or one of: {names}"
-            )
-            .into());
-        }
-    };
-    let sheet = scenario.sheet();
-    let mut rules: Vec<RuleId> = Vec::new();
-    for name in without {
-        let rule = sheet.rule(name).ok_or_else(|| {
-            let names: Vec<&str> = sheet.rules.iter().map(|rule| rule.id).collect();
-            format!("there is no rule “{name}”; expected one of: {}", names.join(", "))
-        })?;
-        rules.push(rule);
+pub fn execute(arguments: &SweepArguments) -> Result<Ending, Diagnostic> {
+    let (run, cluster) = (arguments.run.read()?, &arguments.run.cluster);
+    let (scenario, (first, last)) = (&run.scenario, range(&arguments.seeds)?);
+    let rules_off = sweep::rules_off(scenario);
+    let mut sweep = Sweep::new(scenario, &rules_off);
+    let defaults = default_config(scenario.sheet());
+    if !cluster.set.is_empty() || scenario.config.settings != defaults.settings {
+        sweep.keep_settings();
+    } else if cluster.nodes.is_some() || !run.is_protocol {
+        sweep.keep_nodes();
     }
-    let (first, last) = range(seeds)?;
-    let (mut found, mut told, interrupted) = (Found::default(), ProgressLine::new(), listen());
-    let mut sweep = Sweep::new(&scenario, &rules);
-    for seed in first..=last {
-        if interrupted.load(Ordering::Relaxed) {
-            break;
-        }
-        found.add(sweep.run(seed)?);
-        told.tell(|seconds| {
-            let (done, failed) = (found.runs, found.failures.len());
-            let rate = done as f64 / seconds;
+    let (mut totals, mut progress, interrupted) =
+        (Totals::default(), ProgressLine::new(), listen());
+    for seed in (first..=last).take_while(|_| !interrupted.load(Ordering::Relaxed)) {
+        totals.add(sweep.run(seed)?);
+        progress.tell(|seconds| {
+            let (rate, failed) = (totals.seeds as f64 / seconds, totals.failures.len());
             format!("seed {seed} of {first}..{last}, {failed} failed, {rate:.0} a second")
         });
     }
-    told.wipe();
-    let is_stopped = found.runs <= last - first;
-    let caveats = if found.failures.is_empty() { sweep.caveats() } else { Vec::new() };
-    if *json {
-        let failed: Vec<_> = (found.failures.iter())
+    progress.wipe();
+    let is_stopped = totals.seeds <= last - first;
+    let caveats = if totals.failures.is_empty() { sweep.caveats() } else { Vec::new() };
+    let failures =
+        totals.failures.iter().filter_map(|(run, _)| Some((run.seed, run.failure.as_deref()?)));
+    let mut conclusion = sweep::conclusion(failures, totals.actions, &caveats);
+    if is_stopped && !conclusion.is_violated() {
+        let text =
+            format!("The sweep was stopped by Ctrl-C after {}.", counted(totals.seeds, "seed"));
+        conclusion = Findings::default().gap(INTERRUPTED, text).include(&conclusion).conclude();
+    }
+    if arguments.json {
+        let failures: Vec<_> = (totals.failures.iter())
             .map(|(run, link)| json!({ "seed": run.seed, "why": run.failure, "link": link }))
             .collect();
-        say!(
-            "{}",
-            json!({
-                "protocol": protocol, "seeds": found.runs, "actions": found.actions,
-                "answered": found.answered, "failures": failed, "judged": found.judged,
-                "unjudged": found.unjudged, "stopped": is_stopped, "seconds": told.seconds(),
-                "caveats": caveats,
-            })
-        );
-    } else {
-        // Only built-in protocols have known counterexamples.
-        let option =
-            if protocols::find(protocol).is_none() { "--without" } else { "--counterexample" };
-        tell(protocol, without, option, &found);
-        caveats::print(&caveats);
-        if is_stopped {
-            say!("stopped by Ctrl-C after {} of {} seeds", found.runs, last - first + 1);
-        }
+        let object = json!({
+            "protocol": arguments.run.typed(), "seeds": totals.seeds, "actions": totals.actions,
+            "answered": totals.answered, "failures": failures, "judged": totals.judged,
+            "unjudged": totals.unjudged, "stopped": is_stopped, "seconds": progress.seconds(),
+            "caveats": caveats,
+        });
+        report::json(object, Some(&conclusion));
+        return Ok(Ending::Concluded(conclusion));
     }
-    Ok(match (found.failures.is_empty(), is_stopped) {
-        (false, _) => Ending::Failed,
-        (true, true) => Ending::Limited,
-        (true, false) if caveats::is_inconclusive(&caveats) => Ending::Limited,
-        (true, false) => Ending::Held,
-    })
+    print(&run.name, &totals);
+    if !run.is_protocol {
+        report::note(
+            "Of the scenario, a sweep takes the protocol, `nodes`, `set` and `without`, but no steps.",
+        );
+    }
+    for rule in rules_off.iter().filter(|_| totals.failures.is_empty()) {
+        let (sheet, input) = (scenario.sheet(), arguments.run.typed());
+        let rule = sheet.rules[usize::from(rule.0)].id;
+        // Only built-in protocols are sure to have known counterexamples.
+        let search = match scenario.config.definition {
+            None => format!("{} --counterexample {rule}", sheet.id),
+            Some(_) => format!("{input} --without {rule}"),
+        };
+        report::note(&format!(
+            "No seed needed {rule}, but it may still be necessary: `consensus-playground explore {search}` \
+             looks for the run that it prevents."
+        ));
+    }
+    report::caveats(&caveats, &conclusion);
+    Ok(Ending::Concluded(conclusion))
 }
 
-fn tell(protocol: &str, without: &[String], option: &str, found: &Found) {
-    for (run, link) in &found.failures {
-        say!("seed {}: {}", run.seed, run.failure.as_deref().unwrap_or_default());
-        say!("  replay: {}", crate::cli::modules::replay_command(link));
+fn print(name: &str, totals: &Totals) {
+    for (run, link) in &totals.failures {
+        let why = run.failure.as_deref().unwrap_or_default();
+        output::styled(output::BAD, &format!("seed {}", run.seed), &format!(": {why}"));
+        say!("  replay: {}", modules::replay_command(link));
     }
-    if !found.failures.is_empty() {
-        say!(
+    if !totals.failures.is_empty() {
+        report::note(&format!(
             "`consensus-playground why LINK{}` reduces a failing run and explains it.",
-            crate::cli::modules::options()
-        );
+            modules::options()
+        ));
     }
-    say!(
-        "{protocol}: {} seeds, {} actions, {} operations answered, {} of {} client histories checked, \
-         {} failed",
-        found.runs,
-        found.actions,
-        found.answered,
-        found.judged,
-        found.judged + found.unjudged,
-        found.failures.len()
-    );
-    if found.failures.is_empty() {
-        for rule in without {
-            say!(
-                "No seed needed {rule}, but it may still be necessary: `consensus-playground explore \
-                 {protocol} {option} {rule}` looks for the run that it prevents."
-            );
-        }
+    say!("{name}: {}, {} failed", counted(totals.seeds, "seed"), totals.failures.len());
+    if output::mode().is_verbose {
+        say!(
+            "{}, {} answered, {} of {} checked",
+            counted(totals.actions, "action"),
+            counted(totals.answered, "operation"),
+            totals.judged,
+            counted(totals.judged + totals.unjudged, "client history")
+        );
     }
 }
 

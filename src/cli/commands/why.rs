@@ -1,42 +1,45 @@
 //! `why`: explains the violation of a run.
 
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::sync::atomic::Ordering;
 
 use clap::Args;
 use consensus_playground::scenario::link::{self, Link};
 use consensus_playground::scenario::{Scenario, text};
 use consensus_playground::why::{
-    Analysis, Escape, Events, FUTURES_MAX, Options, RunReport, picture,
+    Analysis, Escape, Events, FUTURES_MAX, Options, Report, RunReport, picture,
 };
-use serde_json::json;
+use files::Kind;
+use serde_json::{Value, json};
+use stdx::conclusion::{Conclusion, INTERRUPTED};
+use stdx::wording::counted;
 
+use crate::cli::modules::replay_command;
+use crate::cli::options::RunOptions;
 use crate::cli::progress::{ProgressLine, listen};
-use crate::cli::{Diagnostic, Ending, commands::run, input, say};
+use crate::cli::{Diagnostic, Ending, output, report, say};
 
-/// The end of `why --help`.
-pub const ENDS: &str = "A long run is first reduced to a short one that fails in the same way. \
-    From each step, random futures are run, and the share that ends in the violation shows when the run \
-    was lost. A share of 100% is a sample, not a proof. docs/why.md has the method.\n\n\
-    It ends with 0 if the violation was explained, 2 for bad input or a run without a violation, and 3 if \
-    Ctrl-C stopped it.";
-
-/// The work between two looks at Ctrl-C.
+/// The units of work between two checks for Ctrl-C.
 const SLICE_WORK: u64 = 1_000_000;
 /// The width of a full bar, in characters.
 const BAR_CHARS: u32 = 10;
+const AFTER_HELP: &str = "\
+Examples:
+  consensus-playground why paxos/late-accept-without-the-rule
+  consensus-playground why '#v1.…' --svg why.svg
 
-/// The arguments of `why`.
+Exit status:
+  0  the violation was explained
+  2  bad input, or a run without a violation
+  3  inconclusive: stopped by Ctrl-C";
+
 #[derive(Args)]
+#[command(after_help = AFTER_HELP)]
 pub struct WhyArguments {
-    /// A failing run: a scenario's file or name, `-` for standard input, or a share link.
-    #[arg(value_name = "SCENARIO|LINK", required_unless_present = "link")]
-    file: Option<String>,
-    /// A share link, as `run` takes it.
-    #[arg(long, conflicts_with = "file")]
-    link: Option<String>,
+    #[command(flatten)]
+    run: RunOptions,
     /// The invariant or consistency model to explain, or `liveness` [default: the first violation].
-    #[arg(long, value_name = "NAME")]
+    #[arg(long, value_name = "NAME", aliases = ["consistency-model", "model"])]
     property: Option<String>,
     /// The random futures of each step; a costly run gets fewer.
     #[arg(long, default_value_t = Options::default().futures)]
@@ -49,100 +52,109 @@ pub struct WhyArguments {
     #[arg(long, value_name = "STEP")]
     escape: Option<u32>,
     /// Write the picture of the first run printed.
-    #[arg(long, value_name = "FILE")]
+    #[arg(long, value_name = "FILE", help_heading = output::HEADING)]
     svg: Option<PathBuf>,
     /// Print one JSON object instead of text.
-    #[arg(long)]
+    #[arg(long, help_heading = output::HEADING)]
     json: bool,
 }
 
-/// Explains a violation.
-pub fn why(arguments: &WhyArguments) -> Result<Ending, Diagnostic> {
-    let name = arguments.file.as_deref().or(arguments.link.as_deref()).unwrap_or_default();
-    let is_link = arguments.link.is_some()
-        || (!input::is_scenario(Path::new(name))
-            && (name.trim_start().starts_with("v1.") || name.contains('#')));
-    let (scenario, place) = match is_link {
-        true => (run::decode(name)?.scenario, "the link"),
-        false => (run::played(Path::new(name))?, name),
-    };
+pub fn execute(arguments: &WhyArguments) -> Result<Ending, Diagnostic> {
+    let svg_file = arguments.run.reserve("--svg", arguments.svg.as_deref(), Kind::Picture)?;
+    let run = arguments.run.read()?;
     let mut options = Options::default();
     (options.futures, options.seed) = (arguments.futures, arguments.seed);
-    let analysis = Analysis::new(&scenario, arguments.property.as_deref(), options);
-    let mut analysis = analysis.map_err(|error| format!("{place}: {error}"))?;
+    let mut analysis = Analysis::new(&run.playable(), arguments.property.as_deref(), options)
+        .map_err(|error| {
+            run.timeline().err().unwrap_or_else(|| format!("{}: {error}", run.name).into())
+        })?;
     let is_done = finish(&mut analysis);
-    let (report, mut escape) = (analysis.report(), None);
-    if let Some(first) = report.runs.first() {
-        if let Some(step) = arguments.escape.filter(|step| !(1..=first.length).contains(step)) {
-            return Err(format!(
-                "--escape: expected a step from 1 to {}, found {step}",
-                first.length
-            )
-            .into());
-        }
-        let largest = first.jumps.iter().max_by_key(|jump| jump.after - jump.before);
-        escape = analysis
-            .escape(0, arguments.escape.or(largest.map(|jump| jump.step)).unwrap_or(first.length));
-        if let Some(file) = &arguments.svg {
-            let svg = picture::svg(first, analysis.events(0));
-            std::fs::write(file, svg).map_err(|error| format!("{}: {error}", file.display()))?;
-        }
-    } else if let Some(file) = &arguments.svg {
-        eprintln!("{}: not written, since there is no curve yet", file.display());
+    let results = analysis.report();
+    let escape = match results.runs.first() {
+        Some(first) => closest_escape(&analysis, first, arguments.escape)?,
+        None => None,
+    };
+    let conclusion = match is_done {
+        true => analysis.conclusion(),
+        false => Conclusion::inconclusive(
+            INTERRUPTED,
+            format!("The analysis was stopped by Ctrl-C while {}.", results.phase),
+        ),
+    };
+    match arguments.json {
+        true => report::json(to_json(&analysis, &results, escape), Some(&conclusion)),
+        false => print(&analysis, &results, escape),
     }
-    let escape_link =
-        |escape: &Escape| text::parse(&escape.text).map(link_of).map_err(|error| error.to_string());
-    let escape_link = escape.as_ref().map(escape_link).transpose()?;
-    if arguments.json {
-        let mut value = json!(report);
-        for place in 0..report.runs.len() {
-            value["runs"][place]["events"] = json!(analysis.events(place));
-            value["runs"][place]["link"] = json!(link_of(analysis.scenario(place).clone()));
-        }
-        value["escape"] = json!(escape);
-        if let Some(link) = escape_link {
-            value["escape"]["link"] = json!(link);
-        }
-        say!("{value}");
-    } else {
-        for (place, run) in report.runs.iter().enumerate() {
-            if report.runs.len() > 1 {
-                say!(
-                    "== The {} run: {} steps",
-                    if run.is_reduced { "reduced" } else { "whole" },
-                    run.length
-                );
-            }
-            print_run(run, analysis.events(place), place == 0);
-            if run.is_reduced {
-                say!(
-                    "Replay: {}",
-                    crate::cli::modules::replay_command(link_of(analysis.scenario(place).clone()))
-                );
-            }
-            match escape.as_ref().zip(escape_link.as_ref()) {
-                _ if place > 0 => {}
-                Some((escape, link)) => {
-                    say!("Closest escape: {}", escape.summary);
-                    say!("  replay: {}", crate::cli::modules::replay_command(link));
-                }
-                None => say!("No future that escapes was found."),
-            }
-            say!("");
-        }
-        if !is_done {
-            say!("stopped by Ctrl-C while {}", report.phase);
-        }
+    match (svg_file, results.runs.first()) {
+        (Some(file), Some(first)) => file.replace(picture::svg(first, analysis.events(0)))?,
+        (Some(_), None) => report::warning("--svg: not written, since there is no curve yet"),
+        (None, _) => {}
     }
-    Ok(if is_done { Ending::Held } else { Ending::Limited })
+    Ok(Ending::Concluded(conclusion))
+}
+
+/// The closest escape from a step of the first run, and its link.
+fn closest_escape(
+    analysis: &Analysis,
+    first: &RunReport,
+    step: Option<u32>,
+) -> Result<Option<(Escape, String)>, Diagnostic> {
+    let length = first.length;
+    if let Some(step) = step.filter(|step| !(1..=length).contains(step)) {
+        return Err(format!("--escape: expected a step from 1 to {length}, found {step}").into());
+    }
+    let largest = first.jumps.iter().max_by_key(|jump| jump.after - jump.before);
+    let step = step.or(largest.map(|jump| jump.step)).unwrap_or(length);
+    let Some(escape) = analysis.escape(0, step) else { return Ok(None) };
+    let link = link_of(text::parse(&escape.text).map_err(|error| error.to_string())?);
+    Ok(Some((escape, link)))
+}
+
+fn to_json(analysis: &Analysis, results: &Report, escape: Option<(Escape, String)>) -> Value {
+    let mut object = json!(results);
+    for index in 0..results.runs.len() {
+        object["runs"][index]["events"] = json!(analysis.events(index));
+        object["runs"][index]["link"] = json!(link_of(analysis.scenario(index).clone()));
+    }
+    object["escape"] = Value::Null;
+    if let Some((escape, link)) = escape {
+        object["escape"] = json!(escape);
+        object["escape"]["link"] = json!(link);
+    }
+    object
+}
+
+fn print(analysis: &Analysis, results: &Report, escape: Option<(Escape, String)>) {
+    for (index, run) in results.runs.iter().enumerate() {
+        if results.runs.len() > 1 {
+            say!(
+                "== The {} run: {}",
+                if run.is_reduced { "reduced" } else { "whole" },
+                counted(run.length, "step")
+            );
+        }
+        print_run(run, analysis.events(index), index == 0);
+        if run.is_reduced {
+            say!("Replay: {}", replay_command(link_of(analysis.scenario(index).clone())));
+        }
+        match &escape {
+            _ if index > 0 => {}
+            Some((escape, link)) => {
+                say!("Closest escape: {}", escape.summary);
+                say!("  replay: {}", replay_command(link));
+            }
+            None => say!("No future that escapes was found."),
+        }
+        say!("");
+    }
 }
 
 /// False if Ctrl-C came first.
 fn finish(analysis: &mut Analysis) -> bool {
-    let (mut told, interrupted, mut is_done) = (ProgressLine::new(), listen(), false);
+    let (mut progress, interrupted, mut is_done) = (ProgressLine::new(), listen(), false);
     while !is_done && !interrupted.load(Ordering::Relaxed) {
         is_done = analysis.advance(SLICE_WORK);
-        told.tell(|_| {
+        progress.tell(|_| {
             let report = analysis.report();
             match report.runs.first() {
                 Some(run) => format!("{}: {}", report.phase, run.sample),
@@ -150,7 +162,7 @@ fn finish(analysis: &mut Analysis) -> bool {
             }
         });
     }
-    told.wipe();
+    progress.wipe();
     is_done
 }
 

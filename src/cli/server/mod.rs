@@ -19,7 +19,7 @@ use tokio::net::TcpListener;
 
 use self::connection::Patient;
 use self::site::{HEADERS, Site, allows_gzip, policy};
-use crate::cli::{Diagnostic, Ending};
+use crate::cli::{Diagnostic, Ending, report, say};
 
 /// The longest time that a connection may lie idle. `serve --help` says it, too.
 const IDLE: Duration = Duration::from_secs(60);
@@ -37,7 +37,7 @@ pub fn serve(site: Site, port: u16, page: &str, open: bool) -> Result<Ending, Di
         .context("could not start the server")
         .and_then(|runtime| runtime.block_on(listen(site, port, page, open)))
         .map_err(|error| format!("{error:#}"))?;
-    Ok(Ending::Held)
+    Ok(Ending::Done)
 }
 
 async fn listen(site: Site, port: u16, page: &str, open: bool) -> Result<()> {
@@ -55,14 +55,16 @@ async fn listen(site: Site, port: u16, page: &str, open: bool) -> Result<()> {
     };
     let port = listener.local_addr().context("the listener has no address")?.port();
     let address = format!("http://127.0.0.1:{port}/{page}");
-    println!("Consensus Playground is at {address} (Ctrl-C stops it)");
+    say!("Consensus Playground is at {address} (Ctrl-C stops it)");
     if open && let Err(error) = open::that_detached(&address) {
-        eprintln!("No browser could be opened ({error}): open the address yourself.");
+        report::warning(&format!(
+            "no browser could be opened ({error}); open the address yourself"
+        ));
     }
     // One site for the life of the process: its files are sent without being copied.
     let site: &'static Site = Box::leak(Box::new(site));
     if let Some(checkout) = site.checkout() {
-        println!("Its files are read from {}", checkout.display());
+        say!("Its files are read from {}", checkout.display());
     }
     let app = Router::new().fallback(answer).with_state(site);
     axum::serve(Patient { listener, idle: IDLE }, app).await.context("the server stopped")

@@ -118,7 +118,9 @@ fn missing_faults(origin: &World, plan: &Plan, evidence: &Evidence) -> Option<Ca
     let text = match missing[..] {
         [] => return None,
         ["disks"] if plan.budget.of(Surprise::Crash) == 0 => {
-            "No disk was lost, because only a crashed node can lose one; add crashes=1 to the budget.".to_owned()
+            "No disk was lost, because only a crashed node can lose one; add crashes=1 to the \
+                budget."
+                .to_owned()
         }
         _ => worded!("These declared faults happened in no run: {0}.", missing.join(", ")),
     };

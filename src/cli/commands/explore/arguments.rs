@@ -1,126 +1,146 @@
 //! The arguments of `explore`, and the scenario and the request that they make.
 
-use std::path::Path;
 use std::time::Duration;
 
 use clap::Args;
 use consensus_playground::explore::{self, Hunt, Limits, Request, Strategy, Way, searchable};
-use consensus_playground::protocol::Sheet;
-use consensus_playground::protocols::{self, REGISTRY};
 use consensus_playground::scenario::{Scenario, text};
 
 use super::workers::WorkerArguments;
-use crate::cli::{Diagnostic, input};
+use crate::cli::input::Run;
+use crate::cli::options::{self, RunOptions};
+use crate::cli::{Diagnostic, output, report};
 
-/// The exit codes of `explore`, printed below its options.
-pub const ENDS: &str = "It ends with 0 if the search was complete and found nothing, 1 if it found \
-    a counterexample or the goal, or a sometimes_ function is never true, \
-    2 for bad input, and 3 if there is no verdict: a limit, Ctrl-C or a lost \
-    process stopped it early, or something declared was not checked. \
-    An internal error is reported and ends it with 101.";
+const EVENTS: &str = "Events and faults";
+const AIM: &str = "Properties";
+const LIMITS: &str = "Limits";
+const METHOD: &str = "Search method";
+const SPECIFICATIONS: &str = "Specifications (INPUT is spec_paxos or spec_two_phase_commit)";
+const AFTER_HELP: &str = "\
+Examples:
+  consensus-playground explore paxos --without durable-promise
+  consensus-playground explore raft --nodes 3 --budget timers=1,crashes=1
+  consensus-playground explore raft --counterexample commit-only-own-term
+  consensus-playground explore design.py --until 60s
 
-/// The arguments of `explore`.
+Exit status:
+  0  holds: a complete search found nothing
+  1  violated: a counterexample, the goal, or an unreached sometimes_ function
+  2  bad input
+  3  inconclusive: a limit or Ctrl-C, or something declared was not checked";
+
 #[derive(Args)]
+#[command(after_help = AFTER_HELP)]
 pub struct ExploreArguments {
-    /// A scenario or a protocol (by name, or a .txt, .py or .wasm file), spec_two_phase_commit or spec_paxos.
-    pub what: String,
-    /// The number of nodes (for the two specifications: resource managers or acceptors).
-    #[arg(long)]
-    pub nodes: Option<u16>,
-    /// The number of clients (default for a source file with operations: 2).
-    #[arg(long)]
+    #[command(flatten)]
+    pub run: RunOptions,
+    /// The number of clients.
+    ///
+    /// The default for source code with operations is 2.
+    #[arg(long, value_name = "N", help_heading = options::HEADING)]
     clients: Option<u8>,
-    /// The number of ballots in spec_paxos (default: 2).
-    #[arg(long)]
-    pub ballots: Option<u32>,
-    /// The number of values in spec_paxos (default: 2).
-    #[arg(long)]
-    pub values: Option<u32>,
-    /// Rules to switch off.
-    #[arg(long, value_name = "RULE")]
-    without: Vec<String>,
-    /// Switch this rule of the protocol off and search for its known counterexample, from an empty scenario
-    /// and with stored search options.
-    #[arg(long, visible_alias = "hunt", value_name = "RULE", conflicts_with_all = [
-        "nodes", "clients", "without", "set", "budget", "allow", "silent", "ask_leaders", "drop_stale",
-        "wait", "goal", "property", "only", "search", "seed",
-    ])]
-    pub counterexample: Option<String>,
-    /// Settings, such as reads=lease.
-    #[arg(long, value_name = "SETTING=VALUE")]
-    set: Vec<String>,
-    /// The maximum number of events of each kind in a run, such as timers=3,crashes=1. The default for
-    /// source code is its budget(…), or else has each kind that it has a handler for.
-    #[arg(long)]
+    /// The most events of each kind in a run, such as timers=3,crashes=1.
+    ///
+    /// The default for source code is its budget(…), or else has each kind that it has a handler for.
+    #[arg(long, value_name = "COUNTS", help_heading = EVENTS)]
     budget: Option<String>,
-    /// Raise the budget step by step for this long, such as 60s or 5m, and report the largest one that was
-    /// exhausted. Kinds of event that the budget lacks stay out.
-    #[arg(long, value_name = "TIME", value_parser = super::rising::duration,
-        conflicts_with_all = ["counterexample", "processes"])]
-    pub until: Option<Duration>,
-    /// An event that may happen once. A client operation, such as "put x 1", replaces the default
-    /// operations. A scenario action, such as "command n1 add-server n4", "crash n1 n2" or "timeout n1
-    /// election", excludes all other actions of the same kind. It brings its budget, unless --budget names
-    /// that kind.
-    #[arg(long, visible_alias = "offer", value_name = "ACTION")]
+    /// An event that may happen once, such as "put x 1".
+    ///
+    /// A client operation replaces the default operations. A scenario action, such as "crash n1 n2" or
+    /// "timeout n1 election", excludes all other actions of the same kind. The event brings its budget,
+    /// unless --budget names that kind.
+    #[arg(long, alias = "offer", value_name = "EVENT", help_heading = EVENTS)]
     allow: Vec<String>,
     /// A timer that never fires.
-    #[arg(long, value_name = "TIMER")]
+    #[arg(long, value_name = "TIMER", help_heading = EVENTS)]
     silent: Vec<String>,
     /// Send client operations only to leaders.
-    #[arg(long)]
+    #[arg(long, help_heading = EVENTS)]
     ask_leaders: bool,
-    /// Drop stale messages: those from an older term (or ballot, view, epoch) than the receiver's.
-    #[arg(long, visible_alias = "timely")]
+    /// Drop messages from an older term than the receiver's.
+    ///
+    /// Ballots, views and epochs count as terms.
+    #[arg(long, alias = "timely", help_heading = EVENTS)]
     drop_stale: bool,
-    /// The length of a wait, in milliseconds, if the budget allows waits.
-    #[arg(long)]
+    /// The length of a wait, if the budget has waits.
+    #[arg(long, value_name = "MS", help_heading = EVENTS)]
     wait: Option<u32>,
-    /// Search for this state instead of a violation: "leaders 2", "candidates 2", or a scenario's `expect`
-    /// condition, such as "n1 committed 1".
-    #[arg(long)]
-    goal: Vec<String>,
-    /// A property to check beside all that the protocol declares (invariants, and in source code liveness
-    /// and its guarantee): answered (every client gets an answer after all faults are repaired),
-    /// answered-unrepaired (the same without repairs), converged (all replicas agree after all faults are
-    /// repaired), or a consistency model, such as linearizable.
-    #[arg(long)]
+    /// Also check this property or consistency model.
+    ///
+    /// All that the protocol declares is checked anyway. The properties are answered (every client gets an
+    /// answer after all faults are repaired), answered-unrepaired (the same without repairs) and converged
+    /// (all replicas agree after all faults are repaired). --consistency-model is the same option.
+    #[arg(long, aliases = ["consistency-model", "model"], value_name = "NAME", help_heading = AIM)]
     property: Vec<String>,
-    /// Check only what --property names, which may also be invariants (the default) or liveness (the
-    /// eventually_ functions). If that leaves out something declared, finding nothing ends with 3.
-    #[arg(long)]
+    /// Check only what --property names.
+    ///
+    /// That may also be invariants (the default) or liveness (the eventually_ functions). If something
+    /// declared is left out, finding nothing is inconclusive.
+    #[arg(long, help_heading = AIM)]
     only: bool,
-    /// The search order: breadth (the default; shortest runs first), depth, deepening, random, swarm or
-    /// guided.
-    #[arg(long)]
+    /// Search for this state instead of a violation.
+    ///
+    /// The state is "leaders 2", "candidates 2", or the condition of an `expect` line, such as
+    /// "n1 committed 1".
+    #[arg(long, value_name = "STATE", help_heading = AIM)]
+    goal: Vec<String>,
+    /// Find the known run that this rule prevents.
+    ///
+    /// The search starts from an empty scenario without the rule, and has stored options.
+    #[arg(long, alias = "hunt", value_name = "RULE", conflicts_with_all = [
+        "nodes", "clients", "without", "set", "budget", "allow", "silent", "ask_leaders", "drop_stale",
+        "wait", "goal", "property", "only", "search", "seed",
+    ], help_heading = AIM)]
+    counterexample: Option<String>,
+    /// The most distinct states.
+    ///
+    /// Random walks and swarms count visited states.
+    #[arg(long, value_name = "N", default_value_t = 10_000_000, overrides_with = "states",
+        value_parser = clap::value_parser!(u64).range(1..), help_heading = LIMITS)]
+    states: u64,
+    /// The most actions in a run.
+    #[arg(long, value_name = "N", help_heading = LIMITS)]
+    pub depth: Option<u32>,
+    /// The most memory, in megabytes.
+    ///
+    /// The default on Linux is 80% of the free memory; elsewhere there is no limit.
+    #[arg(long, value_name = "MB", value_parser = clap::value_parser!(u64).range(1..), help_heading = LIMITS)]
+    pub memory_limit: Option<u64>,
+    /// Raise the budget for this long, such as 60s or 5m.
+    ///
+    /// The result is that of the largest budget that was searched completely. Kinds of event that the
+    /// budget lacks stay out.
+    #[arg(long, value_name = "TIME", value_parser = super::rising::duration,
+        conflicts_with_all = ["counterexample", "processes"], help_heading = LIMITS)]
+    pub until: Option<Duration>,
+    /// breadth (the default; shortest runs first), depth, deepening, random, swarm or guided.
+    #[arg(long, value_name = "ORDER", help_heading = METHOD)]
     search: Option<String>,
-    /// The seed of random walks and swarms (default: 1).
-    #[arg(long)]
+    /// The seed of random and swarm [default: 1].
+    #[arg(long, value_name = "N", help_heading = METHOD)]
     seed: Option<u32>,
+    /// Switch a reduction off.
+    ///
+    /// The reductions are obsolete, idle, equal, clients, prompt, symmetry and values.
+    #[arg(long, value_name = "REDUCTION", help_heading = METHOD)]
+    no: Vec<String>,
+    /// Switch a reduction on. All are on by default.
+    #[arg(long, value_name = "REDUCTION", hide_short_help = true, help_heading = METHOD)]
+    reduce: Vec<String>,
     #[command(flatten)]
     pub(super) workers: WorkerArguments,
-    /// A reduction to switch off: obsolete (alias: dead), idle, equal, clients, prompt, symmetry or values.
-    #[arg(long, value_name = "REDUCTION")]
-    no: Vec<String>,
-    /// A reduction to switch on. All are on by default; `sleep` is accepted and changes nothing.
-    #[arg(long, value_name = "REDUCTION")]
-    reduce: Vec<String>,
-    /// The maximum number of actions in a run (default: no limit).
-    #[arg(long)]
-    pub depth: Option<u32>,
-    /// The maximum number of distinct states; for random walks and swarms, of visited states.
-    #[arg(long, default_value_t = 10_000_000, overrides_with = "states",
-        value_parser = clap::value_parser!(u64).range(1..))]
-    states: u64,
-    /// The memory limit in megabytes (default on Linux: 80% of free memory; elsewhere: no limit).
-    #[arg(long, value_name = "MEGABYTES", value_parser = clap::value_parser!(u64).range(1..))]
-    pub memory_limit: Option<u64>,
-    /// Include peak memory use in the JSON output.
-    #[arg(long)]
-    pub memory: bool,
+    /// The number of ballots in spec_paxos [default: 2].
+    #[arg(long, value_name = "N", help_heading = SPECIFICATIONS)]
+    pub ballots: Option<u32>,
+    /// The number of values in spec_paxos [default: 2].
+    #[arg(long, value_name = "N", help_heading = SPECIFICATIONS)]
+    pub values: Option<u32>,
     /// Print one JSON object instead of text.
-    #[arg(long)]
+    #[arg(long, help_heading = output::HEADING)]
     pub json: bool,
+    /// Add the peak memory use to the JSON.
+    #[arg(long, alias = "memory", help_heading = output::HEADING)]
+    pub report_memory: bool,
 }
 
 impl ExploreArguments {
@@ -129,27 +149,18 @@ impl ExploreArguments {
         Limits { states: self.states, depth: self.depth.unwrap_or(u32::MAX) }
     }
 
-    /// Says so where an option is accepted and changes nothing.
-    pub fn note_what_is_gone(&self) {
-        if self.reduce.iter().any(|name| name == "sleep") {
-            eprintln!(
-                "--reduce sleep changes nothing: sleep sets made no search faster and are gone"
-            );
-        }
-    }
-
-    /// Refuses what a model knows nothing of: of a specification all but its size and where the search ends,
-    /// of a protocol the sizes of a specification.
-    ///
-    /// # Errors
-    /// The option.
-    pub fn fits(&self, is_model: bool, has_ballots: bool) -> Result<(), Diagnostic> {
+    /// Refuses the options of protocols for a specification, and those of spec_paxos for anything else.
+    pub fn refuse_unused(
+        &self,
+        is_specification: bool,
+        has_ballots: bool,
+    ) -> Result<(), Diagnostic> {
         let of_paxos = [("ballots", self.ballots.is_some()), ("values", self.values.is_some())];
         let of_worlds = [
             ("counterexample", self.counterexample.is_some()),
             ("clients", self.clients.is_some()),
-            ("without", !self.without.is_empty()),
-            ("set", !self.set.is_empty()),
+            ("without", !self.run.cluster.without.is_empty()),
+            ("set", !self.run.cluster.set.is_empty()),
             ("budget", self.budget.is_some()),
             ("until", self.until.is_some()),
             ("allow", !self.allow.is_empty()),
@@ -168,11 +179,11 @@ impl ExploreArguments {
         if let Some((option, _)) = wrong(&of_paxos).filter(|_| !has_ballots) {
             return Err(Diagnostic::new(format!(
                 "--{option}: expected spec_paxos, found “{}”",
-                self.what
+                self.run.typed()
             )));
         }
-        if let Some((option, _)) = wrong(&of_worlds).filter(|_| is_model) {
-            let what = &self.what;
+        if let Some((option, _)) = wrong(&of_worlds).filter(|_| is_specification) {
+            let what = self.run.typed();
             return Err(Diagnostic::new(format!(
                 "--{option}: expected a protocol or a scenario, found “{what}”"
             )));
@@ -180,15 +191,12 @@ impl ExploreArguments {
         Ok(())
     }
 
-    /// The goals of the search, as options have them.
+    /// The goals of the search, in the syntax of a request.
     pub fn goals(&self) -> Vec<String> {
         self.goal.iter().map(|goal| format!("goal {goal}")).collect()
     }
 
-    /// The order of the search, where the options name one; the rest stays.
-    ///
-    /// # Errors
-    /// The expected and the actual input.
+    /// Applies `--search` and `--seed`.
     pub fn way(&self, mut way: Way) -> Result<Way, Diagnostic> {
         if let Some(found) = &self.search {
             let Some(strategy) = Strategy::of_word(found) else {
@@ -214,118 +222,73 @@ impl ExploreArguments {
     }
 }
 
-/// A request for a search of worlds.
-pub struct Asked {
-    /// From whose end it begins.
+/// A search of a scenario.
+pub struct Query {
+    /// The search begins after its last step.
     pub scenario: Scenario,
-    /// The events that may happen, the aim and the way.
     pub request: Request,
     /// The known counterexample for the rule that `--counterexample` names.
     pub hunt: Option<Hunt<'static>>,
 }
 
-/// Reads the request for a search of worlds from the arguments.
-///
-/// # Errors
-/// The wrong argument, with what was expected and what was found.
-pub fn asked(arguments: &ExploreArguments) -> Result<Asked, Diagnostic> {
-    let hunt = hunt_of(arguments)?;
+pub fn query(arguments: &ExploreArguments) -> Result<Query, Diagnostic> {
+    let run = arguments.run.read()?;
+    let hunt = arguments
+        .counterexample
+        .as_ref()
+        .map(|rule| known_counterexample(&run, rule))
+        .transpose()?;
     let (scenario, lines) = match &hunt {
         Some(hunt) => {
             let scenario =
                 text::parse(&hunt.text).map_err(|error| Diagnostic::new(error.to_string()))?;
             (searchable(&scenario), hunt.request())
         }
-        None => (scenario_of(arguments)?, String::new()),
+        None => (start_of(run, arguments.clients)?, String::new()),
     };
     let mut request = request_of(arguments, &scenario, &lines)?;
     request.way = arguments.way(request.way)?;
-    Ok(Asked { scenario, request, hunt })
-}
-
-/// The known counterexample for the rule that `--counterexample` names.
-fn hunt_of(arguments: &ExploreArguments) -> Result<Option<Hunt<'static>>, Diagnostic> {
-    let Some(rule) = &arguments.counterexample else { return Ok(None) };
-    if let Some(example) = input::example(&arguments.what) {
-        let found = explore::hunt(example.sheet().id, rule).map_err(Diagnostic::new)?;
-        return match found.filter(|hunt| hunt.is_about(&example)) {
-            None if example.sheet().rule(rule).is_some() => Err(format!(
-                "--counterexample: none is stored for this design; use --without {rule}"
-            )
-            .into()),
-            found => found.map(Some).ok_or_else(|| no_rule(example.sheet(), rule)),
-        };
-    }
-    if input::is_program(Path::new(&arguments.what)) {
-        return Err(
-            format!("--counterexample: none is stored for a file; use --without {rule}").into()
+    if arguments.reduce.iter().any(|name| name == "sleep") {
+        report::warning(
+            "--reduce sleep changes nothing: sleep sets made no search faster and are gone",
         );
     }
-    let Some((_, entry)) = protocols::find(&arguments.what) else {
-        let names: Vec<&str> = REGISTRY.iter().map(protocols::Entry::id).collect();
-        let (names, what) = (names.join(", "), &arguments.what);
-        return Err(Diagnostic::new(format!(
-            "--counterexample: expected a protocol ({names}), found “{what}”"
-        )));
-    };
-    let found = explore::hunt(entry.id(), rule).map_err(Diagnostic::new)?;
-    found.map(Some).ok_or_else(|| no_rule(entry.sheet(), rule))
+    Ok(Query { scenario, request, hunt })
 }
 
-fn no_rule(sheet: &Sheet, name: &str) -> Diagnostic {
-    let names: Vec<&str> = sheet.rules.iter().map(|rule| rule.id).collect();
-    Diagnostic::new(format!("there is no rule “{name}”; expected one of: {}", names.join(", ")))
+/// The stored search for the run that a rule prevents.
+fn known_counterexample(run: &Run, rule: &str) -> Result<Hunt<'static>, Diagnostic> {
+    if !run.is_protocol {
+        return Err(format!(
+            "--counterexample: expected a protocol, such as raft, found “{}”",
+            run.name
+        )
+        .into());
+    }
+    let sheet = run.scenario.sheet();
+    // `written` stands for all examples.
+    let fits = |hunt: &Hunt<'_>| run.name == sheet.id || hunt.is_about(&run.scenario);
+    if let Some(hunt) = explore::hunt(sheet.id, rule)?.filter(fits) {
+        return Ok(hunt);
+    }
+    options::rule(sheet, rule)?;
+    Err(format!("--counterexample: none is stored for {}; use --without {rule}", run.name).into())
 }
 
-/// The scenario named, with what the command line changes.
-fn scenario_of(arguments: &ExploreArguments) -> Result<Scenario, Diagnostic> {
-    let mut scenario = match protocols::find(&arguments.what)
-        .map(|(place, _)| Scenario::new(place))
-        .or_else(|| input::example(&arguments.what))
-    {
-        Some(scenario) => scenario,
-        None if input::is_scenario(Path::new(&arguments.what)) => {
-            input::scenario(Path::new(&arguments.what))?
-        }
-        None => {
-            let names: Vec<&str> = REGISTRY.iter().map(protocols::Entry::id).collect();
-            return Err(Diagnostic::new(format!(
-                "expected a scenario's file, spec_two_phase_commit, spec_paxos or a protocol ({}, \
-                 raft-rs), found “{}”",
-                names.join(", "),
-                arguments.what
-            )));
-        }
-    };
-    if input::is_program(Path::new(&arguments.what)) || input::example(&arguments.what).is_some() {
+fn start_of(run: Run, clients: Option<u8>) -> Result<Scenario, Diagnostic> {
+    let mut scenario = searchable(&run.scenario);
+    if run.is_protocol && run.name != scenario.sheet().id {
         explore::add_second_client(&mut scenario);
     }
-    let sheet = scenario.sheet();
-    let config = &mut scenario.config;
-    config.nodes = arguments.nodes.unwrap_or(config.nodes);
-    config.clients = arguments.clients.unwrap_or(config.clients);
-    for name in &arguments.without {
-        let rule = sheet.rule(name).ok_or_else(|| no_rule(sheet, name))?;
-        config.rules.remove(rule);
+    scenario.config.clients = clients.unwrap_or(scenario.config.clients);
+    options::validate(&scenario)?;
+    if !scenario.steps.is_empty() {
+        run.timeline()?;
     }
-    for pair in &arguments.set {
-        let (name, value) = pair.split_once('=').unwrap_or((pair, ""));
-        let place = sheet.setting(name).ok_or_else(|| {
-            let names: Vec<&str> = sheet.settings.iter().map(|setting| setting.id).collect();
-            format!("there is no setting “{name}”; expected one of: {}", names.join(", "))
-        })?;
-        let setting = &sheet.settings[usize::from(place)];
-        config.settings[usize::from(place)] = setting
-            .parse(value)
-            .map_err(|expected| format!("--set {name}: expected {expected}"))?;
-    }
-    // The text's own rules on what fits together hold for the command line too.
-    let scenario = searchable(&scenario);
-    text::parse(&text::print(&scenario)).map_err(|error| Diagnostic::new(error.message.clone()))?;
     Ok(scenario)
 }
 
-/// The options that the page knows, too, as it would write them.
+/// Applies the options to the lines of a stored request, with the parser that the page uses too.
 fn request_of(
     arguments: &ExploreArguments,
     scenario: &Scenario,

@@ -1,6 +1,6 @@
 //! `explore`: every run of a scenario within budgets, the shortest first or in another order.
 
-pub mod arguments;
+mod arguments;
 #[cfg(feature = "parallel")]
 mod parallel;
 mod print;
@@ -11,19 +11,22 @@ use std::time::Instant;
 
 use consensus_playground::explore::spec::{Model, ModelSpace, PaxosModel, TwoPhaseCommitModel};
 use consensus_playground::explore::{
-    Budget, Counts, Evidence, Finding, Hints, Limits, Progress, Request, Search, SearchReport,
-    Space, Story, Strategy, Way, Worlds, begin, is_endless, run_caveats, run_of, search_caveats,
-    search_report, tell, with_cycles, worlds_after,
+    Budget, Counts, Evidence, Finding, Hints, Limits, Progress, Request, Search, SearchFacts,
+    SearchReport, Space, Story, Strategy, Way, Worlds, begin, is_endless, run_caveats, run_of,
+    search_caveats, search_report, tell, with_cycles, worlds_after,
 };
 use consensus_playground::model::caveat::Caveat;
 use consensus_playground::scenario::{Scenario, Step, text, transcript};
 use serde_json::{Value, json};
+use stdx::conclusion::{Conclusion, INTERRUPTED, LIMIT};
+use stdx::wording::counted;
 
-use self::arguments::{Asked, ExploreArguments, asked};
+pub use self::arguments::ExploreArguments;
+use self::arguments::{Query, query};
 use self::workers::Task;
 use crate::cli::memory::{self, MemoryLimit};
 use crate::cli::progress::{Interruption, Waited, Watch};
-use crate::cli::{Diagnostic, Ending, caveats, say};
+use crate::cli::{Diagnostic, Ending, report};
 
 /// The result of a search that `--until` ended.
 const TIME_REACHED: &str = "time reached";
@@ -34,20 +37,19 @@ const MEMORY_REACHED: &str = "memory reached";
 /// The result of a search of which another process is gone.
 const PROCESS_LOST: &str = "process lost";
 
-/// Explores.
-pub fn explore(arguments: &ExploreArguments) -> Result<Outcome, Diagnostic> {
-    let explored = match arguments.what.as_str() {
+pub fn execute(arguments: &ExploreArguments) -> Result<Ending, Diagnostic> {
+    let explored = match arguments.run.typed().as_str() {
         "spec_two_phase_commit" => {
-            arguments.fits(true, false)?;
-            let managers = arguments.nodes.unwrap_or(3).into();
+            arguments.refuse_unused(true, false)?;
+            let managers = arguments.run.cluster.nodes.unwrap_or(3).into();
             explore_model(arguments, move || {
                 TwoPhaseCommitModel::new(managers)
                     .map_err(|error| format!("--nodes: expected {error}"))
             })
         }
         "spec_paxos" => {
-            arguments.fits(true, true)?;
-            let acceptors = arguments.nodes.unwrap_or(3).into();
+            arguments.refuse_unused(true, true)?;
+            let acceptors = arguments.run.cluster.nodes.unwrap_or(3).into();
             let (ballots, values) = (arguments.ballots.unwrap_or(2), arguments.values.unwrap_or(2));
             explore_model(arguments, move || {
                 PaxosModel::new(acceptors, ballots, values)
@@ -55,26 +57,24 @@ pub fn explore(arguments: &ExploreArguments) -> Result<Outcome, Diagnostic> {
             })
         }
         _ => {
-            arguments.fits(false, false)?;
-            let asked = asked(arguments)?;
-            arguments.note_what_is_gone();
+            arguments.refuse_unused(false, false)?;
+            let query = query(arguments)?;
             match arguments.until {
-                Some(time) => rising::explore(arguments, &asked, time),
-                None => search_worlds(arguments, &asked, asked.request.plan.budget, None),
+                Some(time) => rising::explore(arguments, &query, time),
+                None => search_worlds(arguments, &query, query.request.plan.budget, None),
             }
         }
     }?;
-    let outcome = explored.outcome;
     match arguments.json {
-        true => say!("{}", explored.value),
-        false => print::print(explored),
+        true => report::json(explored.value, Some(&explored.conclusion)),
+        false => print::print(&explored),
     }
-    Ok(outcome)
+    Ok(Ending::Concluded(explored.conclusion))
 }
 
 /// The result of one search.
 struct Explored {
-    outcome: Outcome,
+    conclusion: Conclusion,
     /// `Running` if it was interrupted.
     progress: Progress,
     distinct: u64,
@@ -84,27 +84,6 @@ struct Explored {
     /// The run that was found.
     transcript: Vec<String>,
     caveats: Vec<Caveat>,
-}
-
-/// The end of an exploration.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Outcome {
-    /// All was seen and all held.
-    Exhausted,
-    /// Something was found, or a `sometimes_` function is never true.
-    Found,
-    /// A limit was reached before, or something declared was not checked.
-    Limited,
-}
-
-impl From<Outcome> for Ending {
-    fn from(outcome: Outcome) -> Self {
-        match outcome {
-            Outcome::Exhausted => Ending::Held,
-            Outcome::Found => Ending::Failed,
-            Outcome::Limited => Ending::Limited,
-        }
-    }
 }
 
 /// A search that has ended, how it ended, and its evidence.
@@ -151,9 +130,9 @@ fn run<S: Hints<State: Send> + 'static>(
             ));
         }
         #[cfg(not(feature = "parallel"))]
-        Some(option) => {
-            eprintln!("{option} changes nothing: this build lacks the feature `parallel`")
-        }
+        Some(option) => report::warning(&format!(
+            "{option} changes nothing: this build lacks the feature `parallel`"
+        )),
         None => {}
     }
     let mut search = extend(begin((task.space)(), way, limits), limits);
@@ -175,7 +154,8 @@ fn explore_model<M: Model + 'static>(
 ) -> Result<Explored, Diagnostic> {
     model()?;
     let way = arguments.way(Way::default())?;
-    let ExploreArguments { what, nodes, ballots, values, .. } = arguments;
+    let ExploreArguments { ballots, values, .. } = arguments;
+    let (what, nodes) = (arguments.run.typed(), arguments.run.cluster.nodes);
     let task = Task {
         space: Box::new(move || ModelSpace(Box::new(model().expect("it was made before")))),
         evidence: |_| Evidence::default(),
@@ -190,8 +170,9 @@ fn explore_model<M: Model + 'static>(
     let numbered = (1..).zip(actions.unwrap_or_default());
     let transcript = numbered.map(|(number, line)| format!("{number:>3}  {line}")).collect();
     let (progress, distinct) = (search.progress(), search.counts().distinct);
+    let facts = SearchFacts::new(progress, distinct, search.finding().cloned(), None, Vec::new());
     Ok(Explored {
-        outcome: outcome(progress),
+        conclusion: facts.cut_short(early_end(&*search, &waited, arguments, way)).conclusion(),
         progress,
         distinct,
         value,
@@ -203,13 +184,13 @@ fn explore_model<M: Model + 'static>(
 
 fn search_worlds(
     arguments: &ExploreArguments,
-    Asked { scenario, request, hunt }: &Asked,
+    Query { scenario, request, hunt }: &Query,
     budget: Budget,
     deadline: Option<Instant>,
 ) -> Result<Explored, Diagnostic> {
     let (mut scenario, Request { mut plan, way, .. }) = (scenario.clone(), request.clone());
     plan.budget = budget;
-    // A found run is told within the budget that was searched.
+    // The scenario of a counterexample names the budget that was searched.
     scenario.budget = Some(plan.budget).filter(|budget| !budget.is_empty());
     let properties = plan.properties;
     worlds_after(&scenario, plan.clone())?;
@@ -251,15 +232,15 @@ fn search_worlds(
     }
     let story = found.as_ref().map(|run| tell(&scenario, run)).transpose()?;
     let mut transcript = Vec::new();
-    if let Some(told) = &story {
+    if let Some(story) = &story {
         let first = scenario.steps.len();
-        transcript = transcript::excerpt(&told.scenario, first..first + told.lines.len())?;
+        transcript = transcript::excerpt(&story.scenario, first..first + story.lines.len())?;
         value["transcript"] = json!(transcript);
-        value["length"] = json!(told.lines.len());
-        value["actions"] = json!(told.lines);
-        value["afterwards"] = json!(afterwards(&scenario, told));
-        value["link"] = json!(told.link);
-        value["scenario"] = json!(told.text);
+        value["length"] = json!(story.lines.len());
+        value["actions"] = json!(story.lines);
+        value["afterwards"] = json!(afterwards(&scenario, story));
+        value["link"] = json!(story.link);
+        value["scenario"] = json!(story.text);
     }
     let caveats = match &found {
         Some(run) => run_caveats(worlds, run),
@@ -267,12 +248,23 @@ fn search_worlds(
     };
     value["caveats"] = json!(caveats);
     let (progress, distinct) = (search.progress(), search.counts().distinct);
-    let outcome = match outcome(progress) {
-        _ if !report.unreached(&caveats).is_empty() => Outcome::Found,
-        Outcome::Exhausted if caveats::is_inconclusive(&caveats) => Outcome::Limited,
-        outcome => outcome,
-    };
-    Ok(Explored { outcome, progress, distinct, value, report: Some(report), transcript, caveats })
+    let facts = SearchFacts::new(
+        progress,
+        distinct,
+        finding.cloned(),
+        Some(report.clone()),
+        caveats.clone(),
+    );
+    let conclusion = facts.cut_short(early_end(&*search, &waited, arguments, way)).conclusion();
+    Ok(Explored {
+        conclusion,
+        progress,
+        distinct,
+        value,
+        report: Some(report),
+        transcript,
+        caveats,
+    })
 }
 
 /// The lines that follow a found run and show that liveness fails: the repairs, and the time that passes.
@@ -282,12 +274,33 @@ fn afterwards(scenario: &Scenario, story: &Story) -> Vec<String> {
     acts.map(|step| text::print_step(scenario.sheet(), step)).collect()
 }
 
-fn outcome(progress: Progress) -> Outcome {
-    match progress {
-        Progress::Exhausted => Outcome::Exhausted,
-        Progress::Found => Outcome::Found,
-        Progress::Running | Progress::StatesReached | Progress::DepthReached => Outcome::Limited,
-    }
+/// The limit or interruption that ended a search, with the option that changes it.
+fn early_end<S: Space>(
+    search: &dyn Search<S>,
+    waited: &Waited,
+    arguments: &ExploreArguments,
+    way: Way,
+) -> Option<(&'static str, String)> {
+    let limits = arguments.limits();
+    let is_walk = matches!(way.strategy, Strategy::Random | Strategy::Swarm);
+    let (kind, end) = match (waited.ended_by, search.progress()) {
+        (Some(Interruption::CtrlC), _) => (INTERRUPTED, "was stopped by Ctrl-C".to_owned()),
+        (Some(Interruption::ProcessLost), _) => (INTERRUPTED, "lost another process".to_owned()),
+        (Some(Interruption::Time), _) => (LIMIT, "ran out of time (--until)".to_owned()),
+        (Some(Interruption::Memory), _) => {
+            let megabytes = waited.memory_most.unwrap_or_default() / 1_000_000;
+            (LIMIT, format!("reached its limit of {megabytes} MB (--memory-limit)"))
+        }
+        (None, Progress::DepthReached) => {
+            (LIMIT, format!("followed no run beyond {} (--depth)", counted(limits.depth, "action")))
+        }
+        (None, Progress::StatesReached) if is_walk || search.counts().distinct >= limits.states => {
+            (LIMIT, format!("reached its limit of {} (--states)", counted(limits.states, "state")))
+        }
+        (None, Progress::StatesReached) => (LIMIT, "gave up (--states makes it go on)".to_owned()),
+        (None, _) => return None,
+    };
+    Some((kind, format!("Nothing was found, but the search {end}.")))
 }
 
 fn summary<S: Space>(
@@ -301,7 +314,7 @@ fn summary<S: Space>(
     let counts: Counts = search.counts();
     let pruned = counts.pruned;
     let mut value = json!({
-        "what": arguments.what,
+        "what": arguments.run.typed(),
         "search": way.strategy.word(),
         "result": match waited.ended_by {
             Some(Interruption::CtrlC) => STOPPED,
@@ -336,7 +349,7 @@ fn summary<S: Space>(
         Some(Finding::Goal) => value["goal"] = json!(true),
         None => {}
     }
-    if arguments.memory {
+    if arguments.report_memory {
         value["memoryBytes"] = json!(memory::most_used());
     }
     value

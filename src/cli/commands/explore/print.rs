@@ -2,12 +2,14 @@
 
 use std::fmt::Display;
 
-use consensus_playground::explore::{HandlerReport, PropertyReport, SearchReport};
+use consensus_playground::explore::{Budget, HandlerReport, PropertyReport, SearchReport};
 use serde_json::Value;
+use stdx::conclusion::Conclusion;
+use stdx::wording::counted;
 
+use super::Explored;
 use super::rising::{LARGEST, SATURATED};
-use super::{Explored, MEMORY_REACHED, PROCESS_LOST, STOPPED, TIME_REACHED};
-use crate::cli::{caveats, memory, say};
+use crate::cli::{memory, modules, output, report, say};
 
 /// The kinds of caveat that a report restates.
 const IN_REPORT: [&str; 3] = ["cluster", "budget", "handlers"];
@@ -21,36 +23,39 @@ const LEFT_OUT: [(&str, &str); 6] = [
     ("depth", "steps beyond the depth"),
 ];
 
-/// Prints a result. The link comes last, where it is easy to find.
-pub(super) fn print(Explored { value, report, transcript, mut caveats, .. }: Explored) {
-    counts(&value);
+/// Prints a result up to its verdict. The link comes last, where it is easy to find.
+pub(super) fn print(Explored { value, report, transcript, caveats, conclusion, .. }: &Explored) {
+    counts(value);
+    if output::mode().is_verbose {
+        statistics(value);
+    }
     if let Some(until) = value.get("until") {
         levels(until);
     }
-    if let Some(report) = &report {
+    if let Some(report) = report {
         properties(report);
         // A search that ends at a finding has not tried to reach the rest.
         if value["result"] != "found" {
-            coverage(report);
+            coverage(report, conclusion);
         }
-        caveats.retain(|caveat| caveat.inconclusive || !IN_REPORT.contains(&caveat.kind));
     }
     if let Some(violated) = value.get("violated") {
         say!("");
-        say!("violated {}: {}", text(&violated["property"]), text(&violated["why"]));
+        output::styled(
+            output::BAD,
+            &format!("violated {}", text(&violated["property"])),
+            &format!(": {}", text(&violated["why"])),
+        );
     }
-    for line in transcript.iter().flat_map(|line| line.split('\n')) {
-        say!("{line}");
-    }
+    report::transcript(transcript);
     for line in value["afterwards"].as_array().into_iter().flatten() {
         say!("then {}", text(line));
     }
-    let failures: Vec<_> = report.iter().flat_map(|it| it.unreached(&caveats)).cloned().collect();
-    caveats.retain(|caveat| !failures.contains(caveat));
-    caveats::print(&caveats);
-    failures.iter().for_each(|caveat| say!("failed: {}", caveat.text));
+    let mut caveats = caveats.clone();
+    caveats.retain(|caveat| caveat.inconclusive || !IN_REPORT.contains(&caveat.kind));
+    report::caveats(&caveats, conclusion);
     if let Some(link) = value["link"].as_str() {
-        say!("replay: {}", crate::cli::modules::replay_command(link));
+        say!("replay: {}", modules::replay_command(link));
     }
 }
 
@@ -58,8 +63,20 @@ fn text(value: &Value) -> &str {
     value.as_str().unwrap_or_default()
 }
 
-fn budget(value: &Value) -> &str {
-    if value == "" { "an empty budget" } else { text(value) }
+fn number(value: &Value) -> f64 {
+    value.as_f64().unwrap_or_default()
+}
+
+fn joined(value: &Value) -> Option<String> {
+    Some(value.as_array()?.iter().map(text).collect::<Vec<_>>().join(", "))
+}
+
+/// A budget as `--budget` takes it.
+fn budget(value: &Value) -> String {
+    match Budget::parse(text(value)) {
+        Ok(budget) if !budget.is_empty() => budget.in_words().replace(' ', ""),
+        _ => "an empty budget".to_owned(),
+    }
 }
 
 fn levels(until: &Value) {
@@ -78,20 +95,35 @@ fn levels(until: &Value) {
 
 fn properties(report: &SearchReport) {
     let width = report.properties.iter().map(|it| it.name.chars().count()).max().unwrap_or(0);
-    let row = |PropertyReport { verdict, name, kind, text, .. }: &PropertyReport| {
-        format!("{verdict:9}  {name:width$}  {kind:12}  {text}").trim_end().to_owned()
-    };
-    list("properties", report.properties.iter().map(row));
+    if !report.properties.is_empty() {
+        say!("properties:");
+    }
+    for PropertyReport { verdict, name, kind, text, .. } in &report.properties {
+        let style = match *verdict {
+            "holds" | "reached" => output::GOOD,
+            "undecided" => output::WARNING,
+            _ => output::BAD,
+        };
+        let text = if output::mode().is_verbose || style == output::BAD { text } else { "" };
+        output::styled(
+            style,
+            &format!("  {verdict:9}"),
+            format!("  {name:width$}  {kind:12}  {text}").trim_end(),
+        );
+    }
     list("assumptions", &report.assumptions);
 }
 
-fn coverage(report: &SearchReport) {
-    list("not tried", &report.not_tried);
+fn coverage(report: &SearchReport, conclusion: &Conclusion) {
+    let is_reason = |text: &String| conclusion.reasons().iter().any(|it| it.text == *text);
+    list("not tried", report.not_tried.iter().filter(|text| !is_reason(text)));
     let row = |HandlerReport { name, count, .. }: &HandlerReport| match count {
         0 => format!("    never  {name}"),
         _ => format!("{count:>9}  {name}"),
     };
-    list("how often each handler ran", report.handlers.iter().map(row));
+    if output::mode().is_verbose {
+        list("how often each handler ran", report.handlers.iter().map(row));
+    }
     let lines: Vec<String> = report.unreached_lines.iter().map(u32::to_string).collect();
     if !lines.is_empty() {
         say!("lines never reached: {}", lines.join(", "));
@@ -108,70 +140,42 @@ fn list(title: &str, items: impl IntoIterator<Item: Display>) {
 }
 
 fn counts(value: &Value) {
+    let (distinct, seconds) =
+        (counted(&value["distinct"], "distinct state"), number(&value["seconds"]));
     say!(
-        "{}: {} distinct states, {} generated, depth {}, {:.2} s, {:.0} a second",
-        value["result"].as_str().unwrap_or_default(),
-        value["distinct"],
+        "{}: {distinct}, {} generated, depth {}, {seconds:.2} s, {:.0} a second",
+        text(&value["result"]),
         value["generated"],
         value["depth"],
-        value["seconds"].as_f64().unwrap_or_default(),
-        value["rate"].as_f64().unwrap_or_default()
+        number(&value["rate"])
     );
-    let words = |name: &str| value.get(name).and_then(Value::as_str);
-    if let Some(looked_for) = value["lookedFor"].as_array() {
-        let looked_for: Vec<&str> = looked_for.iter().filter_map(Value::as_str).collect();
-        let budget = budget(&value["budget"]);
-        say!("looked for: {}; within {budget}", looked_for.join(", "));
+    if let Some(looked_for) = joined(&value["lookedFor"]) {
+        say!("looked for: {looked_for}; within {}", budget(&value["budget"]));
     }
-    let left_out: Vec<String> = (LEFT_OUT.iter())
-        .filter_map(|(name, words)| {
-            Some((value["pruned"][name].as_u64().filter(|it| *it > 0)?, words))
-        })
-        .map(|(count, words)| format!("{count} {words}"))
-        .collect();
-    if !left_out.is_empty() {
-        say!("left out: {}", left_out.join(", "));
+    // Without a finding, a caveat says this.
+    if let Some(names) = joined(&value["alreadyViolated"]).filter(|_| value["result"] == "found") {
+        say!("already violated at the start, so ignored: {names}");
     }
-    // Without a finding it is one of the caveats.
-    if let Some(broken) = value["alreadyViolated"].as_array().filter(|_| value["result"] == "found")
-    {
-        let broken: Vec<&str> = broken.iter().filter_map(Value::as_str).collect();
-        say!("already violated at the start, so ignored: {}", broken.join(", "));
-    }
-    let (limits, frontier) = (&value["limits"], &value["frontier"]);
-    let left = format!("partial: {frontier} states were yet to be expanded");
-    match words("result") {
-        Some("found" | "exhausted") => {}
-        Some(STOPPED) => say!("{left} when it was interrupted"),
-        Some(TIME_REACHED) => say!("{left} when the time was over (--until)"),
-        Some(PROCESS_LOST) => say!("{left} when another process was lost"),
-        Some(MEMORY_REACHED) => {
-            let megabytes = limits["memory"].as_u64().unwrap_or_default() / 1_000_000;
-            say!("{left} when {megabytes} MB were in use (--memory-limit)")
-        }
-        Some("depth reached") => {
-            say!("partial: no run was followed beyond {} actions (--depth)", limits["actions"])
-        }
-        _ if matches!(words("search"), Some("random" | "swarm")) => {
-            say!("partial: the walks ended after {} states (--states)", limits["states"])
-        }
-        _ if value["distinct"].as_u64() < limits["states"].as_u64() => {
-            say!("{left} when the search gave up (--states makes it go on)")
-        }
-        _ => say!("{left} when {} were reached (--states)", limits["states"]),
-    }
-    let collisions = value["expectedCollisions"].as_f64().unwrap_or_default();
-    say!("states expected to be missed because two share a fingerprint: {collisions}");
     if let Some(known) = value.get("known") {
-        let found = known["found"].as_str().unwrap_or_default();
-        say!("known: {found} after {} actions", known["length"]);
+        say!("known: {} after {}", text(&known["found"]), counted(&known["length"], "action"));
     }
+}
+
+fn statistics(value: &Value) {
+    let pruned = LEFT_OUT.iter().map(|(name, words)| (&value["pruned"][name], words));
+    let pruned = pruned.filter(|(count, _)| **count != 0);
+    list("left out", pruned.map(|(count, words)| format!("{words}: {count}")));
+    say!("states yet to be expanded: {}", value["frontier"]);
+    say!(
+        "states expected to be missed because two share a fingerprint: {}",
+        number(&value["expectedCollisions"])
+    );
     if let Some(histories) = value.get("histories") {
         let (judged, open) = (&histories["judged"], &histories["open"]);
         say!("histories checked: {judged}, of which undecided: {open}");
     }
     if let Some(bytes) = memory::most_used() {
-        let each = value["tableBytesPerState"].as_f64().unwrap_or_default();
+        let each = number(&value["tableBytesPerState"]);
         say!("memory: {} MB at most; {each:.0} bytes for each visited state", bytes / 1_000_000);
     }
 }

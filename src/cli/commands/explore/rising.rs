@@ -6,7 +6,7 @@ use consensus_playground::explore::Progress;
 use consensus_playground::model::budget::{Budget, MOST};
 use serde_json::json;
 
-use super::arguments::{Asked, ExploreArguments};
+use super::arguments::{ExploreArguments, Query};
 use super::{Explored, search_worlds};
 use crate::cli::Diagnostic;
 
@@ -18,16 +18,16 @@ pub(super) const LARGEST: &str = "largest budget";
 /// The result for the first budget with a finding, or else for the largest that was exhausted.
 pub(super) fn explore(
     arguments: &ExploreArguments,
-    asked: &Asked,
+    query: &Query,
     time: Duration,
 ) -> Result<Explored, Diagnostic> {
-    let (deadline, given) = (Instant::now() + time, asked.request.plan.budget);
+    let (deadline, given) = (Instant::now() + time, query.request.plan.budget);
     let kinds = given.numbers().filter(|number| *number > 0).count();
     let mut budget = Budget::of_numbers(&given.numbers().map(|it| it.min(1)).collect::<Vec<_>>());
     let (mut levels, mut largest, mut unchanged) = (Vec::new(), None::<Explored>, 0);
     let mut exhausted = None;
     let (mut result, end) = loop {
-        let explored = search_worlds(arguments, asked, budget, Some(deadline))?;
+        let explored = search_worlds(arguments, query, budget, Some(deadline))?;
         let (end, distinct) = (explored.value["result"].clone(), explored.distinct);
         levels.push(json!({ "budget": budget.to_string(), "result": end, "distinct": distinct }));
         if explored.progress != Progress::Exhausted {
@@ -48,6 +48,13 @@ pub(super) fn explore(
         };
         largest = Some(explored);
     };
+    if let (true, Some(budget)) =
+        (result.conclusion.holds(), exhausted.as_ref().filter(|it| !it.is_empty()))
+    {
+        let budget = format!("the budget {}", Budget::parse(budget)?.in_words());
+        let summary = result.conclusion.summary().replace("the budget", &budget);
+        result.conclusion = result.conclusion.with_summary(summary);
+    }
     result.value["until"] = json!({ "exhausted": exhausted, "end": end, "levels": levels });
     Ok(result)
 }

@@ -21,21 +21,29 @@ pub(super) struct Task<S> {
     pub identity: String,
 }
 
-/// The workers of a search, by the options of timely dataflow.
 #[derive(Args)]
+#[command(next_help_heading = "Parallel search")]
 pub(super) struct WorkerArguments {
-    /// The number of threads of a breadth-first search, in each process. A complete search gives the same
-    /// counts with any number of threads, but the shortest run that is found may differ.
-    #[arg(short = 'w', long, default_value_t = 1, value_parser = value_parser!(u16).range(1..=WORKERS_MAX))]
+    /// The threads of each process.
+    ///
+    /// Only a breadth-first search is parallel. A complete search gives the same counts with any number of
+    /// threads, but the shortest run that is found may differ.
+    #[arg(short = 'j', short_alias = 'w', long, value_name = "N", default_value_t = 1)]
+    #[arg(value_parser = value_parser!(u16).range(1..=WORKERS_MAX))]
     pub threads: u16,
-    /// The number of processes that search together. Start each with the same options and its own --process.
-    #[arg(short = 'n', long, requires = "process", value_parser = value_parser!(u16).range(1..=WORKERS_MAX))]
+    /// The number of processes that search together.
+    ///
+    /// Start each with the same options and its own --process.
+    #[arg(short_alias = 'n', long, value_name = "N", requires = "process")]
+    #[arg(value_parser = value_parser!(u16).range(1..=WORKERS_MAX))]
     pub processes: Option<u16>,
     /// The index of this process, from 0.
-    #[arg(short = 'p', long, requires = "processes")]
+    #[arg(short_alias = 'p', long, value_name = "INDEX", requires = "processes")]
     process: Option<u16>,
-    /// A file with one line HOST:PORT for each process; without it, 127.0.0.1:2101, 127.0.0.1:2102 and so on.
-    /// Connections are neither encrypted nor authenticated.
+    /// A file with a line HOST:PORT for each process.
+    ///
+    /// The default is 127.0.0.1:2101, 127.0.0.1:2102 and so on. Connections are neither encrypted nor
+    /// authenticated.
     #[arg(long, value_name = "FILE", requires = "processes")]
     hostfile: Option<PathBuf>,
 }
@@ -71,18 +79,21 @@ impl WorkerArguments {
 /// The first addresses of a host file. Empty lines and comments are skipped.
 #[cfg(feature = "parallel")]
 fn addresses(path: &std::path::Path, count: usize) -> Result<Vec<String>, crate::cli::Diagnostic> {
-    let (text, name) = (crate::cli::input::read(path, 1 << 20, "a host file")?, path.display());
+    let (text, name) =
+        (files::Input::open(path)?.text(1 << 20, "a host file")?, path.display().to_string());
     let lines = text.lines().map(|line| line.split('#').next().unwrap_or_default().trim());
     let mut addresses = Vec::new();
     for (number, line) in (1..).zip(lines).filter(|(_, line)| !line.is_empty()).take(count) {
         let (host, port) = line.rsplit_once(':').unwrap_or_default();
         if host.is_empty() || port.parse::<std::num::NonZeroU16>().is_err() {
-            return Err(format!("{name}:{number}: expected HOST:PORT, found “{line}”").into());
+            return Err(files::Diagnostic::new(format!("expected HOST:PORT, found “{line}”"))
+                .at(&name, &text, number, 0));
         }
         if addresses.iter().any(|address| address == line) {
-            return Err(
-                format!("{name}:{number}: expected another address, found “{line}” again").into()
-            );
+            return Err(files::Diagnostic::new(format!(
+                "expected another address, found “{line}” again"
+            ))
+            .at(&name, &text, number, 0));
         }
         addresses.push(line.to_owned());
     }

@@ -113,7 +113,7 @@ impl<S: Space> Search<S> for Parallel<S> {
                 Event::End(End::Finished) => self.has_ended = true,
                 Event::End(End::Panicked(panic)) => resume_unwind(panic),
                 Event::End(End::Disconnected(why)) => {
-                    crate::cli::output::complain(&format!("error: {why}"));
+                    crate::cli::report::error(&why.to_string().into());
                     let (counts, interruption) =
                         (self.report.counts, Some(Interruption::ProcessLost));
                     self.report = Report { counts, interruption, ..Report::default() };

@@ -1,0 +1,45 @@
+//! `link`: the share link of a run.
+
+use clap::Args;
+use consensus_playground::scenario::bounds::LINK_CHARS_MAX;
+use consensus_playground::scenario::link::{self, Link};
+use consensus_playground::timeline::{BranchId, Moment};
+use serde_json::json;
+
+use crate::cli::options::RunOptions;
+use crate::cli::{Diagnostic, Ending, output, report, say};
+
+const AFTER_HELP: &str = "\
+Examples:
+  consensus-playground link raft/figure-8
+  consensus-playground link design.py --nodes 3";
+
+#[derive(Args)]
+#[command(after_help = AFTER_HELP)]
+pub struct LinkArguments {
+    #[command(flatten)]
+    run: RunOptions,
+    /// Print one JSON object instead of text.
+    #[arg(long, help_heading = output::HEADING)]
+    json: bool,
+}
+
+pub fn execute(arguments: &LinkArguments) -> Result<Ending, Diagnostic> {
+    let run = arguments.run.read()?;
+    let timeline = run.timeline()?;
+    let end = Moment { branch: BranchId(0), index: timeline.length(BranchId(0)) };
+    let link =
+        link::encode(&Link { scenario: run.playable(), recorded: Some(timeline.record(end)) });
+    let (name, length) = (&run.name, link.len());
+    if length > LINK_CHARS_MAX {
+        return Err(format!(
+            "{name}: its link would have {length} characters, at most {LINK_CHARS_MAX} are allowed"
+        )
+        .into());
+    }
+    match arguments.json {
+        true => report::json(json!({ "link": link, "characters": length }), None),
+        false => say!("#{link}"),
+    }
+    Ok(Ending::Done)
+}

@@ -1,0 +1,116 @@
+//! No command loses a file or its own output.
+
+use crate::common::scratch::Folder;
+
+const VIOLATED: &str = include_str!("../released/inputs/violated.txt");
+const HISTORY: &str = include_str!("../released/inputs/stale.jsonl");
+/// Each command that writes a file, up to the path, and the file that it reads.
+const WRITERS: [(&str, &str); 3] = [
+    ("$P run run.txt -q --history", "run.txt"),
+    ("$P why run.txt -q --futures 5 --svg", "run.txt"),
+    ("$P history h.jsonl -q --html", "h.jsonl"),
+];
+
+fn folder() -> Folder {
+    Folder::with(&[
+        ("run.txt", VIOLATED),
+        ("h.jsonl", HISTORY),
+        ("notes.html", "<!doctype html>\n<p>My notes"),
+        ("logo.svg", "<svg xmlns=\"http://www.w3.org/2000/svg\"></svg>"),
+        ("jepsen.edn", "{:type :invoke, :f :read, :value nil, :process 0}\n"),
+        ("empty", ""),
+    ])
+}
+
+fn contents(folder: &Folder) -> String {
+    folder.shell("ls -A; cat *").1
+}
+
+#[test]
+fn a_path_that_would_lose_something_is_refused_before_the_work() {
+    for (command, input) in WRITERS {
+        let folder = folder();
+        folder.shell(&format!("ln -s {input} soft; ln {input} hard; mkdir sub"));
+        let before = contents(&folder);
+        for (path, reason) in [
+            (input, "is an input"),
+            (&format!("sub/../{input}"), "is an input"),
+            ("soft", "is an input"),
+            ("hard", "is an input"),
+            ("notes.html", "holds a document"),
+            ("logo.svg", "would be replaced"),
+            ("jepsen.edn", "holds a history from another program"),
+            ("missing/out", "there is no such folder"),
+            ("sub", "found a folder"),
+            ("new/", "found a folder"),
+            ("empty >>empty", "standard output goes to the same file"),
+        ] {
+            let (status, printed, errors) = folder.shell(&format!("{command} {path}"));
+            assert_eq!((status, &*printed), (2, ""), "{command} {path}");
+            assert!(errors.contains(reason), "{command} {path}: {errors}");
+        }
+        let (_, _, errors) =
+            folder.shell(&format!("{} {input} <{input}", command.replace(input, "-")));
+        assert!(errors.contains("is an input"), "{command}: {errors}");
+        assert_eq!(contents(&folder), before);
+    }
+}
+
+#[test]
+fn an_earlier_output_is_replaced_and_keeps_its_links_and_permissions() {
+    for (command, _) in WRITERS {
+        let folder = folder();
+        let line = format!(
+            "ln -s out link; {command} link; chmod 640 out; echo >>out; {command} link; {command} empty; \
+             test -L link && stat -c %a out"
+        );
+        let (_, printed, errors) = folder.shell(&line);
+        assert!(errors.is_empty() && printed.ends_with("\n640\n"), "{command}: {printed}{errors}");
+        assert!(!folder.read("out").is_empty() && folder.read("out") == folder.read("empty"));
+        folder.shell(&format!("{command} /dev/stdout >printed"));
+        assert!(folder.read("printed").contains(&folder.read("out")), "{command}");
+    }
+}
+
+#[test]
+fn a_command_that_fails_leaves_the_earlier_output() {
+    for (command, input) in WRITERS {
+        let folder = folder();
+        folder.shell(&format!("{command} out"));
+        let before = contents(&folder);
+        for failing in
+            [command.replace(input, "missing"), format!("trap '' XFSZ; ulimit -f 0; {command}")]
+        {
+            assert_eq!(folder.shell(&format!("{failing} out")).0, 2, "{failing}");
+            assert_eq!(contents(&folder), before, "{failing}");
+        }
+    }
+}
+
+#[test]
+fn a_full_disk_is_an_error_and_a_closed_pipe_is_silent() {
+    let folder = Folder::with(&[
+        ("task.py", include_str!("../released/inputs/task.py")),
+        ("h.jsonl", HISTORY),
+    ]);
+    folder.shell("mkfifo pipe");
+    for (arguments, status) in [
+        ("--help", 0),
+        ("--version", 0),
+        ("completions bash", 0),
+        ("link raft/figure-8", 0),
+        ("run raft/figure-8 --json", 0),
+        ("check --task task.py task.py --csv", 0),
+        ("history h.jsonl", 1),
+    ] {
+        let (found, _, errors) = folder.shell(&format!("$P {arguments} >/dev/full"));
+        assert!(
+            found == 2 && errors.contains("standard output: No space left"),
+            "{arguments}: {errors}"
+        );
+        let closed = folder.shell(&format!("exec 3<>pipe 4>pipe 3<&-; $P {arguments} >&4"));
+        assert_eq!((closed.0, &*closed.2), (status, ""), "{arguments}");
+    }
+    let (status, _, errors) = folder.shell("$P run raft/figure-8 --history /dev/full");
+    assert!(status == 2 && errors.contains("--history /dev/full: could not write"), "{errors}");
+}
