@@ -212,6 +212,15 @@ fn the_core_has_nothing_that_makes_a_replay_differ() {
 }
 
 #[test]
+fn only_the_writer_creates_files_and_only_the_output_module_prints() {
+    const FORBIDDEN: [&str; 7] = ["fs::write", "File::create", "File::options", "OpenOptions", "print!", "println!", "eprintln!"];
+    each_line(
+        |source| source.is_below(&["src/cli/", "crates/programs/src/"]),
+        |line| first_of(line, &FORBIDDEN),
+    );
+}
+
+#[test]
 fn rust_files_begin_with_what_they_are() {
     for source in sources().iter().filter(|source| source.ends(&[".rs"])) {
         assert!(source.text.starts_with("//!"), "{} has no module documentation", source.path);

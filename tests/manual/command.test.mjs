@@ -20,7 +20,7 @@ test("an error names the page about the input", () => {
     ["run pkg/part_qr.wasm", "modules"],
     ["history examples/requirements.txt", "histories"],
   ])
-    assert.equal(errorOf(command).match(/ \(help: `consensus-playground manual (.+)`\)\n$/)?.[1], page, command);
+    assert.equal(errorOf(command).match(/\nhelp: see `consensus-playground manual (.+)`\n$/)?.[1], page, command);
 });
 
 test("`manual PAGE` serves that page, and suggests one for a wrong name", async (t) => {

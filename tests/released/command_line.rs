@@ -22,7 +22,12 @@ const KEYWORDS: [&str; 9] = [
 ];
 
 /// Released lines that ended with 0 although nothing could have failed, and their right exit codes.
-const CORRECTED: [(&str, u8); 3] = [
+const CORRECTED: [(&str, u8); 4] = [
+    (
+        "explore abd --states 5 --budget \
+         {commands,disks,drops,duplicates,give-ups,jumps,liars,retries,timers,waits}=1",
+        3,
+    ),
     ("explore raft --nodes 3 --budget timers=1 --json --property=linearizable", 3),
     ("history tests/released/inputs/stale.jsonl --nil=unknown", 2),
     (
@@ -46,6 +51,8 @@ fn command_lines() -> Vec<String> {
 
 fn run(line: &str) -> Output {
     let out = concat!(env!("CARGO_TARGET_TMPDIR"), "/released-output");
+    // An output does not replace one of another kind.
+    let _ = std::fs::remove_file(out);
     Command::new(env!("CARGO_BIN_EXE_consensus-playground"))
         .args(line.split(' ').map(|word| word.replace('~', " ").replace("OUT", out)))
         .stdin(Stdio::null())
@@ -100,10 +107,11 @@ fn released_command_lines_keep_their_exit_codes_and_json_fields() {
         }
     }
     let mut expected = facts::released("command-line", &present);
-    for (line, code) in CORRECTED {
+    for (lines, code) in CORRECTED {
+for line in expanded(lines) {
         assert!(expected.remove(&format!("{line} exits 0")), "{line} is not released");
         expected.insert(format!("{line} exits {code}"));
-    }
+}}
     expected.retain(is_checked);
     let lost = facts::lines(expected.difference(&present));
     assert!(lost.is_empty(), "released, and no longer true (docs/stability.md):\n{lost}");

@@ -41,7 +41,7 @@ fn by_cargo(project: &Project, url: &str) -> Result<()> {
     let installed =
         home.join("bin").join(format!("consensus-playground{}", std::env::consts::EXE_SUFFIX));
     let run = cmd!(shell, "{installed} run {SCENARIO}").read()?;
-    ensure!(run.contains("= all held: "), "the installed binary says of {SCENARIO}:\n{run}");
+    ensure!(run.contains("\nholds: "), "the installed binary says of {SCENARIO}:\n{run}");
     Ok(())
 }
 

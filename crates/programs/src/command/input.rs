@@ -25,8 +25,7 @@ impl Text {
     }
 
     /// Reads a recording, which an interruption may have cut off within a character.
-    pub(crate) fn read_recording(path: &Path) -> Result<Self, Diagnostic> {
-        let input = Input::open(path)?;
+    pub(crate) fn read_recording(input: Input) -> Result<Self, Diagnostic> {
         let (name, kind) = (input.name().to_owned(), input.kind());
         let mut bytes = input.bytes(RECORDING_BYTES_MAX + 1)?;
         if bytes.len() as u64 > RECORDING_BYTES_MAX {
@@ -51,22 +50,14 @@ impl Text {
     /// The error for a file that could not be parsed, if another command reads its kind.
     pub(crate) fn wrong_kind(&self, expected: &str) -> Option<Diagnostic> {
         let has_protocol = || self.content.lines().any(|line| line.starts_with("protocol "));
-        let command = match self.kind {
+        let is_other = match self.kind {
             // Steps have the syntax of a scenario.
-            Kind::Scenario if !has_protocol() => return None,
-            Kind::Scenario | Kind::Link | Kind::Export | Kind::Replay | Kind::Module => "run",
-            Kind::Source | Kind::Task | Kind::Chapter => "check",
-            Kind::History | Kind::ForeignHistory => "history",
-            Kind::Recording | Kind::ForeignRecording
-                if expected != Kind::Recording.description() =>
-            {
-                "trace"
-            }
-            _ => return None,
+            Kind::Scenario => has_protocol(),
+            Kind::Recording | Kind::ForeignRecording => expected != Kind::Recording.description(),
+            Kind::Document | Kind::Unknown => false,
+            _ => true,
         };
-        let (name, found) = (&self.name, self.kind.description());
-        let advice = format!("try `consensus-playground {command} {name}`");
-        Some(format!("{name}: expected {expected}, found {found}; {advice}").into())
+        is_other.then(|| format!("{}: {}", self.name, self.kind.refusal(expected)).into())
     }
 
     /// Places an error of the released parsers, which give the position only in words.

@@ -12,7 +12,7 @@ use stdx::conclusion::{Conclusion, NOTHING_CHECKED, Outcome};
 use self::input::Text;
 pub use self::maelstrom::{TEST_ENDS, TestArguments};
 pub use self::nodes::{ENDS, NodesArguments};
-pub use self::trace::TraceArguments;
+pub use self::trace::{TraceArguments, recorded_conclusion};
 use crate::options::Options;
 use crate::outputs::RunFiles;
 use crate::settings::Settings;

@@ -3,7 +3,7 @@
 use std::path::PathBuf;
 
 use clap::Args;
-use files::Diagnostic;
+use files::{Diagnostic, Input};
 use serde::Serialize;
 use stdx::conclusion::Conclusion;
 use traces::{picture, readers};
@@ -57,13 +57,22 @@ struct FirstLine<'a> {
     conclusion: &'a Conclusion,
 }
 
+/// The conclusion of a recording.
+///
+/// # Errors
+/// The input cannot be read, or is no recording.
+pub fn recorded_conclusion(input: Input) -> Result<Conclusion, Diagnostic> {
+    let file = Text::read_recording(input)?;
+    Ok(readers::read(&file.content, None).map_err(|error| file.locate(&error))?.conclusion())
+}
+
 impl TraceArguments {
     /// Prints the run. The caller prints the conclusion.
     ///
     /// # Errors
     /// The file cannot be read, or is no recording.
     pub fn print(&self, say: &mut dyn FnMut(&str)) -> Result<Conclusion, Diagnostic> {
-        let file = Text::read_recording(&self.file)?;
+        let file = Text::read_recording(Input::open(&self.file)?)?;
         let mut trace =
             readers::read(&file.content, self.expression.as_deref()).map_err(|error| {
                 let other = file.wrong_kind(files::Kind::Recording.description());

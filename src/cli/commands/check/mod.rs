@@ -19,7 +19,7 @@ use files::Kind;
 
 use self::grading::Graded;
 use self::tally::Tally;
-use super::{history, trace};
+use super::history;
 use crate::cli::input::{Argument, Run, Text};
 use crate::cli::options::ClusterOptions;
 use crate::cli::{Diagnostic, Ending, child, output};
@@ -134,7 +134,7 @@ impl Checker<'_> {
                 self.tally.whole("history", &history::conclusion_of(input)?)
             }
             (Recording | ForeignRecording, Argument::File(input)) => {
-                self.tally.whole("recording", &trace::conclusion_of(input)?)
+                self.tally.whole("recording", &programs::command::recorded_conclusion(input)?)
             }
             (Scenario | Source | Module | Export | Replay, argument) => self.run(argument)?,
             (Link, argument) => {
