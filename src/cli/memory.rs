@@ -4,8 +4,7 @@
 use std::fs::read_to_string;
 use std::path::Path;
 
-/// Of what there is, one part of this many is left: a list that grows needs room for the longer one, and the
-/// result must still be told.
+/// One part in this many stays free, for reallocating a growing list and for printing the result.
 const PARTS: u64 = 5;
 
 /// The limits of the process, by their lines in `/proc/self/status`.
@@ -13,7 +12,7 @@ pub(super) struct MemoryLimit(Vec<(&'static str, u64)>);
 
 impl MemoryLimit {
     /// The limit given, in megabytes, or four fifths of what is free; and never more than four fifths of what
-    /// the process is allowed (`ulimit -v`, `ulimit -d`). Where the system tells nothing there is no limit.
+    /// the process is allowed (`ulimit -v`, `ulimit -d`). Without `/proc` there is no limit.
     pub fn new(megabytes: Option<u64>) -> Self {
         let asked = megabytes.map(|megabytes| megabytes.saturating_mul(1_000_000));
         let most = asked.or_else(|| available().map(most_of));

@@ -6,7 +6,7 @@ use std::fmt::Display;
 use std::io::{self, ErrorKind, Write};
 use std::sync::OnceLock;
 
-use anstream::{AutoStream, ColorChoice};
+use anstream::ColorChoice;
 use clap::builder::styling::{AnsiColor, Style};
 use clap::{Arg, ArgAction, ArgMatches, Command};
 use stdx::one_line::shown;
@@ -30,7 +30,6 @@ pub struct Mode {
     pub is_json: bool,
     /// True for JSON, CSV and Mermaid, to which no line of text may be added.
     pub is_data: bool,
-    pub has_colour: bool,
 }
 
 static MODE: OnceLock<Mode> = OnceLock::new();
@@ -72,7 +71,6 @@ pub fn configure(matches: &ArgMatches) {
         is_verbose: has("verbose"),
         is_json: has("json"),
         is_data: ["json", "csv", "mermaid"].into_iter().any(has),
-        has_colour: AutoStream::choice(&io::stdout()) != ColorChoice::Never,
     });
 }
 
@@ -116,11 +114,6 @@ fn write(mut stream: impl Write, text: impl Display) {
 /// The reason why standard output is incomplete. A reader that has stopped, as `head` does, is none.
 pub fn write_error() -> Option<&'static io::Error> {
     WRITE_ERROR.get().filter(|error| error.kind() != ErrorKind::BrokenPipe)
-}
-
-/// Prints a line to standard error.
-pub fn complain(message: &str) {
-    raw_error(format_args!("{}\n", shown(message)));
 }
 
 #[cfg(test)]

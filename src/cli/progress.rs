@@ -1,8 +1,7 @@
-//! A search as somebody waits for it at a terminal: how far it is, once a second, and Ctrl-C.
+//! The progress line at a terminal, and the interruptions of a long search.
 //!
-//! The first Ctrl-C ends the search between two states, so that what was counted is printed as a partial
-//! result; a second one ends the program, as anywhere. So does the limit on memory. Where nobody looks, since
-//! errors go to a file, nothing is told on the way.
+//! The first Ctrl-C ends a search between two states, so that a partial result is printed. A second one ends
+//! the program.
 
 use std::io::{IsTerminal, Write, stderr};
 use std::process::exit;
@@ -18,20 +17,19 @@ use tokio::signal::ctrl_c;
 
 use crate::cli::memory::{self, MemoryLimit};
 
-/// Between two looks at the clock and at Ctrl-C.
+/// The time between two checks for an interruption.
 const SLICE: Duration = Duration::from_millis(50);
 const SLICE_STATES_MAX: u64 = 1 << 16;
-const TELL_EVERY: Duration = Duration::from_secs(1);
+const UPDATE_INTERVAL: Duration = Duration::from_secs(1);
 /// The exit code of a program that Ctrl-C ended.
 const INTERRUPTED: i32 = 130;
 
-/// The end of a search that was waited for.
+/// How a search ended.
 pub(super) struct Waited {
-    /// The time that it took.
     pub seconds: f64,
-    /// The interruption that ended it, if it came neither to an end nor to a limit of its own.
+    /// `None` if the search ended by itself, or at its limit of states or depth.
     pub ended_by: Option<Interruption>,
-    /// The most memory that it might use, in bytes, where there was a limit.
+    /// The memory limit in bytes, if there was one.
     pub memory_most: Option<u64>,
 }
 
@@ -45,7 +43,7 @@ pub(super) enum Interruption {
     Time,
 }
 
-/// The limits of a search that is waited for.
+/// The limits that are checked while a search runs.
 pub(super) struct Watch {
     /// The most states.
     pub states: u64,
@@ -60,7 +58,7 @@ impl Watch {
     /// the counts while there is more to do.
     pub fn wait_for(&self, advance: &mut dyn FnMut(u64) -> Option<Counts>) -> Waited {
         let Watch { states: most, is_walk, memory, deadline } = self;
-        let (mut told, interrupted) = (ProgressLine::new(), listen());
+        let (mut line, interrupted) = (ProgressLine::new(), interrupt_flag());
         let mut states = 64;
         let ended_by = loop {
             let begun = Instant::now();
@@ -76,7 +74,7 @@ impl Watch {
             }
             states = if begun.elapsed() < SLICE { states * 2 } else { states / 2 };
             states = states.clamp(1, SLICE_STATES_MAX);
-            told.tell(|seconds| {
+            line.update(|seconds| {
                 let seen = if *is_walk { counts.generated } else { counts.distinct };
                 let rate = seen as f64 / seconds;
                 let megabytes = |bytes: Option<u64>| bytes.map(|bytes| bytes / 1_000_000);
@@ -88,14 +86,14 @@ impl Watch {
                 format!("{seen} of at most {most} states, depth {depth}, {rate:.0} a second{used}")
             });
         };
-        told.wipe();
-        Waited { seconds: told.seconds(), ended_by, memory_most: memory.bytes() }
+        line.clear();
+        Waited { seconds: line.seconds(), ended_by, memory_most: memory.bytes() }
     }
 }
 
-/// Tells how far something is, once a second, where somebody looks.
+/// A line on standard error that is updated once a second, at a terminal and without `--quiet`.
 pub(super) struct ProgressLine {
-    is_watched: bool,
+    is_shown: bool,
     start: Instant,
     last: Instant,
 }
@@ -103,14 +101,18 @@ pub(super) struct ProgressLine {
 impl ProgressLine {
     pub(super) fn new() -> Self {
         let start = Instant::now();
-        ProgressLine { is_watched: stderr().is_terminal(), start, last: start }
+        ProgressLine {
+            is_shown: stderr().is_terminal() && !super::output::mode().is_quiet,
+            start,
+            last: start,
+        }
     }
 
-    /// Tells `words`, which are given the seconds since the start, if it is time.
-    pub(super) fn tell(&mut self, words: impl FnOnce(f64) -> String) {
-        if self.is_watched && self.last.elapsed() >= TELL_EVERY {
+    /// `text` gets the seconds since the start, and is called only when an update is due.
+    pub(super) fn update(&mut self, text: impl FnOnce(f64) -> String) {
+        if self.is_shown && self.last.elapsed() >= UPDATE_INTERVAL {
             self.last = Instant::now();
-            let _ = write!(stderr(), "\r{}; Ctrl-C ends it\x1b[K", words(self.seconds()));
+            let _ = write!(stderr(), "\r{}; Ctrl-C ends it\x1b[K", text(self.seconds()));
         }
     }
 
@@ -119,29 +121,28 @@ impl ProgressLine {
         self.start.elapsed().as_secs_f64()
     }
 
-    /// Wipes what was told away, for the result.
-    pub(super) fn wipe(&self) {
+    pub(super) fn clear(&self) {
         if self.last != self.start {
             let _ = write!(stderr(), "\r\x1b[K");
         }
     }
 }
 
-/// Hears of Ctrl-C, on one thread for all who ask.
-pub(super) fn listen() -> &'static AtomicBool {
-    static HEARD: AtomicBool = AtomicBool::new(false);
+/// The flag that Ctrl-C sets. The first call installs the handler.
+pub(super) fn interrupt_flag() -> &'static AtomicBool {
+    static FLAG: AtomicBool = AtomicBool::new(false);
     static STARTED: Once = Once::new();
-    let hear = || {
+    let handle = || {
         let Ok(runtime) = Builder::new_current_thread().enable_io().build() else { return };
         runtime.block_on(async {
             while ctrl_c().await.is_ok() {
-                if HEARD.swap(true, Ordering::Relaxed) {
+                if FLAG.swap(true, Ordering::Relaxed) {
                     exit(INTERRUPTED);
                 }
             }
         });
     };
-    // Without memory for a thread, Ctrl-C ends the program as anywhere.
-    STARTED.call_once(|| drop(thread::Builder::new().spawn(hear)));
-    &HEARD
+    // Without memory for a thread, Ctrl-C keeps its default effect.
+    STARTED.call_once(|| drop(thread::Builder::new().spawn(handle)));
+    &FLAG
 }

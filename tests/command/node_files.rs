@@ -169,8 +169,8 @@ fn an_error_in_an_input_has_its_position_or_names_the_right_command() {
         ("run 1\n  lose-disk n0", play, "input:2:3"),
         ("a\nb c1", "test --nodes-file input --bin false", "input:2:3"),
         ("{\"trace\":1,\"nodes\":[]}\n{\"at\":x}\n", "trace input", "input:2:7"),
-        ("{\"trace\":1,\"nodes\":[]}\n", play, "consensus-playground trace input"),
-        ("protocol raft\n", "trace input", "consensus-playground run input"),
+        ("{\"trace\":1,\"nodes\":[]}\n", play, "consensus-playground trace`"),
+        ("protocol raft\n", "trace input", "consensus-playground run`"),
     ] {
         folder.write("input", content);
         folder.expect(2, line, words);

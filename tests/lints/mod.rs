@@ -213,7 +213,15 @@ fn the_core_has_nothing_that_makes_a_replay_differ() {
 
 #[test]
 fn only_the_writer_creates_files_and_only_the_output_module_prints() {
-    const FORBIDDEN: [&str; 7] = ["fs::write", "File::create", "File::options", "OpenOptions", "print!", "println!", "eprintln!"];
+    const FORBIDDEN: [&str; 7] = [
+        "fs::write",
+        "File::create",
+        "File::options",
+        "OpenOptions",
+        "print!",
+        "println!",
+        "eprintln!",
+    ];
     each_line(
         |source| source.is_below(&["src/cli/", "crates/programs/src/"]),
         |line| first_of(line, &FORBIDDEN),

@@ -108,10 +108,11 @@ fn released_command_lines_keep_their_exit_codes_and_json_fields() {
     }
     let mut expected = facts::released("command-line", &present);
     for (lines, code) in CORRECTED {
-for line in expanded(lines) {
-        assert!(expected.remove(&format!("{line} exits 0")), "{line} is not released");
-        expected.insert(format!("{line} exits {code}"));
-}}
+        for line in expanded(lines) {
+            assert!(expected.remove(&format!("{line} exits 0")), "{line} is not released");
+            expected.insert(format!("{line} exits {code}"));
+        }
+    }
     expected.retain(is_checked);
     let lost = facts::lines(expected.difference(&present));
     assert!(lost.is_empty(), "released, and no longer true (docs/stability.md):\n{lost}");

@@ -6,7 +6,7 @@ use std::sync::atomic::Ordering;
 use programs::command::{Completion, Console, NodesArguments, Plan};
 
 use crate::cli::output::{self, say};
-use crate::cli::progress::{ProgressLine, listen};
+use crate::cli::progress::{ProgressLine, interrupt_flag};
 use crate::cli::{Diagnostic, Ending, report};
 
 pub fn execute(arguments: &NodesArguments) -> Result<Ending, Diagnostic> {
@@ -23,7 +23,7 @@ pub fn execute(arguments: &NodesArguments) -> Result<Ending, Diagnostic> {
 
 #[cfg(unix)]
 fn run_on_page(plan: Plan, opens_browser: bool) -> Result<Ending, Diagnostic> {
-    let interrupted = listen();
+    let interrupted = interrupt_flag();
     let live = crate::cli::server::live::Live::open(opens_browser)?;
     // Also with `--quiet`: the run cannot be ended and checked without its page.
     output::raw(format_args!("The run is at {} (Ctrl-C stops it)\n", live.address()));
@@ -39,18 +39,18 @@ fn run_on_page(plan: Plan, opens_browser: bool) -> Result<Ending, Diagnostic> {
 }
 
 pub fn run_in_terminal(plan: Plan) -> Result<Ending, Diagnostic> {
-    let (progress, interrupted) = (RefCell::new(ProgressLine::new()), listen());
+    let (progress, interrupted) = (RefCell::new(ProgressLine::new()), interrupt_flag());
     let completion = plan.verbose(output::mode().is_verbose).run(&mut Console {
         say: &mut |line| {
-            progress.borrow().wipe();
+            progress.borrow().clear();
             say!("{line}");
         },
-        progress: &mut |text| progress.borrow_mut().tell(|_| text.to_owned()),
+        progress: &mut |text| progress.borrow_mut().update(|_| text.to_owned()),
         is_stopped: &|| interrupted.load(Ordering::Relaxed),
         #[cfg(unix)]
         audience: None,
     });
-    progress.borrow().wipe();
+    progress.borrow().clear();
     finish(completion?)
 }
 

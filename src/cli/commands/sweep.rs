@@ -11,7 +11,7 @@ use stdx::conclusion::{Findings, INTERRUPTED};
 use stdx::wording::counted;
 
 use crate::cli::options::RunOptions;
-use crate::cli::progress::{ProgressLine, listen};
+use crate::cli::progress::{ProgressLine, interrupt_flag};
 use crate::cli::{Diagnostic, Ending, modules, output, report, say};
 
 const AFTER_HELP: &str = "\
@@ -77,15 +77,15 @@ pub fn execute(arguments: &SweepArguments) -> Result<Ending, Diagnostic> {
         sweep.keep_nodes();
     }
     let (mut totals, mut progress, interrupted) =
-        (Totals::default(), ProgressLine::new(), listen());
+        (Totals::default(), ProgressLine::new(), interrupt_flag());
     for seed in (first..=last).take_while(|_| !interrupted.load(Ordering::Relaxed)) {
         totals.add(sweep.run(seed)?);
-        progress.tell(|seconds| {
+        progress.update(|seconds| {
             let (rate, failed) = (totals.seeds as f64 / seconds, totals.failures.len());
             format!("seed {seed} of {first}..{last}, {failed} failed, {rate:.0} a second")
         });
     }
-    progress.wipe();
+    progress.clear();
     let is_stopped = totals.seeds <= last - first;
     let caveats = if totals.failures.is_empty() { sweep.caveats() } else { Vec::new() };
     let failures =

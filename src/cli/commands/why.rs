@@ -16,7 +16,7 @@ use stdx::wording::counted;
 
 use crate::cli::modules::replay_command;
 use crate::cli::options::RunOptions;
-use crate::cli::progress::{ProgressLine, listen};
+use crate::cli::progress::{ProgressLine, interrupt_flag};
 use crate::cli::{Diagnostic, Ending, output, report, say};
 
 /// The units of work between two checks for Ctrl-C.
@@ -151,10 +151,10 @@ fn print(analysis: &Analysis, results: &Report, escape: Option<(Escape, String)>
 
 /// False if Ctrl-C came first.
 fn finish(analysis: &mut Analysis) -> bool {
-    let (mut progress, interrupted, mut is_done) = (ProgressLine::new(), listen(), false);
+    let (mut progress, interrupted, mut is_done) = (ProgressLine::new(), interrupt_flag(), false);
     while !is_done && !interrupted.load(Ordering::Relaxed) {
         is_done = analysis.advance(SLICE_WORK);
-        progress.tell(|_| {
+        progress.update(|_| {
             let report = analysis.report();
             match report.runs.first() {
                 Some(run) => format!("{}: {}", report.phase, run.sample),
@@ -162,7 +162,7 @@ fn finish(analysis: &mut Analysis) -> bool {
             }
         });
     }
-    progress.wipe();
+    progress.clear();
     is_done
 }
 

@@ -7,8 +7,8 @@ use consistency::history_files::{BYTES_MAX, FORMATS, Format, Reading, SUBJECTS, 
 use consistency::transactions::{BASES, Isolation};
 use consistency::{Bounds, Limits, MODELS, Model};
 
-use crate::cli::names;
 use crate::cli::output::HEADING;
+use crate::cli::suggest;
 
 const AFTER_HELP: &str = "\
 Examples:
@@ -187,7 +187,7 @@ fn guarantee(word: &str) -> Result<Guarantee, String> {
 }
 
 fn one_of(word: &str, known: Vec<&str>) -> String {
-    match names::near(word, &known) {
+    match suggest::closest(word, &known) {
         Some(name) => format!("did you mean {name}?"),
         None => format!("expected one of: {}", known.join(", ")),
     }

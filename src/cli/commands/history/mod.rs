@@ -8,9 +8,10 @@ mod page;
 mod source;
 mod text;
 
-use consistency::history_files::{Answered, Checker, Strongest};
+use consensus_playground::api::history_conclusion;
+use consistency::history_files::{Answered, BYTES_MAX, Checker, Strongest, is_table};
 use consistency::{Invariant, Model};
-use files::{Diagnostic, Kind, Outputs};
+use files::{Diagnostic, Input, Kind, Outputs};
 use serde_json::json;
 use stdx::conclusion::Conclusion;
 use stdx::wording::counted;
@@ -61,8 +62,18 @@ fn combined(parts: &[Conclusion]) -> Conclusion {
     whole.with_summary(summary)
 }
 
-/// Checks each history.
-pub fn history(arguments: &HistoryArguments) -> Result<Ending, Diagnostic> {
+/// The conclusion on a history with the default options, for `check`.
+pub fn conclusion_of(input: Input) -> Result<Conclusion, Diagnostic> {
+    let name = input.name().to_owned();
+    let text = input.text_or_legacy(BYTES_MAX, "a history", is_table)?;
+    history_conclusion(&text, Model::Linearizable.info().id).map_err(|error| {
+        let (line, message) = (error.line().unwrap_or(1), error.to_string());
+        Diagnostic::new(message.trim_start_matches(&format!("line {line}: ")))
+            .at(&name, &text, line, 0)
+    })
+}
+
+pub fn execute(arguments: &HistoryArguments) -> Result<Ending, Diagnostic> {
     let advice = "check a shorter history, or lower --memory-limit";
     child::supervised(advice, || check_all(arguments)).map(Ending::Concluded)
 }

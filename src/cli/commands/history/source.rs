@@ -126,17 +126,8 @@ fn text_of(input: Input, arguments: &HistoryArguments) -> Result<String, Diagnos
 
 /// The error for an input that another command reads.
 fn other_command(input: &Input) -> Option<Diagnostic> {
-    let advice = match input.kind() {
-        Kind::History | Kind::ForeignHistory | Kind::Unknown => return None,
-        Kind::Scenario | Kind::Link | Kind::Export | Kind::Replay => {
-            "; `run --history FILE` writes its history"
-        }
-        Kind::Recording | Kind::ForeignRecording => "; `trace` reads it",
-        Kind::Report | Kind::Picture => "",
-        _ => "; `check` reads it",
-    };
-    let (name, found) = (input.name(), input.kind().description());
-    Some(format!("{name}: expected a history, found {found}{advice}").into())
+    let is_other = !matches!(input.kind(), Kind::History | Kind::ForeignHistory | Kind::Unknown);
+    is_other.then(|| format!("{}: {}", input.name(), input.kind().refusal("a history")).into())
 }
 
 fn place(parts: &[Part], line: u32) -> (Option<&str>, u32) {
