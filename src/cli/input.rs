@@ -14,6 +14,8 @@ use files::{Diagnostic, Input, Kind, classify};
 
 use super::{modules, report, suggest};
 
+/// The name of an input that is a link.
+const LINK: &str = "the link";
 const DOCUMENT_BYTES_MAX: usize = 16 << 20;
 const EXPORT_BYTES_MAX: usize = 256 << 20;
 
@@ -80,11 +82,7 @@ impl Argument {
     }
 
     pub fn link(link: &str) -> Self {
-        Argument::Text(Text {
-            name: "the link".to_owned(),
-            kind: Kind::Link,
-            content: link.to_owned(),
-        })
+        Argument::Text(Text { name: LINK.to_owned(), kind: Kind::Link, content: link.to_owned() })
     }
 
     /// The name for messages.
@@ -156,7 +154,9 @@ impl Text {
             };
             program::all_errors(&content, first).into_iter().map(at).collect::<Vec<_>>()
         };
-        let refused = |why: String| vec![Diagnostic::new(format!("{name}: {why}"))];
+        let refused = |why: String| {
+            vec![Diagnostic::new(if name == LINK { why } else { format!("{name}: {why}") })]
+        };
         match kind {
             Kind::Source | Kind::Task => {
                 Ok(Run::new(&name, program::read(&content).map_err(located)?, true))

@@ -10,9 +10,9 @@ const BOUND: &str = "run 10000: at most 100000000 units of work in a run (after 
 #[test]
 fn run_and_check_name_the_line_at_which_a_bound_is_reached() {
     let printed = ends(1, &["run", "-"], Some(COSTLY));
-    assert!(printed.ends_with(&format!("= FAILED {BOUND}, in line 3\n")), "{printed}");
+    assert!(printed.contains(&format!("failed: {BOUND}\n --> -:3:1\n")), "{printed}");
     let printed = ends(1, &["check", "-"], Some(&format!("```consensus\n{COSTLY}```\n")));
-    assert!(printed.contains(&format!("-:4: {BOUND}")), "{printed}");
+    assert!(printed.contains(&format!("{BOUND}\n --> -:4:1\n")), "{printed}");
 }
 
 #[test]

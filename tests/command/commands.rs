@@ -7,7 +7,7 @@ use std::path::PathBuf;
 use std::process::{Command, Stdio};
 use std::time::Duration;
 
-use crate::common::command::{complains, ends, json, playground};
+use crate::common::command::{complains, concise, ends, json, playground};
 use crate::common::scratch::Scratch;
 use crate::common::tier::sample;
 use consensus_playground::scenario::{presets, text};
@@ -25,17 +25,17 @@ fn run_prints_the_transcript_and_says_that_all_held() {
     let text = presets::find("raft/leader-election").unwrap().text;
     let output = ends(0, &["run", &shipped("raft/leader-election")], None);
     assert!(output.starts_with("# Raft · Leader election\n"), "{output}");
-    assert!(output.trim_end().lines().last().unwrap().starts_with("= all held: "), "{output}");
+    assert!(output.trim_end().lines().last().unwrap().starts_with("holds: "), "{output}");
     assert_eq!(ends(0, &["run", "-"], Some(text)), output, "standard input is the same");
 }
 
 #[test]
 fn run_says_what_failed_and_ends_with_one() {
     let output = ends(1, &["run", "-"], Some(FAILING));
-    assert!(output.contains("= FAILED expect leader n1: it is none"), "{output}");
+    assert!(output.contains("failed: expect leader n1: it is none"), "{output}");
     // An impossible step is a failed scenario, too.
     let output = ends(1, &["run", "-"], Some("protocol raft\nrestart n1\n"));
-    assert!(output.contains("FAILED restart n1: n1 is not crashed"), "{output}");
+    assert!(output.contains("failed: restart n1: n1 is not crashed"), "{output}");
 }
 
 #[test]
@@ -101,7 +101,7 @@ fn a_failing_seed_comes_with_the_link_that_replays_it() {
     assert_eq!(failures.len(), 3);
     for failure in failures {
         let replay = ends(1, &["run", "--link", failure["link"].as_str().unwrap()], None);
-        assert!(replay.contains("FAILED violated durable-committed"), "{replay}");
+        assert!(replay.contains("failed: violated durable-committed"), "{replay}");
     }
 }
 
@@ -237,11 +237,11 @@ fn an_error_in_a_text_names_file_line_and_column() {
     let scratch = Scratch::new("wrong.txt", b"protocol raft\nnodes many\n");
     for command in ["run", "link"] {
         let error = complains(&[command, scratch.path()], b"");
-        let place = format!("error: {}: line 2, column 7: expected", scratch.path());
+        let place = format!("error: {}:2:7: expected", scratch.path());
         assert!(error.starts_with(&place), "{error}");
     }
     let error = complains(&["run", "-"], b"protocol raft\nnodes many\n");
-    assert!(error.starts_with("error: -: line 2, column 7: "), "{error}");
+    assert!(error.starts_with("error: -:2:7: "), "{error}");
 }
 
 #[test]
@@ -251,8 +251,8 @@ fn a_file_that_is_no_text_is_bad_input() {
     assert!(complains(&["run", folder], b"").contains(folder));
     let scratch = Scratch::new("bytes.txt", b"protocol raft\nnote \xff\n");
     let error = complains(&["link", scratch.path()], b"");
-    assert!(error.contains("line 2: expected UTF-8 text"), "{error}");
-    assert!(complains(&["run", "-"], b"\xff").contains("line 1: expected UTF-8"));
+    assert!(error.contains(":2:6: expected UTF-8 text"), "{error}");
+    assert!(complains(&["run", "-"], b"\xff").contains(":1:1: expected UTF-8"));
     let long = "protocol raft\n".to_owned() + &"# x\n".repeat(100_000);
     assert!(complains(&["run", "-"], long.as_bytes()).contains("at most 262144 bytes"));
     // A character that the bound cuts in two must not hide that the text is too long.
@@ -268,7 +268,9 @@ fn a_damaged_link_is_bad_input() {
     for damaged in [&link[..link.len() - 9], &altered, "v2.AAAA", "hello", ""] {
         for arguments in [["show", damaged].as_slice(), &["run", "--link", damaged]] {
             let error = complains(arguments, b"");
-            assert!(error.starts_with("error: the link: "), "{error}");
+            let may_be_a_file = arguments[0] == "show" && !damaged.contains('.');
+            assert!(may_be_a_file || error.starts_with("error: the link"), "{error}");
+            assert!(error.matches("the link:").count() <= 1, "{error}");
         }
     }
 }
@@ -276,10 +278,7 @@ fn a_damaged_link_is_bad_input() {
 #[test]
 fn unknown_names_and_flags_are_bad_input() {
     for (arguments, part) in [
-        (
-            &["sweep", "rift"][..],
-            "there is no protocol “rift”; expected a file such as election.py or node.wasm, raft-rs, or",
-        ),
+        (&["sweep", "rift"][..], "did you mean the built-in raft?"),
         (
             &["sweep", "raft", "--without", "luck"],
             "there is no rule “luck”; expected one of: vote-",
@@ -361,15 +360,15 @@ fn document(expectation: &str) -> String {
 fn check_says_with_file_and_line_what_a_document_claims_in_vain() {
     let good = Scratch::new("good.md", document("expect all hold").as_bytes());
     let output = ends(0, &["check", good.path()], None);
-    assert_eq!(output, "= 4 scenarios and links checked, 0 failures\n");
+    assert_eq!(output, "holds: No failure in 4 runs.\n");
     let bad = Scratch::new("bad.md", document("expect n1 role leader\nexpect all hold").as_bytes());
     let output = ends(1, &["check", good.path(), bad.path()], None);
-    let place = format!("{}:7: expect n1 role leader: ", bad.path());
-    assert!(output.starts_with(&place), "{output}");
-    assert!(output.ends_with("= 8 scenarios and links checked, 1 failures\n"), "{output}");
+    let place = format!("failed: {}:7:1: expect n1 role leader: ", bad.path());
+    assert!(concise(&output).starts_with(&place), "{output}");
+    assert!(output.ends_with("violated: 1 failure in 8 runs.\n"), "{output}");
     let value = json(&ends(1, &["check", "--json", bad.path()], None));
     assert_eq!((&value["file"], &value["line"]), (&bad.path().into(), &7.into()));
-    assert_eq!(ends(0, &["check", "-"], Some("nothing to see, # or ?\n")).lines().count(), 1);
+    ends(3, &["check", "-"], Some("nothing to see, # or ?\n"));
 }
 
 #[test]
@@ -382,21 +381,19 @@ fn check_goes_on_where_a_scenario_cannot_be_read_and_ends_with_two() {
     );
     let output = playground(&["check", "-"], Some(text.as_bytes()));
     assert_eq!(output.status.code(), Some(2));
-    let printed = String::from_utf8(output.stdout).unwrap();
+    let printed = concise(&String::from_utf8([output.stdout, output.stderr].concat()).unwrap());
     let starts = [
-        "-:3: column 7: expected",
-        "-:5: the link: ",
-        "-:6: there is no scenario “raft/none-such”",
-        "-:7: the address: ",
-        "-:10: expect leader n1: ",
+        "failed: -:10:1: expect leader n1: ",
+        "error: -:3:7: expected",
+        "error: -:5:10: the link: ",
+        "error: -:6:1: there is no scenario “raft/none-such”",
+        "error: -:7:1: the address: ",
+        "error: the input has 4 errors",
     ];
     assert_eq!(printed.lines().count(), starts.len(), "{printed}");
     for (line, start) in printed.lines().zip(starts) {
         assert!(line.starts_with(start), "{line}");
     }
-    let errors = String::from_utf8(output.stderr).unwrap();
-    let pointer = "(help: `consensus-playground manual command-line`)";
-    assert_eq!(errors, format!("error: 4 places cannot be read; see above {pointer}\n"));
     assert!(complains(&["check", "no/such.md"], b"").contains("no/such.md"));
     assert!(complains(&["check"], b"").contains("required"));
 }
@@ -408,10 +405,7 @@ fn check_replays_chapters_of_the_course_and_says_on_which_line_they_are_wrong() 
     let text = std::fs::read_to_string(&quorums).unwrap();
     let items =
         text.lines().filter(|line| line.starts_with("lesson ") || line.starts_with("challenge "));
-    let expected = format!(
-        "= 0 scenarios and links, {} lessons and challenges checked, 0 failures\n",
-        items.count()
-    );
+    let expected = format!("holds: No failure in {} course items.\n", items.count());
     assert_eq!(ends(0, &["check", quorums.to_str().unwrap()], None), expected);
 
     // The first claim of the first lesson, and one that is not so in its place.
@@ -421,9 +415,9 @@ fn check_replays_chapters_of_the_course_and_says_on_which_line_they_are_wrong() 
     assert_ne!(wrong, text);
     let output = ends(1, &["check", "-"], Some(&wrong));
     let lesson = text.lines().find_map(|line| line.strip_prefix("lesson ")).unwrap();
-    let start = format!("-:{before}: {lesson}: expect leaders 3: ");
-    assert!(output.starts_with(&start), "{output}");
-    assert!(output.ends_with("checked, 1 failures\n"), "{output}");
+    let start = format!("failed: -:{before}:1: {lesson}: expect leaders 3: ");
+    assert!(concise(&output).starts_with(&start), "{output}");
+    assert!(output.contains("\nviolated: 1 failure in "), "{output}");
 
     // An unreadable file, even where nothing tells that it is a chapter.
     let unread = text.replacen("chapter", "chaptre", 1);

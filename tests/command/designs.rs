@@ -48,7 +48,7 @@ fn invariants_are_checked_once_all_nodes_have_started() {
     let constant =
         "memory(coins = 1)\ndef always_all(nodes):\n    return len(nodes) == node_count()\n";
     let file = Scratch::new("all.py", constant.as_bytes());
-    ends(0, &["check", file.path()], None);
+    assert!(ends(3, &["check", file.path()], None).contains("has no handler"));
     // A sweep gets as far as the first crash.
     let swept = result(1, "sweep", file.path(), "--seeds 1");
     assert!(swept["actions"].as_u64().unwrap() > 0);
@@ -202,7 +202,9 @@ fn a_property_that_nothing_could_have_violated_is_no_pass() {
         assert!(caveat(&result, "misnamed").starts_with("Nothing calls or reads invariant_zero."));
         assert_ne!(caveat(&result, "no-invariant"), "");
     }
-    assert!(ends(3, &["check", &path("misspelt")], None).contains(":1: no verdict: Nothing calls"));
+    assert!(
+        ends(3, &["check", &path("misspelt")], None).contains(":1: inconclusive: Nothing calls")
+    );
     let promise = std::fs::read_to_string(path("promise")).unwrap();
     let misspelt =
         source(3, "explore", &promise.replace("promises =", "promise ="), "--budget operations=1");
@@ -227,7 +229,7 @@ fn source_code_without_an_invariant_or_a_handler_is_no_pass() {
         let file = Scratch::new("nothing.py", text.as_bytes());
         for command in ["explore", "sweep", "check"] {
             let output = ends(3, &[command, file.path()], None);
-            assert!(output.contains("no verdict: The source code has no invariant"), "{output}");
+            assert!(output.contains("inconclusive: The source code has no invariant"), "{output}");
         }
     }
 }
@@ -257,9 +259,9 @@ fn check_tests_a_guarantee_and_liveness_too() {
     // This design assumes a network that keeps the order.
     ends(0, &["check", &path("alternating_bit")], None);
     ends(0, &["run", counter(1).path()], None);
-    assert!(ends(1, &["run", counter(2).path()], None).contains("= FAILED violated liveness"));
+    assert!(ends(1, &["run", counter(2).path()], None).contains("failed: violated liveness"));
     assert!(ends(1, &["run", &path("promise")], None).contains("not linearizable"));
-    assert!(ends(3, &["run", &path("misspelt")], None).ends_with("= no verdict\n"));
+    assert!(ends(3, &["run", &path("misspelt")], None).contains("\ninconclusive: "));
 }
 
 #[test]

@@ -20,10 +20,10 @@ fn explore_ends_by_what_it_found() {
     // The link and the text replay it.
     ends(0, &["run", "--link", value["link"].as_str().unwrap()], None);
     ends(0, &["run", "-"], value["scenario"].as_str());
-    let output = ends(0, &hunt, None);
+    let output = ends(0, &with(&["--verbose"]), None);
     assert!(output.starts_with("exhausted: "), "{output}");
     assert!(output.contains("\nlooked for: property invariants; within timers=2\n"), "{output}");
-    assert!(output.contains(" deliveries of obsolete messages, "), "{output}");
+    assert!(output.contains(" deliveries of obsolete messages: "), "{output}");
     // As many threads as there are count the same.
     let counts = |threads: &[&'static str]| {
         let value = json(&ends(0, &with(&[&["--json"], threads].concat()), None));
@@ -71,8 +71,8 @@ fn explore_finds_the_run_that_a_rule_is_known_to_prevent() {
             "error: there is no rule “luck”; expected one of: vote-once-per-term, ",
         ),
         (
-            &["nonsense", "--counterexample", "luck"],
-            "error: --counterexample: expected a protocol (raft, ",
+            &["raft/figure-8", "--counterexample", "luck"],
+            "error: --counterexample: expected a protocol, such as raft, ",
         ),
         (
             &["spec_paxos", "--counterexample", "luck"],
@@ -114,7 +114,9 @@ fn explore_says_which_option_is_wrong_and_what_was_expected() {
         let error = complains(&["explore", "raft", option, value], b"");
         assert!(error.starts_with(&format!("error: {words}")), "{error}");
     }
-    assert!(complains(&["explore", "nonsense"], b"").contains("expected a scenario's file"));
+    assert!(
+        complains(&["explore", "nonsense"], b"").contains("expected a file, a link, a protocol")
+    );
 }
 
 #[test]
@@ -131,11 +133,8 @@ fn explore_refuses_what_its_model_knows_nothing_of() {
         (&["spec_two_phase_commit", "--nodes", "0"], "--nodes: expected 1 to 15 resource managers"),
         (&["spec_paxos", "--ballots", "99"], "--nodes, --ballots, --values: expected 1 to 16"),
         (&["raft", "--seed", "5"], "--seed: a breadth search is not random"),
-        (&["raft", "--states", "0"], "invalid value '0' for '--states <STATES>'"),
-        (
-            &["raft", "--threads", "0"],
-            "invalid value '0' for '--threads <THREADS>': 0 is not in 1..=",
-        ),
+        (&["raft", "--states", "0"], "invalid value '0' for '--states <N>'"),
+        (&["raft", "--threads", "0"], "invalid value '0' for '--threads <N>': 0 is not in 1..="),
     ] {
         let error = complains(&[&["explore"], arguments].concat(), b"");
         assert!(error.starts_with(&format!("error: {words}")), "{error}");
@@ -178,7 +177,7 @@ fn what_is_broken_where_a_search_begins_is_told_and_not_found_again() {
     let text = run["scenario"].as_str();
     let on = ["explore", "-", "--budget", "timers=0"];
     let output = ends(3, &on, text);
-    let line = "\nno verdict: Already violated at the start, so ignored: election-safety.\n";
+    let line = "\ninconclusive: Already violated at the start, so ignored: election-safety.\n";
     assert!(output.contains(line), "{output}");
     let value = json(&ends(3, &[&on[..], &["--json"]].concat(), text));
     assert_eq!(value["alreadyViolated"], object!(["election-safety"]));

@@ -293,7 +293,7 @@ fn errors_have_a_caret_colour_and_advice() {
         (&*good.replace(":read", ":jump"), "--color=never", "-:3:33\n"),
         ("{", "--color=always", "\x1b["),
         (&good, "--model=sequential", "did you mean --consistency-model sequential?"),
-        ("protocol raft\n", "--color=never", "found a scenario; `run --history"),
+        ("protocol raft\n", "--color=never", "found a scenario; `consensus-playground run`"),
     ] {
         let output = playground(&["history", "-", option], Some(text.as_bytes()));
         let error = String::from_utf8(output.stderr).unwrap();

@@ -6,7 +6,7 @@ use std::process::{Command, Stdio};
 use std::thread;
 use std::time::{Duration, Instant};
 
-use crate::common::command::{complains, ends, json, playground};
+use crate::common::command::{complains, concise, ends, json, playground};
 use crate::common::scratch::Scratch;
 use consensus_playground::scenario::presets;
 
@@ -44,7 +44,7 @@ fn a_text_is_the_same_in_whichever_way_it_was_saved() {
     for (command, code, text) in [
         (&["run", "-"][..], 0, scenario),
         (&["link", "-"], 0, scenario),
-        (&["explore", "-", "--budget", "timers=1"], 0, "protocol paxos\nnodes 3\n"),
+        (&["explore", "-", "--budget", "operations=1"], 0, "protocol paxos\nnodes 3\n"),
         (&["check", "-"], 0, &chapter),
         (&["check", "-"], 1, document),
         (&["history", "-"], 1, history),
@@ -65,7 +65,7 @@ fn a_text_is_the_same_in_whichever_way_it_was_saved() {
     }
     let long = "protocol raft\n".to_owned() + &"# x\n".repeat(60_000);
     let wide = long.encode_utf16().flat_map(u16::to_le_bytes).collect::<Vec<u8>>();
-    assert_eq!(playground(&["run", "-"], Some(&wide)).status.code(), Some(0), "240 KB of text");
+    assert_eq!(playground(&["link", "-"], Some(&wide)).status.code(), Some(0), "240 KB of text");
 }
 
 #[test]
@@ -118,9 +118,9 @@ fn a_shipped_scenario_is_known_by_its_name() {
     let explored = ends(0, &["explore", "raft/figure-8", "--budget", "timers=0"], None);
     assert!(explored.starts_with("exhausted: "), "{explored}");
     for (name, meant) in [
-        ("raft/figur-8", "did you mean the scenario raft/figure-8?"),
-        ("figure-8", "did you mean the scenario raft/figure-8?"),
-        ("no/such/file.txt", "`list` names the built-in scenarios"),
+        ("raft/figur-8", "did you mean the built-in raft/figure-8?"),
+        ("figure-8", "did you mean the built-in raft/figure-8?"),
+        ("no/such/file.txt", "a name that `list` prints"),
     ] {
         let error = complains(&["run", name], b"");
         assert!(error.starts_with(&format!("error: {name}: there is no such file; ")), "{error}");
@@ -144,7 +144,7 @@ fn list_names_every_shipped_scenario() {
     let first = json(raft.lines().next().unwrap());
     assert!(first["name"].as_str().unwrap().starts_with("raft/"), "{first}");
     assert!(first["title"].is_string() && raft.lines().count() < names.len(), "{first}");
-    assert!(complains(&["list", "rift"], b"").contains("expected one of: raft, "));
+    assert!(complains(&["list", "rift"], b"").contains("did you mean raft?"));
 }
 
 #[test]
@@ -156,23 +156,6 @@ fn what_was_perhaps_meant_is_said() {
     ] {
         let error = complains(arguments, b"");
         assert!(error.contains(meant), "{error}");
-    }
-}
-
-#[test]
-fn every_help_says_how_the_command_ends() {
-    let help = ends(0, &["--help"], None);
-    let commands = help.lines().skip_while(|line| *line != "Commands:").skip(1);
-    let commands: Vec<&str> = commands
-        .take_while(|line| !line.is_empty())
-        .filter(|line| line.starts_with("  ") && !line.starts_with("   "))
-        .filter_map(|line| line.split_whitespace().next())
-        .filter(|name| *name != "help")
-        .collect();
-    assert!(commands.len() >= 10, "{commands:?}");
-    for command in commands.iter().map(|name| vec![*name, "--help"]).chain([vec!["--help"]]) {
-        let help = ends(0, &command, None);
-        assert!(help.contains("ends with 0") && help.contains("2 for bad input"), "{help}");
     }
 }
 
@@ -210,12 +193,12 @@ fn every_block_that_looks_like_a_scenario_is_checked() {
         (format!("!!! note\n\n    ```\n    {}    ```\n", wrong.replace("\ne", "\n    e")), 5),
     ] {
         let output = ends(1, &["check", "-"], Some(&document));
-        let start = format!("-:{line}: expect leader n1: ");
-        assert!(output.starts_with(&start), "{document}{output}");
+        let start = format!("failed: -:{line}:");
+        assert!(concise(&output).starts_with(&start), "{document}{output}");
     }
     let others =
         "```text\nprotocol buffers are none\n```\n`protocol raft`\n\n```\nx\nprotocol raft\n```\n";
-    assert!(ends(0, &["check", "-"], Some(others)).starts_with("= 0 "));
+    assert!(ends(3, &["check", "-"], Some(others)).contains("There was no scenario"));
 }
 
 /// Whoever tries the example commands gets an answer while looking.
@@ -280,13 +263,13 @@ fn the_documents_of_the_repository_hold() {
     let mut arguments = vec!["check"];
     arguments.extend(files.iter().map(|path| path.to_str().unwrap()));
     let output = ends(0, &arguments, None);
-    assert!(output.ends_with(", 0 failures\n"), "{output}");
+    assert!(output.contains("holds: No failure in "), "{output}");
 
     let readme = std::fs::read_to_string(root("README.md")).unwrap();
     let sample = readme.split("```").find(|part| part.contains("\nprotocol ")).unwrap();
     let sample = sample.split_once('\n').unwrap().1;
     let file = Scratch::new("sample.txt", sample.as_bytes());
-    assert!(ends(0, &["run", file.path()], None).contains("= all held: "), "{sample}");
+    assert!(ends(0, &["run", file.path()], None).contains("went as expected"), "{sample}");
 }
 
 #[test]

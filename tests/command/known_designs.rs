@@ -79,7 +79,7 @@ fn a_counterexample_to_liveness_has_a_prefix_and_a_loop_or_a_dead_end() {
         "sends Refuse",
     ];
     has_in_order(&duel, &parts);
-    assert!(duel.lines().last().unwrap().starts_with("replay: "), "{duel}");
+    assert!(duel.lines().nth_back(1).unwrap().starts_with("replay: "), "{duel}");
     let stuck = output(1, "explore --without retransmit", shipped("alternating-bit"));
     has_in_order(
         &stuck,
@@ -101,9 +101,9 @@ fn a_state_that_is_never_reached_fails_a_search_and_leaves_a_sweep_open() {
         "not tried:",
         "timeout_t",
         "lines never reached: 11",
-        "failed: ",
+        "violated: ",
     ];
-    has_in_order(&output(1, "explore", TICKS), &parts);
+    has_in_order(&output(1, "explore -v", TICKS), &parts);
     assert!(output(3, "explore --budget timers=2", TICKS).contains("No assert ran (lines: 11)."));
     output(0, "explore --budget timers=3", TICKS);
     output(3, "explore --budget timers=2 --states 1", TICKS);
@@ -139,7 +139,7 @@ fn until_raises_the_budget_to_a_finding_to_saturation_or_to_the_end_of_the_time(
 fn runs_and_sweeps_take_actions_and_keep_to_the_assumptions() {
     has_in_order(
         &output(0, "run", shipped("termination")),
-        &[" action n", "announced False → True", "All 4907 states"],
+        &[" action n", "announced False → True", "search of 4907 states"],
     );
     for (name, source) in DESIGNS {
         let swept = output(if name == "chord" { 3 } else { 0 }, "sweep --seeds 1..3", source);
@@ -166,8 +166,7 @@ fn every_command_shows_all_errors_of_a_file() {
     {
         let output = playground(&[command, file.path()], None);
         assert_eq!(output.status.code(), Some(2));
-        let place =
-            if command == "check" { format!(":{line}: ") } else { format!("line {line}, ") };
+        let place = format!(":{line}:5");
         has_in_order(
             &String::from_utf8([output.stdout, output.stderr].concat()).unwrap(),
             &["first", &place, "second"],

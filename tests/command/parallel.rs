@@ -184,9 +184,9 @@ fn a_wrong_cluster_is_bad_input() {
     let address = taken.local_addr().unwrap();
     for (process, hosts, words) in [
         (2, String::new(), "--process: expected 0 to 1, found 2"),
-        (0, "# none\n127.0.0.1".to_owned(), "-:2: expected HOST:PORT, found “127.0.0.1”"),
+        (0, "# none\n127.0.0.1".to_owned(), "-:2:1: expected HOST:PORT, found “127.0.0.1”"),
         (0, format!("{address}"), "expected 2 addresses, one for each process, found 1"),
-        (0, format!("{address}\n{address}"), "-:2: expected another address"),
+        (0, format!("{address}\n{address}"), "-:2:1: expected another address"),
         (0, format!("{address}\nlocalhost:{}", address.port()), "process 0 cannot listen at"),
     ] {
         let search = format!("raft -n 2 -p {process} --hostfile -");

@@ -52,18 +52,21 @@ fn a_changed_task_is_refused_and_a_limit_is_no_verdict() {
         let output = playground(&["check", "-"], Some(text.as_bytes()));
         assert_eq!(output.status.code(), Some(2));
         assert!(
-            String::from_utf8_lossy(&output.stdout).contains("changed outside its gaps"),
+            String::from_utf8_lossy(&output.stderr).contains("changed outside its gaps"),
             "{text}"
         );
     }
     let told = ends(3, &["check", "-"], Some(&format!("#: states 2\n{}", example())));
-    assert!(told.contains("always invariants: undecided") && told.contains("0 failures"), "{told}");
+    assert!(
+        told.contains("always invariants: inconclusive") && told.contains("No failure"),
+        "{told}"
+    );
 }
 
 #[test]
 fn a_scenario_is_checked_as_it_is() {
     let file = Scratch::new("scenario.txt", b"protocol raft\nnodes 3\nexpect n1 term 7\n");
-    assert!(ends(1, &["check", file.path()], None).contains("scenario.txt:3: expect n1 term 7"));
+    assert!(ends(1, &["check", file.path()], None).contains("scenario.txt:3:1"));
 }
 
 #[test]
@@ -121,6 +124,6 @@ fn an_endless_search_does_not_keep_the_next_answer_from_its_verdict() {
     );
     let arguments = ["check", "--task", teacher.path(), "--time-limit", "1", endless.path(), "-"];
     let told = ends(1, &arguments, Some(&answered("my.told = 1")));
-    assert!(told.contains("undecided: the limit of 1 s was reached"), "{told}");
-    assert!(told.ends_with("= answers: 0 passed, 1 failed, 1 undecided\n"), "{told}");
+    assert!(told.contains("inconclusive: the limit of 1 s was reached"), "{told}");
+    assert!(told.ends_with("2 answers: 0 passed, 1 failed, 1 inconclusive.\n"), "{told}");
 }

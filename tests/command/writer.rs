@@ -2,7 +2,7 @@
 
 use crate::common::scratch::Folder;
 
-const VIOLATED: &str = include_str!("../released/inputs/violated.txt");
+const VIOLATED: &str = include_str!("../../scenarios/paxos/late-accept-without-the-rule.txt");
 const HISTORY: &str = include_str!("../released/inputs/stale.jsonl");
 /// Each command that writes a file, up to the path, and the file that it reads.
 const WRITERS: [(&str, &str); 3] = [

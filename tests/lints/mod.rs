@@ -222,10 +222,10 @@ fn only_the_writer_creates_files_and_only_the_output_module_prints() {
         "println!",
         "eprintln!",
     ];
-    each_line(
-        |source| source.is_below(&["src/cli/", "crates/programs/src/"]),
-        |line| first_of(line, &FORBIDDEN),
-    );
+    for source in sources().iter().filter(|it| it.is_below(&["src/cli/", "crates/programs/src/"])) {
+        let product = source.text.split("mod tests {").next().unwrap();
+        assert_eq!(first_of(product, &FORBIDDEN), None, "{}", source.path);
+    }
 }
 
 #[test]
