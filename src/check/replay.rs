@@ -90,7 +90,9 @@ impl<'a> Replay<'a> {
             .or_else(|| self.expected_anomaly())
             .or_else(|| failing_function(&end));
         if let Some((property, reason)) = violation {
-            return match expectations > 0 || timeline.loop_of(BranchId(0)).is_some() {
+            return match self.expectations().any(describes_failure)
+                || timeline.loop_of(BranchId(0)).is_some()
+            {
                 true => Conclusion::violated(REPRODUCED, reason).with_summary(format!(
                     "The run went as expected, and reproduced a violation of {property}."
                 )),
@@ -99,13 +101,15 @@ impl<'a> Replay<'a> {
             };
         }
         let invariants = format!("violated no invariant in {}.", counted(actions, "action"));
+        let is_trivial =
+            |it: &Expectation| matches!(it, Expectation::AllHold | Expectation::Invariant(..));
+        if end.coverage().is_idle() && self.expectations().all(is_trivial) {
+            return Conclusion::inconclusive(
+                NOTHING_CHECKED,
+                "No handler ran, so the invariants were not tested.",
+            );
+        }
         let text = match expectations {
-            0 if end.coverage().is_idle() => {
-                return Conclusion::inconclusive(
-                    NOTHING_CHECKED,
-                    "No handler ran, and the scenario expects nothing.",
-                );
-            }
             0 => format!("The run {invariants}"),
             _ => format!("The run met {}, and {invariants}", counted(expectations, "expectation")),
         };
@@ -116,20 +120,39 @@ impl<'a> Replay<'a> {
     pub fn as_test(&self) -> Conclusion {
         let conclusion = self.conclusion();
         match conclusion.reasons()[0].kind == REPRODUCED {
-            true => Findings::default().evidence(1, conclusion.summary()).conclude(),
+            true => Findings::default()
+                .evidence(1, "The run shows what its scenario expects.")
+                .conclude(),
             false => conclusion,
         }
     }
 
+    fn expectations(&self) -> impl DoubleEndedIterator<Item = &Expectation> {
+        self.scenario.steps.iter().filter_map(|step| match step {
+            Step::Expect(expectation) => Some(expectation),
+            _ => None,
+        })
+    }
+
     /// A consistency model that the scenario expects to be violated, which the protocol need not promise.
     fn expected_anomaly(&self) -> Option<(String, String)> {
-        self.scenario.steps.iter().rev().find_map(|step| match step {
-            Step::Expect(Expectation::History(model, false)) => {
+        self.expectations().rev().find_map(|expectation| match expectation {
+            Expectation::History(model, false) => {
                 let id = model.info().id;
                 Some((id.to_owned(), format!("The history is not {id}.")))
             }
             _ => None,
         })
+    }
+}
+
+/// True for an expectation with which an author can state a violation: by its name, or by the data that shows
+/// it.
+fn describes_failure(expectation: &Expectation) -> bool {
+    match expectation {
+        Expectation::Invariant(_, true) | Expectation::History(..) | Expectation::Reply(..) => true,
+        Expectation::Fact { fact, .. } => fact.starts_with("value "),
+        _ => false,
     }
 }
 

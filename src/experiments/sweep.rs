@@ -92,7 +92,8 @@ pub fn conclusion<'a>(
     let (mut findings, mut seeds) = (Findings::default(), Vec::new());
     for (seed, why) in failures {
         findings.violation("counterexample", format!("seed {seed}: {why}"));
-        seeds.push(seed);
+        // The words before the colon name the property.
+        seeds.push((seed, why.split(':').next().unwrap_or(why)));
     }
     Caveat::record_gaps(caveats, &mut findings);
     let text = format!(
@@ -102,10 +103,9 @@ pub fn conclusion<'a>(
     let conclusion = findings.evidence(actions, text).conclude();
     match seeds[..] {
         [] => conclusion,
-        [seed] => conclusion.with_summary(format!("Seed {seed} failed.")),
-        [seed, ..] => {
-            conclusion.with_summary(format!("{} seeds failed; the first is {seed}.", seeds.len()))
-        }
+        [(seed, what)] => conclusion.with_summary(format!("Seed {seed} failed ({what}).")),
+        [(seed, what), ..] => conclusion
+            .with_summary(format!("{} seeds failed; the first is {seed} ({what}).", seeds.len())),
     }
 }
 

@@ -76,10 +76,22 @@ pub(crate) fn shown_violation(timeline: &Timeline) -> Option<(String, String)> {
             let name = format!("eventually_{}", goal.name);
             let reason = match timeline.loop_of(branch) {
                 Some(_) if !kind.is_lasting() && end.is_true(goal) => return None,
-                Some(_) => format!("{name} is false in the loop at the end of the run."),
+                Some((start, last)) if start == last && is_met_later(kind, &end) => return None,
+                Some(_) => format!(
+                    "{name} is false in the final loop; only `explore` checks that a loop is fair."
+                ),
                 None => format!("{name} stayed false after the faults ended."),
             };
             return Some((name, reason));
+        }
+        Failure::Liveness { goal, is_repaired } => {
+            use crate::explore::{ANSWERED, CONVERGED, UNREPAIRED};
+            let name = match goal {
+                Goal::Convergence => CONVERGED,
+                _ if *is_repaired => ANSWERED,
+                _ => UNREPAIRED,
+            };
+            return Some((format!("liveness ({name})"), failure.reason(&end)?));
         }
         // Stale reads violate this model only after the writes have had time to spread.
         Failure::Model(Model::Eventual) => {
@@ -94,6 +106,18 @@ pub(crate) fn shown_violation(timeline: &Timeline) -> Option<(String, String)> {
         _ => {}
     }
     Some((failure.id(&end).to_owned(), failure.reason(&end)?))
+}
+
+/// True if the pending messages and timers meet a goal, so that the world is no dead end.
+#[cfg(not(target_arch = "wasm32"))]
+fn is_met_later(goal: &Goal, end: &World) -> bool {
+    const ACTIONS_MAX: u64 = 1_000;
+    let mut world = end.clone();
+    while !goal.is_met(&world, end.step())
+        && world.step() < end.step() + ACTIONS_MAX
+        && world.next_action(Schedule::ByTime).is_some_and(|next| world.apply(&next).is_ok())
+    {}
+    goal.is_met(&world, end.step())
 }
 
 /// The line and column at which a handler has failed. All assertions share one invariant, as do all errors.

@@ -99,6 +99,10 @@ impl Coverage {
         self.messages | self.operations != 0
     }
 
+    pub(crate) fn has_requests(&self) -> bool {
+        self.operations != 0
+    }
+
     /// True if no handler has run since the start.
     #[cfg(not(target_arch = "wasm32"))]
     pub(crate) fn is_idle(&self) -> bool {
@@ -179,7 +183,9 @@ impl Coverage {
         } else if idle.len() == count && count > 0 {
             let text = match config.user_code() {
                 Some(_) => worded!("No handler ran: {0}.", names),
-                None => "No handler ran; the budget needs operations or timers.".to_owned(),
+                None => {
+                    "No handler ran, since no client sent a request and no timer fired.".to_owned()
+                }
             };
             caveats.push(Caveat::gap("handlers", text));
         } else if is_local
@@ -246,6 +252,12 @@ impl Config {
     pub(crate) fn single_run_doubt(&self) -> Option<String> {
         let mut caveats = self.single_run_caveats().into_iter();
         caveats.find(|it| it.inconclusive || it.kind == "no-invariant").map(|it| it.text)
+    }
+
+    /// The note for a failure of a task's source code, which the task's own assumptions may rule out.
+    pub fn ignored_directives(&self) -> Option<Caveat> {
+        let caveat = self.source_caveats().into_iter().find(|it| it.kind == "directives")?;
+        Some(Caveat::note(caveat.kind, caveat.text))
     }
 
     /// What no run of a protocol's source code can check; nothing for a built-in protocol.

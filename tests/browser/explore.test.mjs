@@ -72,6 +72,20 @@ test("a search of source code checks its guarantee, and says what it did not che
   await page.close();
 });
 
+test("a search of Raft without an election, or with a fault that cannot happen, is no pass", async () => {
+  for (const [events, reason] of [
+    ["operations 1", /^No leader was elected/],
+    ["timers 1 disks 1", /^No disk was lost/],
+  ]) {
+    const { page, calm } = await exploring(`${SMALL}budget ${events}\n`, STILL);
+    await panel(page).locator("button[type=submit]").click();
+    await result(page, /^No verdict/);
+    assert.match(await panel(page).locator(".explore-caveats .warn").first().innerText(), reason);
+    calm();
+    await page.close();
+  }
+});
+
 test("a rule is switched off, the run that breaks it is found, played, and linked @short", async () => {
   const { page, calm } = await exploring(SMALL);
   await showPanel(page, "rules");

@@ -1,7 +1,7 @@
 //! Every command takes a run in every form, with the same options, and `check` reads all that it is given.
 
 use super::conclusions::UNREPLICATED;
-use crate::common::command::{complains, ends, json};
+use crate::common::command::{complains, ends, json, playground};
 use crate::common::scratch::Folder;
 
 const NAME: &str = "raft/two-votes-in-a-term";
@@ -119,4 +119,37 @@ fn a_foreign_file_is_skipped_in_a_folder_but_is_no_pass_when_it_is_named() {
     ends(3, &["check", &folder.path("site")], None);
     ends(0, &["check", &folder.path("index.md"), &folder.path("prose.md")], None);
     ends(3, &["check", &folder.path("index.md"), "LICENSE-MIT"], None);
+}
+
+#[cfg(unix)]
+#[test]
+fn a_folder_does_not_pass_over_an_input_that_is_damaged_or_has_a_title() {
+    let table = "Results\nclient,call,return,do,value,found\nA,1,2,write,1,\nB,3,4,read";
+    for (preparation, status) in [
+        (&*format!("echo '{table},,2' >h.csv"), 1),
+        (&format!("echo '{table}' >h.csv"), 2),
+        ("gzip <index.md | head -c 20 >cut.txt.gz", 2),
+        ("printf '\\3757zXZ' >h.edn.xz", 2),
+        ("ln -s missing gone.md", 2),
+        ("printf 'PK\\3\\4' >slides.zip", 0),
+        ("echo 'def on_message(client, message):\n    yield' >mqtt.py", 0),
+    ] {
+        let folder = Folder::with(&[("index.md", "```consensus\nprotocol raft\n```\n")]);
+        let (found, printed, errors) = folder.shell(&format!("{preparation}; $P check ."));
+        assert_eq!(found, status, "{preparation}: {printed}{errors}");
+    }
+}
+
+#[test]
+fn a_search_names_the_lines_of_its_input_that_it_does_not_follow() {
+    let errors = playground(&["explore", "-", "--budget=timers=1"], Some(UNMET.as_bytes())).stderr;
+    assert!(
+        String::from_utf8(errors).unwrap().contains("unmet expectation: -:3:1: expect leader n2")
+    );
+    let task = format!("#: task Replicate.\n#: nodes 1\n{UNREPLICATED}");
+    for command in [&["explore", "-"][..], &["sweep", "-", "--seeds=1"]] {
+        assert!(
+            ends(1, command, Some(&task)).contains("note: Lines that begin with #: were ignored")
+        );
+    }
 }

@@ -40,6 +40,11 @@ fn concluded(status: i32, line: &str, input: &str) -> String {
 #[test]
 fn the_statuses_are_those_of_the_manual() {
     let stale = include_str!("../released/inputs/stale.jsonl");
+    let steps = "invoke A put x 1 to n1\nsettle\ninvoke A get x to n2\nsettle";
+    let stale_read =
+        |fact| format!("protocol written\n{steps}\nexpect {fact}\nprogram\n{UNREPLICATED}");
+    let paying = UNPAID.replace("    on_start()", "    my.paid = True");
+    let no_dead_end = format!("protocol written\nloop\nprogram\ncluster(nodes=1)\n{paying}");
     let unmet = "protocol raft\nexpect leader n1\n";
     for (status, line, input, expected) in [
         (0, "run raft/leader-election", "", "holds"),
@@ -47,6 +52,12 @@ fn the_statuses_are_those_of_the_manual() {
         (1, "run -", unmet, "violated expectation"),
         (1, "run -", "protocol raft\nrestart n1\n", "violated impossible-step"),
         (3, "run -", "protocol abd\nrun 100\n", "inconclusive nothing-checked"),
+        (3, "run -", "protocol raft\nexpect all hold\n", "inconclusive nothing-checked"),
+        (1, "run -", &stale_read("all hold"), "violated counterexample"),
+        (1, "check -", &stale_read("n1 up"), "violated counterexample"),
+        (0, "run -", &stale_read("reply A absent"), "violated reproduced"),
+        (3, "run -", &no_dead_end, "inconclusive"),
+        (3, "explore gossip --budget timers=1", "", "inconclusive no-requests"),
         (0, "check raft/two-votes-in-a-term", "", "holds"),
         (1, "check -", unmet, "violated expectation"),
         (3, "check -", "", "inconclusive nothing-checked"),

@@ -58,7 +58,7 @@ fn a_changed_task_is_refused_and_a_limit_is_no_verdict() {
     }
     let told = ends(3, &["check", "-"], Some(&format!("#: states 2\n{}", example())));
     assert!(
-        told.contains("always invariants: inconclusive") && told.contains("No failure"),
+        told.contains("always invariants: inconclusive") && told.contains("\ninconclusive: "),
         "{told}"
     );
 }

@@ -54,13 +54,7 @@ pub fn concise(output: &str) -> String {
             lines.push(line.to_owned());
         }
     }
-    lines
-        .into_iter()
-        .map(|line| {
-            line + "
-"
-        })
-        .collect()
+    lines.into_iter().map(|line| line + "\n").collect()
 }
 
 /// One object on one line.

@@ -13,8 +13,7 @@ function help(...command) {
 }
 
 /** @param {string} text */
-const block = (text) => ["```text", text.trimEnd().replace(/ +$/gm, ""), "```"].join("
-");
+const block = (text) => ["```text", text.trimEnd().replace(/ +$/gm, ""), "```"].join("\n");
 
 /** @returns {Promise<Map<string, string>>} */
 export async function pages() {

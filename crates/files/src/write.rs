@@ -89,7 +89,7 @@ impl Outputs {
 impl Target {
     fn of(path: &Path) -> io::Result<Self> {
         let is_below = |folders: &[&str]| folders.iter().any(|folder| path.starts_with(folder));
-        if is_below(&["/dev/stdout", "/dev/fd/1"]) {
+        if path == Path::new("-") || is_below(&["/dev/stdout", "/dev/fd/1"]) {
             return Ok(Target::Stdout);
         }
         match fs::metadata(path) {

@@ -77,9 +77,14 @@ pub fn execute(arguments: &RunArguments) -> Result<Ending, Diagnostic> {
         }
     }
     notes.extend(undecided.iter().filter(|text| *text != conclusion.summary()).cloned());
+    let method = (run.is_protocol && conclusion.holds()).then(|| conclusion.summary().to_owned());
     let transcript = replay.report();
     if arguments.json {
-        let notes = notes.iter().filter(|_| run.is_protocol).map(|note| format!("note: {note}"));
+        let notes = method
+            .iter()
+            .chain(&notes)
+            .filter(|_| run.is_protocol)
+            .map(|note| format!("note: {note}"));
         let object = json!({
             "title": scenario.name(),
             "protocol": scenario.sheet().id,

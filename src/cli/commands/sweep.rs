@@ -87,7 +87,11 @@ pub fn execute(arguments: &SweepArguments) -> Result<Ending, Diagnostic> {
     }
     progress.clear();
     let is_stopped = totals.seeds <= last - first;
-    let caveats = if totals.failures.is_empty() { sweep.caveats() } else { Vec::new() };
+    let caveats = if totals.failures.is_empty() {
+        sweep.caveats()
+    } else {
+        Vec::from_iter(scenario.config.ignored_directives())
+    };
     let failures =
         totals.failures.iter().filter_map(|(run, _)| Some((run.seed, run.failure.as_deref()?)));
     let mut conclusion = sweep::conclusion(failures, totals.actions, &caveats);

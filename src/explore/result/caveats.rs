@@ -1,7 +1,7 @@
 //! What a search did not check, and what a found run assumes.
 
 use super::counterexample::FoundRun;
-use crate::explore::request::{Goal, LIVENESS, Plan, Properties, surprise_of};
+use crate::explore::request::{Goal, LIVENESS, Plan, Properties, leads, surprise_of};
 use crate::explore::search::Finding;
 use crate::explore::states::{ACTION_COPIES_MAX, Evidence, Liveness, Worlds};
 use crate::model::action::ActionKind;
@@ -23,6 +23,7 @@ pub fn search_caveats(worlds: &Worlds, evidence: &Evidence) -> Vec<Caveat> {
     let mut caveats = unchecked(worlds);
     if plan.goal.is_empty() {
         caveats.extend(without_evidence(origin, plan.properties, evidence));
+        caveats.extend(without_requests(origin, evidence));
         caveats.extend(unreached(origin, evidence));
         caveats.extend(untested_asserts(origin, evidence).filter(|_| plan.properties.invariants));
         caveats.extend(open_liveness(worlds, evidence));
@@ -104,6 +105,20 @@ fn untested_asserts(origin: &World, evidence: &Evidence) -> Option<Caveat> {
     let lines: Vec<String> = lines.iter().map(ToString::to_string).collect();
     let text = || worded!("No assert ran (lines: {0}).", lines.join(", "));
     (!lines.is_empty()).then(|| Caveat::gap("assertions", text()))
+}
+
+/// Without requests, only elections and views are left to test. A built-in protocol may have neither.
+fn without_requests(origin: &World, evidence: &Evidence) -> Option<Caveat> {
+    let (sheet, config) = (origin.sheet(), origin.config());
+    if sheet.operations.is_empty() || evidence.coverage.has_requests() || !config.disks.is_empty() {
+        return None;
+    }
+    let has_leaders = sheet.timer("election").is_some()
+        || (0..config.nodes).any(|node| leads(origin, NodeId(node)));
+    let text =
+        "No client sent a request, so the properties of the data were not tested.".to_owned();
+    let inconclusive = config.definition.is_none() && !has_leaders && origin.step() == 0;
+    Some(Caveat { kind: "no-requests", text, inconclusive })
 }
 
 /// The faults of the budget that were possible in no state.
@@ -316,6 +331,7 @@ pub fn run_caveats(worlds: &Worlds, run: &FoundRun) -> Vec<Caveat> {
     let Some(program) = worlds.origin().config().code().map(|code| code.program()) else {
         return caveats;
     };
+    caveats.extend(world.config().ignored_directives());
     let mut left = Some(worlds.plan().budget);
     // The running timers, in the order in which they were started.
     let mut started: Vec<(NodeId, TimerId)> = Vec::new();

@@ -116,6 +116,7 @@ impl SearchFacts {
         let Some(report) = &self.report else {
             return "No state of the specification violates a property.";
         };
+        let has_caveat = |kind| self.caveats.iter().any(|it| it.kind == kind);
         if report.is_sampled {
             "Nothing was found within the budget, with a sample of the random choices."
         } else if report.properties.is_empty() {
@@ -126,6 +127,10 @@ impl SearchFacts {
             .any(|it| it.kind == "liveness" && it.verdict == "undecided")
         {
             "Nothing was found within the budget, with liveness checked on only one schedule from each state."
+        } else if report.properties.len() == 1 && has_caveat("no-invariant") {
+            "No handler fails within the budget, and no other property is declared."
+        } else if has_caveat("no-requests") {
+            "No run within the budget violates a property, but none has a client request."
         } else {
             "No run within the budget violates a property."
         }

@@ -191,7 +191,7 @@ impl<'a> Checked<'a> {
         let sentence = match has_culprit {
             // `blamed_in` (src/page/session/design.rs) reads the names back.
             true => phrase!("{0} This fails at {1}.", promise, self.names(&blamed)),
-            false => phrase!("{0} This is false, and no single node is to blame.", promise),
+            false => phrase!("{0} This is false for the cluster as a whole.", promise),
         };
         // The page knows this template (www/features/rules/violation.js), and folds the state away.
         Some(match fields.is_empty() || nodes.is_empty() {

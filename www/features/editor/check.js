@@ -28,8 +28,7 @@ export function createCheck(app, code, onChange) {
   let [source, off] = ["", /** @type {string[]} */ ([])];
   let isShown = false;
   const rulesOff = () => app.run.frame.rules.filter(({ on }) => !on).map(({ id }) => id);
-  const verdict = (/** @type {Search} */ own) =>
-    app.t(own.found ? "check.found" : `explore.state.${outcomeOf(own)}`);
+  const verdict = (/** @type {Search} */ own) => app.t(own.found ? "check.found" : `explore.state.${outcomeOf(own)}`);
   const fail = (/** @type {unknown} */ error) => app.reportError(error);
 
   /** @param {string[]} without the rules to switch off */

@@ -116,6 +116,14 @@ impl Table {
         // Concatenated files repeat their header.
         rows.retain(|(_, cells)| *cells != titles);
         let names: Vec<String> = titles.iter().map(|title| name_of(title)).collect();
+        // Some programs drop empty cells at the end of every row. One short last row was cut off.
+        if let [others @ .., (line, last)] = &rows[..]
+            && last.len() < names.len()
+            && others.iter().all(|(_, cells)| cells.len() >= names.len())
+            && others.iter().any(|(_, cells)| cells[names.len() - 1].is_empty())
+        {
+            return Err(FileError::expected(*line, "as many cells as the header has", "the end"));
+        }
         for (line, cells) in &mut rows {
             if let Some(extra) = cells.iter().skip(names.len()).find(|cell| !cell.is_empty()) {
                 return Err(FileError::instead(*line, "no more cells than the header has", extra));

@@ -32,7 +32,7 @@ pub(super) fn kind(text: &str, named: Option<Kind>) -> Option<Kind> {
     }
     let is_history = is_json && is_json_history(text)
         || is_edn_history(text)
-        || is_table(text)
+        || may_be_log && is_table(text)
         || is_event(first)
         || may_be_log && text.lines().any(is_logged_event);
     is_history.then_some(Kind::ForeignHistory)
@@ -78,9 +78,13 @@ fn is_edn_history(text: &str) -> bool {
 
 /// CSV or TSV with the fields of our histories, or of Jepsen's. Excel may first name the separator.
 fn is_table(text: &str) -> bool {
-    let header = text.lines().find(|line| !line.starts_with("sep=")).unwrap_or_default();
+    // Titles and Excel's `sep=` line may stand above the header.
+    text.lines().take(20).any(is_table_header)
+}
+
+fn is_table_header(header: &str) -> bool {
     let has = |name: &&str| {
-        let mut cells = header.split([',', ';', '\t']);
+        let mut cells = header.split([',', ';', '\t', '|']);
         cells.any(|cell| cell.trim_matches([' ', '"']).eq_ignore_ascii_case(name))
     };
     [["client", "call", "return", "do"], ["process", "type", "f", "value"]]

@@ -15,7 +15,7 @@ pub fn files(argument: &Path) -> Vec<Result<PathBuf, Diagnostic>> {
     let entries = entries.filter_entry(|entry| entry.depth() == 0 || !is_ignored(entry));
     let paths = entries
         .map(|entry| entry.map(DirEntry::into_path).map_err(|error| error.to_string().into()));
-    paths.filter(|path| !path.as_ref().is_ok_and(|path| !path.is_file())).collect()
+    paths.filter(|path| !path.as_ref().is_ok_and(|path| path.exists() && !path.is_file())).collect()
 }
 
 /// True for hidden entries, installed packages and build caches.
@@ -31,7 +31,14 @@ fn is_ignored(entry: &DirEntry) -> bool {
 /// False for a file that is probably meant for another program. A file that cannot be opened is reported
 /// later.
 pub fn is_ours(file: &Path) -> bool {
-    let Ok(input) = Input::open(file) else { return std::fs::File::open(file).is_err() };
+    let Ok(input) = Input::open(file) else {
+        // Archives are common in folders. Only the name inside, as in `history.edn.xz`, makes one an input.
+        let inner = file.file_stem().unwrap_or_default().to_string_lossy();
+        let is_gzip = file.extension().is_some_and(|ending| ending == "gz");
+        return is_gzip
+            || classify(&inner, b"") != Kind::Unknown
+            || std::fs::File::open(file).is_err();
+    };
     let (kind, head) = (input.kind(), input.bytes(TEXT_BYTES_MAX as u64).unwrap_or_default());
     match kind {
         Kind::Source => is_protocol(&stdx::text_file::decode_lossy(&head)),
@@ -48,7 +55,16 @@ pub fn is_ours(file: &Path) -> bool {
 fn is_protocol(source: &str) -> bool {
     let has =
         |starts: &[&str]| source.lines().any(|line| starts.iter().any(|it| line.starts_with(it)));
+    let mut names = source.lines().filter_map(|line| line.strip_prefix("def on_"));
+    let has_message_handler = names.any(|name| name.starts_with(char::is_uppercase));
     has(&["def always_", "def eventually_", "def sometimes_", "promises"])
-        || has(&["def on_", "def timeout_", "def client_", "def command_", "def action_"])
+        || (has_message_handler
+            || has(&[
+                "def on_start(",
+                "def timeout_",
+                "def client_",
+                "def command_",
+                "def action_",
+            ]))
             && !has(&["import ", "from "])
 }

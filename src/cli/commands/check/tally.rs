@@ -152,6 +152,7 @@ impl Tally {
         let summary = match conclusion.outcome() {
             Outcome::Holds => format!("No failure in {items}."),
             Outcome::Violated => format!("{} in {items}.", counted(reasons, "failure")),
+            _ if reasons == 1 => return Ok(conclusion),
             _ => format!("No failure in {items}, but {} in the check.", counted(reasons, "gap")),
         };
         Ok(conclusion.with_summary(summary))

@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use clap::Args;
+use consensus_playground::check::Replay;
 use consensus_playground::explore::{self, Hunt, Limits, Request, Strategy, Way, searchable};
 use consensus_playground::scenario::{Scenario, text};
 
@@ -284,6 +285,10 @@ fn start_of(run: Run, clients: Option<u8>) -> Result<Scenario, Diagnostic> {
     options::validate(&scenario)?;
     if !scenario.steps.is_empty() {
         run.timeline()?;
+        for (step, failure) in Replay::of(&scenario, None).failures().filter(|it| it.0.is_some()) {
+            let unmet = run.at_step(step, &failure.reasons()[0].text);
+            report::warning(&format!("the search starts after an unmet expectation: {unmet}"));
+        }
     }
     Ok(scenario)
 }
