@@ -154,7 +154,7 @@ impl Coverage {
 
     fn fact_caveat(&self, sheet: &Sheet, config: &Config) -> Option<Caveat> {
         if config.definition.is_none() && sheet.timer("election").is_some() && self.witnessed == 0 {
-            let text = "No leader was elected, so the invariants were not tested; an election needs a timer.";
+            let text = "No leader was elected, so the invariants were not tested.";
             return Some(Caveat::gap("no-election", text.to_owned()));
         }
         config.module()?;
@@ -174,7 +174,9 @@ impl Coverage {
     pub fn caveats(&self, sheet: &Sheet, config: &Config, off: RuleSet) -> Vec<Caveat> {
         let mut caveats = config.source_caveats();
         caveats.extend(self.fact_caveat(sheet, config));
-        let is_local = self.messages | self.timers | self.commands == 0;
+        // In the user's code, this is the sign that no election or replication has begun.
+        let is_local =
+            config.user_code().is_some() && self.messages | self.timers | self.commands == 0;
         let (idle, count) = self.idle_handlers(sheet, config);
         let names = idle.join(", ");
         if count == 0 && config.code().is_some_and(|code| code.program().start_line().is_none()) {

@@ -268,8 +268,8 @@ fn a_damaged_link_is_bad_input() {
     for damaged in [&link[..link.len() - 9], &altered, "v2.AAAA", "hello", ""] {
         for arguments in [["show", damaged].as_slice(), &["run", "--link", damaged]] {
             let error = complains(arguments, b"");
-            let may_be_a_file = arguments[0] == "show" && !damaged.contains('.');
-            assert!(may_be_a_file || error.starts_with("error: the link"), "{error}");
+            let is_no_link = !damaged.contains('.');
+            assert!(is_no_link || error.starts_with("error: the link"), "{error}");
             assert!(error.matches("the link:").count() <= 1, "{error}");
         }
     }

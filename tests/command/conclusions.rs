@@ -45,6 +45,8 @@ fn the_statuses_are_those_of_the_manual() {
         |fact| format!("protocol written\n{steps}\nexpect {fact}\nprogram\n{UNREPLICATED}");
     let paying = UNPAID.replace("    on_start()", "    my.paid = True");
     let no_dead_end = format!("protocol written\nloop\nprogram\ncluster(nodes=1)\n{paying}");
+    let electing = "def client_get(client, key):\n    set_timer(\"election\", 9)\n\
+        def timeout_election():\n    broadcast(Vote())\ndef on_Vote(sender):\n    pass\n";
     let unmet = "protocol raft\nexpect leader n1\n";
     for (status, line, input, expected) in [
         (0, "run raft/leader-election", "", "holds"),
@@ -58,6 +60,8 @@ fn the_statuses_are_those_of_the_manual() {
         (0, "run -", &stale_read("reply A absent"), "violated reproduced"),
         (3, "run -", &no_dead_end, "inconclusive"),
         (3, "explore gossip --budget timers=1", "", "inconclusive no-requests"),
+        (0, "explore primary_backup --budget timers=1", "", "holds"),
+        (3, "explore - --budget operations=1", electing, "inconclusive handlers"),
         (0, "check raft/two-votes-in-a-term", "", "holds"),
         (1, "check -", unmet, "violated expectation"),
         (3, "check -", "", "inconclusive nothing-checked"),

@@ -201,7 +201,7 @@ export default {
   "report.scope": "Budget of a run",
   "report.within": "{state}: {budget}",
   "report.noFaults": "runs without faults",
-  "report.tried": "tried",
+  "report.tried": "allowed",
   "report.assumed": "Assumptions",
   "report.notTried": "not tried",
   "report.handlers": "How often each handler ran",

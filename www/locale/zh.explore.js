@@ -198,7 +198,7 @@ export default {
   "report.scope": "每次运行的预算",
   "report.within": "{state}（{budget}）",
   "report.noFaults": "不含故障的运行",
-  "report.tried": "已尝试",
+  "report.tried": "已允许",
   "report.assumed": "假设",
   "report.notTried": "未尝试",
   "report.handlers": "各处理函数的运行次数",

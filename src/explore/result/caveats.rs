@@ -1,7 +1,7 @@
 //! What a search did not check, and what a found run assumes.
 
 use super::counterexample::FoundRun;
-use crate::explore::request::{Goal, LIVENESS, Plan, Properties, leads, surprise_of};
+use crate::explore::request::{Goal, LIVENESS, Plan, Properties, surprise_of};
 use crate::explore::search::Finding;
 use crate::explore::states::{ACTION_COPIES_MAX, Evidence, Liveness, Worlds};
 use crate::model::action::ActionKind;
@@ -113,8 +113,8 @@ fn without_requests(origin: &World, evidence: &Evidence) -> Option<Caveat> {
     if sheet.operations.is_empty() || evidence.coverage.has_requests() || !config.disks.is_empty() {
         return None;
     }
-    let has_leaders = sheet.timer("election").is_some()
-        || (0..config.nodes).any(|node| leads(origin, NodeId(node)));
+    // These periods number the leaders.
+    let has_leaders = ["term", "ballot", "view", "epoch"].contains(&sheet.period);
     let text =
         "No client sent a request, so the properties of the data were not tested.".to_owned();
     let inconclusive = config.definition.is_none() && !has_leaders && origin.step() == 0;
