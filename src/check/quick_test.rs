@@ -120,7 +120,7 @@ fn sweep_seeds(scenario: &Scenario, keeps_cluster: bool, deadline: Deadline<'_>)
         }
     }
     let method = format!(
-        "All properties were checked in a sweep of {SEEDS} seeds; `explore` tries every run."
+        "All properties were checked in a sweep of {SEEDS} seeds; `explore` tries every run within a budget."
     );
     let caveats = sweep.caveats();
     Ok(QuickTest::new(sweep::conclusion([], actions, &caveats), method, caveats))
@@ -149,7 +149,8 @@ fn run_without_faults(scenario: &Scenario, deadline: Deadline<'_>) -> Tested {
         (false, true) => "one run and a short search without requests, commands or faults",
         (false, false) => "one run without requests, commands or faults",
     };
-    let method = format!("The {what} were checked in {how}; `explore` tries every run.");
+    let method =
+        format!("The {what} were checked in {how}; `explore` tries every run within a budget.");
     let mut findings = Findings::default();
     Caveat::record_gaps(&caveats, &mut findings);
     let states = end.step() + 1;

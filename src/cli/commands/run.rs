@@ -19,7 +19,7 @@ use crate::cli::{Diagnostic, Ending, output, report, say};
 const AFTER_HELP: &str = "\
 Examples:
   consensus-playground run raft/figure-8
-  consensus-playground run raft/leader-election --without pre-vote --quiet
+  consensus-playground run my-run.txt --without pre-vote --quiet
   consensus-playground run 'http://127.0.0.1:8080/#v1.…'
 
 Exit status:

@@ -32,7 +32,7 @@ pub(super) fn kind(text: &str, named: Option<Kind>) -> Option<Kind> {
     }
     let is_history = is_json && is_json_history(text)
         || is_edn_history(text)
-        || may_be_log && is_table(text)
+        || is_table(text, may_be_log)
         || is_event(first)
         || may_be_log && text.lines().any(is_logged_event);
     is_history.then_some(Kind::ForeignHistory)
@@ -77,9 +77,12 @@ fn is_edn_history(text: &str) -> bool {
 }
 
 /// CSV or TSV with the fields of our histories, or of Jepsen's. Excel may first name the separator.
-fn is_table(text: &str) -> bool {
-    // Titles and Excel's `sep=` line may stand above the header.
-    text.lines().take(20).any(is_table_header)
+fn is_table(text: &str, may_have_titles: bool) -> bool {
+    let lines = text.lines().filter(|line| !line.starts_with("sep="));
+    // A line that starts with a bar belongs to a table of Markdown.
+    lines
+        .take(if may_have_titles { 20 } else { 1 })
+        .any(|line| !line.starts_with('|') && is_table_header(line))
 }
 
 fn is_table_header(header: &str) -> bool {
