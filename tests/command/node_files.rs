@@ -125,7 +125,8 @@ fn a_full_disk_does_not_hide_the_verdict() {
 
 #[test]
 fn a_signal_keeps_the_recording_and_ends_paused_nodes_with_their_children() {
-    for signal in ["INT", "TERM", "HUP", "KILL"] {
+    // Not HUP: under `nohup`, the command inherits that it is ignored.
+    for signal in ["INT", "TERM", "KILL"] {
         let folder = Folder::new();
         let pipe = folder.0.join("pipe");
         assert!(Command::new("mkfifo").arg(&pipe).status().unwrap().success());
