@@ -1944,7 +1944,7 @@ export type ScheduleVerdict = {
      */
     why: string,
     /**
-     * `bad` for an anomaly or a deadlock that lasts, `open` until all transactions have ended.
+     * `bad` for an anomaly or a deadlock that lasts, `settled` only if serializability holds.
      */
     state: CellState,
     /**
@@ -3276,6 +3276,10 @@ export class Explorer {
      */
     caveats(): Caveat[];
     /**
+     * The verdict with its reasons, as the field `conclusion` of the command line's JSON.
+     */
+    conclusion(): { verdict: 'holds' | 'violated' | 'inconclusive', summary: string, checked: number, reasons: { kind: string, text: string }[] };
+    /**
      * Why `grade` is undecided although the search is complete.
      */
     doubt(is_goal: boolean): string | undefined;
@@ -3317,6 +3321,10 @@ export class Judging {
      * Goes on for about so many steps, or to the next verdict.
      */
     advance(steps: number): Standing;
+    /**
+     * The conclusion so far, as the field `conclusion` of the command line's JSON.
+     */
+    conclusion(): { verdict: 'holds' | 'violated' | 'inconclusive', summary: string, checked: number, reasons: { kind: string, text: string }[] };
     /**
      * The dependency cycle that violates that model or level, as HTML.
      */
@@ -3844,6 +3852,11 @@ export function coreExports(): WebAssembly.ModuleImports;
 export function courseChapter(text: string): Chapter;
 
 /**
+ * The kind of a file, from its name and its first 256 KiB.
+ */
+export function fileKind(name: string, head: Uint8Array | number[]): string;
+
+/**
  * The request of the search behind a challenge's hint.
  *
  * # Errors
@@ -3917,12 +3930,26 @@ export function protocolText(source: string): ProtocolText;
 export function reasonsOf(start: string, found: string, count: number): StepReason[];
 
 /**
+ * The query and the fragment of an address, without the additions of chat and mail programs.
+ */
+export function repairedAddress(address: string): string;
+
+/**
  * The request of the search that decides the requirement at `index` of a task.
  *
  * # Errors
  * The mistake in the text, with its line; or there is no such requirement.
  */
 export function requirementRequest(source: string, index: number): string;
+
+/**
+ * The way to open a link, export, replay or document with one link: `link`, `text`, `query` or `page`,
+ * followed by the value to open. Empty for any other document.
+ *
+ * # Errors
+ * The file is damaged, or holds no run.
+ */
+export function routeOf(name: string, text: string): string[];
 
 /**
  * A shipped protocol's text by its name.
@@ -3984,6 +4011,7 @@ export interface InitOutput {
     readonly courseChapter: (a: number, b: number) => [number, number, number];
     readonly explorer_advance: (a: number, b: number) => [number, number];
     readonly explorer_caveats: (a: number) => [number, number, number];
+    readonly explorer_conclusion: (a: number) => [number, number, number];
     readonly explorer_doubt: (a: number, b: number) => [number, number];
     readonly explorer_fromText: (a: number, b: number, c: number, d: number) => [number, number, number];
     readonly explorer_grade: (a: number, b: number) => [number, number, number];
@@ -3991,11 +4019,13 @@ export interface InitOutput {
     readonly explorer_report: (a: number) => [number, number, number];
     readonly explorer_story: (a: number, b: number, c: number, d: number, e: number, f: number, g: number) => [number, number, number];
     readonly explorer_view: (a: number) => [number, number, number];
+    readonly fileKind: (a: number, b: number, c: number, d: number) => [number, number];
     readonly hintRequest: (a: number, b: number, c: number, d: number, e: number, f: number) => [number, number, number, number];
     readonly historyIn: (a: number, b: number) => [number, number, number];
     readonly judgeHistory: (a: number, b: number, c: number, d: number, e: number, f: number, g: number, h: number) => [number, number, number];
     readonly judgeLoaded: () => void;
     readonly judging_advance: (a: number, b: number) => [number, number, number];
+    readonly judging_conclusion: (a: number) => [number, number, number];
     readonly judging_cycle: (a: number, b: number, c: number) => [number, number, number];
     readonly judging_facts: (a: number) => [number, number, number];
     readonly judging_fromText: (a: number, b: number, c: number, d: number, e: number, f: number, g: number, h: number, i: number, j: number) => [number, number, number];
@@ -4113,7 +4143,9 @@ export interface InitOutput {
     readonly protocolProblems: (a: number, b: number) => [number, number, number];
     readonly protocolText: (a: number, b: number) => [number, number, number];
     readonly reasonsOf: (a: number, b: number, c: number, d: number, e: number) => [number, number, number];
+    readonly repairedAddress: (a: number, b: number) => [number, number];
     readonly requirementRequest: (a: number, b: number, c: number) => [number, number, number, number];
+    readonly routeOf: (a: number, b: number, c: number, d: number) => [number, number, number, number];
     readonly shippedText: (a: number, b: number) => [number, number, number, number];
     readonly start: () => void;
     readonly surveyOf: (a: number, b: number, c: number) => [number, number, number];

@@ -64,6 +64,22 @@ export class Explorer {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
+     * The verdict with its reasons, as the field `conclusion` of the command line's JSON.
+     * @returns {{ verdict: 'holds' | 'violated' | 'inconclusive', summary: string, checked: number, reasons: { kind: string, text: string }[] }}
+     */
+    conclusion() {
+        if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
+            throw new Error('Invalid stale object from previous Wasm instance');
+        }
+        let ret;
+        __wbg_call_guard();
+        ret = wasm.explorer_conclusion(this.__wbg_ptr);
+        if (ret[2]) {
+            throw takeFromExternrefTable0(ret[1]);
+        }
+        return takeFromExternrefTable0(ret[0]);
+    }
+    /**
      * Why `grade` is undecided although the search is complete.
      * @param {boolean} is_goal
      * @returns {string | undefined}
@@ -243,6 +259,22 @@ export class Judging {
         let ret;
         __wbg_call_guard();
         ret = wasm.judging_advance(this.__wbg_ptr, steps);
+        if (ret[2]) {
+            throw takeFromExternrefTable0(ret[1]);
+        }
+        return takeFromExternrefTable0(ret[0]);
+    }
+    /**
+     * The conclusion so far, as the field `conclusion` of the command line's JSON.
+     * @returns {{ verdict: 'holds' | 'violated' | 'inconclusive', summary: string, checked: number, reasons: { kind: string, text: string }[] }}
+     */
+    conclusion() {
+        if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
+            throw new Error('Invalid stale object from previous Wasm instance');
+        }
+        let ret;
+        __wbg_call_guard();
+        ret = wasm.judging_conclusion(this.__wbg_ptr);
         if (ret[2]) {
             throw takeFromExternrefTable0(ret[1]);
         }
@@ -2566,6 +2598,39 @@ export function courseChapter(text) {
 }
 
 /**
+ * The kind of a file, from its name and its first 256 KiB.
+ * @param {string} name
+ * @param {Uint8Array | number[]} head
+ * @returns {string}
+ */
+export function fileKind(name, head) {
+    let deferred3_0;
+    let deferred3_1;
+    try {
+        let ptr0, len0, ptr1, len1;
+        try {
+            ptr0 = passStringToWasm0(name, wasm.__wbindgen_malloc, wasm.__wbindgen_realloc);
+            len0 = WASM_VECTOR_LEN;
+            ptr1 = passArray8ToWasm0(head, wasm.__wbindgen_malloc);
+            len1 = WASM_VECTOR_LEN;
+        } catch (e) {
+            if (ptr1) { wasm.__wbindgen_free(ptr1, len1 * 1, 1); }
+            if (ptr0) { wasm.__wbindgen_free(ptr0, len0 * 1, 1); }
+            throw e;
+        }
+        let ret;
+        __wbg_call_guard();
+        ret = wasm.fileKind(ptr0, len0, ptr1, len1);
+        deferred3_0 = ret[0];
+        deferred3_1 = ret[1];
+        return getStringFromWasm0(ret[0], ret[1]);
+    } finally {
+        __wbg_call_guard();
+        wasm.__wbindgen_free(deferred3_0, deferred3_1, 1);
+    }
+}
+
+/**
  * The request of the search behind a challenge's hint.
  *
  * # Errors
@@ -2794,6 +2859,29 @@ export function reasonsOf(start, found, count) {
 }
 
 /**
+ * The query and the fragment of an address, without the additions of chat and mail programs.
+ * @param {string} address
+ * @returns {string}
+ */
+export function repairedAddress(address) {
+    let deferred2_0;
+    let deferred2_1;
+    try {
+        const ptr0 = passStringToWasm0(address, wasm.__wbindgen_malloc, wasm.__wbindgen_realloc);
+        const len0 = WASM_VECTOR_LEN;
+        let ret;
+        __wbg_call_guard();
+        ret = wasm.repairedAddress(ptr0, len0);
+        deferred2_0 = ret[0];
+        deferred2_1 = ret[1];
+        return getStringFromWasm0(ret[0], ret[1]);
+    } finally {
+        __wbg_call_guard();
+        wasm.__wbindgen_free(deferred2_0, deferred2_1, 1);
+    }
+}
+
+/**
  * The request of the search that decides the requirement at `index` of a task.
  *
  * # Errors
@@ -2825,6 +2913,39 @@ export function requirementRequest(source, index) {
         __wbg_call_guard();
         wasm.__wbindgen_free(deferred4_0, deferred4_1, 1);
     }
+}
+
+/**
+ * The way to open a link, export, replay or document with one link: `link`, `text`, `query` or `page`,
+ * followed by the value to open. Empty for any other document.
+ *
+ * # Errors
+ * The file is damaged, or holds no run.
+ * @param {string} name
+ * @param {string} text
+ * @returns {string[]}
+ */
+export function routeOf(name, text) {
+    let ptr0, len0, ptr1, len1;
+    try {
+        ptr0 = passStringToWasm0(name, wasm.__wbindgen_malloc, wasm.__wbindgen_realloc);
+        len0 = WASM_VECTOR_LEN;
+        ptr1 = passStringToWasm0(text, wasm.__wbindgen_malloc, wasm.__wbindgen_realloc);
+        len1 = WASM_VECTOR_LEN;
+    } catch (e) {
+        if (ptr1) { wasm.__wbindgen_free(ptr1, len1 * 1, 1); }
+        if (ptr0) { wasm.__wbindgen_free(ptr0, len0 * 1, 1); }
+        throw e;
+    }
+    let ret;
+    __wbg_call_guard();
+    ret = wasm.routeOf(ptr0, len0, ptr1, len1);
+    if (ret[3]) {
+        throw takeFromExternrefTable0(ret[2]);
+    }
+    var v3 = getArrayJsValueFromWasm0(ret[0], ret[1]);
+    wasm.__wbindgen_free(ret[0], ret[1] * 4, 4);
+    return v3;
 }
 
 /**
