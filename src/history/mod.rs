@@ -1,10 +1,12 @@
 //! The clients' history of a run, judged: by the protocol's promise, by any consistency model, and by how
 //! stale it was. Nothing else of the run is read.
 
+pub(crate) mod dependencies;
 mod judge;
 mod lazy_judge;
 pub mod promise;
 mod schedule;
+mod version_order;
 
 pub use crate::model::history::{Completion, History, OperationRecord};
 pub use crate::model::staleness::{Staleness, staleness};

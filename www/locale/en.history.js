@@ -2,8 +2,6 @@
 
 export default {
   "consistency.run": "Consistency of this run",
-  "consistency.onlyReads":
-    "This verdict rests on the values that were read, so it misses a lost write that nobody read. The figure also checks the order of versions.",
   "consistency.runHint": "What its clients saw up to the current step, checked against each model.",
   "consistency.about": "{operations|operation|operations} by {clients|client|clients} on {object}",
   "consistency.back": "Back to the run",

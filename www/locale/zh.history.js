@@ -3,7 +3,6 @@
 /** @satisfies {import("./keys.js").Chinese<typeof import("./en.history.js").default>} */
 export default {
   "consistency.run": "这次运行的一致性",
-  "consistency.onlyReads": "这个结论只依据读到的值，因此发现不了没人读过的丢失写入。图中还会检查版本的顺序。",
   "consistency.runHint": "到当前步为止客户端看到的一切，按每种模型检查。",
   "consistency.about": "{clients} 个客户端对{object}的 {operations} 个操作",
   "consistency.back": "回到运行",

@@ -1,6 +1,5 @@
 //! The figure of transactions on a multi-version store, and the same interleaving at each isolation level.
 
-mod dependencies;
 #[cfg(test)]
 mod every_schedule;
 #[cfg(test)]

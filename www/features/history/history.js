@@ -116,9 +116,7 @@ export function create(host, app) {
     if (state === "running" && record.former.size === 0)
       return line("verdict-line", "status", app.t("history.checking"));
     const said = verdictsOf(models).sentence(app, false);
-    // Without clients, the history is that of the figure's schedule.
-    const limit = said && app.run.sheet.operations.length === 0 && quiet(app.t("consistency.onlyReads"));
-    return [line("verdict-line", "status", said ?? app.t("consistency.nothingYet")), limit];
+    return line("verdict-line", "status", said ?? app.t("consistency.nothingYet"));
   }
 
   /** The map of all models, and the verdict on the selected one. @param {Models} all */

@@ -2,8 +2,11 @@
 
 use std::collections::BTreeSet;
 
+use consistency::Model;
+
 use super::tests::{after, start};
 use super::{CellState, ScheduleStep, ScheduleVerdict, StepKind, World};
+use crate::history::judge_run;
 use crate::model::command::Command;
 use crate::model::ids::NodeId;
 
@@ -70,7 +73,7 @@ fn reference(steps: &[ScheduleStep]) -> (BTreeSet<(u64, String)>, bool) {
     (edges, has_aborted_read)
 }
 
-/// Compares the figure and the invariant with the reference; the numbers of schedules and of cycles.
+/// Compares the figure, the history and the invariant with the reference; counts schedules and cycles.
 fn compare(setup: &str, statements: &[u16]) -> (u32, u32) {
     let (mut schedules, mut cycles) = (0, 0);
     walk(&begun(setup), &[], statements, &mut |world| {
@@ -89,6 +92,16 @@ fn compare(setup: &str, statements: &[u16]) -> (u32, u32) {
             verdict.state == CellState::Settled && !(1..=2).any(|t| precedes(t) && is_last(t))
         };
         assert!(is_right, "{setup}: {verdict:?} {edges:?} {steps:?}");
+        let holds = |model| judge_run(world, model).unwrap().holds();
+        for model in [Model::StrictSerializable, Model::Serializable] {
+            assert_eq!(holds(model), Some(!has_cycle && !has_aborted_read), "{setup}: {steps:?}");
+        }
+        if setup != "set level 0" {
+            // Snapshot isolation allows a cycle only if both directions are anti-dependencies alone.
+            let is_allowed = !has_cycle || edges.iter().all(|edge| edge.1.starts_with("rw"));
+            assert_eq!(holds(Model::SnapshotIsolation), Some(is_allowed), "{setup}: {steps:?}");
+            assert_eq!(holds(Model::ReadCommitted), Some(true), "{setup}: {steps:?}");
+        }
         let is_violation = has_cycle && setup.contains("without");
         assert_eq!(!world.violations().is_empty(), is_violation, "{setup}: {steps:?}");
         schedules += 1;

@@ -6,7 +6,7 @@ use serde::Serialize;
 use stdx::conclusion::{Conclusion, Findings, LIMIT, NOTHING_CHECKED, Outcome};
 use stdx::worded;
 
-use super::dependencies::{Dependencies, Edge};
+use crate::history::dependencies::{Dependencies, Edge};
 use crate::history::from_schedule;
 use crate::model::figure::{Cell, CellState};
 use crate::model::schedule::{ScheduleStep, StepKind};

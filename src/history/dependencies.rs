@@ -4,13 +4,13 @@
 //! A schedule shows the real order: that of the writes.
 
 use consistency::transactions::Kind;
-use consistency::{Answer, History, Record};
+use consistency::{Answer, History};
 
 use crate::model::schedule::{ScheduleStep, StepKind};
 
 /// `from` must precede `to`. Both are indices of records, since a retried transaction keeps its number.
 #[derive(Clone, Copy, PartialEq)]
-pub(super) struct Edge<'a> {
+pub(crate) struct Edge<'a> {
     pub from: usize,
     pub to: usize,
     pub kind: Kind,
@@ -18,7 +18,7 @@ pub(super) struct Edge<'a> {
 }
 
 #[derive(Default)]
-pub(super) struct Dependencies<'a> {
+pub(crate) struct Dependencies<'a> {
     pub edges: Vec<Edge<'a>>,
     /// The number of reads and writes by committed transactions.
     pub accesses: u64,
@@ -27,16 +27,18 @@ pub(super) struct Dependencies<'a> {
     committed: Vec<usize>,
 }
 
+/// The index of the record that a step belongs to; `None` for an initial value.
+pub(super) fn owner(history: &History, steps: &[ScheduleStep], at: usize) -> Option<usize> {
+    let client = u32::from(steps[at].transaction);
+    history.records.iter().rposition(|it| it.client == client && it.call <= 2 * at as u64)
+}
+
 impl<'a> Dependencies<'a> {
     /// `history` is that of these steps.
     pub fn of(history: &History, steps: &'a [ScheduleStep]) -> Self {
         let is_committed = |record: &usize| history.records[*record].answer == Answer::Done;
-        let owner = |at: usize| {
-            let client = u32::from(steps[at].transaction);
-            let has_begun = |it: &Record| it.client == client && it.call <= 2 * at as u64;
-            history.records.iter().rposition(has_begun).filter(is_committed)
-        };
-        let owners: Vec<_> = (0..steps.len()).map(owner).collect();
+        let owners: Vec<_> =
+            (0..steps.len()).map(|at| owner(history, steps, at).filter(is_committed)).collect();
         let committed = (0..history.records.len()).filter(is_committed).collect();
         let mut graph = Dependencies { committed, ..Dependencies::default() };
         for (at, step) in steps.iter().enumerate() {
