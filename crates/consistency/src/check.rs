@@ -425,7 +425,10 @@ impl Check {
         let given = (stuck.patience * STEPS_PER_ORDER).min(WINDOW_STEPS);
         let mut left = given;
         let found = Search::new(problem, machine).advance(machine, &mut left, limits.memory_bytes);
-        *steps = steps.saturating_sub(given - left);
+        // The user's limit is for the search itself: a fruitless shortcut must not leave it undecided.
+        if self.purpose != Purpose::Shown {
+            *steps = steps.saturating_sub(given - left);
+        }
         (found == Found::None).then_some(window)
     }
 

@@ -332,6 +332,7 @@ impl<'a> Checker<'a> {
 
     fn strongest_levels(&self, found: &mut Strongest) {
         let (mut holding, mut findings) = (Vec::<Isolation>::new(), Vec::<Box<Finding>>::new());
+        let mut undecided = Vec::new();
         for level in Isolation::all().filter(|level| self.file.lacks(level.reach).is_none()) {
             let is_known = holding.iter().any(|stronger| stronger.implies(level))
                 || findings.iter().any(|finding| finding.rules_out(level));
@@ -346,10 +347,17 @@ impl<'a> Checker<'a> {
             match answered.verdict.holds().or_else(|| self.recalled(&relation)) {
                 Some(true) => holding.push(level),
                 Some(false) => findings.extend(answered.finding),
-                None if level.reach == Reach::Nothing => found.undecided.push(level.name()),
-                None => {}
+                None => undecided.push(level),
             }
         }
+        // An undecided level stands for its variants with sessions and real time.
+        let is_listed = |level: &&Isolation| {
+            let plain = Isolation { reach: Reach::Nothing, ..**level };
+            **level == plain
+                || holding.iter().any(|it| it.implies(plain))
+                    && !findings.iter().any(|finding| finding.rules_out(**level))
+        };
+        found.undecided = undecided.iter().filter(is_listed).map(|level| level.name()).collect();
         found.holding = holding.iter().map(|level| level.name()).collect();
     }
 

@@ -22,6 +22,8 @@ const COLUMNS: [(Format, &[&str]); 2] = [
     (Format::Json, &["process", "type", "f"]),
 ];
 const TIMES: [&str; 3] = ["call", "return", "time"];
+/// Columns whose cells are compared, so that rounding could make different ones equal.
+const DATA: [&str; 5] = ["client", "key", "value", "expected", "found"];
 /// Columns of keywords, whose case means nothing.
 const KEYWORDS: [&str; 4] = ["do", "result", "type", "f"];
 
@@ -51,6 +53,13 @@ fn name_of(cell: &str) -> String {
     cell.trim().trim_matches(['"', ':']).trim().to_ascii_lowercase()
 }
 
+/// A comment of EDN may list the names of fields, as a header does.
+fn is_edn(text: &str) -> bool {
+    let mut lines = text.lines().map(|line| line.trim_start_matches(['[', '(', ' ', '\t']));
+    let first = lines.find(|line| !line.is_empty() && !line.starts_with(';'));
+    first.is_some_and(|line| line.starts_with('{') || line.starts_with("#jepsen"))
+}
+
 fn header(text: &str) -> Option<Header> {
     let mut start = 0;
     for line in text.split_inclusive('\n').take(LINES_ABOVE_MAX) {
@@ -62,7 +71,7 @@ fn header(text: &str) -> Option<Header> {
                 |name: &&&str| line.split(char::from(delimiter)).any(|it| name_of(it) == **name);
             if let Some((format, _)) = COLUMNS.iter().find(|it| it.1.iter().filter(has).count() > 1)
             {
-                return Some(Header { start, delimiter, format: *format });
+                return (!is_edn(text)).then_some(Header { start, delimiter, format: *format });
             }
         }
         start += line.len();
@@ -74,12 +83,13 @@ fn line_feeds(bytes: &[u8]) -> u32 {
     bytes.iter().filter(|byte| **byte == b'\n').count() as u32
 }
 
-/// The rows from the header on, without the empty ones.
-fn rows(text: &str, header: &Header) -> Result<Vec<Row>, FileError> {
-    let mut reader = ReaderBuilder::new().delimiter(header.delimiter).build();
-    let (above, mut rest) = text.as_bytes().split_at(header.start);
+/// The rows from an offset on, without the empty ones.
+fn rows(text: &str, start: usize, delimiter: u8) -> Result<Vec<Row>, FileError> {
+    let mut reader = ReaderBuilder::new().delimiter(delimiter).build();
+    let (above, mut rest) = text.as_bytes().split_at(start);
     let (mut line, mut buffer) = (1 + line_feeds(above), vec![0; rest.len() + 1]);
     let (mut rows, mut cells, mut row, mut filled) = (Vec::new(), Vec::new(), rest, 0);
+    let mut field = rest;
     loop {
         let (result, read, written) = reader.read_field(rest, &mut buffer[filled..]);
         (rest, filled) = (&rest[read..], filled + written);
@@ -89,15 +99,19 @@ fn rows(text: &str, header: &Header) -> Result<Vec<Row>, FileError> {
             _ => continue,
         };
         let cell = str::from_utf8(&buffer[..std::mem::take(&mut filled)]).unwrap_or_default();
-        cells.push(cell.trim().to_owned());
+        let source = std::mem::replace(&mut field, rest).trim_ascii_start();
+        let is_quoted = source.starts_with(b"\"")
+            && source.starts_with(format!("\"{}\"", cell.replace('"', "\"\"")).as_bytes());
+        // The parser takes later rows into a cell whose quote is not closed.
+        if cell.contains('\n') && !is_quoted {
+            let line = line + line_feeds(&row[..row.len() - source.len()]);
+            return Err(FileError::expected(line, "the end of a text in quotes", "the end"));
+        }
+        cells.push(if is_quoted { cell } else { cell.trim() }.to_owned());
         if record_end {
             let source = &row[..row.len() - rest.len()];
             let next = line + line_feeds(source);
             let first = next - line_feeds(source.trim_ascii_start());
-            // The parser takes all later rows into a cell whose quote is not closed.
-            if cell.contains('\n') && !source.trim_ascii_end().ends_with(b"\"") {
-                return Err(FileError::expected(first, "the end of a text in quotes", "the end"));
-            }
             if cells.iter().any(|cell| !cell.is_empty()) {
                 rows.push((first, std::mem::take(&mut cells)));
             }
@@ -107,20 +121,53 @@ fn rows(text: &str, header: &Header) -> Result<Vec<Row>, FileError> {
     }
 }
 
+/// Refuses an operation among the lines above the header, where sorting a table may put it.
+fn check_titles(text: &str, header: &Header, names: &[String]) -> Result<(), FileError> {
+    let is_of_operation = |(name, cell): &(&String, &String)| match name.as_str() {
+        "call" => cell.starts_with(|first: char| first.is_ascii_digit()),
+        "type" => ["invoke", "ok", "fail", "info"].contains(&&*name_of(cell)),
+        _ => false,
+    };
+    for (line, cells) in rows(&text[..header.start], 0, header.delimiter)? {
+        if cells.iter().filter(|cell| !cell.is_empty()).count() > 2
+            && let Some((_, cell)) = names.iter().zip(&cells).find(is_of_operation)
+        {
+            return Err(FileError::instead(line, "the header above all operations", cell));
+        }
+    }
+    Ok(())
+}
+
+/// True for scientific notation that may have lost digits. R writes 100000 as `1e+05`, which is exact.
+fn is_rounded(cell: &str) -> bool {
+    const EXACT_EXPONENT_MAX: usize = 10;
+    let Some((number, exponent)) = cell.split_once("E+").or_else(|| cell.split_once("e+")) else {
+        return false;
+    };
+    let (first, fraction) = number.split_once(['.', ',']).unwrap_or((number, ""));
+    let (Ok(_), Ok(exponent)) = (first.parse::<i8>(), exponent.parse::<usize>()) else {
+        return false;
+    };
+    let exact = if fraction.is_empty() { EXACT_EXPONENT_MAX } else { fraction.len() };
+    cell.contains('E') || exponent > exact
+}
+
 impl Table {
     /// `None` if the text has no header of a history.
     pub fn read(text: &str) -> Result<Option<Self>, FileError> {
         let Some(header) = header(text) else { return Ok(None) };
-        let mut rows = rows(text, &header)?;
+        let mut rows = rows(text, header.start, header.delimiter)?;
         let Some((_, titles)) = rows.first().cloned() else { return Ok(None) };
         // Concatenated files repeat their header.
         rows.retain(|(_, cells)| *cells != titles);
         let names: Vec<String> = titles.iter().map(|title| name_of(title)).collect();
+        check_titles(text, &header, &names)?;
         // Some programs drop empty cells at the end of every row. One short last row was cut off.
         if let [others @ .., (line, last)] = &rows[..]
             && last.len() < names.len()
             && others.iter().all(|(_, cells)| cells.len() >= names.len())
-            && others.iter().any(|(_, cells)| cells[names.len() - 1].is_empty())
+            && (!text.ends_with('\n')
+                || others.iter().any(|(_, cells)| cells[names.len() - 1].is_empty()))
         {
             return Err(FileError::expected(*line, "as many cells as the header has", "the end"));
         }
@@ -132,6 +179,12 @@ impl Table {
             for (name, cell) in names.iter().zip(cells) {
                 if KEYWORDS.contains(&&**name) {
                     *cell = name_of(cell);
+                } else if TIMES.iter().chain(&DATA).any(|it| it == name) && is_rounded(cell) {
+                    let message = worded!(
+                        "a spreadsheet has rounded the number “{0}”; format its column as text",
+                        cell
+                    );
+                    return Err(FileError { line: *line, message });
                 }
             }
         }
@@ -165,14 +218,7 @@ impl Table {
                 ));
             }
         }
-        for (line, time) in times {
-            if time.contains("E+") {
-                let message = worded!(
-                    "a spreadsheet has rounded the time “{0}”; format its column as text",
-                    time
-                );
-                return Err(FileError { line, message });
-            }
+        for (_, time) in times {
             *time = time.replace(',', ".");
         }
         Ok(())
@@ -222,7 +268,8 @@ fn value(cell: &str) -> Value<'_> {
     let is = |word: &str| cell.eq_ignore_ascii_case(word);
     match whole(cell) {
         Some(number) => Value::Integer(number),
-        None if ["", "nil", "null"].into_iter().any(is) => Value::Nil,
+        None if ["", "nil", "null"].into_iter().any(is) || cell == "None" => Value::Nil,
+        None if cell.len() > 1 && cell.starts_with(':') => Value::Name(&cell[1..]),
         None if is("true") || is("false") => Value::Truth(is("true")),
         None if Value::Other(cell).moment().is_some() && cell.as_bytes()[0].is_ascii_digit() => {
             Value::Other(cell)
@@ -238,5 +285,17 @@ fn nested(cell: &str) -> Value<'_> {
         reader.read().ok().filter(|_| reader.rest().is_empty())
     };
     let notations = cell.starts_with(['[', '{', '#']).then_some([Notation::Json, Notation::Edn]);
-    notations.into_iter().flatten().find_map(read).unwrap_or_else(|| value(cell))
+    notations.into_iter().flatten().find_map(read).map_or_else(|| value(cell), untyped)
+}
+
+/// Reads the items of a list like cells, so that a value is the same inside and outside.
+fn untyped(item: Value<'_>) -> Value<'_> {
+    match item {
+        Value::Name(text) | Value::Other(text) | Value::Text(Cow::Borrowed(text)) => value(text),
+        Value::List(items) => Value::List(items.into_iter().map(untyped).collect()),
+        Value::Map(entries) => {
+            Value::Map(entries.into_iter().map(|(key, item)| (key, untyped(item))).collect())
+        }
+        other => other,
+    }
 }

@@ -29,6 +29,7 @@ fn tables_and_arrays_read_like_json_lines() {
         (CSV.to_owned(), 5),
         (CSV.trim_end().to_owned(), 5),
         (format!("\u{feff}sep=;\n{semicolons}").replace('\n', "\r\n"), 6),
+        (format!("Date,2026-01-01\n{}", CSV.replace("B,8", "B,8e+00")), 6),
         (semicolons.replace(";3;", ";2,5;"), 5),
         (CSV.replace(',', "\t").replace('\n', "\r"), 5),
         (CSV.replace(',', ", ").replace("client", "Client").replace("write", "Write"), 5),
@@ -48,6 +49,20 @@ fn tables_and_arrays_read_like_json_lines() {
 fn cells_hold_booleans_lists_and_events() {
     for (text, right, wrong) in [
         ("client,call,return,do,value,present\n1,1,2,add,a,\nB,3,4,contains,a,?", "TRUE", "FALSE"),
+        ("client,call,return,do,value,found\n1,1,2,write,\"a \",\n1,3,4,read,,?", "\"a \"", "a"),
+        (
+            "client,call,return,do,value,found\n1,1,2,write,\"a\n\"\"\",\n1,3,4,read,,?",
+            "\"a\n\"\"\"",
+            "a",
+        ),
+        ("client,call,return,do,value,items\n1,1,2,add,1.0,\n1,3,4,read-all,,?", "[1.0]", "[1.5]"),
+        ("client,call,return,do,value,items\n1,1,2,add,:a,\n1,3,4,read-all,,?", "[:a]", "[:b]"),
+        (
+            "process,type,f,value\n0,invoke,cas,\"[None, a]\"\n0,ok,cas,\"[None, a]\"\n\
+            0,invoke,read,\n0,ok,read,?",
+            "a",
+            "None",
+        ),
         (
             "client,call,return,do,value,items\n1,1,2,add,\"a,b\",\n2,3,4,read-all,,?",
             r#""[""a,b""]""#,
@@ -68,11 +83,27 @@ fn cells_hold_booleans_lists_and_events() {
 }
 
 #[test]
+fn a_comment_is_no_header() {
+    let events = call("write", "1", "1") + &call("read", "nil", "1");
+    assert_eq!(holds(&format!("; index, process, type, f, value\n[{events}]")), Some(true));
+}
+
+#[test]
 fn errors_name_their_cause_and_column() {
     for (text, line, column, part) in [
         (CSV.replace("B,8", "B,\"8,000\""), 5, Some(4), "thousands separator"),
         (CSV.replace("B,8", "B,1.7E+18"), 5, Some(3), "has rounded"),
         (CSV.replace("x,7,", "x,\"7,"), 3, Some(18), "text in quotes"),
+        (CSV.replace("B,8", "B,1.7e+18"), 5, Some(3), "has rounded"),
+        (CSV.replace(",,7", ",,1.23457E+17"), 4, Some(15), "has rounded"),
+        (CSV.replace("x,7,", "x,\"7,").replace(",,7", ",\"7\","), 3, Some(18), "text in quotes"),
+        (format!("C,9,10,read,x,,3\n{CSV}"), 1, Some(3), "the header above"),
+        (
+            "process,type,f,value\n0,invoke,read,nil\n0,ok,read".to_owned(),
+            3,
+            Some(10),
+            "as many cells",
+        ),
         (CSV.replace(",,7", ",,7,9"), 4, Some(17), "no more cells"),
         (CSV.replace(",,7", ",7,"), 4, None, "`read` has no field `value`"),
         (LINES.replace(":5", ":true"), 3, Some(16), "as call"),

@@ -88,7 +88,7 @@ fn is_table(text: &str, may_have_titles: bool) -> bool {
 fn is_table_header(header: &str) -> bool {
     let has = |name: &&str| {
         let mut cells = header.split([',', ';', '\t', '|']);
-        cells.any(|cell| cell.trim_matches([' ', '"']).eq_ignore_ascii_case(name))
+        cells.any(|cell| cell.trim_matches([' ', '"', ':']).eq_ignore_ascii_case(name))
     };
     [["client", "call", "return", "do"], ["process", "type", "f", "value"]]
         .into_iter()
