@@ -41,9 +41,22 @@ pub(super) fn is_child() -> bool {
 
 /// This program once more, as a child.
 pub(super) fn command() -> io::Result<Command> {
+    #[cfg(windows)]
+    join_job();
     let mut command = Command::new(env::current_exe()?);
     command.env(PARENT, process::id().to_string());
     Ok(command)
+}
+
+/// Puts this process and its future children into a job, which Windows ends when its only handle closes.
+#[cfg(windows)]
+fn join_job() {
+    use win32job::{ExtendedLimitInfo, Job};
+    static JOB: std::sync::OnceLock<Option<Job>> = std::sync::OnceLock::new();
+    JOB.get_or_init(|| {
+        let job = Job::create_with_limit_info(ExtendedLimitInfo::new().limit_kill_on_job_close());
+        job.ok().filter(|job| job.assign_current_process().is_ok())
+    });
 }
 
 /// Makes a child exit when its parent is gone, even by SIGKILL. On Linux, the parent is the starting thread.

@@ -223,12 +223,6 @@ pub(super) fn serve() -> Result<Ending, Diagnostic> {
     let request = std::io::stdin().lines().next().and_then(Result::ok).unwrap_or_default();
     let (source, tries_empty_gaps): (String, bool) = serde_json::from_str(&request)
         .map_err(|error| format!("expected a task to grade: {error}"))?;
-    // Without `child::end_with_parent`, the end of the input shows that the parent is gone.
-    #[cfg(not(unix))]
-    std::thread::spawn(|| {
-        let _ = std::io::stdin().lines().next();
-        std::process::exit(3);
-    });
     std::thread::spawn(|| {
         let limit = MemoryLimit::new(None);
         while !limit.is_reached() {
