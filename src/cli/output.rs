@@ -104,7 +104,9 @@ pub fn raw_error(text: impl Display) {
 
 /// A command continues after a failed write, so that its files and its exit status are still right.
 fn write(mut stream: impl Write, text: impl Display) {
-    if WRITE_ERROR.get().is_none()
+    if files::is_stdout_reserved() {
+        raw_error(text);
+    } else if WRITE_ERROR.get().is_none()
         && let Err(error) = write!(stream, "{text}").and_then(|()| stream.flush())
     {
         WRITE_ERROR.get_or_init(|| error);

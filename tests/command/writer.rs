@@ -57,6 +57,18 @@ fn a_path_that_would_lose_something_is_refused_before_the_work() {
 }
 
 #[test]
+fn standard_output_gets_the_file_and_nothing_else() {
+    for (command, _) in WRITERS {
+        let folder = folder();
+        let (_, verdict, _) = folder.shell(&format!("{command} out"));
+        let (_, printed, errors) = folder.shell(&format!("{command} -"));
+        assert_eq!((printed, errors), (folder.shell("cat out").1, verdict), "{command}");
+    }
+    let (status, _, errors) = folder().shell("$P nodes --record - --history - -- cat");
+    assert!(status == 2 && errors.contains("writes to standard output"), "{errors}");
+}
+
+#[test]
 fn an_earlier_output_is_replaced_and_keeps_its_links_and_permissions() {
     for (command, _) in WRITERS {
         let folder = folder();

@@ -12,4 +12,4 @@ pub use kind::{Kind, classify, has_task_directive, is_packed_run, opens_scenario
 #[cfg(not(target_arch = "wasm32"))]
 pub use read::{Input, kind_of};
 #[cfg(not(target_arch = "wasm32"))]
-pub use write::{Output, Outputs};
+pub use write::{Output, Outputs, is_stdout_reserved};

@@ -6,6 +6,7 @@
 use std::fs::{self, File};
 use std::io::{self, ErrorKind, Read, Write};
 use std::path::{Path, PathBuf};
+use std::sync::OnceLock;
 
 use same_file::Handle;
 use tempfile::NamedTempFile;
@@ -15,6 +16,14 @@ use crate::{Diagnostic, Kind, kind_of};
 
 /// As in Linux.
 const SYMLINKS_MAX: usize = 40;
+
+/// The option whose path is `-`.
+static STDOUT_OWNER: OnceLock<String> = OnceLock::new();
+
+/// True if an output has the path `-`. Any other text on standard output would then damage it.
+pub fn is_stdout_reserved() -> bool {
+    STDOUT_OWNER.get().is_some()
+}
 
 /// The inputs of one command, and the outputs that it has reserved.
 pub struct Outputs {
@@ -54,6 +63,15 @@ impl Outputs {
     pub fn reserve(&mut self, option: &str, path: &Path, kind: Kind) -> Result<Output, Diagnostic> {
         let label = format!("{option} {}", path.display());
         let target = Target::of(path).map_err(|error| unwritable(&label, &error))?;
+        if path == Path::new("-") {
+            let owner = STDOUT_OWNER.get_or_init(|| option.to_owned());
+            if owner != option {
+                return Err(format!(
+                    "{label}: {owner} writes to standard output; choose another path"
+                )
+                .into());
+            }
+        }
         if let Target::File(file) = &target {
             if let Some(conflict) = self.conflict(file, kind) {
                 return Err(format!("{label}: {conflict}; choose another path").into());
