@@ -1,5 +1,7 @@
 //! The conclusion on one run.
 
+use std::cell::OnceCell;
+
 use stdx::conclusion::{Conclusion, Findings, NOTHING_CHECKED};
 use stdx::wording::counted;
 
@@ -7,11 +9,11 @@ use crate::model::ids::NodeId;
 use crate::protocol::tolerance::FaultKind;
 use crate::scenario::link::Recorded;
 use crate::scenario::run::StepError;
-use crate::scenario::transcript::{self, Report};
+use crate::scenario::transcript::{self, Cause, Report};
 use crate::scenario::{Expectation, Scenario, Step};
-use crate::timeline::{BranchId, Timeline};
-use crate::why::shown_violation;
-use crate::world::{Refusal, Status, World};
+use crate::timeline::{BranchId, OpenError, Timeline};
+use crate::why::ShownViolation;
+use crate::world::{Coverage, Refusal, Status, World};
 
 /// The kind of reason for a violation in a run that went as its scenario expects.
 pub const REPRODUCED: &str = "reproduced";
@@ -22,23 +24,26 @@ pub const RUN_LIMIT: &str = "run-limit";
 pub struct Replay<'a> {
     scenario: &'a Scenario,
     report: Report,
-    /// The steps of the report's first failures.
-    steps: Vec<usize>,
-    /// Why the last of those steps is impossible, if it is.
-    impossible: Option<StepError>,
+    /// The cause of each of the report's failures.
+    causes: Vec<Cause>,
+    timeline: OnceCell<Result<Timeline, OpenError>>,
 }
 
 impl<'a> Replay<'a> {
     /// Runs a scenario, and compares the run with the record of its link.
     pub fn of(scenario: &'a Scenario, recorded: Option<&Recorded>) -> Self {
-        let (mut report, steps, impossible) = transcript::report_with_steps(scenario);
+        let (report, causes) = transcript::report_with_causes(scenario);
+        let mut replay = Replay { scenario, report, causes, timeline: OnceCell::new() };
         // A run that ended early would take as long again, and differ anyway.
-        if let (Some(recorded), None) = (recorded, &impossible)
-            && let Ok(timeline) = Timeline::open(scenario.clone())
+        if let Some(recorded) = recorded
+            && !replay.causes.iter().any(|cause| matches!(cause, Cause::Impossible(..)))
+            && let Ok((timeline, divergence)) = Timeline::open_recorded(scenario.clone(), recorded)
         {
-            report.failures.extend(timeline.divergence(recorded));
+            replay.causes.extend(divergence.is_some().then_some(Cause::Replay));
+            replay.report.failures.extend(divergence);
+            replay.timeline = OnceCell::from(Ok(timeline));
         }
-        Replay { scenario, report, steps, impossible }
+        replay
     }
 
     /// The transcript and its counts.
@@ -49,27 +54,30 @@ impl<'a> Replay<'a> {
     /// Each way in which the run differs from what its scenario says, with the index of the step if it has
     /// one.
     pub fn failures(&self) -> impl Iterator<Item = (Option<usize>, Conclusion)> {
-        self.report.failures.iter().enumerate().map(|(index, text)| {
-            let step = self.steps.get(index).copied();
-            let conclusion =
-                match self.impossible.as_ref().filter(|_| index + 1 == self.steps.len()) {
-                    Some(StepError::TooManyActions | StepError::Refused(Refusal::Bound(..))) => {
-                        Conclusion::inconclusive(RUN_LIMIT, text)
-                            .with_summary("A limit of the simulator ended the run.")
-                    }
-                    Some(_) => Conclusion::violated("impossible-step", text)
-                        .with_summary("A step of the scenario is impossible."),
-                    None if step.is_some() => Conclusion::violated("expectation", text)
-                        .with_summary("The run does not meet its expectations."),
-                    None => {
-                        match text.strip_prefix("violated ").and_then(|rest| rest.split_once(':')) {
-                            Some((what, _)) => Conclusion::violated("counterexample", text)
-                                .with_summary(format!("The run violates {what}.")),
-                            None => Conclusion::violated("replay", text),
-                        }
-                    }
-                };
-            (step, conclusion)
+        self.report.failures.iter().zip(&self.causes).map(|(text, cause)| {
+            let violated =
+                |kind, summary: &str| Conclusion::violated(kind, text).with_summary(summary);
+            match cause {
+                Cause::Impossible(
+                    step,
+                    StepError::TooManyActions | StepError::Refused(Refusal::Bound(..)),
+                ) => {
+                    let limit = Conclusion::inconclusive(RUN_LIMIT, text);
+                    (Some(*step), limit.with_summary("A limit of the simulator ended the run."))
+                }
+                Cause::Impossible(step, _) => (
+                    Some(*step),
+                    violated("impossible-step", "A step of the scenario is impossible."),
+                ),
+                Cause::Unmet(step) => (
+                    Some(*step),
+                    violated("expectation", "The run does not meet its expectations."),
+                ),
+                Cause::Violated(id) => {
+                    (None, violated("counterexample", &format!("The run violates {id}.")))
+                }
+                Cause::Replay => (None, violated("replay", text)),
+            }
         })
     }
 
@@ -80,19 +88,17 @@ impl<'a> Replay<'a> {
         if let Some(first) = failures.iter().find(|it| it.outcome() == whole.outcome()) {
             return whole.with_summary(first.summary());
         }
-        let timeline = match Timeline::open(self.scenario.clone()) {
+        let timeline = match self.timeline.get_or_init(|| Timeline::open(self.scenario.clone())) {
             Ok(timeline) => timeline,
             Err(error) => return Conclusion::inconclusive(RUN_LIMIT, error.to_string()),
         };
         let end = timeline.world_at(BranchId(0), timeline.length(BranchId(0)));
         let Report { expectations, actions, .. } = self.report;
-        let violation = shown_violation(&timeline)
+        let violation = ShownViolation::of(timeline)
             .or_else(|| self.expected_anomaly())
             .or_else(|| failing_function(&end));
-        if let Some((property, reason)) = violation {
-            return match self.expectations().any(describes_failure)
-                || timeline.loop_of(BranchId(0)).is_some()
-            {
+        if let Some(ShownViolation { property, reason, is_expected }) = violation {
+            return match is_expected {
                 true => Conclusion::violated(REPRODUCED, reason).with_summary(format!(
                     "The run went as expected, and reproduced a violation of {property}."
                 )),
@@ -104,10 +110,7 @@ impl<'a> Replay<'a> {
         let is_trivial =
             |it: &Expectation| matches!(it, Expectation::AllHold | Expectation::Invariant(..));
         if end.coverage().is_idle() && self.expectations().all(is_trivial) {
-            return Conclusion::inconclusive(
-                NOTHING_CHECKED,
-                "No handler ran, so the invariants were not tested.",
-            );
+            return Conclusion::inconclusive(NOTHING_CHECKED, Coverage::IDLE);
         }
         let text = match expectations {
             0 => format!("The run {invariants}"),
@@ -135,29 +138,20 @@ impl<'a> Replay<'a> {
     }
 
     /// A consistency model that the scenario expects to be violated, which the protocol need not promise.
-    fn expected_anomaly(&self) -> Option<(String, String)> {
+    fn expected_anomaly(&self) -> Option<ShownViolation> {
         self.expectations().rev().find_map(|expectation| match expectation {
             Expectation::History(model, false) => {
                 let id = model.info().id;
-                Some((id.to_owned(), format!("The history is not {id}.")))
+                let reason = format!("The history is not {id}.");
+                Some(ShownViolation { property: id.to_owned(), reason, is_expected: true })
             }
             _ => None,
         })
     }
 }
 
-/// True for an expectation with which an author can state a violation: by its name, or by the data that shows
-/// it.
-fn describes_failure(expectation: &Expectation) -> bool {
-    match expectation {
-        Expectation::Invariant(_, true) | Expectation::History(..) | Expectation::Reply(..) => true,
-        Expectation::Fact { fact, .. } => fact.starts_with("value "),
-        _ => false,
-    }
-}
-
 /// The failure of a function that only searches and sweeps call, so that their links reproduce it.
-fn failing_function(end: &World) -> Option<(String, String)> {
+fn failing_function(end: &World) -> Option<ShownViolation> {
     let faults = [FaultKind::Crash, FaultKind::DiskLoss, FaultKind::ClockSkew];
     let reason = (0..end.config().nodes).map(NodeId).find_map(|node| {
         let of_lies =
@@ -167,5 +161,5 @@ fn failing_function(end: &World) -> Option<(String, String)> {
         let of_tolerance = || faults.into_iter().find_map(|fault| end.tolerance(fault, node).err());
         of_lies.map(|why| why.to_string()).or_else(of_tolerance)
     });
-    Some(("no-failure".to_owned(), reason?))
+    Some(ShownViolation { property: "no-failure".to_owned(), reason: reason?, is_expected: false })
 }

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use super::resolve::{lessons, resembles};
+use super::resolve::{LESSONS, resembles};
 use super::target::Target;
 use crate::protocols::{Entry, REGISTRY, wasm};
 use crate::scenario::link::address::{Address, SUBJECTS};
@@ -64,9 +64,7 @@ fn has_our_content(address: &Address) -> bool {
                 && (address.get("protocol").is_some_and(is_protocol)
                     || address.get("nodes").is_some())
         }
-        Some(Target::Lesson(id)) => {
-            is_page && resembles(&id, lessons().iter().map(|item| &*item.id))
-        }
+        Some(Target::Lesson(id)) => is_page && resembles(&id, LESSONS.iter().map(|item| &*item.id)),
         Some(Target::Comparison(id)) => !is_placeholder(&id),
         None => (address.parameters.iter())
             .any(|(name, value)| resembles(name, ["scenario"]) && is_scenario_name(value)),

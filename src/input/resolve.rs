@@ -1,5 +1,7 @@
 //! Looks up the run that an address names, and validates the rest of the address.
 
+use std::sync::LazyLock;
+
 use files::Kind;
 use language::perhaps;
 
@@ -77,9 +79,9 @@ fn run_of(target: &Target) -> Result<Option<Link>, String> {
             Some(preset) => Ok(Some(unrecorded(parse(preset.text)?))),
             None => Err(no_such("scenario", id, presets::all().iter().map(|preset| preset.id))),
         },
-        Target::Setup(query) => Ok(link::from_query(query)
-            .map_err(|error| format!("the address: {error}"))?
-            .map(unrecorded)),
+        Target::Setup(query) => {
+            Ok(link::from_query(query).map_err(|error| error.to_string())?.map(unrecorded))
+        }
         Target::Lesson(id) => lesson(id).map(|_| None),
         Target::Script(name) | Target::Comparison(name) if name.is_empty() => Ok(None),
         Target::Script(script) => {
@@ -106,15 +108,14 @@ pub(super) fn resembles<'a>(name: &str, known: impl IntoIterator<Item = &'a str>
     })
 }
 
-pub(super) fn lessons() -> Vec<Item> {
+pub(super) static LESSONS: LazyLock<Vec<Item>> = LazyLock::new(|| {
     let chapters = course::shipped::chapters().into_iter();
     chapters.flat_map(|(_, text)| course::parse(text)).flat_map(|chapter| chapter.items).collect()
-}
+});
 
 fn lesson(id: &str) -> Result<Item, String> {
-    let all = lessons();
-    let found = all.iter().find(|item| item.id == id).cloned();
-    found.ok_or_else(|| no_such("lesson", id, all.iter().map(|item| &*item.id)))
+    let found = LESSONS.iter().find(|item| item.id == id).cloned();
+    found.ok_or_else(|| no_such("lesson", id, LESSONS.iter().map(|item| &*item.id)))
 }
 
 /// Unknown parameters may be the host's, so only misspellings of ours are mistakes.

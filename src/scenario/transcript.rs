@@ -231,21 +231,37 @@ pub fn report(scenario: &Scenario) -> Report {
 /// As [`report`]. If a step is impossible, also its place among the steps and that of its failure among the
 /// failures, both from zero.
 pub fn report_with_end(scenario: &Scenario) -> (Report, Option<(usize, usize)>) {
-    let (report, steps, impossible) = report_with_steps(scenario);
-    let end = impossible.and(steps.last()).map(|place| (*place, steps.len() - 1));
+    let (report, causes) = report_with_causes(scenario);
+    let end = causes.iter().enumerate().find_map(|(index, cause)| match cause {
+        Cause::Impossible(step, _) => Some((*step, index)),
+        _ => None,
+    });
     (report, end)
 }
 
-/// As [`report`], with the step of each of the first failures; the others have none. If the last of these
-/// steps is impossible, also why.
-pub(crate) fn report_with_steps(scenario: &Scenario) -> (Report, Vec<usize>, Option<StepError>) {
-    let (mut report, mut steps) = (Report::default(), Vec::new());
+/// The cause of one of a report's failures. The numbers are indices of steps.
+#[cfg_attr(
+    target_arch = "wasm32",
+    expect(dead_code, reason = "only native checks read the details")
+)]
+pub(crate) enum Cause {
+    Unmet(usize),
+    Impossible(usize, StepError),
+    /// The id of an invariant that is violated unexpectedly.
+    Violated(&'static str),
+    /// The run cannot start, or differs from the record of its link.
+    Replay,
+}
+
+/// As [`report`], with the cause of each failure.
+pub(crate) fn report_with_causes(scenario: &Scenario) -> (Report, Vec<Cause>) {
+    let (mut report, mut causes) = (Report::default(), Vec::new());
     let entry = scenario.entry();
     let sim = match entry.world(scenario.config.clone()) {
         Ok(sim) => sim,
         Err(error) => {
             report.failures.push(error.to_string());
-            return (report, steps, None);
+            return (report, vec![Cause::Replay]);
         }
     };
     let sheet = scenario.sheet();
@@ -263,7 +279,7 @@ pub(crate) fn report_with_steps(scenario: &Scenario) -> (Report, Vec<usize>, Opt
                     Ok(()) => writer.lines.push(format!("{:17}{words}: yes", "")),
                     Err(found) => {
                         writer.lines.push(format!("{:17}{words}: NO, {found}", ""));
-                        steps.push(place);
+                        causes.push(Cause::Unmet(place));
                         let (number, now_ms) = (writer.sim.step(), writer.sim.now_ms());
                         report.failures.push(format!(
                             "{words}: {found} (after action {number}, at {now_ms} ms)"
@@ -281,14 +297,17 @@ pub(crate) fn report_with_steps(scenario: &Scenario) -> (Report, Vec<usize>, Opt
     }
     let (sim, mut lines) = writer.finish();
     lines.insert(0, format!("# {} · {}", sheet.title, scenario.name()));
-    if let Some((place, error)) = &impossible {
-        steps.push(*place);
-        let words = text::print_step(sheet, &scenario.steps[*place]);
+    if let Some((place, error)) = impossible {
+        let words = text::print_step(sheet, &scenario.steps[place]);
         let failure = format!("{words}: {error} (after action {})", sim.step());
         lines.push(format!("{:17}IMPOSSIBLE {failure}", ""));
         report.failures.push(failure);
+        causes.push(Cause::Impossible(place, error));
     }
-    report.failures.extend(unexpected_violations(scenario, &sim));
+    for (id, failure) in unexpected_violations(scenario, &sim) {
+        report.failures.push(failure);
+        causes.push(Cause::Violated(id));
+    }
     report.actions = sim.step();
     report.fingerprint = sim.fingerprint();
     lines.push(format!(
@@ -298,7 +317,7 @@ pub(crate) fn report_with_steps(scenario: &Scenario) -> (Report, Vec<usize>, Opt
         sim.fingerprint()
     ));
     report.lines = escaped(lines);
-    (report, steps, impossible.map(|(_, error)| error))
+    (report, causes)
 }
 
 /// The transcript of some steps of a scenario, such as those that a search has added. It has all changed
@@ -337,7 +356,7 @@ fn escaped(mut lines: Vec<String>) -> Vec<String> {
 }
 
 /// An invariant that is false at the end must be expected to be; silence means that all hold.
-fn unexpected_violations(scenario: &Scenario, sim: &World) -> Vec<String> {
+fn unexpected_violations(scenario: &Scenario, sim: &World) -> Vec<(&'static str, String)> {
     let mut expected: SortedMap<u8, bool> = SortedMap::new();
     for step in &scenario.steps {
         if let Step::Expect(super::Expectation::Invariant(place, violated)) = step {
@@ -349,7 +368,7 @@ fn unexpected_violations(scenario: &Scenario, sim: &World) -> Vec<String> {
         .filter(|violation| expected.get(&violation.invariant) != Some(&true))
         .map(|violation| {
             let id = sim.sheet().invariants[usize::from(violation.invariant)].id;
-            format!("violated {id} at action {}: {}", violation.step, violation.why)
+            (id, format!("violated {id} at action {}: {}", violation.step, violation.why))
         })
         .collect()
 }

@@ -35,6 +35,12 @@ impl Timeline {
         self.expectations.all.get_or_init(|| self.expectations_within(u64::MAX).0)
     }
 
+    /// The expectations, unchecked, each with the number of actions before it.
+    #[cfg(not(target_arch = "wasm32"))]
+    pub(crate) fn expected(&self) -> impl Iterator<Item = (u64, &Expectation)> {
+        self.expectations.each.iter().map(|it| (it.index, &it.expectation))
+    }
+
     /// All expectations, and how many of them are checked after about so much more work.
     pub(crate) fn expectations_within(&self, mut work: u64) -> (Vec<ExpectationResult>, usize) {
         let (mut world, mut results, mut checked) = (self.origin.clone(), Vec::new(), 0);

@@ -16,7 +16,7 @@ use crate::world::{Schedule, Violation, World};
 use stdx::{Phrase, worded};
 
 /// A run's last action may come a little before the end of its time.
-const STALL_MS: u64 = PROGRESS_MS as u64 * 19 / 20;
+pub(super) const STALL_MS: u64 = PROGRESS_MS as u64 * 19 / 20;
 /// A client that has given up asks again within this time.
 const ASKING_MS: u64 = 100;
 /// The most work of playing a run on to its deadline.
@@ -66,60 +66,6 @@ pub(crate) fn violated_goal(timeline: &Timeline) -> Option<language::Handler> {
     }
 }
 
-/// The property that a whole run violates, and the reason.
-#[cfg(not(target_arch = "wasm32"))]
-pub(crate) fn shown_violation(timeline: &Timeline) -> Option<(String, String)> {
-    let (end, branch) = (end_of(timeline), timeline.cursor().branch);
-    let failure = Failure::first(timeline, &end)?;
-    match &failure {
-        Failure::Liveness { goal: kind @ Goal::Property(goal), .. } => {
-            let name = format!("eventually_{}", goal.name);
-            let reason = match timeline.loop_of(branch) {
-                Some(_) if !kind.is_lasting() && end.is_true(goal) => return None,
-                Some((start, last)) if start == last && is_met_later(kind, &end) => return None,
-                Some(_) => format!(
-                    "{name} is false in the final loop; only `explore` checks that a loop is fair."
-                ),
-                None => format!("{name} stayed false after the faults ended."),
-            };
-            return Some((name, reason));
-        }
-        Failure::Liveness { goal, is_repaired } => {
-            use crate::explore::{ANSWERED, CONVERGED, UNREPAIRED};
-            let name = match goal {
-                Goal::Convergence => CONVERGED,
-                _ if *is_repaired => ANSWERED,
-                _ => UNREPAIRED,
-            };
-            return Some((format!("liveness ({name})"), failure.reason(&end)?));
-        }
-        // Stale reads violate this model only after the writes have had time to spread.
-        Failure::Model(Model::Eventual) => {
-            let mut records = end.history().records().iter();
-            let last_ms = records.clone().next_back()?.call_ms;
-            let write = records.rfind(|it| !matches!(it.operation, Operation::Get { .. }));
-            if !repairs(&end).is_empty() || write.is_some_and(|it| it.call_ms + STALL_MS > last_ms)
-            {
-                return None;
-            }
-        }
-        _ => {}
-    }
-    Some((failure.id(&end).to_owned(), failure.reason(&end)?))
-}
-
-/// True if the pending messages and timers meet a goal, so that the world is no dead end.
-#[cfg(not(target_arch = "wasm32"))]
-fn is_met_later(goal: &Goal, end: &World) -> bool {
-    const ACTIONS_MAX: u64 = 1_000;
-    let mut world = end.clone();
-    while !goal.is_met(&world, end.step())
-        && world.step() < end.step() + ACTIONS_MAX
-        && world.next_action(Schedule::ByTime).is_some_and(|next| world.apply(&next).is_ok())
-    {}
-    goal.is_met(&world, end.step())
-}
-
 /// The line and column at which a handler has failed. All assertions share one invariant, as do all errors.
 fn site(violation: &Violation) -> Option<String> {
     let Phrase::Sentence { template: "{0} failed: {1}.", values } = &violation.said else {
@@ -146,7 +92,7 @@ fn unanswered_client(steps: &[Step], end: &World) -> Option<ClientId> {
     (expect_no_answer(end, *client).as_ref() == steps.last()).then_some(*client)
 }
 
-fn end_of(timeline: &Timeline) -> World {
+pub(super) fn end_of(timeline: &Timeline) -> World {
     let branch = timeline.cursor().branch;
     timeline.world_at(branch, timeline.length(branch))
 }
@@ -211,7 +157,7 @@ impl Failure {
         Failure::Invariant(violation.invariant, site(violation))
     }
 
-    fn first(timeline: &Timeline, end: &World) -> Option<Failure> {
+    pub fn first(timeline: &Timeline, end: &World) -> Option<Failure> {
         // Of those of one step, the descriptor lists the main invariant first.
         if let Some(violation) = end.violations().iter().min_by_key(|it| (it.step, it.invariant)) {
             return Some(Failure::of(violation));

@@ -15,13 +15,15 @@ mod reduction;
 pub mod report;
 mod run;
 mod script;
-
 #[cfg(not(target_arch = "wasm32"))]
-pub(crate) use failure::shown_violation;
+mod shown;
+
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) use failure::violated_goal;
 pub use failure::violated_property;
 pub use report::{Escape, Events, Report, RunReport};
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) use shown::ShownViolation;
 
 use crate::explore::{difference, expect_no_answer};
 use crate::model::action::ActionKind;

@@ -38,6 +38,21 @@ impl World {
         self.coverage
     }
 
+    /// The verdict on the invariants of the run so far.
+    #[cfg(target_arch = "wasm32")]
+    pub(crate) fn invariants_conclusion(&self) -> stdx::conclusion::Conclusion {
+        use stdx::conclusion::{Findings, NOTHING_CHECKED};
+        let mut findings = Findings::default();
+        for violation in self.violations() {
+            findings.violation("counterexample", &violation.why);
+        }
+        let idle = self.coverage.is_idle().then(|| Coverage::IDLE.to_owned());
+        if let Some(doubt) = self.config.single_run_doubt().or(idle) {
+            findings.gap(NOTHING_CHECKED, doubt);
+        }
+        findings.evidence(self.step, "No invariant is violated so far.").conclude()
+    }
+
     /// Records that a node's handler runs.
     pub(super) fn cover(&mut self, node: NodeId, input: &Input<'_>) {
         if self.config.has_lies() && self.is_liar(node) {
@@ -84,6 +99,9 @@ impl World {
 }
 
 impl Coverage {
+    /// The reason why an idle run is inconclusive.
+    pub(crate) const IDLE: &str = "No handler ran, so the invariants were not tested.";
+
     /// Adds that of other runs of the same protocol.
     pub fn add(&mut self, other: Coverage) {
         self.messages |= other.messages;
@@ -104,7 +122,6 @@ impl Coverage {
     }
 
     /// True if no handler has run since the start.
-    #[cfg(not(target_arch = "wasm32"))]
     pub(crate) fn is_idle(&self) -> bool {
         !self.has_traffic() && self.timers | self.commands == 0
     }

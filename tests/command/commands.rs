@@ -387,7 +387,7 @@ fn check_goes_on_where_a_scenario_cannot_be_read_and_ends_with_two() {
         "error: -:3:7: expected",
         "error: -:5:10: the link: ",
         "error: -:6:1: there is no scenario “raft/none-such”",
-        "error: -:7:1: the address: ",
+        "error: -:7:1: the parameter `nodes` of the address: ",
         "error: the input has 4 errors",
     ];
     assert_eq!(printed.lines().count(), starts.len(), "{printed}");

@@ -38,6 +38,33 @@ fn concluded(status: i32, line: &str, input: &str) -> String {
 }
 
 #[test]
+fn only_an_expectation_about_the_violation_excuses_it() {
+    let (put, get) = ("invoke A put x 1 to n1;settle", "invoke A get x to n2");
+    let mute = "def client_get(client, key):\n    timeout_t()\ndef timeout_t():\n    set_timer(\"t\", 100)\n";
+    let causal = UNREPLICATED.replace("linearizable", "causal");
+    let unpaid = format!("{UNREPLICATED}{UNPAID}");
+    for (status, source, steps) in [
+        (0, UNREPLICATED, format!("{put};{get};settle;expect reply A absent;{put}")),
+        (0, UNREPLICATED, format!("{put};{get};settle;expect history not linearizable")),
+        (0, UNREPLICATED, format!("{put};{get};settle;expect history not read-your-writes")),
+        (1, UNREPLICATED, format!("{put};expect reply A ok;{get};settle")),
+        (1, UNREPLICATED, format!("{put};{get};expect reply A open;settle")),
+        (1, UNREPLICATED, format!("{put};{get};settle;{put};expect reply A ok")),
+        (1, UNREPLICATED, format!("{put};{get};settle;loop")),
+        (1, UNREPLICATED, format!("{get};settle;{put};expect history linearizable;{get};settle")),
+        (1, &causal, format!("{put};{get};settle;expect history not linearizable")),
+        (1, &unpaid, "invoke A put x 1;run 60000;expect reply A ok".to_owned()),
+        (1, mute, format!("{get};expect reply A open;run 9700")),
+        (0, mute, format!("{get};run 60000;expect reply A gave-up")),
+    ] {
+        let text = format!("protocol written\n{}\nprogram\n{source}", steps.replace(';', "\n"));
+        let kind = if status == 0 { "reproduced" } else { "counterexample" };
+        assert_eq!(concluded(status, "run -", &text), format!("violated {kind}"), "{steps}");
+        ends(status, &["check", "-"], Some(&text));
+    }
+}
+
+#[test]
 fn the_statuses_are_those_of_the_manual() {
     let stale = include_str!("../released/inputs/stale.jsonl");
     let steps = "invoke A put x 1 to n1\nsettle\ninvoke A get x to n2\nsettle";
@@ -173,7 +200,7 @@ fn replays(line: &str, input: &str) -> Vec<(i32, String)> {
 #[test]
 fn a_replay_shows_its_failure_whatever_the_kind() {
     let design = format!("cluster(nodes=1)\n{UNPAID}");
-    let mute = "def client_get(client, key):\n    pass\n";
+    let mute = "def client_get(client, key):\n    timeout_t()\ndef timeout_t():\n    set_timer(\"t\", 100)\n";
     let eventual = UNREPLICATED.replace("linearizable", "eventual");
     for (line, input, status, property) in [
         ("sweep - --seeds 1", UNREPLICATED, 1, "linearizable"),

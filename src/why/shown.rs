@@ -1,0 +1,111 @@
+//! The violation that a whole run shows, and whether its scenario expects it.
+
+use consistency::{Model, Verdict};
+
+use super::failure::{Failure, Goal, STALL_MS, end_of};
+use crate::explore::{ANSWERED, CONVERGED, UNREPAIRED};
+use crate::history::{OperationRecord, judge_run};
+use crate::model::operation::Operation;
+use crate::scenario::Expectation;
+use crate::timeline::Timeline;
+use crate::world::repair::repairs;
+use crate::world::{Schedule, World};
+
+pub(crate) struct ShownViolation {
+    pub property: String,
+    pub reason: String,
+    /// True if the scenario describes this very violation.
+    pub is_expected: bool,
+}
+
+impl ShownViolation {
+    /// The first violation of a run that meets all its expectations.
+    pub fn of(timeline: &Timeline) -> Option<Self> {
+        let end = end_of(timeline);
+        let failure = Failure::first(timeline, &end)?;
+        let liveness = |name| format!("liveness ({name})");
+        let (property, is_expected) = match &failure {
+            Failure::Model(model) => return Self::of_model(timeline, &end, *model),
+            Failure::Liveness { goal: goal @ Goal::Property(function), .. } => {
+                return Self::of_function(timeline, &end, goal, &function.name);
+            }
+            // Different copies count as a failure only in a scenario that ends by expecting them.
+            Failure::Liveness { goal: Goal::Convergence, .. } => (liveness(CONVERGED), true),
+            Failure::Liveness { goal: Goal::Answer(..), is_repaired } => {
+                // Every request is open at first, so an earlier `expect reply A open` describes no failure.
+                let is_expected = expected_replies(timeline, &end)
+                    .any(|(step, record)| step == end.step() && record.completion.is_none());
+                (liveness(if *is_repaired { ANSWERED } else { UNREPAIRED }), is_expected)
+            }
+            Failure::Invariant(place, _) => {
+                let expected = Expectation::Invariant(*place, true);
+                (failure.id(&end).to_owned(), timeline.expected().any(|(_, it)| *it == expected))
+            }
+        };
+        Some(ShownViolation { property, reason: failure.reason(&end)?, is_expected })
+    }
+
+    fn of_model(timeline: &Timeline, end: &World, model: Model) -> Option<Self> {
+        if model == Model::Eventual && !have_writes_spread(end) {
+            return None;
+        }
+        let Ok(Verdict::Violated(violation)) = judge_run(end, model) else { return None };
+        let is_named = timeline.expected().any(
+            |(_, it)| matches!(it, Expectation::History(named, false) if model.implies(*named)),
+        );
+        // A history has two positions for each step.
+        let has_wrong_reply = expected_replies(timeline, end)
+            .filter_map(|(step, it)| it.completion.as_ref().filter(|it| it.return_step <= step))
+            .any(|reply| reply.return_step == violation.at / 2);
+        Some(ShownViolation {
+            property: model.info().id.to_owned(),
+            reason: violation.explanation,
+            is_expected: is_named || has_wrong_reply,
+        })
+    }
+
+    fn of_function(timeline: &Timeline, end: &World, goal: &Goal, name: &str) -> Option<Self> {
+        let property = format!("eventually_{name}");
+        let final_loop = timeline.loop_of(timeline.cursor().branch);
+        let reason = match final_loop {
+            Some(_) if !goal.is_lasting() && goal.is_met(end, end.step()) => return None,
+            Some((start, last)) if start == last && is_met_later(goal, end) => return None,
+            Some(_) => format!(
+                "{property} is false in the final loop; only `explore` checks that a loop is fair."
+            ),
+            None => format!("{property} stayed false after the faults ended."),
+        };
+        Some(ShownViolation { property, reason, is_expected: final_loop.is_some() })
+    }
+}
+
+/// The step of each `expect reply`, and the operation that it is about.
+fn expected_replies<'a>(
+    timeline: &'a Timeline,
+    end: &'a World,
+) -> impl Iterator<Item = (u64, &'a OperationRecord)> {
+    timeline.expected().filter_map(|(step, expectation)| {
+        let Expectation::Reply(client, _) = expectation else { return None };
+        let mut records = end.history().records().iter();
+        Some((step, records.rfind(|it| it.client == *client && it.call_step <= step)?))
+    })
+}
+
+/// Stale reads violate eventual consistency only after the writes have had time to spread.
+fn have_writes_spread(end: &World) -> bool {
+    let records = end.history().records();
+    let last_ms = records.last().map_or(0, |it| it.call_ms);
+    let write = records.iter().rfind(|it| !matches!(it.operation, Operation::Get { .. }));
+    repairs(end).is_empty() && write.is_none_or(|it| it.call_ms + STALL_MS <= last_ms)
+}
+
+/// True if the pending messages and timers meet a goal, so that the world is no dead end.
+fn is_met_later(goal: &Goal, end: &World) -> bool {
+    const ACTIONS_MAX: u64 = 1_000;
+    let mut world = end.clone();
+    while !goal.is_met(&world, end.step())
+        && world.step() < end.step() + ACTIONS_MAX
+        && world.next_action(Schedule::ByTime).is_some_and(|next| world.apply(&next).is_ok())
+    {}
+    goal.is_met(&world, end.step())
+}
