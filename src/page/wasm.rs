@@ -40,6 +40,14 @@ const TYPES: &str = include_str!("types.d.ts");
 #[wasm_bindgen(typescript_custom_section)]
 const TYPES_OF_HISTORIES: &str = consistency::TYPES;
 
+#[wasm_bindgen(typescript_custom_section)]
+const CONCLUSION: &str = r#"export type Conclusion = {
+  verdict: "holds" | "violated" | "inconclusive";
+  summary: string;
+  checked: number;
+  reasons: { kind: string; text: string }[];
+};"#;
+
 /// The key of the last panic's message in a place outside the module's memory, which is lost.
 const PANIC_KEY: &str = "consensusPlaygroundPanic";
 
@@ -520,6 +528,12 @@ impl Playground {
     /// Why it would be wrong to say of this run without a violation that its invariants hold, if it would.
     pub fn doubt(&self) -> Option<String> {
         self.session.timeline().world().config().single_run_doubt()
+    }
+
+    /// The verdict on the invariants, up to the present step.
+    #[wasm_bindgen(js_name = invariantsConclusion, unchecked_return_type = "Conclusion")]
+    pub fn invariants_conclusion(&self) -> Result<JsValue, JsValue> {
+        plain(&self.session.timeline().world().invariants_conclusion())
     }
 
     /// How many rules are off that an invariant needs, or that were switched off during the run.

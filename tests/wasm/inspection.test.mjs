@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { test } from "node:test";
-import { Playground } from "../../pkg/node.js";
+import { Playground, taskConclusion } from "../../pkg/node.js";
 
 const SCENARIOS = new URL("../../scenarios/", import.meta.url);
 const builtIn = (path) => Playground.fromText(readFileSync(new URL(path, SCENARIOS), "utf8"));
@@ -29,6 +29,32 @@ test("no invariant is said to hold where none is declared, or where one is never
   assert.match(doubt("def invariant_zero(nodes):\n    return False\n"), /^Nothing calls or reads invariant_zero/);
   assert.equal(doubt("def always_true(nodes):\n    return True\n"), undefined);
   assert.equal(builtIn("raft/who-leads.txt").doubt(), undefined);
+});
+
+test("the invariants of a run hold only once a handler has run", () => {
+  const verdicts = (rest) => {
+    const run = written(`memory(n = 0)\n${PING}${rest}`, "nodes 3\nsettle");
+    return [0, run.cursor().length].map((index) => {
+      run.seek(0, index);
+      return run.invariantsConclusion().verdict;
+    });
+  };
+  const below = (limit) => `def always_few(nodes):\n    return nodes[0].n < ${limit}\n`;
+  assert.deepEqual(verdicts(below(9)), ["inconclusive", "holds"]);
+  assert.deepEqual(verdicts(below(1)), ["inconclusive", "violated"]);
+  assert.deepEqual(verdicts(""), ["inconclusive", "inconclusive"]);
+});
+
+test("a task holds only if each of its requirements holds on evidence", () => {
+  const part = (verdict, checked = 1) => ({ verdict, summary: "", checked, reasons: [{ kind: "", text: "" }] });
+  for (const [parts, verdict] of [
+    [[part("holds"), part("holds")], "holds"],
+    [[], "inconclusive"],
+    [[part("holds", 0)], "inconclusive"],
+    [[part("holds"), undefined], "inconclusive"],
+    [[part("violated"), undefined], "violated"],
+  ])
+    assert.equal(taskConclusion(parts).verdict, verdict);
 });
 
 test("the inspector's values name nodes and requests, and have no notation of the language", () => {

@@ -83,7 +83,7 @@ export const FOR_PEOPLE = {
   next: ["text"],
   describe: [""],
   upcoming: [""],
-  doubt: [""],
+  invariantsConclusion: ["summary"],
   figureFailure: ["message"],
   transcript: [""],
   divergence: [""],

@@ -60,6 +60,7 @@ const PARTS: &[Part] = &[
             "playground_described",
             "playground_divergence",
             "playground_doubt",
+            "playground_invariantsConclusion",
             "playground_expectations",
             "playground_figureFailure",
             "playground_fingerprint",
@@ -146,6 +147,7 @@ const PARTS: &[Part] = &[
         id: "course",
         exports: &[
             "assignmentOf",
+            "taskConclusion",
             "courseChapter",
             "hintRequest",
             "playground_quiz",

@@ -1,5 +1,6 @@
 //! The door to the course: chapters, goals, tasks, hints, questions, reasons and surveys.
 
+use stdx::conclusion::{Conclusion, Findings};
 use wasm_bindgen::prelude::*;
 
 use super::{Playground, count, plain, thrown};
@@ -61,6 +62,19 @@ pub fn requirement_request(source: &str, index: usize) -> Result<String, JsValue
     request.ok_or_else(|| {
         thrown(SessionError::request(format!("the task has no requirement {index}")))
     })
+}
+
+/// The verdict on a task, from the conclusion on each requirement. A missing one is inconclusive.
+///
+/// # Errors
+/// A part is no conclusion.
+#[wasm_bindgen(js_name = taskConclusion, unchecked_return_type = "Conclusion")]
+pub fn task_conclusion(
+    #[wasm_bindgen(unchecked_param_type = "(Conclusion | undefined)[]")] parts: JsValue,
+) -> Result<JsValue, JsValue> {
+    let parts: Vec<Option<Conclusion>> = serde_wasm_bindgen::from_value(parts)?;
+    let missing = Findings::default().conclude();
+    plain(&Conclusion::of_all(parts.iter().map(|part| part.as_ref().unwrap_or(&missing))))
 }
 
 /// The request of the search behind a challenge's hint.

@@ -4,7 +4,7 @@
 use wasm_bindgen::prelude::*;
 
 use super::{Playground, plain, thrown};
-use crate::course::assignment::Grade;
+use crate::course::assignment::{self, Grade};
 use crate::explore::{self, Caption, Exploration};
 use crate::page::fields::Fields;
 use crate::page::search::{self, SearchForm};
@@ -157,13 +157,14 @@ impl Explorer {
         Grade::of(&*self.exploration, is_goal).1
     }
 
-    /// The verdict with its reasons, as the field `conclusion` of the command line's JSON.
-    #[wasm_bindgen(
-        unchecked_return_type = "{ verdict: 'holds' | 'violated' | 'inconclusive', summary: string, \
-            checked: number, reasons: { kind: string, text: string }[] }"
-    )]
-    pub fn conclusion(&self) -> Result<JsValue, JsValue> {
-        plain(&explore::SearchFacts::of(&*self.exploration).conclusion())
+    /// The verdict with its reasons, as the field `conclusion` of the command line's JSON. With `is_goal`,
+    /// the verdict on a task's requirement, as for `grade`.
+    #[wasm_bindgen(unchecked_return_type = "Conclusion")]
+    pub fn conclusion(&self, is_goal: Option<bool>) -> Result<JsValue, JsValue> {
+        plain(&match is_goal {
+            Some(is_goal) => assignment::conclusion(&*self.exploration, is_goal),
+            None => explore::SearchFacts::of(&*self.exploration).conclusion(),
+        })
     }
 
     /// The progress so far.

@@ -106,10 +106,7 @@ impl Judging {
     }
 
     /// The conclusion so far, as the field `conclusion` of the command line's JSON.
-    #[wasm_bindgen(
-        unchecked_return_type = "{ verdict: 'holds' | 'violated' | 'inconclusive', summary: string, \
-            checked: number, reasons: { kind: string, text: string }[] }"
-    )]
+    #[wasm_bindgen(unchecked_return_type = "Conclusion")]
     pub fn conclusion(&self) -> Result<JsValue, JsValue> {
         plain(&self.judging.conclusion())
     }

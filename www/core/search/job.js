@@ -7,7 +7,7 @@ import { withModule } from "../user-modules.js";
 /**
  * @typedef {{view?: import("./search.js").View, story?: import("./search.js").Story | null,
  *   survey?: import("../../../src/page/types.js").Survey, grade?: "met" | "failed" | "undecided", problem?: string,
- *   isSampled?: boolean}} Result
+ *   isSampled?: boolean, conclusion?: import("../../../pkg/consensus_playground.js").Conclusion}} Result
  */
 
 /**
@@ -39,6 +39,7 @@ export function runJob(job, signal) {
           story: data.story,
           survey: data.survey,
           grade: data.grade,
+          conclusion: data.conclusion,
           problem: data.why,
           isSampled: data.report?.isSampled,
         });

@@ -117,7 +117,7 @@ async function explore({ text, isGoal }, request, memory) {
   const story = word === "found" ? await told(explorer, text) : null;
   const grade = isGoal === undefined ? undefined : explorer.grade(isGoal);
   const why = grade === "undecided" ? explorer.doubt(Boolean(isGoal)) : undefined;
-  const [conclusion, caveats, report] = [explorer.conclusion(), explorer.caveats(), explorer.report()];
+  const [conclusion, caveats, report] = [explorer.conclusion(isGoal), explorer.caveats(), explorer.report()];
   scope.postMessage(withWordings({ kind: "done", story, grade, why, conclusion, caveats, report }));
 }
 

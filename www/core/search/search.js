@@ -17,7 +17,7 @@ import { withModule } from "../user-modules.js";
  * @typedef {"waiting"|"running"|"exhausted"|"covered"|"limited"|"found"|"stopped"|"died"} LevelState
  * @typedef {Plan["levels"][number] & {state: LevelState, view: View | null, searchedMs: number, lane: number, memoryBytes: number, worker: Worker | null,
  *   why: string, caveats: import("../../../src/page/types.js").Caveat[],
- *   conclusion?: ReturnType<import("../../../pkg/consensus_playground.js").Explorer["conclusion"]>,
+ *   conclusion?: import("../../../pkg/consensus_playground.js").Conclusion,
  *   report?: import("../../../src/page/types.js").SearchReport | null}} Level lane: several budgets are searched beside each other, a worker each
  * @typedef {{text: string, form: Form, plan: Plan, from: From}} Request
  * @typedef {"running"|"paused"|"found"|"exhausted"|"limited"|"stopped"|"died"|"refused"} SearchState

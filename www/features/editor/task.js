@@ -1,6 +1,6 @@
 // The verdict on a task, below its text. A teacher whose solution passes gets the link for students here.
 
-import { assignmentOf } from "../../../pkg/consensus_playground.js";
+import { assignmentOf, taskConclusion } from "../../../pkg/consensus_playground.js";
 import { callCoreAsync } from "../../core/engine.js";
 import { runJob } from "../../core/search/job.js";
 import { isCoreError } from "../../core/errors.js";
@@ -26,6 +26,8 @@ import { isTask } from "./gaps.js";
 const PAUSE_MS = 400;
 const ICONS = { met: "check", failed: "cross", undecided: "help", running: "timer" };
 
+const GRADES = /** @type {const} */ ({ holds: "met", violated: "failed", inconclusive: "undecided" });
+
 const readTask = (/** @type {string} */ source) => callCoreAsync(() => assignmentOf(source));
 
 /**
@@ -46,9 +48,9 @@ async function* grades(source, { scenario, requirements }, signal) {
 
 /** @param {Grading} grading */
 function verdictOf({ task, results }) {
-  if (results.some(({ grade }) => grade === "failed")) return "failed";
-  if (results.length !== task?.requirements.length) return "running";
-  return results.every(({ grade }) => grade === "met") ? "met" : "undecided";
+  if (!task) return "running";
+  const { verdict } = taskConclusion(task.requirements.map((_, index) => results.at(index)?.conclusion));
+  return verdict === "inconclusive" && results.length < task.requirements.length ? "running" : GRADES[verdict];
 }
 
 /** @param {import("../../run/app.js").App} app */

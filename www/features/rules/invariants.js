@@ -51,7 +51,7 @@ export function create(host, app) {
     const expectations = app.run.playground.expectations(WORK_MAX).map(expectationRow);
     const bounds = app.run.playground.bounds().map((/** @type {string} */ text) => html`<li class="warn">${text}</li>`);
     const caveats = app.run.playground.caveats();
-    const allHold = app.run.playground.doubt() ? "" : app.t("checks.allHold");
+    const allHold = app.run.playground.invariantsConclusion().verdict === "holds" ? app.t("checks.allHold") : "";
     const view = html`
       <div class="panel checks">
         ${heading(app.t("checks.invariants"), count > 0 ? app.t("checks.violatedCount", { count }) : allHold)}

@@ -114,7 +114,8 @@ export function createSide(host, page, side) {
     const { note, last: action } = run.frame;
     // Where the other side has failed, the outcome here is that this one has not, if it has anything to violate.
     const hasFailure = page.runs().some((other) => other.violated().length > 0);
-    const holds = hasFailure && (run.playground.doubt() ?? page.t("compare.holds"));
+    const own = hasFailure && run.playground.invariantsConclusion();
+    const holds = own && (own.verdict === "holds" ? page.t("compare.holds") : own.summary);
     const told = noteWords(note, page);
     last =
       (!note?.isPast && told) ||
