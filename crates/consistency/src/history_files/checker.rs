@@ -219,19 +219,20 @@ impl<'a> Checker<'a> {
         }
     }
 
+    fn search(&self, model: Model) -> Verdict {
+        let Recorded { history, object, .. } = &self.file.recorded;
+        self.by_strongest(model).unwrap_or_else(|| judge(history, *object, model, self.limits))
+    }
+
     /// Where the strongest model holds, it holds for those that it implies, with the same order; that is
     /// found sooner, since it may be sought for each key alone.
-    fn search(&self, model: Model) -> Verdict {
+    pub(super) fn by_strongest(&self, model: Model) -> Option<Verdict> {
         let Recorded { history, object, .. } = &self.file.recorded;
         let strongest =
             if *object == Object::Bank { Model::StrictSerializable } else { Model::Linearizable };
-        if strongest != model && strongest.implies(model) {
-            let verdict = decide(history, *object, strongest, self.limits);
-            if verdict.holds() == Some(true) {
-                return verdict;
-            }
-        }
-        judge(history, *object, model, self.limits)
+        (strongest != model && strongest.implies(model))
+            .then(|| decide(history, *object, strongest, self.limits))
+            .filter(|verdict| verdict.holds() == Some(true))
     }
 
     /// The verdict on a level of isolation.

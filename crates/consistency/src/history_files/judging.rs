@@ -370,7 +370,15 @@ impl Judging {
         match verdict.holds() {
             _ if self.question.is_some() => verdict,
             Some(_) => self.file.earned(verdict.into()).verdict,
-            None => Checker::new(&self.file, self.limits).settled(model, verdict.into()).verdict,
+            None => {
+                let checker = Checker::new(&self.file, self.limits);
+                // As in `Checker::model`, unless the search for a linearization has failed already.
+                let may_follow = model == Model::Eventual
+                    && checker.at_once(model).is_none()
+                    && self.verdict("linearizable").is_none_or(|it| it.holds() == Some(true));
+                let implied = may_follow.then(|| checker.by_strongest(model)).flatten();
+                checker.settled(model, implied.unwrap_or(verdict).into()).verdict
+            }
         }
     }
 

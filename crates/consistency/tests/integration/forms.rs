@@ -83,6 +83,19 @@ fn cells_hold_booleans_lists_and_events() {
 }
 
 #[test]
+fn the_page_and_the_command_agree_on_eventual_consistency() {
+    for (text, state) in [(CSV.to_owned(), "holds"), (CSV.replace(",,7", ",,"), "not-applicable")] {
+        assert_eq!(
+            judged(&text, None, None, "eventual").unwrap().holds == Some(true),
+            state == "holds"
+        );
+        let mut judging = Judging::open(&text, None, None, "eventual", Limits::default()).unwrap();
+        let verdict = std::iter::repeat_with(|| judging.advance(1000)).find_map(|it| it.verdict);
+        assert_eq!(verdict.unwrap().state, state);
+    }
+}
+
+#[test]
 fn a_comment_is_no_header() {
     let events = call("write", "1", "1") + &call("read", "nil", "1");
     assert_eq!(holds(&format!("; index, process, type, f, value\n[{events}]")), Some(true));

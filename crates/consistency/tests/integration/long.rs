@@ -139,6 +139,34 @@ fn the_models_that_are_found_to_hold_do_hold_when_requested() {
     assert!(found > 10, "{found}");
 }
 
+#[test]
+fn a_level_that_the_brief_search_misses_is_undecided() {
+    let mut missed = 0;
+    for seed in 0..12 {
+        // A serial run of transactions, one of which has too late a time.
+        let (mut state, mut text) = (vec!["null".to_owned(); 12], String::new());
+        for turn in 0..400 {
+            let [from, to] = [0, 1].map(|it| scramble(seed << 20 | turn << 1 | it) as usize % 12);
+            let time = 2 * turn + if turn == 200 { 9 } else { 0 };
+            let steps = format!(r#"["read","{from}",{}],["write","{to}",{turn}]"#, state[from]);
+            let client = turn % 5;
+            text += &format!(
+                r#"{{"client":{client},"call":{time},"return":{time},"do":"transaction","#
+            );
+            text += &format!("\"steps\":[{steps}]}}\n");
+            state[to] = turn.to_string();
+        }
+        let file = HistoryFile::read(&text, &Reading::default(), BYTES_MAX).unwrap();
+        let checker = || Checker::new(&file, Limits::default());
+        let brief = checker().strongest_briefly().unwrap();
+        if brief.holding != checker().strongest().unwrap().holding {
+            assert!(!brief.undecided.is_empty(), "seed {seed}");
+            missed += 1;
+        }
+    }
+    assert!(missed > 0);
+}
+
 /// The causal verdict on clients that repeat these rows, so that each read has several possible writers.
 fn causal(rows: &[&str], count: usize, steps: u64) -> Option<bool> {
     let rows = rows.iter().cycle().take(count).enumerate();
