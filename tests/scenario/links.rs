@@ -138,13 +138,16 @@ fn every_change_of_one_character_is_an_error() {
             assert!(decode(&deleted).is_err(), "{deleted}");
             for other in ALPHABET.chars() {
                 let inserted = format!("{before}{other}{after}");
-                assert!(decode(&inserted).is_err(), "{inserted}");
+                // Around a link, these are a chat's italics or a dash.
+                let is_decorated = [format!("_{link}"), format!("{link}_"), format!("{link}-")]
+                    .contains(&inserted);
+                assert_eq!(decode(&inserted).is_ok(), is_decorated, "{inserted}");
                 let substituted = format!("{before}{other}{}", &after[1..]);
                 assert!(substituted == link || decode(&substituted).is_err(), "{substituted}");
             }
         }
         for other in ALPHABET.chars() {
-            assert!(decode(&format!("{link}{other}")).is_err());
+            assert_eq!(decode(&format!("{link}{other}")).is_ok(), "-_".contains(other));
         }
     }
 }

@@ -9,13 +9,16 @@ pub(super) fn strip(text: &str) -> String {
     let text = fully_decoded(text);
     let is_link = |c: char| c.is_ascii_alphanumeric() || "-_+/".contains(c);
     let fragment = fragment_of(&text).trim_matches(|c| !is_link(c));
+    // Chats mark italics with underscores.
+    let fragment = fragment.trim_start_matches('_');
     let mut link = unwrapped(fragment).replace('+', "-").replace('/', "_");
     // Text after the declared end is not part of the link, if anything separates the two.
     if let Some(due) = declared_chars(&link)
         && link.get(..due).is_some_and(str::is_ascii)
         && let Some((last, _)) = unwrapped_chars(fragment).nth(due - 1)
         && !fragment[last + 1..]
-            .starts_with(|c: char| c.is_ascii_alphanumeric() || "-_".contains(c))
+            .trim_start_matches(['-', '_'])
+            .starts_with(|c: char| c.is_ascii_alphanumeric())
     {
         link.truncate(due);
     }
