@@ -57,6 +57,7 @@ export default {
   "card.allOnText": "Every rule that protects this was on: the source code itself lets it happen.",
   "card.allOnModule": "The module’s own code lets it happen, given the events of this run.",
   "card.wouldApply": "It would have applied at step {index}.",
+  "card.fromStart": "With this rule on from the start, the run keeps the invariant.",
   "card.atCrash": "It would have decided which data survives the crash at step {index}.",
   "card.replay": "Replay with the rule on",
   "card.shortest": "Find the shortest counterexample",

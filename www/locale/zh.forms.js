@@ -58,6 +58,7 @@ export default {
   "card.allOnText": "保护这个不变式的规则都开启着：是源代码本身让它发生的。",
   "card.allOnModule": "在本次运行的这些事件下，是模块自身的代码导致了这个结果。",
   "card.wouldApply": "它本会在第 {index} 步起作用。",
+  "card.fromStart": "若从一开始就打开这条规则，这次运行就不会违反该不变式。",
   "card.atCrash": "它本会决定第 {index} 步的崩溃留下什么。",
   "card.replay": "开启规则，重新播放",
   "card.shortest": "寻找最短的反例",

@@ -217,12 +217,15 @@ fn check_disk(ghost: &mut Ghost, cluster: &Cluster<'_, Gossip>, id: NodeId, repo
         let compared = (key.clone(), version.stamp.compared(rules));
         let first = ghost.contents.entry(compared).or_insert_with(|| version.content.clone());
         if *first != version.content {
-            let stamp = version.stamp;
-            let first = words(&Version { stamp, content: first.clone() });
+            // Without the tie-break, the first version may have the stamp of another node.
+            let first = match first {
+                Content::Value(value) => value.to_string(),
+                Content::Deleted { .. } => "a death certificate".to_owned(),
+            };
             report(
                 ONE_VALUE_PER_VERSION,
                 phrase!(
-                    "{0} holds {1} = {2}, and a version that is neither older nor newer was {3}.",
+                    "{0} holds {1} = {2}, and a version that is neither older nor newer had {1} = {3}.",
                     id,
                     key,
                     words(version),

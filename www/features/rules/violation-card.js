@@ -87,7 +87,7 @@ export function createCard(host, app) {
     const when =
       prevention &&
       (prevention.at === null
-        ? app.t("card.atCrash", { index: prevention.from + 1 })
+        ? app.t(prevention.from === 0 ? "card.fromStart" : "card.atCrash", { index: prevention.from + 1 })
         : app.t("card.wouldApply", { index: prevention.at }));
     const failing = formulas.map(
       ({ filled, meaning }) => html`<p><b>${filled}</b>${app.t("page.colon")}${meaning}</p>`,
