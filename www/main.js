@@ -41,7 +41,7 @@ const overlays = new OverlayLoader(
 applyTheme(app.theme);
 const booted = boot();
 // A file can be dropped anywhere and at any time.
-takeDrops((dropped, { dataTransfer }) => {
+takeDrops(app, (dropped, { dataTransfer }) => {
   const entry = dataTransfer?.items[0]?.webkitGetAsEntry?.();
   const file = entry?.isDirectory ? /** @type {FileSystemDirectoryEntry} */ (entry) : dropped;
   booted

@@ -29,6 +29,7 @@ test("addresses open at their step after a chat has changed them, on every page"
     `${RUN}。请看`,
     "?at=20&amp;scenario=raft/figure-8.",
     `#${link}?utm_source=x`,
+    `#${link}_`,
     `#${link.replace(/.{60}/g, "$& ")}`,
   ]) {
     await visit(address);
@@ -62,6 +63,20 @@ test("dropped source code opens in the editor, and the former draft is kept @sho
   await editorHas(page, "action_draft");
   await drop(page, "task.txt", [...input("task.py")]);
   await page.waitForFunction(() => probe.core.program()?.includes("#: task"));
+  calm();
+  await page.close();
+});
+
+test("several files at once are refused, so that none is overlooked", async () => {
+  const { page, calm } = await open(browser, server.address, RUN);
+  const dataTransfer = await page.evaluateHandle(() => {
+    const transfer = new DataTransfer();
+    for (const name of ["a.txt", "b.txt"]) transfer.items.add(new File(["protocol abd"], name));
+    return transfer;
+  });
+  await page.dispatchEvent("#stage", "drop", { dataTransfer });
+  await toast(page, "2 files were dropped, and none was opened");
+  await atStep(page, 20);
   calm();
   await page.close();
 });

@@ -1,16 +1,21 @@
 // Files that are dropped anywhere on a page.
 
-/** @param {(file: File, event: DragEvent) => void} take is given the first of them */
-export function takeDrops(take) {
+/**
+ * Several files at once are refused: the verdict on the first would pass for the verdict on all.
+ * @param {Pick<import("../run/app.js").App, "t" | "toast">} page
+ * @param {(file: File, event: DragEvent) => void} take
+ */
+export function takeDrops(page, take) {
   addEventListener("dragover", (event) => {
     if (!event.dataTransfer?.types.includes("Files")) return;
     event.preventDefault();
     event.dataTransfer.dropEffect = "copy";
   });
   addEventListener("drop", (event) => {
-    const file = event.dataTransfer?.files[0];
-    if (!file) return;
+    const files = event.dataTransfer?.files;
+    if (!files?.length) return;
     event.preventDefault();
-    take(file, event);
+    if (files.length === 1) take(files[0], event);
+    else page.toast(page.t("toast.severalFiles", { count: files.length }), "bad");
   });
 }

@@ -115,6 +115,7 @@ export default {
   "toast.end": "Nothing is left to happen. Click a node to act on it.",
   "toast.endByHand": "Nothing more is recorded. Deliver a message, fire a timer, or switch to “by time”.",
   "toast.nothingRecorded": "Nothing is recorded here. Click a node to act on it.",
+  "toast.severalFiles": "{count} files were dropped, and none was opened. Drop one at a time.",
   "toast.violated": "Violated: {what}. The run stands still.",
   "toast.newBranch": "Branch {branch} begins here. The earlier branch keeps its steps.",
   "toast.nothingDone": "There is nothing to take back.",

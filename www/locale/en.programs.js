@@ -24,6 +24,7 @@ export default {
   "programs.isLive": "A live run is open here: open the recording in another tab.",
   "programs.tooLarge": "{name} has more than {most} MB. The command trace prints a part of it, with --from and --to.",
   "programs.wrong": "{name}, line {line}: expected a line of a recorded run, found “{found}”.",
+  "programs.otherFiles": "Scenarios, source code and histories open on the main page.",
   "programs.empty": "{name} is empty; expected a recorded run.",
   "programs.skipped": "{count|message was|messages were} too quick to be drawn.",
   "programs.term": "term",

@@ -112,6 +112,7 @@ export default {
   "toast.end": "没有待发生的事了。点击节点来操作它。",
   "toast.endByHand": "记录到此为止。请送达消息、触发定时器，或切换到“按时间”。",
   "toast.nothingRecorded": "这里没有已记录的步骤。点击节点来操作它。",
+  "toast.severalFiles": "拖入了 {count} 个文件，均未打开。请一次拖入一个。",
   "toast.violated": "被违反：{what}。运行已停住。",
   "toast.newBranch": "从这里开始分支 {branch}。原分支的后续步骤仍然保留。",
   "toast.nothingDone": "没有可以撤销的操作。",

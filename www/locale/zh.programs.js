@@ -22,6 +22,7 @@ export default {
   "programs.isLive": "这里正打开着实时运行：请在另一个标签页中打开记录。",
   "programs.tooLarge": "{name} 超过 {most} MB。命令 trace 可以用 --from 和 --to 输出其中一部分。",
   "programs.wrong": "{name} 第 {line} 行：应为已记录运行的一行，实为“{found}”。",
+  "programs.otherFiles": "场景、源代码和历史请在主页面打开。",
   "programs.empty": "{name} 是空的；应为已记录的运行。",
   "programs.skipped": "有 {count} 条消息太快，未能画出。",
   "programs.term": "任期",

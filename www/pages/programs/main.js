@@ -57,7 +57,7 @@ async function boot() {
   });
   createBar(part("bar"), run);
   takeClicks(part("stage"), stage, choose);
-  takeDrops((file) => void openFile(run, file));
+  takeDrops(run, (file) => void openFile(run, file));
   createStatus(part("told"), run);
   run.on("open", () => {
     document.body.classList.add("ready");

@@ -87,6 +87,7 @@ function askForExpression(run, file, why, expression = EXPRESSION) {
     <form class="asking" @submit=${onSubmit(read)}>
       <h2>${title}</h2>
       <pre class="bad" lang="en">${why}</pre>
+      <p class="quiet">${run.t("programs.otherFiles")}</p>
       ${manualLink(run, "programs")}
       <label>${run.t("programs.expression")}<input spellcheck="false" autocapitalize="off" value=${expression}></label>
       <div class="actions">
