@@ -5,15 +5,13 @@ use std::cell::OnceCell;
 use stdx::conclusion::{Conclusion, Findings, NOTHING_CHECKED};
 use stdx::wording::counted;
 
-use crate::model::ids::NodeId;
-use crate::protocol::tolerance::FaultKind;
 use crate::scenario::link::Recorded;
 use crate::scenario::run::StepError;
 use crate::scenario::transcript::{self, Cause, Report};
-use crate::scenario::{Expectation, Scenario, Step};
+use crate::scenario::{Expectation, Scenario};
 use crate::timeline::{BranchId, OpenError, Timeline};
 use crate::why::ShownViolation;
-use crate::world::{Coverage, Refusal, Status, World};
+use crate::world::{Coverage, Refusal};
 
 /// The kind of reason for a violation in a run that went as its scenario expects.
 pub const REPRODUCED: &str = "reproduced";
@@ -94,22 +92,19 @@ impl<'a> Replay<'a> {
         };
         let end = timeline.world_at(BranchId(0), timeline.length(BranchId(0)));
         let Report { expectations, actions, .. } = self.report;
-        let violation = ShownViolation::of(timeline)
-            .or_else(|| self.expected_anomaly())
-            .or_else(|| failing_function(&end));
-        if let Some(ShownViolation { property, reason, is_expected }) = violation {
+        if let Some(violation) = ShownViolation::of(timeline) {
+            let ShownViolation { property, reason, is_expected } = &violation;
             return match is_expected {
                 true => Conclusion::violated(REPRODUCED, reason).with_summary(format!(
                     "The run went as expected, and reproduced a violation of {property}."
                 )),
-                false => Conclusion::violated("counterexample", reason)
-                    .with_summary(format!("The run violates {property}.")),
+                false => violation.conclusion(),
             };
         }
         let invariants = format!("violated no invariant in {}.", counted(actions, "action"));
         let is_trivial =
             |it: &Expectation| matches!(it, Expectation::AllHold | Expectation::Invariant(..));
-        if end.coverage().is_idle() && self.expectations().all(is_trivial) {
+        if end.coverage().is_idle() && timeline.expected().all(|(_, it)| is_trivial(it)) {
             return Conclusion::inconclusive(NOTHING_CHECKED, Coverage::IDLE);
         }
         let text = match expectations {
@@ -129,37 +124,4 @@ impl<'a> Replay<'a> {
             false => conclusion,
         }
     }
-
-    fn expectations(&self) -> impl DoubleEndedIterator<Item = &Expectation> {
-        self.scenario.steps.iter().filter_map(|step| match step {
-            Step::Expect(expectation) => Some(expectation),
-            _ => None,
-        })
-    }
-
-    /// A consistency model that the scenario expects to be violated, which the protocol need not promise.
-    fn expected_anomaly(&self) -> Option<ShownViolation> {
-        self.expectations().rev().find_map(|expectation| match expectation {
-            Expectation::History(model, false) => {
-                let id = model.info().id;
-                let reason = format!("The history is not {id}.");
-                Some(ShownViolation { property: id.to_owned(), reason, is_expected: true })
-            }
-            _ => None,
-        })
-    }
-}
-
-/// The failure of a function that only searches and sweeps call, so that their links reproduce it.
-fn failing_function(end: &World) -> Option<ShownViolation> {
-    let faults = [FaultKind::Crash, FaultKind::DiskLoss, FaultKind::ClockSkew];
-    let reason = (0..end.config().nodes).map(NodeId).find_map(|node| {
-        let of_lies =
-            (end.config().has_lies() && end.is_liar(node) && end.status(node) == Status::Up)
-                .then(|| end.lies(node).err())
-                .flatten();
-        let of_tolerance = || faults.into_iter().find_map(|fault| end.tolerance(fault, node).err());
-        of_lies.map(|why| why.to_string()).or_else(of_tolerance)
-    });
-    Some(ShownViolation { property: "no-failure".to_owned(), reason: reason?, is_expected: false })
 }

@@ -36,7 +36,6 @@ impl Timeline {
     }
 
     /// The expectations, unchecked, each with the number of actions before it.
-    #[cfg(not(target_arch = "wasm32"))]
     pub(crate) fn expected(&self) -> impl Iterator<Item = (u64, &Expectation)> {
         self.expectations.each.iter().map(|it| (it.index, &it.expectation))
     }

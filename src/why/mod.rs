@@ -15,14 +15,12 @@ mod reduction;
 pub mod report;
 mod run;
 mod script;
-#[cfg(not(target_arch = "wasm32"))]
 mod shown;
 
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) use failure::violated_goal;
 pub use failure::violated_property;
 pub use report::{Escape, Events, Report, RunReport};
-#[cfg(not(target_arch = "wasm32"))]
 pub(crate) use shown::ShownViolation;
 
 use crate::explore::{difference, expect_no_answer};
@@ -214,7 +212,6 @@ impl Analysis {
     }
 
     /// The violation that is explained.
-    #[cfg(not(target_arch = "wasm32"))]
     pub fn conclusion(&self) -> stdx::conclusion::Conclusion {
         let text = format!("The run violates {}.", self.property);
         stdx::conclusion::Conclusion::violated("counterexample", text)

@@ -1,20 +1,25 @@
 //! The violation that a whole run shows, and whether its scenario expects it.
 
 use consistency::{Model, Verdict};
+use stdx::conclusion::Conclusion;
+use stdx::worded;
 
 use super::failure::{Failure, Goal, STALL_MS, end_of};
 use crate::explore::{ANSWERED, CONVERGED, UNREPAIRED};
 use crate::history::{OperationRecord, judge_run};
+use crate::model::ids::NodeId;
 use crate::model::operation::Operation;
+use crate::protocol::tolerance::FaultKind;
 use crate::scenario::Expectation;
 use crate::timeline::Timeline;
 use crate::world::repair::repairs;
-use crate::world::{Schedule, World};
+use crate::world::{Schedule, Status, World};
 
 pub(crate) struct ShownViolation {
     pub property: String,
     pub reason: String,
     /// True if the scenario describes this very violation.
+    #[cfg_attr(target_arch = "wasm32", expect(dead_code, reason = "the page has no exit status"))]
     pub is_expected: bool,
 }
 
@@ -22,27 +27,38 @@ impl ShownViolation {
     /// The first violation of a run that meets all its expectations.
     pub fn of(timeline: &Timeline) -> Option<Self> {
         let end = end_of(timeline);
-        let failure = Failure::first(timeline, &end)?;
-        let liveness = |name| format!("liveness ({name})");
+        Self::of_guarantee(timeline, &end)
+            .or_else(|| expected_anomaly(timeline))
+            .or_else(|| failing_function(&end))
+    }
+
+    pub fn conclusion(&self) -> Conclusion {
+        Conclusion::violated("counterexample", &self.reason)
+            .with_summary(worded!("The run violates {0}.", self.property))
+    }
+
+    fn of_guarantee(timeline: &Timeline, end: &World) -> Option<Self> {
+        let failure = Failure::first(timeline, end)?;
+        let liveness = |name| worded!("liveness ({0})", name);
         let (property, is_expected) = match &failure {
-            Failure::Model(model) => return Self::of_model(timeline, &end, *model),
+            Failure::Model(model) => return Self::of_model(timeline, end, *model),
             Failure::Liveness { goal: goal @ Goal::Property(function), .. } => {
-                return Self::of_function(timeline, &end, goal, &function.name);
+                return Self::of_function(timeline, end, goal, &function.name);
             }
             // Different copies count as a failure only in a scenario that ends by expecting them.
             Failure::Liveness { goal: Goal::Convergence, .. } => (liveness(CONVERGED), true),
             Failure::Liveness { goal: Goal::Answer(..), is_repaired } => {
                 // Every request is open at first, so an earlier `expect reply A open` describes no failure.
-                let is_expected = expected_replies(timeline, &end)
+                let is_expected = expected_replies(timeline, end)
                     .any(|(step, record)| step == end.step() && record.completion.is_none());
                 (liveness(if *is_repaired { ANSWERED } else { UNREPAIRED }), is_expected)
             }
             Failure::Invariant(place, _) => {
                 let expected = Expectation::Invariant(*place, true);
-                (failure.id(&end).to_owned(), timeline.expected().any(|(_, it)| *it == expected))
+                (failure.id(end).to_owned(), timeline.expected().any(|(_, it)| *it == expected))
             }
         };
-        Some(ShownViolation { property, reason: failure.reason(&end)?, is_expected })
+        Some(ShownViolation { property, reason: failure.reason(end)?, is_expected })
     }
 
     fn of_model(timeline: &Timeline, end: &World, model: Model) -> Option<Self> {
@@ -58,7 +74,7 @@ impl ShownViolation {
             .filter_map(|(step, it)| it.completion.as_ref().filter(|it| it.return_step <= step))
             .any(|reply| reply.return_step == violation.at / 2);
         Some(ShownViolation {
-            property: model.info().id.to_owned(),
+            property: name_of(model),
             reason: violation.explanation,
             is_expected: is_named || has_wrong_reply,
         })
@@ -70,13 +86,18 @@ impl ShownViolation {
         let reason = match final_loop {
             Some(_) if !goal.is_lasting() && goal.is_met(end, end.step()) => return None,
             Some((start, last)) if start == last && is_met_later(goal, end) => return None,
-            Some(_) => format!(
-                "{property} is false in the final loop; only `explore` checks that a loop is fair."
+            Some(_) => worded!(
+                "{0} is false in the final loop; only a search checks that a loop is fair.",
+                property
             ),
-            None => format!("{property} stayed false after the faults ended."),
+            None => worded!("{0} stayed false after the faults ended.", property),
         };
         Some(ShownViolation { property, reason, is_expected: final_loop.is_some() })
     }
+}
+
+fn name_of(model: Model) -> String {
+    worded!("consistency ({0})", model.info().id)
 }
 
 /// The step of each `expect reply`, and the operation that it is about.
@@ -108,4 +129,30 @@ fn is_met_later(goal: &Goal, end: &World) -> bool {
         && world.next_action(Schedule::ByTime).is_some_and(|next| world.apply(&next).is_ok())
     {}
     goal.is_met(&world, end.step())
+}
+
+/// A consistency model that the scenario expects to be violated, which the protocol need not guarantee.
+fn expected_anomaly(timeline: &Timeline) -> Option<ShownViolation> {
+    let anomalies = timeline.expected().filter_map(|(step, expectation)| match expectation {
+        Expectation::History(model, false) => Some((step, *model)),
+        _ => None,
+    });
+    let (step, model) = anomalies.last()?;
+    let reason =
+        Failure::Model(model).reason(&timeline.world_at(timeline.cursor().branch, step))?;
+    Some(ShownViolation { property: name_of(model), reason, is_expected: true })
+}
+
+/// The failure of a function that only searches and sweeps call, so that their links reproduce it.
+fn failing_function(end: &World) -> Option<ShownViolation> {
+    let faults = [FaultKind::Crash, FaultKind::DiskLoss, FaultKind::ClockSkew];
+    let reason = (0..end.config().nodes).map(NodeId).find_map(|node| {
+        let of_lies =
+            (end.config().has_lies() && end.is_liar(node) && end.status(node) == Status::Up)
+                .then(|| end.lies(node).err())
+                .flatten();
+        let of_tolerance = || faults.into_iter().find_map(|fault| end.tolerance(fault, node).err());
+        of_lies.map(|why| why.to_string()).or_else(of_tolerance)
+    });
+    Some(ShownViolation { property: "no-failure".to_owned(), reason: reason?, is_expected: false })
 }

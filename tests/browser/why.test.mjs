@@ -191,7 +191,48 @@ test("a sweep's link without progress offers the button", async () => {
   await page.close();
 });
 
-test("so do a lesson, and a run that is opened after its violation", async () => {
+test("a replay link names its failure at once, and gives the reason at its end", async () => {
+  const found = (protocol, property) => `#${native("explore", protocol, "--property", property).link}`;
+  for (const [link, property] of [
+    [found("gossip", "linearizable"), "consistency (linearizable)"],
+    [found("quorum", "converged"), "liveness (converged)"],
+    [found("two_phase_commit", "answered-unrepaired"), "liveness (answered-unrepaired)"],
+    [sweepLink("gossip", "every-node-is-chosen", 1), "consistency (eventual)"],
+  ]) {
+    const { page, calm } = await visit(link);
+    await headline(page, `The run violates ${property}:`);
+    await seekEnd(page);
+    await headline(page, native("run", link).conclusion.reasons[0].text);
+    await press(page, "Why did it break?");
+    await picture(page).waitFor();
+    calm();
+    await page.close();
+  }
+});
+
+test("the headline reports an unmet expectation, until another run opens", async () => {
+  const { page, calm } = await visit("?protocol=raft");
+  await page.keyboard.press("Shift");
+  const run = "protocol raft\npace manual\nopen-at 1\ntimeout n1 election\nexpect leader ";
+  await openText(page, `${run}n2`);
+  await headline(page, "“expect leader n2” is false at step 1.");
+  assert.equal(await page.locator(".to-why").isVisible(), false);
+  await openText(page, `${run}none`);
+  await idle(page);
+  assert.doesNotMatch(await page.locator("#sentence").innerText(), /expect/);
+  calm();
+  await page.close();
+});
+
+test("a card names no crash in a run without one", async () => {
+  const { page, calm } = await visit(sweepLink("gossip", "tie-broken-by-node", 1));
+  await seekEnd(page);
+  await page.getByText("With this rule on from the start").waitFor();
+  calm();
+  await page.close();
+});
+
+test("a lesson offers the button, as does a run that is opened after its violation", async () => {
   for (const query of ["?lesson=shared-memory&step=3", "?scenario=quorum/stale-read&at=29"]) {
     const { page, calm } = await visit(query);
     await page.locator(".to-why").waitFor();

@@ -54,6 +54,7 @@ export default {
 
   "why.ask": "Why did it break?",
   "why.askShort": "Why?",
+  "why.playToEnd": "its last step gives the reason.",
   "why.back": "Back to Why",
   "tabs.code": "Code",
   "code.open": "Step through the code",

@@ -55,6 +55,7 @@ export default {
 
   "why.ask": "为什么出错？",
   "why.askShort": "为什么？",
+  "why.playToEnd": "原因见最后一步。",
   "why.back": "返回原因分析",
   "tabs.code": "代码",
   "code.open": "逐行执行代码",

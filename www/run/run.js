@@ -35,6 +35,11 @@ export class Run extends Simulation {
   recoveryText = "";
   /** Replaces the note while a violation's card is open. @type {Headline | null} */
   headline = null;
+  /**
+   * How the run that was opened fails, if no card says so; `index` is its last step.
+   * @type {{branch: number, index: number, words: (hasEnded: boolean) => string} | null}
+   */
+  failure = null;
   /** The picture that the user has chosen. @type {"figure" | "circle" | "lanes"} */
   view = "figure";
   /** Counts requests to open a run: only the last one opens. */

@@ -3,14 +3,17 @@
 
 use std::cell::RefCell;
 
+use stdx::conclusion::Conclusion;
+use stdx::worded;
 use wasm_bindgen::prelude::*;
 
 use super::{Playground, plain, thrown};
 use crate::page::fields::Fields;
 use crate::page::session::{Session, SessionError};
 use crate::scenario::text::{parse, print};
+use crate::timeline::Timeline;
 use crate::why::picture::{self, Target};
-use crate::why::{self, Analysis, Options};
+use crate::why::{self, Analysis, Options, ShownViolation};
 
 thread_local! {
     static ANALYSIS: RefCell<Option<Analysis>> = const { RefCell::new(None) };
@@ -24,8 +27,8 @@ fn number(fields: Fields<'_>, name: &str) -> Option<u32> {
     fields.get(name).parse().ok()
 }
 
-/// Answers the field `request`. `violated` and `start` take a scenario's text; `advance`, `scenario`,
-/// `escape` and `picture` are about the analysis that was started last.
+/// Answers the field `request`. `violated`, `failure` and `start` take a scenario's text; `advance`,
+/// `scenario`, `escape` and `picture` are about the analysis that was started last.
 ///
 /// # Errors
 /// The text is invalid or shows no violation, or there is no such request or run.
@@ -33,10 +36,13 @@ fn number(fields: Fields<'_>, name: &str) -> Option<u32> {
 pub fn why_answer(fields: &str, text: &str) -> Result<JsValue, JsValue> {
     let fields = Fields(fields);
     match fields.get("request") {
-        "violated" => {
+        request @ ("violated" | "failure") => {
             crate::history::judge_is_ready().map_err(refused)?;
             let session = Session::from_text(text).map_err(thrown)?;
-            plain(&why::violated_property(session.timeline()))
+            match request {
+                "violated" => plain(&why::violated_property(session.timeline())),
+                _ => plain(&failure(session.timeline())),
+            }
         }
         "start" => {
             let mut options = Options::default();
@@ -50,6 +56,20 @@ pub fn why_answer(fields: &str, text: &str) -> Result<JsValue, JsValue> {
         _ => ANALYSIS.with_borrow_mut(|slot| {
             answer(slot.as_mut().ok_or_else(|| refused("no analysis has been started"))?, fields)
         }),
+    }
+}
+
+/// The conclusion on a run that misses an expectation or shows a violation.
+fn failure(timeline: &Timeline) -> Option<Conclusion> {
+    match timeline.expectations().iter().find(|it| it.failure.is_some()) {
+        Some(unmet) => Some(
+            Conclusion::violated(
+                "expectation",
+                worded!("“{0}” is false at step {1}.", unmet.text, unmet.index),
+            )
+            .with_summary("The run does not meet its expectations."),
+        ),
+        None => Some(ShownViolation::of(timeline)?.conclusion()),
     }
 }
 

@@ -5,9 +5,10 @@ import { searchWorker } from "../../lib/workers.js";
 import { fieldsOf } from "../fields.js";
 import { withModule } from "../user-modules.js";
 
+/** @import { Conclusion } from "../../../pkg/consensus_playground.js" */
 /** @import { WhyEscape, WhyPicture, WhyReport } from "../../../src/page/types.js" */
 /**
- * @typedef {{violated: string | null, start: WhyReport, advance: WhyReport, scenario: string,
+ * @typedef {{failure: Conclusion | null, start: WhyReport, advance: WhyReport, scenario: string,
  *   escape: WhyEscape | null, picture: [picture: WhyPicture, untranslated: string[]]}} Answers
  */
 

@@ -3,6 +3,7 @@
 import { FLAGS, FLAG_VIOLATED, ROW } from "../../core/action-rows.js";
 import { fetchMore } from "../../core/engine.js";
 import { WhyWorker } from "../../core/search/why-worker.js";
+import { fetchWords } from "../../i18n/i18n.js";
 import { h } from "../../lib/dom.js";
 
 /** The last steps of a run, in which the page itself looks for a violated invariant. */
@@ -22,8 +23,10 @@ export function createWhyButton(app) {
   document.querySelector("#name .chooser")?.after(button);
 
   function update() {
-    const { frame } = app.run;
+    const { frame, failure } = app.run;
     if (!frame) return;
+    // After an undo, the same branch may get another ending.
+    if (failure?.branch === frame.cursor.branch && frame.cursor.length < failure.index) app.run.failure = null;
     if (view?.isEnded) view = null;
     const fails =
       frame.checks.some(({ violated }) => violated) ||
@@ -58,12 +61,24 @@ export function createWhyButton(app) {
     const { branch, length } = frame.cursor;
     const rows = playground.diagram(branch, Math.max(0, length - ENDING_STEPS), length);
     if (rows.some((value, at) => at % ROW === FLAGS && value & FLAG_VIOLATED)) failingBranch = branch;
-    // Checking consistency and progress fetches large modules. Sweeps and searches give their runs a title.
-    if (failingBranch >= 0 || !app.words(about.title)) return;
+    if (failingBranch >= 0) return;
     await fetchMore();
     if (playground !== app.run.playground) return;
+    // Checking fetches large modules. The runs of sweeps and searches have a title or an expectation.
+    if (!app.words(about.title) && playground.expectations(0).length === 0) return;
     const worker = (prober = new WhyWorker());
-    if (await worker.ask("violated", {}, playground.text()).finally(() => worker.end())) failingBranch = branch;
+    const conclusion = await worker.ask("failure", {}, playground.text()).finally(() => worker.end());
+    if (!conclusion) return;
+    const { say } = await import("./words.js");
+    await fetchWords(app.language);
+    if (playground !== app.run.playground) return;
+    const [{ kind, text }] = conclusion.reasons;
+    if (kind !== "expectation") failingBranch = branch;
+    const words = (/** @type {boolean} */ hasEnded) =>
+      say(app, conclusion.summary).replace(/[.。]$/, app.t("page.colon")) +
+      (hasEnded ? say(app, text) : app.t("why.playToEnd"));
+    app.run.failure = { branch, index: length, words };
+    app.emit("headline");
   }
 
   // The user has not asked for this check, so its failure is not reported.
@@ -71,6 +86,7 @@ export function createWhyButton(app) {
   app.on("open", ({ isSame, replaces }) => {
     prober?.end();
     failingBranch = -1;
+    app.run.failure = null;
     if (!isSame && !replaces) probeQuietly();
   });
   app.on("why", ({ property }) => void open(property));

@@ -44,14 +44,17 @@ export function createCaption(host, app, overlays) {
   /** @type {Promise<void> | undefined} */
   let wanted;
   const update = () => {
-    const { headline, note } = app.run;
+    const { note, frame, failure } = app.run;
+    const stepsLeft = failure && failure.branch === frame.cursor.branch ? failure.index - frame.cursor.index : -1;
+    const ending = stepsLeft >= 0 && (!note || note.isPast) && failure?.words(stepsLeft === 0);
+    const headline = app.run.headline ?? (ending && stepsLeft === 0 ? { words: ending, mood: "bad" } : null);
     const { last } = app.undo;
     // A saved run brings its last action before any sign of the user.
     if (last && !overlays.module) wanted ??= overlays.load().then(update, () => {});
     const told =
       last && !note
         ? withSummary(overlays.module?.actionWords(app, last.action) ?? "")
-        : noteWords(note, app, calloutWords(app.run)) || app.words(app.run.about.about) || untold();
+        : noteWords(note, app, calloutWords(app.run)) || app.words(app.run.about.about) || ending || untold();
     const text = headline?.words ?? told;
     const className = `sentence-words ${headline?.mood ?? ""}`;
     if (words.className !== className) words.className = className;

@@ -25,7 +25,7 @@ const CYCLES: [([Kind; 2], bool, &str, Anomaly); 8] = [
     ([Kind::Anti, Kind::Write], true, "lost update", Anomaly::GSingle),
     ([Kind::Anti, Kind::Read], true, "fuzzy read", Anomaly::GSingle),
     ([Kind::Anti, Kind::Read], false, "read skew", Anomaly::GSingle),
-    ([Kind::Anti, Kind::Write], false, "not serializable", Anomaly::GSingle),
+    ([Kind::Anti, Kind::Write], false, "anomaly", Anomaly::GSingle),
     ([Kind::Anti, Kind::Anti], false, "write skew", Anomaly::G2Item),
 ];
 
