@@ -34,8 +34,11 @@ fn by_cargo(project: &Project, url: &str) -> Result<()> {
     shell.create_dir(&home)?;
     let _there = shell.push_dir(&home);
 
+    // Without `--rev`, Cargo may reuse its build of an earlier snapshot at the same address.
+    let head = cmd!(shell, "git ls-remote {url} HEAD").read()?;
+    let commit = head.split_whitespace().next().context("the snapshot has no commit")?;
     // Beside what the other steps have built: only the playground itself is compiled.
-    cmd!(shell, "cargo install --git {url} --locked --debug --root {home}")
+    cmd!(shell, "cargo install --git {url} --rev {commit} --locked --debug --root {home}")
         .env("CARGO_TARGET_DIR", &project.target)
         .run()?;
     let installed =
