@@ -193,7 +193,16 @@ test("a sweep's link without progress offers the button", async () => {
 
 test("a replay link names its failure at once, and gives the reason at its end", async () => {
   const found = (protocol, property) => `#${native("explore", protocol, "--property", property).link}`;
-  for (const [link, property] of [
+  const input = `def on_start():
+    set_timer("t", 100)
+def timeout_t():
+    on_start()
+def eventually_paid(nodes):
+    return False
+`;
+  const unpaid = JSON.parse(spawnSync(BINARY, ["explore", "-", "--json"], { input }).stdout).link;
+  for (const [link, property, ownNote] of [
+    [`#${unpaid}`, "eventually_paid", "“paid” must hold. This is false"],
     [found("gossip", "linearizable"), "consistency (linearizable)"],
     [found("quorum", "converged"), "liveness (converged)"],
     [found("two_phase_commit", "answered-unrepaired"), "liveness (answered-unrepaired)"],
@@ -202,7 +211,7 @@ test("a replay link names its failure at once, and gives the reason at its end",
     const { page, calm } = await visit(link);
     await headline(page, `The run violates ${property}:`);
     await seekEnd(page);
-    await headline(page, native("run", link).conclusion.reasons[0].text);
+    await headline(page, ownNote ?? native("run", link).conclusion.reasons[0].text);
     await press(page, "Why did it break?");
     await picture(page).waitFor();
     calm();

@@ -2,7 +2,7 @@
 
 /**
  * Several files at once are refused: the verdict on the first would pass for the verdict on all.
- * @param {Pick<import("../run/app.js").App, "t" | "toast">} page
+ * @param {{t(key: "toast.severalFiles", values: {count: number}): string, toast(text: string, mood: "bad"): void}} page
  * @param {(file: File, event: DragEvent) => void} take
  */
 export function takeDrops(page, take) {

@@ -10,6 +10,7 @@ import { DONE, inSlices, replayed, reportCut } from "./slices.js";
 /** @typedef {import("../core/types.js").Playground} Playground */
 /** @typedef {import("../core/types.js").Selection} Selection */
 /** @typedef {{words: string, mood: "bad" | "ok"}} Headline */
+/** @typedef {{branch: number, index: number, words: (hasEnded: boolean) => string}} Failure `index` is its last step */
 /**
  * @typedef {object} OpenOptions
  * @property {boolean} [isModified] whether it is the user's own work, to be saved
@@ -35,10 +36,7 @@ export class Run extends Simulation {
   recoveryText = "";
   /** Replaces the note while a violation's card is open. @type {Headline | null} */
   headline = null;
-  /**
-   * How the run that was opened fails, if no card says so; `index` is its last step.
-   * @type {{branch: number, index: number, words: (hasEnded: boolean) => string} | null}
-   */
+  /** How the run that was opened fails, if no card says so. @type {Failure | null} */
   failure = null;
   /** The picture that the user has chosen. @type {"figure" | "circle" | "lanes"} */
   view = "figure";
@@ -293,6 +291,13 @@ export class Run extends Simulation {
   showNote(words) {
     this.frame.note = { index: this.frame.note?.index ?? -1, en: words, zh: words };
     this.page.changed();
+  }
+
+  /** @param {Failure | null} failure */
+  setFailure(failure) {
+    if (failure === this.failure) return;
+    this.failure = failure;
+    this.page.emit("headline");
   }
 
   /** @param {Headline | null} headline */

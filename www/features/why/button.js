@@ -9,6 +9,17 @@ import { h } from "../../lib/dom.js";
 /** The last steps of a run, in which the page itself looks for a violated invariant. */
 const ENDING_STEPS = 100;
 
+/**
+ * Checking a whole run fetches large modules. The runs of sweeps and searches have a title, an expectation, or source
+ * code that declares more than invariants.
+ * @param {import("../../run/app.js").App} app
+ */
+function mayFail(app) {
+  const { about, playground } = app.run;
+  if (app.words(about.title) || playground.expectations(0).length > 0) return true;
+  return playground.caveats().some(({ kind }) => kind === "unchecked");
+}
+
 /** @param {import("../../run/app.js").App} app */
 export function createWhyButton(app) {
   /** @type {import("./why.js").WhyView | null} */
@@ -26,7 +37,7 @@ export function createWhyButton(app) {
     const { frame, failure } = app.run;
     if (!frame) return;
     // After an undo, the same branch may get another ending.
-    if (failure?.branch === frame.cursor.branch && frame.cursor.length < failure.index) app.run.failure = null;
+    if (failure?.branch === frame.cursor.branch && frame.cursor.length < failure.index) app.run.setFailure(null);
     if (view?.isEnded) view = null;
     const fails =
       frame.checks.some(({ violated }) => violated) ||
@@ -56,16 +67,14 @@ export function createWhyButton(app) {
 
   /** The run of a sweep or a search opens long before its violation. A built-in scenario keeps its ending to itself. */
   async function probe() {
-    const { playground, frame, scenarioId, about } = app.run;
+    const { playground, frame, scenarioId } = app.run;
     if (!frame?.cursor.length || scenarioId || app.lesson.id) return;
     const { branch, length } = frame.cursor;
     const rows = playground.diagram(branch, Math.max(0, length - ENDING_STEPS), length);
     if (rows.some((value, at) => at % ROW === FLAGS && value & FLAG_VIOLATED)) failingBranch = branch;
     if (failingBranch >= 0) return;
     await fetchMore();
-    if (playground !== app.run.playground) return;
-    // Checking fetches large modules. The runs of sweeps and searches have a title or an expectation.
-    if (!app.words(about.title) && playground.expectations(0).length === 0) return;
+    if (playground !== app.run.playground || !mayFail(app)) return;
     const worker = (prober = new WhyWorker());
     const conclusion = await worker.ask("failure", {}, playground.text()).finally(() => worker.end());
     if (!conclusion) return;
@@ -77,8 +86,7 @@ export function createWhyButton(app) {
     const words = (/** @type {boolean} */ hasEnded) =>
       say(app, conclusion.summary).replace(/[.。]$/, app.t("page.colon")) +
       (hasEnded ? say(app, text) : app.t("why.playToEnd"));
-    app.run.failure = { branch, index: length, words };
-    app.emit("headline");
+    app.run.setFailure({ branch, index: length, words });
   }
 
   // The user has not asked for this check, so its failure is not reported.
@@ -86,7 +94,7 @@ export function createWhyButton(app) {
   app.on("open", ({ isSame, replaces }) => {
     prober?.end();
     failingBranch = -1;
-    app.run.failure = null;
+    app.run.setFailure(null);
     if (!isSame && !replaces) probeQuietly();
   });
   app.on("why", ({ property }) => void open(property));
