@@ -3259,6 +3259,13 @@ export type VerdictView = {
 };
 
 
+export type Conclusion = {
+    verdict: "holds" | "violated" | "inconclusive";
+    summary: string;
+    checked: number;
+    reasons: { kind: string; text: string }[];
+};
+
 
 /**
  * A search for the shortest run to something. See [`Exploration`].
@@ -3276,9 +3283,10 @@ export class Explorer {
      */
     caveats(): Caveat[];
     /**
-     * The verdict with its reasons, as the field `conclusion` of the command line's JSON.
+     * The verdict with its reasons, as the field `conclusion` of the command line's JSON. With `is_goal`,
+     * the verdict on a task's requirement, as for `grade`.
      */
-    conclusion(): { verdict: 'holds' | 'violated' | 'inconclusive', summary: string, checked: number, reasons: { kind: string, text: string }[] };
+    conclusion(is_goal?: boolean | null): Conclusion;
     /**
      * Why `grade` is undecided although the search is complete.
      */
@@ -3324,7 +3332,7 @@ export class Judging {
     /**
      * The conclusion so far, as the field `conclusion` of the command line's JSON.
      */
-    conclusion(): { verdict: 'holds' | 'violated' | 'inconclusive', summary: string, checked: number, reasons: { kind: string, text: string }[] };
+    conclusion(): Conclusion;
     /**
      * The dependency cycle that violates that model or level, as HTML.
      */
@@ -3536,6 +3544,10 @@ export class Playground {
      * A node now and before the last action; with `in_words`, a source's values are worded for a reader.
      */
     inspect(node: number, in_words?: boolean | null): Inspection | null;
+    /**
+     * The verdict on the invariants, up to the present step.
+     */
+    invariantsConclusion(): Conclusion;
     /**
      * One slice of the actions of `json`, after the first `from`.
      */
@@ -3973,6 +3985,14 @@ export function start(): void;
 export function surveyOf(scenario: string, seeds: number): Survey;
 
 /**
+ * The verdict on a task, from the conclusion on each requirement. A missing one is inconclusive.
+ *
+ * # Errors
+ * A part is no conclusion.
+ */
+export function taskConclusion(parts: (Conclusion | undefined)[]): Conclusion;
+
+/**
  * Runs a scenario's text and prints its transcript, as `consensus-playground run` does.
  *
  * # Errors
@@ -3981,8 +4001,8 @@ export function surveyOf(scenario: string, seeds: number): Survey;
 export function transcriptOf(text: string): string;
 
 /**
- * Answers the field `request`. `violated` and `start` take a scenario's text; `advance`, `scenario`,
- * `escape` and `picture` are about the analysis that was started last.
+ * Answers the field `request`. `violated`, `failure` and `start` take a scenario's text; `advance`,
+ * `scenario`, `escape` and `picture` are about the analysis that was started last.
  *
  * # Errors
  * The text is invalid or shows no violation, or there is no such request or run.
@@ -4011,7 +4031,7 @@ export interface InitOutput {
     readonly courseChapter: (a: number, b: number) => [number, number, number];
     readonly explorer_advance: (a: number, b: number) => [number, number];
     readonly explorer_caveats: (a: number) => [number, number, number];
-    readonly explorer_conclusion: (a: number) => [number, number, number];
+    readonly explorer_conclusion: (a: number, b: number) => [number, number, number];
     readonly explorer_doubt: (a: number, b: number) => [number, number];
     readonly explorer_fromText: (a: number, b: number, c: number, d: number) => [number, number, number];
     readonly explorer_grade: (a: number, b: number) => [number, number, number];
@@ -4078,6 +4098,7 @@ export interface InitOutput {
     readonly playground_history: (a: number) => [number, number, number, number];
     readonly playground_hunts: (a: number) => [number, number, number];
     readonly playground_inspect: (a: number, b: number, c: number) => [number, number, number];
+    readonly playground_invariantsConclusion: (a: number) => [number, number, number];
     readonly playground_json: (a: number, b: number, c: number) => [number, number, number];
     readonly playground_jsonActions: (a: number, b: number) => [number, number, number];
     readonly playground_knownCounterexamples: (a: number) => [number, number, number];
@@ -4149,6 +4170,7 @@ export interface InitOutput {
     readonly shippedText: (a: number, b: number) => [number, number, number, number];
     readonly start: () => void;
     readonly surveyOf: (a: number, b: number, c: number) => [number, number, number];
+    readonly taskConclusion: (a: any) => [number, number, number];
     readonly transcriptOf: (a: number, b: number) => [number, number, number, number];
     readonly whyAnswer: (a: number, b: number, c: number, d: number) => [number, number, number];
     readonly wordingOf: (a: number, b: number) => [number, number];

@@ -1,1 +1,1 @@
-import{a}from"./shared-share-tiers.js";import"./shared-line-rows-share-tiers.js";import"./shared.js";export{a as default};
+import{a}from"./shared-share-tiers.js";import"./shared-line-rows-share-tiers.js";import"./shared-arrangement-code-compare-course-editor-explore-forms-inbox-buttons-line-main-modules-open-by-kind-overlays-panel-panels-parts-rows-scenario-share-tiers-versions-why.js";import"./shared.js";export{a as default};

@@ -1,0 +1,1 @@
+import{a}from"./shared-why-words.js";import"./shared.js";export{a as say};
