@@ -82,7 +82,9 @@ test("check your own database", { skip }, async (context) => {
     assert.equal(reader.run(`${impatient} venv/bin/python record.py "$DB" serializable > lost.jsonl`).status, 1);
     assert.match(reader.read("lost.jsonl"), /"call": \d+}/);
     const { status, output } = reader.run("consensus-playground history lost.jsonl --guarantee serializable");
-    assert.match(output, /operations by 4 clients/);
+    // The first failure may cancel a client that has not started yet.
+    const recorded = reader.read("lost.jsonl").trim().split("\n").length;
+    assert.match(output, new RegExp(` ${recorded} operations? by `));
     assert.notEqual(status, 1, output);
   });
 
