@@ -34,12 +34,9 @@ fn by_cargo(project: &Project, url: &str) -> Result<()> {
     shell.create_dir(&home)?;
     let _there = shell.push_dir(&home);
 
-    // Without `--rev`, Cargo may reuse its build of an earlier snapshot at the same address.
-    let head = cmd!(shell, "git ls-remote {url} HEAD").read()?;
-    let commit = head.split_whitespace().next().context("the snapshot has no commit")?;
-    // Beside what the other steps have built: only the playground itself is compiled.
-    cmd!(shell, "cargo install --git {url} --rev {commit} --locked --debug --root {home}")
-        .env("CARGO_TARGET_DIR", &project.target)
+    // In a shared target folder, Cargo takes an earlier build of our crates for that of this snapshot.
+    cmd!(shell, "cargo install --git {url} --locked --debug --root {home}")
+        .env("CARGO_TARGET_DIR", home.join("target"))
         .run()?;
     let installed =
         home.join("bin").join(format!("consensus-playground{}", std::env::consts::EXE_SUFFIX));
@@ -49,8 +46,7 @@ fn by_cargo(project: &Project, url: &str) -> Result<()> {
 }
 
 /// The address of a repository with what git would add here now: a checkout without its history will do, and
-/// changes count before they are committed. The same files are the same commit, which Cargo need not build
-/// again.
+/// changes count before they are committed. The same files are the same commit.
 fn snapshot(project: &Project) -> Result<String> {
     let shell = &project.shell;
     let repository = project.target.join("xtask/snapshot.git");
