@@ -233,6 +233,27 @@ test("the headline reports an unmet expectation, until another run opens", async
   await page.close();
 });
 
+test("the Checks panel says when no handler has tested the invariants", async () => {
+  for (const [language, reason] of [
+    ["en", "No handler ran"],
+    ["zh", "不变式未经检验"],
+  ]) {
+    const { page, calm } = await visit(`?protocol=abd&clients=0&lang=${language}`);
+    await showPanel(page, "checks");
+    const warning = page.locator(".panel.checks").getByText(reason);
+    await warning.waitFor();
+    await openText(page, "protocol abd\ninvoke A get x\nsettle");
+    await seekEnd(page);
+    await page
+      .locator(".panel.checks")
+      .getByText(/all hold|全部成立/)
+      .waitFor();
+    assert.equal(await warning.count(), 0);
+    calm();
+    await page.close();
+  }
+});
+
 test("a card names no crash in a run without one", async () => {
   const { page, calm } = await visit(sweepLink("gossip", "tie-broken-by-node", 1));
   await seekEnd(page);

@@ -51,11 +51,14 @@ export function create(host, app) {
     const expectations = app.run.playground.expectations(WORK_MAX).map(expectationRow);
     const bounds = app.run.playground.bounds().map((/** @type {string} */ text) => html`<li class="warn">${text}</li>`);
     const caveats = app.run.playground.caveats();
-    const allHold = app.run.playground.invariantsConclusion().verdict === "holds" ? app.t("checks.allHold") : "";
+    const { verdict, summary } = app.run.playground.invariantsConclusion();
+    const needsReason = verdict === "inconclusive" && caveats.every(({ text }) => text !== summary);
+    const allHold = verdict === "holds" ? app.t("checks.allHold") : "";
     const view = html`
       <div class="panel checks">
         ${heading(app.t("checks.invariants"), count > 0 ? app.t("checks.violatedCount", { count }) : allHold)}
         ${app.savedRuns.hasDraft && html`<p class="warn">${app.t("checks.draft")}</p>`}
+        ${needsReason && html`<p class="warn">${summary}</p>`}
         ${caveats.map(({ text, inconclusive }) => html`<p class=${inconclusive ? "warn" : "quiet"}>${text}</p>`)}
         <ul class="check-list">${repeat(invariants, ({ id }) => id, invariantRow)}</ul>
         ${expectations.length > 0 && heading(app.t("checks.expectations"), app.t("checks.expectationsHint"))}
