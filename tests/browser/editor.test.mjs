@@ -270,7 +270,7 @@ test("the editor names a function of the figure that fails, and the inspector na
   await page.keyboard.press("Shift+Home");
   await page.keyboard.type("return 1");
   await page.locator(".figure-warning").waitFor({ state: "detached" });
-  await page.locator(".endpoint").first().click({ force: true });
+  await page.locator("[data-endpoint]").first().click({ force: true });
   const value = (within) => page.locator(`${within} > .facts td`).first().textContent();
   assert.deepEqual([await value(".panel.inspector"), await value(".source-values")], ["n2", "1"]);
   calm();

@@ -10,7 +10,7 @@ useBrowser();
 const LAPTOP = { ...STILL, viewport: { width: 1280, height: 720 } };
 /** The number of different left edges of the five nodes. */
 const columns = (page) =>
-  page.$$eval(".endpoint", (all) => new Set(all.slice(0, 5).map((one) => one.getBoundingClientRect().x)).size);
+  page.$$eval("[data-endpoint]", (all) => new Set(all.slice(0, 5).map((one) => one.getBoundingClientRect().x)).size);
 
 test("the landing run explains a crash of its leader, and leads on to the lesson", async () => {
   const { page, calm } = await open(browser, server.address, "", { ...LAPTOP, landing: true, clock: true });
@@ -67,7 +67,7 @@ test("after a crash in a user-defined protocol, the caption says what has come o
 test("the lesson is offered in Chinese, too, and the offer follows the language", async () => {
   const { page } = await open(browser, server.address, "?lang=zh", { ...LAPTOP, landing: true });
   await page.evaluate(() => probe.seek(20));
-  await page.locator(".endpoint").first().focus();
+  await page.locator("[data-endpoint]").first().focus();
   await idle(page);
   await act(page, { type: "crash", node: 1 });
   await page.getByRole("button", { name: "打开 Raft 这一课" }).waitFor();
@@ -321,6 +321,6 @@ test("a command is named in the caption, and an inbox that empties hands its foc
   await page.locator("#sentence").getByText("n1 has received the command “propose”.").waitFor();
   await page.locator('.inbox-chip[data-receiver="1"]').focus();
   await page.evaluate(() => [probe.seek(0), probe.act({ type: "crash", node: 1 })]);
-  await page.locator('.endpoint[data-endpoint="1"]:focus').waitFor();
+  await page.locator('[data-endpoint="1"]:focus').waitFor();
   await page.close();
 });

@@ -10,6 +10,7 @@ const LAYERS = [
   ["vendor", "locale", "lib"],
   ["i18n"],
   ["core"],
+  ["drawing"],
   ["run"],
   ["ui"],
   ["stage"],

@@ -1,0 +1,114 @@
+// The label placer: records the occupied areas of a scene, and finds free positions.
+
+import { centreOf, contains, crossesRect, gapBetween, overlaps, range, rectAround } from "./geometry.js";
+import { LABEL } from "./sizes.js";
+
+/** @import { Point, Rect, Size } from "./geometry.js" */
+
+/**
+ * @typedef {object} Constraints
+ * @property {number} [gap] minimum distance from occupied areas
+ * @property {boolean} [displaces] may take the area of a yielding label, which is then hidden
+ * @property {Point[][]} [avoid] paths that are crossed only if no good position is clear of them
+ */
+
+/** Cost per pixel of offset from the anchor's centre. A label reads best at the same height as its anchor. */
+const OFFSET_COST = { x: 0.16, y: 0.4 };
+
+export class LabelPlacer {
+  /** @type {Rect[]} */
+  #fixed = [];
+  /** @type {Rect[]} */
+  #yielding = [];
+
+  /** @param {Rect} bounds labels stay inside */
+  constructor(bounds) {
+    this.bounds = bounds;
+  }
+
+  clone() {
+    const copy = new LabelPlacer(this.bounds);
+    copy.#fixed = [...this.#fixed];
+    copy.#yielding = [...this.#yielding];
+    return copy;
+  }
+
+  /** Keeps later labels off an area. @param {Rect} rect @param {{yields?: boolean}} [options] a yielding area admits labels that displace */
+  reserve({ x, y, w, h }, { yields } = {}) {
+    (yields ? this.#yielding : this.#fixed).push({ x, y, w, h });
+  }
+
+  /** @param {Rect} rect @param {Constraints} [constraints] */
+  isFree(rect, { gap = LABEL.gap, displaces } = {}) {
+    const collides = (/** @type {Rect} */ other) => overlaps(rect, other, gap);
+    // The latest areas are the most likely neighbours, so the search runs backwards.
+    if (!contains(this.bounds, rect) || this.#fixed.findLast(collides)) return false;
+    return displaces || !this.#yielding.findLast(collides);
+  }
+
+  /**
+   * The free rectangle around the first possible centre. The rectangle is not reserved.
+   * @param {Size} size
+   * @param {Iterable<Point>} centres in order of preference
+   * @param {Constraints} [constraints]
+   */
+  first({ w, h }, centres, constraints = {}) {
+    let fallback;
+    for (const centre of centres) {
+      const rect = rectAround(centre, w, h);
+      if (!this.isFree(rect, constraints)) continue;
+      if (!constraints.avoid?.some((path) => crossesRect(path, rect))) return rect;
+      fallback ??= rect;
+    }
+    return fallback;
+  }
+
+  /**
+   * The free rectangle that is nearest to an anchor, anywhere in the bounds. The rectangle is not reserved.
+   * @param {Size} size
+   * @param {Rect} anchor
+   * @param {Constraints} [constraints]
+   * @param {number} [maxCost] roughly the greatest acceptable distance
+   * @returns {{rect: Rect, cost: number} | undefined}
+   */
+  nearest({ w, h }, anchor, constraints = {}, maxCost = Infinity) {
+    const { gap = LABEL.gap, avoid = [] } = constraints;
+    const centred = rectAround(centreOf(anchor), w, h);
+    const columns = this.#coordinates("x", "w", centred, gap);
+    let best;
+    for (const y of this.#coordinates("y", "h", centred, gap)) {
+      for (const x of columns) {
+        const rect = { x, y, w, h };
+        const offset = OFFSET_COST.x * Math.abs(x - centred.x) + OFFSET_COST.y * Math.abs(y - centred.y);
+        let cost = gapBetween(rect, anchor) + offset;
+        if (cost >= (best?.cost ?? maxCost) - 0.01) break;
+        if (!this.isFree(rect, constraints)) continue;
+        if (avoid.some((path) => crossesRect(path, rect))) cost += LABEL.pathPenalty;
+        if (cost < (best?.cost ?? maxCost)) best = { rect, cost };
+      }
+    }
+    return best;
+  }
+
+  /**
+   * Candidate coordinates on one axis, nearest first: a grid, and the positions flush with an occupied area.
+   * @param {"x" | "y"} axis
+   * @param {"w" | "h"} extent
+   * @param {Rect} wanted
+   * @param {number} gap
+   */
+  #coordinates(axis, extent, wanted, gap) {
+    const min = this.bounds[axis] + LABEL.gap;
+    const max = min + this.bounds[extent] - wanted[extent] - 2 * LABEL.gap;
+    const grid = range((max - min) / LABEL.searchGrid).map((index) => min + index * LABEL.searchGrid);
+    const flush = this.#fixed.flatMap((rect) => [
+      Math.floor(rect[axis] - wanted[extent] - gap),
+      Math.ceil(rect[axis] + rect[extent] + gap),
+    ]);
+    // Messages pass through the middle of a figure, so ties are broken outwards.
+    const target = wanted[axis] + (wanted[axis] < (min + max) / 2 - 1 ? -1 : 1);
+    return [...new Set([wanted[axis], max, ...grid, ...flush])]
+      .filter((value) => value >= min && value <= max)
+      .sort((a, b) => Math.abs(a - target) - Math.abs(b - target));
+  }
+}

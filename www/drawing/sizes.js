@@ -1,0 +1,37 @@
+// The table of sizes for all drawing. Lengths are CSS pixels, or multiples of the font size where a name ends in `Em`.
+
+export const TEXT = {
+  minSize: 12,
+  lineHeightEm: 1.25,
+  /** A text is condensed to this fraction of its width before it is truncated. */
+  minScale: 0.87,
+  /** The disc with a step's number, and the gap after the disc. */
+  stepRadiusEm: 0.64,
+  stepWidthEm: 1.6,
+};
+
+export const LABEL = {
+  gap: 2,
+  edgeMargin: 1,
+  maxLines: 9,
+  searchGrid: 16,
+  /** Penalties in the search for a position, as the equivalent distance from the anchor. */
+  pathPenalty: 110,
+  variantPenalty: 22,
+};
+
+export const SHAPE = { hatchGap: 11, hatchInset: 4, iconViewBox: 16, maxArrowhead: 15 };
+
+export const DASH = { dashed: [5, 4], dotted: [1.5, 4], ahead: [0.5, 5.5], partition: [9, 7] };
+
+// ---- Cards and the stage
+
+// ---- Rows
+
+// ---- Line and panels
+
+// ---- Lanes
+
+// ---- Diagram
+
+// ---- Bands, schedules and Why
