@@ -34,4 +34,21 @@ export const DASH = { dashed: [5, 4], dotted: [1.5, 4], ahead: [0.5, 5.5], parti
 
 // ---- Diagram
 
+/** A dependency cycle as a ring. */
+export const CYCLE = {
+  gap: 4,
+  cardGap: 5,
+  tipGap: 10,
+  lineWidth: 2.6,
+  /** A sign stands this far before the middle of its arrow, to balance the arrowhead. */
+  signSetback: 3,
+  /** Space around the arrows for signs and labels. */
+  marginX: 50,
+  marginY: 56,
+  crowdedAbove: 5,
+  crowdedMarginY: 16,
+  nameOffsets: [0, 15, -15, 30, -30, 45],
+  labelOffsets: [1, 9, 17, 27],
+};
+
 // ---- Bands, schedules and Why

@@ -1,111 +1,92 @@
-// Messages as they are seen to fly. Real ones are often quicker than the eye, so each takes a moment here, and an answer
-// leaves when its question has been seen to arrive.
+// Animates the messages of real programs. Most are too fast to see, so each flight has a minimum duration, and a reply
+// leaves only after its request has visibly arrived.
 
-import { ease } from "../../run/playback.js";
 import { MESSAGE_STRIDE } from "../../core/types.js";
+import { clamp } from "../../drawing/geometry.js";
+import { easeInOut, mix } from "../../drawing/interpolation.js";
 
-/** @typedef {{id: number, from: number, to: number, period: number, fromPart: number, toPart: number, startMs: number,
- *   endMs: number, ends: boolean, lost: boolean}} Seen parts of the way, and the times in which it goes from one to the other */
+/**
+ * @typedef {{id: number, from: number, to: number}} Message
+ * @typedef {{start: number, end: number, startMs: number, endMs: number}} Motion between two fractions of the path
+ * @typedef {Message & Motion & {hasEnded: boolean, isLost: boolean}} Flight
+ */
 
-const FLIGHT_MS = { least: 420, most: 4000 };
-/** The part of its way at which a held message rests. */
+const FLIGHT_MS = { min: 420, max: 4000 };
+/** The fraction of its path at which a held message rests. */
 const REST = 0.5;
 const LOST_MS = 600;
-/** A message that is further behind than this is not drawn: the picture must not lag. */
+/** A message that would leave later than this is skipped, so that the picture keeps up with the programs. */
 const LAG_MAX_MS = 1500;
-const SEEN_MAX = 300;
-/** The numbers of a frame are whole, and a way is so many of them long. */
-const WAY = 10_000;
+const FLIGHTS_MAX = 300;
+/** A frame holds integers, so progress is expressed as the times of a flight of this duration. */
+const RESOLUTION = 10_000;
 
 export class Flights {
-  /** @type {Map<number, Seen>} */
-  #seen = new Map();
-  /** Until when each node is seen to be told something. @type {Map<number, number>} */
-  #told = new Map();
-  /** The messages that were left out since the beginning. */
+  /** @type {Map<number, Flight>} */
+  #flights = new Map();
+  /** The time of the last visible arrival, by receiver. @type {Map<number, number>} */
+  #arrivalMs = new Map();
   skipped = 0;
 
   clear() {
-    this.#seen.clear();
-    this.#told.clear();
+    this.#flights.clear();
+    this.#arrivalMs.clear();
   }
 
   /**
-   * A message leaves.
-   * @param {{id: number, from: number, to: number, period: number}} message
-   * @param {number | null} spanMs how long it takes, for whoever watches; null while it is held
+   * @param {Message} message
+   * @param {number | null} durationMs in wall time; null for a held message
    * @param {number} nowMs
    */
-  send(message, spanMs, nowMs) {
-    const startMs = Math.max(nowMs, this.#told.get(message.from) ?? 0);
-    if (startMs - nowMs > LAG_MAX_MS || this.#seen.size > SEEN_MAX) {
+  send(message, durationMs, nowMs) {
+    const startMs = Math.max(nowMs, this.#arrivalMs.get(message.from) ?? 0);
+    if (startMs - nowMs > LAG_MAX_MS || this.#flights.size > FLIGHTS_MAX) {
       this.skipped++;
       return;
     }
-    const isHeld = spanMs === null;
-    const long = Math.min(FLIGHT_MS.most, Math.max(FLIGHT_MS.least, spanMs ?? 0));
-    const way = { fromPart: 0, toPart: isHeld ? REST : 1, startMs, endMs: startMs + long };
-    this.#seen.set(message.id, { ...message, ...way, ends: false, lost: false });
+    const endMs = startMs + clamp(durationMs ?? 0, FLIGHT_MS.min, FLIGHT_MS.max);
+    const end = durationMs === null ? REST : 1;
+    this.#flights.set(message.id, { ...message, start: 0, end, startMs, endMs, hasEnded: false, isLost: false });
   }
 
-  /**
-   * A message arrives, or is lost.
-   * @param {number} id
-   * @param {boolean} isLost
-   * @param {number} nowMs
-   */
+  /** A message arrives, or is lost. @param {number} id @param {boolean} isLost @param {number} nowMs */
   end(id, isLost, nowMs) {
-    const seen = this.#seen.get(id);
-    if (!seen) return;
-    seen.ends = true;
+    const flight = this.#flights.get(id);
+    if (!flight) return;
+    flight.hasEnded = true;
     if (isLost) {
-      seen.lost = true;
-      seen.endMs = Math.max(nowMs, seen.startMs) + LOST_MS;
+      flight.isLost = true;
+      flight.endMs = Math.max(nowMs, flight.startMs) + LOST_MS;
       return;
     }
-    if (seen.toPart < 1) {
-      const fromPart = partAt(seen, nowMs);
-      Object.assign(seen, { fromPart, toPart: 1, startMs: nowMs, endMs: nowMs + FLIGHT_MS.least });
+    if (flight.end < 1) {
+      Object.assign(flight, { start: progressAt(flight, nowMs), end: 1, startMs: nowMs, endMs: nowMs + FLIGHT_MS.min });
     }
-    this.#told.set(seen.to, Math.max(this.#told.get(seen.to) ?? 0, seen.endMs));
+    this.#arrivalMs.set(flight.to, Math.max(this.#arrivalMs.get(flight.to) ?? 0, flight.endMs));
   }
 
-  /**
-   * The messages that are seen, as rows of a frame; what has ended is forgotten.
-   * @param {number} nowMs
-   * @returns {{rows: Int32Array, moves: boolean}}
-   */
+  /** The visible messages, as rows of a frame. Forgets finished flights. @param {number} nowMs */
   rows(nowMs) {
     const rows = [];
     let moves = false;
-    for (const [id, seen] of this.#seen) {
-      if (seen.ends && nowMs >= seen.endMs) {
-        this.#seen.delete(id);
-        continue;
-      }
-      moves ||= nowMs < seen.endMs;
-      // Still being told: it has not spoken yet.
-      if (nowMs < seen.startMs) continue;
-      rows.push(row(seen, partAt(seen, nowMs), seen.lost));
+    for (const [id, flight] of this.#flights) {
+      moves ||= nowMs < flight.endMs;
+      if (flight.hasEnded && nowMs >= flight.endMs) this.#flights.delete(id);
+      else if (nowMs >= flight.startMs) rows.push(row(flight, progressAt(flight, nowMs), flight.isLost));
     }
     return { rows: Int32Array.from(rows.flat()), moves };
   }
 }
 
-/** @param {Seen} seen @param {number} nowMs */
-function partAt({ fromPart, toPart, startMs, endMs }, nowMs) {
-  const part = Math.min(1, Math.max(0, (nowMs - startMs) / (endMs - startMs)));
-  return fromPart + (toPart - fromPart) * (toPart < 1 || fromPart > 0 ? ease(part) : part);
+/** Only a motion to or from a rest is eased. @param {Motion} motion @param {number} nowMs */
+function progressAt({ start, end, startMs, endMs }, nowMs) {
+  const t = clamp((nowMs - startMs) / (endMs - startMs), 0, 1);
+  return mix(start, end, end - start < 1 ? easeInOut(t) : t);
 }
 
-/**
- * A message of a frame that is drawn at the time 0.
- * @param {{id: number, from: number, to: number}} message
- * @param {number} part of its way
- * @param {boolean} isLost
- */
-export function row({ id, from, to }, part, isLost) {
-  const numbers = new Array(MESSAGE_STRIDE).fill(0);
-  numbers.splice(0, 7, id, from, to, 0, -Math.round(part * WAY), Math.round((1 - part) * WAY), Number(isLost));
-  return numbers;
+/** A message's row in a frame that is drawn at time 0. @param {Message} message @param {number} progress @param {boolean} isLost */
+export function row({ id, from, to }, progress, isLost) {
+  const sentMs = -Math.round(progress * RESOLUTION);
+  const columns = [id, from, to, 0, sentMs, sentMs + RESOLUTION, Number(isLost)];
+  return Array.from({ length: MESSAGE_STRIDE }, (_, column) => columns[column] ?? 0);
 }

@@ -161,7 +161,7 @@ export class OwnRun extends Page {
     this.state = this.recording.now;
     this.#flights.clear();
     const now = performance.now();
-    for (const { id, from, to, body } of this.state.flights.values()) this.#send(id, from, to, body, null, now);
+    for (const { id, from, to } of this.state.flights.values()) this.#send(id, from, to, null, now);
     this.#draw();
     this.emit("moment");
     this.emit("play");
@@ -216,12 +216,11 @@ export class OwnRun extends Page {
    * @param {number} id
    * @param {string} from
    * @param {string} to
-   * @param {Body} body
    * @param {number | null} spanMs
    * @param {number} nowMs
    */
-  #send(id, from, to, body, spanMs, nowMs) {
-    this.#flights.send({ id, from: this.endpoint(from), to: this.endpoint(to), period: periodOf(body) }, spanMs, nowMs);
+  #send(id, from, to, spanMs, nowMs) {
+    this.#flights.send({ id, from: this.endpoint(from), to: this.endpoint(to) }, spanMs, nowMs);
   }
 
   /** Lets an event be seen. @param {Event} event */
@@ -238,7 +237,7 @@ export class OwnRun extends Page {
           ? null
           : (event.due - event.at) / Math.max(0.001, pace);
       // A lost message has no time at which it would arrive, and is held by nobody.
-      this.#send(msg, flight.from, flight.to, flight.body, span ?? (this.state.holds || pace === 0 ? null : 0), now);
+      this.#send(msg, flight.from, flight.to, span ?? (this.state.holds || pace === 0 ? null : 0), now);
     } else if (event.do === "arrive" || event.do === "lost") this.#flights.end(msg, event.do === "lost", now);
   }
 
