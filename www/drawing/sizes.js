@@ -32,6 +32,20 @@ export const DASH = { dashed: [5, 4], dotted: [1.5, 4], ahead: [0.5, 5.5], parti
 
 // ---- Lanes
 
+export const LANES = {
+  labelGap: 3,
+  pillPaddingEm: 0.2,
+  radius: 5,
+  minSpan: 3,
+  halo: 8,
+  cross: 14,
+  zigzag: 7,
+  /** Candidate positions of labels, best first: beside a mark, within a span, and along a path. */
+  labelShifts: [0, 0.45, -0.45],
+  spanFractions: [0.5, 0.25, 0.75, 0, 1],
+  pathFractions: [0.5, 0.38, 0.62, 0.27, 0.73, 0.18, 0.82],
+};
+
 // ---- Diagram
 
 /** A dependency cycle as a ring. */
