@@ -12,6 +12,8 @@ pub mod qr;
 #[cfg(any(test, target_arch = "wasm32"))]
 mod search;
 pub mod session;
+#[cfg(any(test, target_arch = "wasm32"))]
+mod space_time;
 #[cfg(test)]
 mod types;
 #[cfg(target_arch = "wasm32")]

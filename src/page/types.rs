@@ -11,6 +11,13 @@ use super::session::{self, SessionError};
 use crate::{course, explore, protocol};
 
 #[test]
+fn the_types_of_the_space_time_diagram_are_those_of_rust() {
+    let mut types = Declared::default();
+    types.visit::<super::space_time::model::Update>();
+    types.check("src/page/space-time.d.ts");
+}
+
+#[test]
 fn the_types_of_the_page_are_those_of_rust() {
     let mut types = Declared::default();
     types.visit::<SessionError>();

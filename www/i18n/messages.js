@@ -66,6 +66,15 @@ export const FOR_PEOPLE = {
   lanes: ["opening", "events"].flatMap((name) =>
     within(name, ["cause", "sent.text", ...within("sent.phase", CELL), "marks.name", ...within("marks.cell", CELL)]),
   ),
+  spaceTime: within("diagram", [
+    "steps.cause",
+    "messages.texts",
+    ...within("bars", ["text", "note", "alarm"]),
+    ...within("stamps", ["name", "text", "note"]),
+    ...within("sum", ["name", "verdict", "heaps.name"]),
+    "phases.outcome",
+    ...within("phases.columns", ["name", "remarks", "tallies.outcome", "tallies.value"]),
+  ]),
   versions: [
     "titles",
     "keys",

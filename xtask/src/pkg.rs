@@ -160,7 +160,7 @@ const PARTS: &[Part] = &[
     Part { id: "why", exports: &["whyAnswer"] },
     Part { id: "qr", exports: &["playground_qrModules"] },
     Part { id: "bands", exports: &["bandsOf"] },
-    Part { id: "lanes", exports: &["playground_lanes"] },
+    Part { id: "lanes", exports: &["playground_lanes", "playground_spaceTime"] },
     Part {
         id: "design",
         exports: &[

@@ -64,12 +64,23 @@ pub struct Session {
     leaders: Option<leaders::LeaderScan>,
     opening: opening::Opening,
     recent: Option<figure::RecentWorlds>,
+    #[cfg(any(test, target_arch = "wasm32"))]
+    pub(super) space_time: super::space_time::Cache,
 }
 
 impl Session {
     fn of(timeline: Timeline) -> Self {
         let (annotations, opening) = Default::default();
-        Session { timeline, divergence: None, annotations, leaders: None, opening, recent: None }
+        Session {
+            timeline,
+            divergence: None,
+            annotations,
+            leaders: None,
+            opening,
+            recent: None,
+            #[cfg(any(test, target_arch = "wasm32"))]
+            space_time: super::space_time::Cache::default(),
+        }
     }
 
     /// The timeline.

@@ -1,0 +1,119 @@
+//! Causal relations: those between vector clocks, and the chains of messages in a counterexample.
+
+use super::messages::trigger;
+use super::model::{BarKind, Cone, Content, NEVER, Relation, Role, SpaceTime};
+use super::{Lasting, Log, intern};
+use crate::model::lanes::LaneMarkKind;
+
+/// The colours of a bar that has none of its own, and of the causal past.
+const HELD_BACK_COLOUR: u64 = 5;
+const AWAITED_COLOUR: u64 = 2;
+
+/// Compares all vectors with one: the latest of the node in focus, else that of the present step or of its
+/// message, else the latest of all.
+pub(super) fn cone(log: &Log<'_>, diagram: &mut SpaceTime) -> Option<Cone> {
+    let vectors: Vec<_> =
+        log.of_kind(LaneMarkKind::Vector).filter(|it| it.step <= log.now).collect();
+    let last_own = |test: &dyn Fn(&Lasting<'_>) -> bool| {
+        vectors.iter().rfind(|it| it.is_own_event && test(it))
+    };
+    let sent = trigger(&diagram.messages, log.now).map(|it| diagram.messages[it].sent);
+    let chosen = last_own(&|it| Some(it.mark.node) == log.focus)
+        .or_else(|| last_own(&|it| it.step == log.now || Some(it.step) == sent))
+        .or_else(|| last_own(&|_| true))?;
+    compare(diagram, chosen);
+    mark_reordered(diagram);
+
+    let entry = |vector: &Lasting<'_>, node: u16| vector.mark.numbers[usize::from(node)];
+    let origin = chosen.mark.node;
+    let counted_at = |node| {
+        let counts = |it: &Lasting<'_>| entry(it, origin) >= entry(chosen, origin);
+        vectors.iter().find(|it| it.mark.node == node && counts(it)).map_or(NEVER, |it| it.step)
+    };
+    let mut cone = Cone { node: origin, step: chosen.step, ..Cone::default() };
+    for node in 0..log.byzantine.len() as u16 {
+        let past = last_own(&|it| it.mark.node == node && entry(it, node) <= entry(chosen, node));
+        cone.past.push(past.map(|it| it.step));
+        // A message that is held back arrives before the receiver's vector counts it. The future begins at
+        // the arrival, unless a concurrent event of the receiver lies in between.
+        let counted = counted_at(node);
+        let concurrent =
+            last_own(&|it| it.mark.node == node && it.step < counted).map_or(0, |it| it.step);
+        let arrivals = diagram.messages.iter().filter(|it| {
+            it.to == node && !it.is_lost && it.ended > concurrent && it.sent >= counted_at(it.from)
+        });
+        let first = arrivals.map(|it| it.ended).fold(counted, usize::min);
+        cone.future.push((first <= log.now).then_some(first));
+    }
+    Some(cone)
+}
+
+fn compare(diagram: &mut SpaceTime, chosen: &Lasting<'_>) {
+    for stamp in &mut diagram.stamps {
+        let Content::Vector { entries, signs, relation } = &mut stamp.content else { continue };
+        *signs = entries.iter().zip(&chosen.mark.numbers).map(|(a, b)| a.cmp(b) as i8).collect();
+        *relation = match (signs.contains(&-1), signs.contains(&1)) {
+            _ if (stamp.node, stamp.step) == (chosen.mark.node, chosen.step) => Relation::Chosen,
+            (true, false) => Relation::Past,
+            (false, true) => Relation::Future,
+            _ => Relation::Concurrent,
+        };
+    }
+}
+
+/// Among vector clocks, a bar begins with a message that is held back, and ends with the awaited one.
+fn mark_reordered(SpaceTime { bars, messages, now, .. }: &mut SpaceTime) {
+    for bar in bars.iter().filter(|it| it.kind == BarKind::State) {
+        let own = if bar.colour > 0 { bar.colour } else { HELD_BACK_COLOUR };
+        for (step, colour) in [(bar.step, own), (bar.until, AWAITED_COLOUR)] {
+            if let Some(index) = trigger(messages, step).filter(|_| step <= *now) {
+                (messages[index].role, messages[index].colour) = (Role::Reordered, colour);
+            }
+        }
+    }
+    if messages.iter().any(|it| it.role == Role::Reordered) {
+        messages.iter_mut().for_each(|it| it.is_implied = it.role != Role::Reordered);
+    }
+}
+
+#[derive(PartialEq)]
+enum ColourKey<'a> {
+    Origin(u16),
+    Text(&'a str),
+}
+
+/// Colours a liveness counterexample, unless its protocol has colours. A message gets the colour of the node
+/// that began its causal chain, or that of its label if one node began all chains. A change of state gets the
+/// colour of the message that caused it.
+pub(super) fn colour_loop(SpaceTime { cycle, first, messages, bars, stamps, .. }: &mut SpaceTime) {
+    let Some((start, _)) = *cycle else { return };
+    if messages.iter().any(|it| it.colour > 0)
+        || bars.iter().any(|it| it.colour > 0)
+        || stamps.iter().any(|it| it.colour > 0)
+    {
+        return;
+    }
+    // An initial value that never returns would only use up a colour and space.
+    let later: Vec<_> = bars.iter().filter(|it| it.step > 0).map(|it| it.text.clone()).collect();
+    bars.retain(|it| *first > 0 || it.until as u64 > start || later.contains(&it.text));
+
+    let mut origins = Vec::new();
+    for (index, message) in messages.iter().enumerate() {
+        origins
+            .push(trigger(&messages[..index], message.sent).map_or(message.from, |it| origins[it]));
+    }
+    let has_rivals = origins.iter().any(|it| *it != origins[0]);
+    let (mut keys, mut colours) = (Vec::new(), Vec::new());
+    for (message, origin) in messages.iter().zip(origins) {
+        let key =
+            if has_rivals { ColourKey::Origin(origin) } else { ColourKey::Text(&message.texts[0]) };
+        colours.push(intern(&mut keys, key) as u64 + 1);
+    }
+    let caused = |step| trigger(messages, step).map(|it| colours[it]);
+    for bar in bars.iter_mut().filter(|it| it.kind != BarKind::Fault) {
+        let key = ColourKey::Text(&bar.text);
+        bar.colour = caused(bar.step).unwrap_or_else(|| intern(&mut keys, key) as u64 + 1);
+    }
+    stamps.iter_mut().for_each(|it| it.colour = caused(it.step).unwrap_or(0));
+    messages.iter_mut().zip(colours).for_each(|(message, colour)| message.colour = colour);
+}

@@ -1,0 +1,110 @@
+//! The state on the lanes: bars, stamps and a snapshot's sum.
+
+use stdx::separator::split_once;
+
+use super::model::{Bar, BarKind, Content, Heap, Relation, Stamp, Sum, Tone};
+use super::{Lasting, Log};
+use crate::model::figure::CellState;
+use crate::model::lanes::{LaneMark, LaneMarkKind as Kind};
+
+fn tone(state: CellState) -> Tone {
+    match state {
+        CellState::Settled | CellState::Missing => Tone::Plain,
+        CellState::Open | CellState::Conflict => Tone::Tentative,
+        CellState::Locked => Tone::Success,
+        CellState::Bad | CellState::Gone => Tone::Failure,
+        CellState::Now => Tone::Highlighted,
+    }
+}
+
+pub(super) fn bars(log: &Log<'_>) -> Vec<Bar> {
+    let bar = |&Lasting { mark, step, until, .. }: &Lasting<'_>| {
+        let LaneMark { node, slot, ref cell, .. } = *mark;
+        let kind = match mark.kind {
+            _ if cell.state == CellState::Missing => return None,
+            Kind::Fault => BarKind::Fault,
+            Kind::Span if mark.numbers.is_empty() => BarKind::State,
+            Kind::Span => BarKind::Round,
+            _ => return None,
+        };
+        let (mut text, mut note, mut alarm) = (cell.text.clone(), cell.note.clone(), String::new());
+        let (tone, event) = (tone(cell.state), &log.events[step]);
+        if tone == Tone::Failure && !event.cause.is_empty() && event.at != Some(node) {
+            alarm.clone_from(&text);
+        }
+        if tone == Tone::Failure && !note.is_empty() {
+            text = std::mem::take(&mut note);
+        }
+        Some(Bar { node, slot, step, until, kind, tone, text, note, colour: cell.colour, alarm })
+    };
+    log.marks.iter().filter_map(bar).collect()
+}
+
+pub(super) fn stamps(log: &Log<'_>) -> Vec<Stamp> {
+    let mut stamps: Vec<Stamp> = Vec::new();
+    for &Lasting { mark, step, is_own_event, .. } in &log.marks {
+        let cell = &mark.cell;
+        let content = match mark.kind {
+            _ if cell.state == CellState::Missing => continue,
+            Kind::Stamp => content(mark),
+            Kind::Cut => Content::Recorded { initiates: !log.events[step].cause.is_empty() },
+            Kind::Vector if is_own_event => {
+                let entries = mark.numbers.clone();
+                Content::Vector { entries, signs: Vec::new(), relation: Relation::Concurrent }
+            }
+            _ => continue,
+        };
+        stamps.push(Stamp {
+            node: mark.node,
+            slot: mark.slot,
+            step,
+            content,
+            tone: tone(cell.state),
+            name: mark.name.clone(),
+            text: cell.text.clone(),
+            note: cell.note.clone(),
+            repeats_note: stamps.iter().any(|it| it.note == cell.note),
+            colour: cell.colour,
+        });
+    }
+    stamps
+}
+
+fn content(LaneMark { cell, name, .. }: &LaneMark) -> Content {
+    match cell.state {
+        _ if cell.text.is_empty() => Content::Remark,
+        CellState::Gone => Content::Refusal,
+        CellState::Now if cell.text.chars().nth(2).is_none() => Content::Token,
+        _ => clock(&cell.text).filter(|_| !name.is_empty()).unwrap_or(Content::Value),
+    }
+}
+
+/// Parses the two notations that `show(stamp = …)` has for clocks: `70 ms` and `[95, 135] ms`.
+fn clock(text: &str) -> Option<Content> {
+    let number = |text: &str| text.parse::<i32>().ok().map(i64::from);
+    let value = text.strip_suffix(" ms")?;
+    let Some((from, to)) = split_once(value, ", ") else {
+        return Some(Content::Reading { ms: number(value)? });
+    };
+    let (from, to) = (number(from.strip_prefix('[')?)?, number(to.strip_suffix(']')?)?);
+    (from <= to).then_some(Content::Interval { from, to })
+}
+
+pub(super) fn sum(log: &Log<'_>) -> Option<Sum> {
+    let present = |kind, slot| {
+        Some(log.of_kind(kind).rfind(|it| it.step <= log.now && it.mark.slot == slot)?.mark)
+    };
+    let LaneMark { name, cell, numbers, .. } = present(Kind::Sum, 0)?;
+    let heap = |mark: &LaneMark| Heap {
+        name: mark.cell.text.clone(),
+        amount: mark.numbers.first().copied(),
+        is_highlighted: mark.cell.colour > 0,
+    };
+    Some(Sum {
+        name: name.clone(),
+        heaps: (0..cell.to).filter_map(|slot| present(Kind::Heap, slot)).map(heap).collect(),
+        total: *numbers.first()?,
+        verdict: cell.text.clone(),
+        tone: if cell.state == CellState::Settled { Tone::Success } else { tone(cell.state) },
+    })
+}

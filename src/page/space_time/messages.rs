@@ -1,0 +1,130 @@
+//! Follows each message from its sending to its end, and decides which part it plays.
+
+use stdx::separator::split_once;
+use stdx::wording;
+
+use super::intern;
+use super::model::{Bar, BarKind, Content, Message, NEVER, Role, SpaceTime, Stamp};
+use crate::model::ids::Endpoint;
+use crate::model::lanes::LaneEvent;
+
+/// A text, and its beginning up to a separator. The template is cut too, so that both can be translated.
+pub(super) fn alternatives(text: &str, separator: &str) -> Vec<String> {
+    let mut texts = vec![text.to_owned()];
+    if let Some((head, _)) = split_once(text, separator) {
+        let parts = wording::of(text);
+        texts.push(match parts.first().and_then(|it| split_once(it, separator)) {
+            Some((template, _)) => wording::filled(template, parts[1..].to_vec()),
+            None => head.to_owned(),
+        });
+    }
+    texts
+}
+
+pub(super) fn follow(events: &[LaneEvent]) -> Vec<Message> {
+    let (mut messages, mut wordings) = (Vec::<Message>::new(), Vec::new());
+    for (step, event) in events.iter().enumerate() {
+        if event.starts_anew {
+            messages.clear();
+        }
+        let mut sent = step;
+        if let Some(id) = event.taken.or(event.copied)
+            && let Some(message) = messages.iter_mut().rfind(|it| it.id == id)
+        {
+            if event.taken.is_some() {
+                (message.ended, message.is_lost) = (step, event.is_lost);
+            } else {
+                (sent, message.is_duplicated) = (message.sent, true);
+            }
+        }
+        messages.extend(event.sent.iter().map(|arrow| Message {
+            id: arrow.id,
+            from: arrow.from,
+            to: arrow.to,
+            sent,
+            ended: NEVER,
+            texts: alternatives(&arrow.text, ":"),
+            wording: intern(&mut wordings, &*arrow.text),
+            colour: arrow.period,
+            role: arrow.is_main.map_or(Role::Usual, |it| if it { Role::Main } else { Role::Minor }),
+            is_forged: arrow.is_forged,
+            is_duplicated: event.copied.is_some(),
+            ..Message::default()
+        }));
+    }
+    messages
+}
+
+/// The message whose delivery made a node send at a step.
+pub(super) fn trigger(messages: &[Message], step: usize) -> Option<usize> {
+    messages.iter().rposition(|it| it.ended == step)
+}
+
+fn covers(bar: &Bar, node: u16, step: usize) -> bool {
+    bar.node == node && (bar.step..bar.until).contains(&step)
+}
+
+pub(super) fn assign_roles(diagram: &mut SpaceTime) {
+    assign_rounds(diagram);
+    let is_decisive =
+        |it: &&Stamp| matches!(it.content, Content::Refusal | Content::Recorded { .. });
+    let stamps: Vec<_> =
+        diagram.stamps.iter().filter(|it| it.step <= diagram.now).filter(is_decisive).collect();
+    for index in 0..diagram.messages.len() {
+        let message = &mut diagram.messages[index];
+        let last = message.ended.min(diagram.now);
+        message.meets_fault =
+            diagram.bars.iter().any(|it| it.kind == BarKind::Fault && covers(it, message.to, last));
+        diagram.messages[index].role = role(diagram, &stamps, &diagram.messages[index]);
+    }
+}
+
+/// A request belongs to its sender's round, and an answer to the round of its request.
+fn assign_rounds(SpaceTime { messages, bars, .. }: &mut SpaceTime) {
+    if bars.iter().all(|it| it.kind != BarKind::Round) {
+        return;
+    }
+    for index in 0..messages.len() {
+        let Message { from, to, sent, colour, .. } = messages[index];
+        let answered = trigger(&messages[..index], sent)
+            .and_then(|it| messages[it].round)
+            .filter(|it| bars[*it].node == to);
+        let own = bars
+            .iter()
+            .position(|it| it.kind == BarKind::Round && covers(it, from, sent))
+            .filter(|_| Endpoint::from_code(to).is_some_and(|it| it.node().is_some()));
+        messages[index].round = answered.or(own);
+        // The bar names the messages of its round. Only an answer that brings a version needs a label.
+        messages[index].is_implied = answered.map_or(own.is_some(), |_| colour == 0);
+    }
+}
+
+/// `stamps` has the refusals and the recorded states so far.
+fn role(diagram: &SpaceTime, stamps: &[&Stamp], message: &Message) -> Role {
+    let Message { from, to, sent, ended, is_lost, .. } = *message;
+    if stamps.iter().any(|it| it.content == Content::Refusal && (it.node, it.step) == (to, ended)) {
+        return Role::Refused;
+    }
+    let cut = |node| {
+        Some(stamps.iter().find(|it| it.node == node && it.content != Content::Refusal)?.step)
+    };
+    let is_held_back = || diagram.bars.iter().any(|it| covers(it, to, ended));
+    let is_broadcast = || {
+        let is_copy = |it: &Message| (it.sent, it.wording) == (sent, message.wording);
+        diagram.messages.iter().any(|it| it.id != message.id && is_copy(it))
+    };
+    let round_end = message.round.map_or(NEVER, |it| diagram.bars[it].until);
+    match (cut(from), cut(to).filter(|_| !is_lost)) {
+        (Some(here), _) if sent == here => Role::Marker,
+        (Some(here), Some(there)) if sent < here && ended > there => Role::InChannel,
+        (Some(here), Some(there)) if sent > here && ended < there && !is_held_back() => {
+            Role::Orphan
+        }
+        _ if round_end <= diagram.now && round_end < ended => Role::Late,
+        _ if message.role != Role::Usual && is_lost && message.meets_fault && is_broadcast() => {
+            Role::Futile
+        }
+        _ if sent == 0 && diagram.first > 0 && ended < diagram.now => Role::Background,
+        _ => message.role,
+    }
+}

@@ -1,0 +1,200 @@
+//! Sorts messages into columns by phase, as the papers on Byzantine agreement do.
+
+use stdx::separator::joined;
+
+use super::messages::{alternatives, trigger};
+use super::model::{Column, Content, Message, Phases, Role, SpaceTime, Stamp, Step, Tally};
+use super::{Log, intern};
+use crate::model::figure::Cell;
+use crate::model::lanes::LaneMarkKind as Kind;
+
+/// With more messages than this, and no quorums to sum them up, only those to one node are drawn.
+const MESH: usize = 40;
+
+/// `None` unless every message has a phase.
+pub(super) fn arrange(log: &Log<'_>, diagram: &mut SpaceTime) -> Option<Phases> {
+    let SpaceTime { steps, messages, stamps, .. } = diagram;
+    let arrows = log.events.iter().flat_map(|it| &it.sent);
+    let forgotten = arrows.clone().count() - messages.len();
+    let phases: Vec<_> =
+        arrows.skip(forgotten).map(|it| it.phase.as_ref()).collect::<Option<_>>()?;
+    phases.first()?;
+    let (mut names, mut columns) = (Vec::new(), Vec::new());
+    for (index, phase) in assign_columns(steps, messages, &phases).into_iter().enumerate() {
+        let mut notes = Vec::new();
+        for (message, phase) in messages.iter().zip(&phases) {
+            if message.column == index && message.sent <= log.now && !phase.note.is_empty() {
+                intern(&mut notes, &*phase.note);
+            }
+        }
+        let remarks = match notes[..] {
+            [note] => alternatives(note, ", "),
+            _ => vec![joined(&notes, " · ")],
+        };
+        let group = intern(&mut names, &*phase.text);
+        columns.push(Column { name: phase.text.clone(), group, remarks, ..Column::default() });
+    }
+    add_tallies(log, messages, &phases, &mut columns);
+    let outcomes = add_stamps(log, messages, stamps, &mut columns);
+    let is_mesh = messages.len() > MESH && columns.iter().all(|it| it.need == 0);
+    if is_mesh {
+        columns.iter_mut().for_each(|it| it.split = split(&it.stamps, stamps));
+    }
+    for message in messages {
+        let column = &columns[message.column];
+        (message.role, message.is_implied) =
+            (role(log, message, column, stamps), !message.is_forged);
+        let rest = message.texts[0].strip_prefix(&*column.name).and_then(|it| it.strip_prefix(' '));
+        if let Some(rest) = rest {
+            message.texts = vec![rest.to_owned()];
+        }
+    }
+    let outcome = log.of_kind(Kind::Stamp).map(|it| &it.mark.name).find(|it| !it.is_empty());
+    let receiver = is_mesh.then(|| log.focus.unwrap_or(u16::from(log.byzantine.len() > 1)));
+    Some(Phases { columns, outcome: outcome.cloned().unwrap_or_default(), outcomes, receiver })
+}
+
+/// Puts each message into the first column of its phase that does not precede its cause, and returns the phase
+/// of each column. The cause of an answer is the message that it answers; that of a timer's or a command's
+/// message is everything that its node has seen. A new column follows everything that its sender has seen.
+/// Beyond that, the numbers of the phases decide. Forged messages have no cause, and constrain nothing.
+/// A timer's retransmission shares the column of the original.
+fn assign_columns<'a>(
+    steps: &[Step],
+    messages: &mut [Message],
+    phases: &[&'a Cell],
+) -> Vec<&'a Cell> {
+    let mut columns: Vec<&Cell> = Vec::new();
+    for (index, phase) in phases.iter().enumerate() {
+        let Message { from, to, sent, wording, is_forged, .. } = messages[index];
+        let earlier = &messages[..index];
+        let original = earlier.iter().rfind(|it| {
+            (it.from, it.to, it.wording, columns[it.column].at) == (from, to, wording, phase.at)
+        });
+        let is_seen = |it: &&Message| {
+            (it.from == from && it.sent <= sent)
+                || (it.to == from && it.ended <= sent && !it.is_lost)
+        };
+        let seen =
+            earlier.iter().filter(|it| !it.is_forged).filter(is_seen).map(|it| it.column).max();
+        let answered = trigger(earlier, sent).map(|it| &earlier[it]);
+        let mut own = (0..columns.len()).filter(|it| columns[*it].at == phase.at);
+        let existing = match answered {
+            _ if is_forged || sent == 0 => own.next_back(),
+            Some(cause) if cause.is_forged => own.next_back(),
+            Some(cause) => own.find(|it| *it >= cause.column),
+            None if original.is_some() && !steps[sent].is_command => original.map(|it| it.column),
+            None => own.find(|it| Some(*it) >= seen),
+        };
+        messages[index].column = existing.unwrap_or_else(|| {
+            let after = match answered {
+                _ if sent == 0 => None,
+                // A timeout or a request also follows the columns that its sender has not seen.
+                None if !is_forged => {
+                    earlier.iter().filter(|it| !it.is_forged).map(|it| it.column).max()
+                }
+                _ => seen,
+            };
+            let mut later = after.map_or(0, |it| it + 1)..columns.len();
+            let column = later.find(|it| columns[*it].at > phase.at).unwrap_or(columns.len());
+            columns.insert(column, phase);
+            column
+        });
+        if existing.is_none() {
+            let column = messages[index].column;
+            messages[..index]
+                .iter_mut()
+                .filter(|it| it.column >= column)
+                .for_each(|it| it.column += 1);
+        }
+    }
+    columns
+}
+
+fn add_tallies(log: &Log<'_>, messages: &[Message], phases: &[&Cell], columns: &mut [Column]) {
+    for lasting in log.of_kind(Kind::Tally) {
+        let (node, cell) = (lasting.mark.node, &lasting.mark.cell);
+        let votes = || {
+            messages.iter().zip(phases).filter(|(_, it)| it.at == lasting.mark.slot).map(|it| it.0)
+        };
+        let received = votes().filter(|it| it.to == node && it.ended <= lasting.step);
+        let latest = received.map(|it| it.column).max();
+        let Some(index) = latest.or_else(|| Some(votes().next()?.column)) else { continue };
+        let column = &mut columns[index];
+        column.need = column.need.max(cell.to);
+        if lasting.step <= log.now {
+            let (outcome, value) = (cell.text.clone(), cell.note.clone());
+            let voters = lasting.mark.numbers.clone();
+            column.tallies.retain(|it| it.node != node);
+            column.tallies.push(Tally { node, voters, need: cell.to, outcome, value });
+        }
+    }
+    let tallies = columns.iter().flat_map(|it| &it.tallies);
+    let mut values = tallies.map(|it| &it.value).filter(|it| !it.is_empty());
+    let first = values.next();
+    if values.all(|it| Some(it) == first) {
+        columns.iter_mut().flat_map(|it| &mut it.tallies).for_each(|it| it.value.clear());
+    }
+}
+
+/// A stamp belongs to the column in which its node sends. Returns the named stamps, which are outcomes.
+fn add_stamps(
+    log: &Log<'_>,
+    messages: &[Message],
+    stamps: &mut [Stamp],
+    columns: &mut [Column],
+) -> Vec<usize> {
+    let mut outcomes = Vec::new();
+    for index in 0..stamps.len() {
+        let Stamp { node, step, ref name, ref note, ref content, .. } = stamps[index];
+        let is_value =
+            !matches!(content, Content::Remark | Content::Vector { .. } | Content::Recorded { .. });
+        let sending = messages.iter().find(|it| it.sent == step && it.from == node);
+        let list = match sending.map(|it| it.column).or((step == 0).then_some(0)) {
+            _ if step > log.now || log.is_byzantine(node) || !is_value => continue,
+            _ if !name.is_empty() => &mut outcomes,
+            None => continue,
+            Some(own) => {
+                let column = &mut columns[own];
+                let follows = trigger(messages, step).is_some_and(|it| messages[it].column == own);
+                if follows && !note.is_empty() && column.tallies.iter().any(|it| it.node == node) {
+                    column.followers.push(node);
+                }
+                &mut column.stamps
+            }
+        };
+        list.retain(|it: &usize| stamps[*it].node != node);
+        stamps[index].repeats_note = list.iter().any(|it| stamps[*it].note == *note);
+        list.push(index);
+    }
+    outcomes
+}
+
+/// The number of stamps with each value, if all have the same note.
+fn split(indices: &[usize], stamps: &[Stamp]) -> Vec<usize> {
+    let (mut values, mut counts) = (Vec::new(), Vec::new());
+    for stamp in indices.iter().map(|it| &stamps[*it]) {
+        if stamp.note != stamps[indices[0]].note {
+            return Vec::new();
+        }
+        let value = intern(&mut values, &*stamp.text);
+        counts.resize(values.len(), 0);
+        counts[value] += 1;
+    }
+    counts
+}
+
+fn role(log: &Log<'_>, message: &Message, column: &Column, stamps: &[Stamp]) -> Role {
+    let Message { from, to, ended, .. } = *message;
+    let leaves_out = |it: &Tally| it.node == to && !it.voters.contains(&from.into());
+    let is_later = |it: &usize| stamps[*it].node == to && ended <= stamps[*it].step;
+    if message.is_forged && column.tallies.iter().any(leaves_out) {
+        Role::Uncounted
+    } else if column.followers.contains(&to) && column.stamps.iter().any(is_later) {
+        Role::Enabling
+    } else if log.is_byzantine(to) || (!column.followers.is_empty() && ended < log.now) {
+        Role::Background
+    } else {
+        message.role
+    }
+}

@@ -1,0 +1,119 @@
+use super::model::{Content, Relation, Role};
+use super::*;
+use crate::timeline::BranchId;
+
+fn scenario(id: &str) -> String {
+    std::fs::read_to_string(format!("{}/scenarios/{id}.txt", env!("CARGO_MANIFEST_DIR"))).unwrap()
+}
+
+fn diagram(text: &str, step: Option<u64>) -> SpaceTime {
+    let mut session = Session::from_text(text).unwrap();
+    let step = step.unwrap_or(session.cursor().length);
+    session.timeline_mut().seek(BranchId(0), step);
+    session.space_time(512, None, 0).diagram
+}
+
+fn links(id: &str, step: Option<u64>, role: Role) -> Vec<(u16, u16)> {
+    let SpaceTime { mut messages, now, .. } = diagram(&scenario(id), step);
+    messages.retain(|it| it.sent <= now);
+    let mut links: Vec<_> =
+        messages.iter().filter(|it| it.role == role).map(|it| (it.from, it.to)).collect();
+    links.sort_unstable();
+    links
+}
+
+fn column_names(diagram: &SpaceTime) -> String {
+    let columns = &diagram.phases.as_ref().unwrap().columns;
+    columns.iter().map(|it| &*it.name).collect::<Vec<_>>().join(", ")
+}
+
+#[test]
+fn messages_have_the_roles_that_their_figure_is_about() {
+    assert_eq!(links("written/one-liar-of-four", None, Role::Enabling), [(1, 2), (3, 2)]);
+    assert_eq!(links("written/past-and-future", None, Role::Reordered), [(0, 2), (1, 2)]);
+    assert_eq!(links("written/money-counted", None, Role::InChannel), [(0, 1)]);
+    assert_eq!(links("written/money-counted", None, Role::Orphan), []);
+    assert_eq!(links("written/coin-counted-twice", None, Role::Orphan).len(), 1);
+    assert_eq!(links("written/late-holder", None, Role::Refused), [(1, 0)]);
+    assert_eq!(links("abd/write-then-read", Some(3), Role::Late), []);
+    assert_eq!(
+        links("abd/write-then-read", Some(14), Role::Late),
+        [(0, 2), (0, 2), (2, 0), (2, 0)]
+    );
+}
+
+#[test]
+fn clocks_are_numbers_and_vectors_are_compared() {
+    let contents = |id| diagram(&scenario(id), None).stamps.into_iter().map(|it| it.content);
+    assert!(contents("written/hlc-skew").any(|it| it == Content::Reading { ms: 70 }));
+    let interval = Content::Interval { from: 95, to: 135 };
+    assert!(contents("written/truetime-commit-wait").any(|it| it == interval));
+    for (entries, signs, relation) in [
+        ([1, 0, 0], [0, -1, 0], Relation::Past),
+        ([1, 1, 0], [0, 0, 0], Relation::Chosen),
+        ([2, 0, 0], [1, -1, 0], Relation::Concurrent),
+        ([1, 1, 2], [0, 0, 1], Relation::Future),
+    ] {
+        let vector = Content::Vector { entries: entries.into(), signs: signs.into(), relation };
+        assert!(contents("written/past-and-future").any(|it| it == vector), "{vector:?}");
+    }
+}
+
+#[test]
+fn a_later_request_and_its_view_change_follow_the_earlier_replies() {
+    let text = "protocol written pbft-log\nnodes 7\nclients 0\naction n7 request\nrun 200\n\
+                action n7 request\nrun 200\ncrash n1\naction n7 request\nrun 900";
+    let names = column_names(&diagram(text, None));
+    let round = "request, pre-prepare, prepare, commit, reply";
+    assert!(
+        names.starts_with(&format!("{round}, {round}, checkpoint, request, view change")),
+        "{names}"
+    );
+}
+
+#[test]
+fn no_answer_is_in_a_column_before_the_message_that_it_answers() {
+    for (source, start) in [
+        ("pbft-log\nnodes 5", "action n5 request\nrun 300\naction n5 request"),
+        ("pbft\nnodes 4", "command n1 propose n1\ncrash n1"),
+        ("hotstuff\nnodes 4", "command n1 propose n1"),
+        ("reliable-broadcast\nnodes 4", "command n1 say n1"),
+        ("coin-agreement\nnodes 4", ""),
+    ] {
+        for seed in 0..4 {
+            let text = format!(
+                "protocol written {source}\nclients 0\nseed {seed}\nnetwork delay 1..60\n{start}\nrun 600"
+            );
+            let diagram = diagram(&text, None);
+            let (names, all) = (column_names(&diagram), &diagram.messages);
+            for message in all {
+                let cause = messages::trigger(all, message.sent);
+                assert!(cause.is_none_or(|it| all[it].column <= message.column), "{text}: {names}");
+            }
+        }
+    }
+}
+
+#[test]
+fn retransmissions_add_no_columns() {
+    let text = "protocol written reliable-broadcast\nnodes 4\ncommand n1 say n1\nrun 600";
+    assert_eq!(column_names(&diagram(text, None)), "initial, echo, ready");
+}
+
+#[test]
+fn updates_add_up_to_the_diagram_of_a_jump() {
+    let [mut played, mut jumped] =
+        [(); 2].map(|()| Session::from_text(&scenario("raft/figure-8")).unwrap());
+    let (mut known, mut kept) = (Update::default(), 0);
+    for step in (0..60).chain([20, 3, 70]) {
+        played.timeline_mut().seek(BranchId(0), step);
+        jumped.timeline_mut().seek(BranchId(0), step);
+        let mut update = played.space_time(16, None, known.revision);
+        update.diagram.steps.splice(..0, known.diagram.steps.drain(..update.kept_steps));
+        update.diagram.messages.splice(..0, known.diagram.messages.drain(..update.kept_messages));
+        assert_eq!(update.diagram, jumped.space_time(16, None, 0).diagram, "step {step}");
+        kept += update.kept_messages;
+        known = update;
+    }
+    assert!(kept > 0);
+}
