@@ -73,3 +73,10 @@ fn the_types_of_the_page_are_those_of_rust() {
     types.visit::<crate::why::picture::Picture>();
     types.check("src/page/types.d.ts");
 }
+
+#[test]
+fn the_types_of_the_why_diagram_are_those_of_rust() {
+    let mut types = Declared::default();
+    types.visit::<crate::why::picture::diagram::WhyDiagram>();
+    types.check("src/page/why.d.ts");
+}

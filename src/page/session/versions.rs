@@ -33,6 +33,9 @@ pub(crate) struct VersionsView {
     /// The name of each level, with the verdict on the same interleaving as its note.
     levels: Vec<Cell>,
     level: u32,
+    /// True if the verdict's class adds something to its name. Only the page reads this field.
+    #[cfg_attr(test, ts(skip))]
+    classified: bool,
 }
 
 #[derive(Clone, Debug, Serialize)]
@@ -58,6 +61,9 @@ pub(crate) struct Stretch {
     from: usize,
     to: Option<usize>,
     state: CellState,
+    /// True for a write lock. Only the page reads this field.
+    #[cfg_attr(test, ts(skip))]
+    exclusive: bool,
 }
 
 impl VersionsView {
@@ -75,8 +81,16 @@ impl VersionsView {
         let key = self.keys.iter().position(|known| *known == step.key);
         let from = self.steps.len() + usize::from(transaction > 0);
         let text = step.value.clone();
-        let stretch =
-            |key, state| Stretch { transaction, key, text: text.clone(), from, to: None, state };
+        let exclusive = kind == StepKind::Lock && text == "X";
+        let stretch = |key, state| Stretch {
+            transaction,
+            key,
+            text: text.clone(),
+            from,
+            to: None,
+            state,
+            exclusive,
+        };
         let (mut writer, mut old) = (transaction, false);
         match (kind, key) {
             (StepKind::Write, Some(key)) if transaction == 0 => {
@@ -139,6 +153,7 @@ impl Session {
         let last = self.timeline.world_at(branch, self.timeline.length(branch)).schedule();
         view.columns = last.and_then(Result::ok).map_or(0, |it| VersionsView::of(&it).steps.len());
         view.verdict = ScheduleVerdict::of(&schedule.steps);
+        view.classified = !["", &view.verdict.name].contains(&&*view.verdict.class);
         if let Some((setting, names)) = schedule.levels {
             view.level = self.world().config().settings[setting];
             for (level, name) in (0..).zip(names) {

@@ -12,6 +12,7 @@ use crate::page::fields::Fields;
 use crate::page::session::{Session, SessionError};
 use crate::scenario::text::{parse, print};
 use crate::timeline::Timeline;
+use crate::why::picture::diagram::WhyDiagram;
 use crate::why::picture::{self, Target};
 use crate::why::{self, Analysis, Options, ShownViolation};
 
@@ -83,11 +84,7 @@ fn answer(analysis: &mut Analysis, fields: Fields<'_>) -> Result<JsValue, JsValu
     match (fields.get("request"), analysis.report().runs.get(run)) {
         ("scenario", Some(_)) => plain(&print(analysis.scenario(run))),
         ("escape", Some(_)) => plain(&analysis.escape(run, number("step"))),
-        ("picture", Some(report)) => {
-            let target = match fields.is_on("file") {
-                true => Target::File,
-                false => Target::Page { width: number("width"), height: number("height") },
-            };
+        (request @ ("picture" | "diagram"), Some(report)) => {
             let (english, translated) = (fields.all("english"), fields.all("translated"));
             let untranslated = RefCell::new(Vec::new());
             let translate = |text: &str| {
@@ -97,7 +94,17 @@ fn answer(analysis: &mut Analysis, fields: Fields<'_>) -> Result<JsValue, JsValu
                 }
                 known.map_or(text, |pair| pair.1).to_owned()
             };
-            let picture = picture::draw(report, analysis.events(run), target, &translate);
+            let events = analysis.events(run);
+            // Only the page asks for `diagram`, which is no stable interface.
+            if request == "diagram" {
+                let diagram = WhyDiagram::new(report, events, number("width"), &translate);
+                return plain(&(diagram, untranslated.take()));
+            }
+            let target = match fields.is_on("file") {
+                true => Target::File,
+                false => Target::Page { width: number("width"), height: number("height") },
+            };
+            let picture = picture::draw(report, events, target, &translate);
             plain(&(picture, untranslated.take()))
         }
         _ => Err(refused("there is no such request or run")),

@@ -85,6 +85,15 @@ impl Axis {
         !self.is_dense || self.room(step) >= DETAIL_WIDTH || self.key_steps.contains(&step)
     }
 
+    /// The steps that get a number on the axis.
+    pub fn round_steps(&self) -> impl Iterator<Item = u32> {
+        let most = if self.is_dense { 10 } else { 30 };
+        let mut intervals = (0..9).flat_map(|power| [1, 5].map(|digit| digit * 10u32.pow(power)));
+        let interval =
+            intervals.find(|interval| self.length() / interval <= most).unwrap_or(u32::MAX);
+        (1..=self.length() / interval).map(move |index| index * interval)
+    }
+
     /// The steps that a pointer can tell apart.
     pub fn selectable(&self) -> impl Iterator<Item = u32> {
         (1..=self.length()).filter(|step| {

@@ -1,6 +1,6 @@
 //! The upper half: the share of failing futures with its jumps, the distances, and the step numbers.
 
-use stdx::{phrase, worded};
+use stdx::phrase;
 
 use super::canvas::{Anchor, Canvas, Font, GRID, INK, Label, PAPER, RED, Rect, SEARCH, SOFT, TINT};
 use super::{Note, Scene};
@@ -29,14 +29,11 @@ impl Chart<'_> {
         let unplaced = run.no_escape_from.filter(|step| !self.no_escape(canvas, *step));
         for jump in run.jumps.iter().rev() {
             if !self.jump_label(canvas, jump) {
-                let text = self.scene.say(&jump.text);
-                let note = format!("{}% → {}% · {text}", jump.before, jump.after);
-                notes.insert(0, (self.scene.at_step(jump.step, &note), INK));
+                notes.insert(0, (self.scene.jump_note(jump), INK));
             }
         }
         if let Some(step) = unplaced {
-            let text = worded!("From step {0} on, no sampled future escapes.", step);
-            notes.push((self.scene.say(&text), RED));
+            notes.push((self.scene.no_escape_note(step), RED));
         }
         notes
     }
@@ -82,11 +79,7 @@ impl Chart<'_> {
             canvas.place(&label, &[((x, y), Anchor::Middle)]);
         };
         axis.key_steps.iter().for_each(|step| number(*step, Font::bold(size - 2, INK)));
-        let most = if axis.is_dense { 10 } else { 30 };
-        let mut intervals = (0..9).flat_map(|power| [1, 5].map(|digit| digit * 10u32.pow(power)));
-        let interval =
-            intervals.find(|interval| axis.length() / interval <= most).unwrap_or(u32::MAX);
-        (1..=axis.length() / interval).for_each(|index| number(index * interval, font));
+        axis.round_steps().for_each(|step| number(step, font));
     }
 
     /// Exact distances are filled dots, and upper bounds hollow ones. Their scale ends at the largest.

@@ -8,7 +8,7 @@ use super::canvas::{
     Anchor, Canvas, Colour, FAULT, Font, GREY, GRID, INK, Label, PANEL, PAPER, Point, RED, Rect,
     SOFT, period_colour,
 };
-use crate::why::report::{Event, Events, Message};
+use crate::why::report::{Events, Message};
 
 /// More lanes than these would not be read. A note counts the others.
 pub(super) const LANES_MAX: usize = 16;
@@ -103,14 +103,14 @@ impl Lanes<'_> {
         let mut steps: Vec<u32> =
             (1..=axis.length()).filter(|step| axis.is_detailed(*step)).collect();
         compact_sort::by_number(&mut steps, |step| {
-            let event = self.event(*step);
+            let event = self.scene.event(*step);
             let ranks = [axis.key_steps.contains(step), event.is_fault, event.is_cause];
             compact_sort::pair(ranks.iter().take_while(|has| !**has).count() as u32, !step)
         });
         let dark = arrows.iter().filter(|arrow| arrow.colour != GREY);
         let ink: Vec<Point> = dark.flat_map(|arrow| (1..25).map(|at| arrow.at(4 * at))).collect();
         for step in steps {
-            let (event, is_key) = (self.event(step), axis.key_steps.contains(&step));
+            let (event, is_key) = (self.scene.event(step), axis.key_steps.contains(&step));
             if step < axis.length() && (is_key || is_roomy || event.is_cause || event.is_fault) {
                 self.event_label(canvas, step, &ink);
             }
@@ -127,15 +127,6 @@ impl Lanes<'_> {
 
     fn radius(&self) -> i32 {
         if self.is_roomy() { 5 } else { 3 }
-    }
-
-    fn event(&self, step: u32) -> &Event {
-        &self.scene.events.steps[step as usize - 1]
-    }
-
-    /// False for a step that is greyed out. A jump is not, though a loss is in no causal past.
-    fn is_lit(&self, step: u32) -> bool {
-        self.event(step).is_cause || self.scene.run.jumps.iter().any(|jump| jump.step == step)
     }
 
     fn y(&self, lane: usize) -> Option<i32> {
@@ -199,7 +190,7 @@ impl Lanes<'_> {
                 }
                 _ => ((from.0 + to.0) / 2, (from.1 + to.1) / 2),
             };
-            let colour = match self.is_lit(step) {
+            let colour = match self.scene.is_lit(step) {
                 true if step == axis.length() && !message.is_lost => RED,
                 true => INK,
                 false => GREY,
@@ -221,7 +212,7 @@ impl Lanes<'_> {
         {
             let (mut ticks, mut last_ticks) = (String::new(), vec![0; events.lanes.len() + 1]);
             for (step, event) in (1..).zip(&events.steps) {
-                let is_shown = (event.is_fault, self.is_lit(step)) == (is_fault, is_lit)
+                let is_shown = (event.is_fault, self.scene.is_lit(step)) == (is_fault, is_lit)
                     && (is_fault || event.lane.is_some());
                 let Some((x, y)) = is_shown.then(|| self.point(step)).flatten() else { continue };
                 if axis.is_detailed(step) {
@@ -248,9 +239,7 @@ impl Lanes<'_> {
         canvas.circle((x, y), 11, RED, RED);
         canvas.cross((x, y), 4, PAPER, 3);
         canvas.reserve(Rect::around((x, y), 22, 22));
-        let effect = (axis.length() > 0).then(|| self.event_text(axis.length()));
-        let text = (effect.filter(|it| !it.is_empty()))
-            .unwrap_or_else(|| self.scene.say(&phrase!("violation").english()));
+        let text = self.scene.violation_text();
         self.callout(canvas, &text, Font::bold(*size, RED), (x, y));
         for rule in &run.missing_rules {
             if let Some(at) = self.point(rule.step) {
@@ -274,25 +263,13 @@ impl Lanes<'_> {
         }
     }
 
-    /// The effect of a step, or the request that it receives from a client without a lane.
-    fn event_text(&self, step: u32) -> String {
-        let Scene { events, .. } = self.scene;
-        let arrival = events.messages.iter().find(|it| it.ended == Some(step) && !it.is_lost);
-        match arrival.filter(|it| it.from >= events.nodes && self.y(it.from).is_none()) {
-            Some(request) => {
-                format!("{}: {}", events.lanes[request.from], self.scene.say(&request.text))
-            }
-            None => self.scene.say(&self.event(step).label),
-        }
-    }
-
     /// Labels an event on the side where that hides the fewest of the points in `ink`.
     fn event_label(&self, canvas: &mut Canvas, step: u32, ink: &[Point]) {
-        let (event, text) = (self.event(step), self.event_text(step));
+        let (event, text) = (self.scene.event(step), self.scene.event_text(step));
         let Some((x, y)) = self.point(step).filter(|_| !text.is_empty()) else { return };
         let size =
             if self.is_roomy() { self.scene.size - 1 } else { (self.scene.size - 3).max(11) };
-        let font = match (self.is_lit(step), event.is_fault) {
+        let font = match (self.scene.is_lit(step), event.is_fault) {
             (true, true) => Font::bold(size, FAULT),
             (true, false) => Font::bold(size, INK),
             (false, _) => Font::plain(size, SOFT),
@@ -318,7 +295,7 @@ impl Lanes<'_> {
 
     fn message_label(&self, canvas: &mut Canvas, arrow: &Arrow<'_>) {
         let Message { sent, text, .. } = arrow.message;
-        if *sent > 0 && self.event(*sent).label == *text {
+        if *sent > 0 && self.scene.event(*sent).label == *text {
             return;
         }
         let font = Font::bold((self.scene.size - 2).max(11), INK);

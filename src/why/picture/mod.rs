@@ -1,9 +1,11 @@
-//! The picture of an analysis, for the page and for `why --svg`: the share of failing futures above the lanes
+//! The picture of an analysis, as `why --svg` writes it: the share of failing futures above the lanes
 //! of the run, on one step axis. Its size depends on its width, not on the length of the run.
 
 mod axis;
 mod canvas;
 mod chart;
+#[cfg(any(test, target_arch = "wasm32"))]
+pub(crate) mod diagram;
 mod lanes;
 #[cfg(test)]
 mod tests;
@@ -11,7 +13,7 @@ mod tests;
 use serde::Serialize;
 use stdx::{phrase, worded};
 
-use super::report::{Events, RunReport};
+use super::report::{Event, Events, Jump, RunReport};
 use axis::Axis;
 use canvas::{Anchor, Canvas, Colour, Font, INK, Label, RED, SEARCH, SOFT};
 use chart::Chart;
@@ -69,6 +71,8 @@ struct Scene<'a> {
     events: &'a Events,
     translate: &'a dyn Fn(&str) -> String,
     axis: Axis,
+    /// The indices of the visible lanes.
+    lanes: &'a [usize],
     margin: i32,
     /// The ends of the axis.
     left: i32,
@@ -102,7 +106,7 @@ pub fn draw(
     let names = lanes.iter().map(|lane| Font::bold(size + 1, INK).width(&events.lanes[*lane]));
     let left = margin + 22 + names.fold(2 * size, i32::max).min(width / 8);
     let axis = Axis::new(run, events, left, right);
-    let scene = Scene { run, events, translate, axis, margin, left, right, size };
+    let scene = Scene { run, events, translate, axis, lanes: &lanes, margin, left, right, size };
     let mut canvas = Canvas::new(width, target == Target::File);
 
     let (mut top, mut title) = (2, String::new());
@@ -115,7 +119,7 @@ pub fn draw(
     let share = if lanes.len() > 5 { 24 } else { 31 };
     let chart = Chart { scene: &scene, top, bottom: top + ((height - top) * share / 100).max(104) };
     let mut notes = chart.draw(&mut canvas);
-    notes.extend(scene.notes(&lanes));
+    notes.extend(scene.notes());
     let font = |colour| Font::plain(if colour == SOFT { 11 } else { size.min(13) }, colour);
     let label = |(text, colour): &Note| Label::new(text, font(*colour), width - 2 * margin, 12);
     let notes: Vec<Label> = notes.iter().map(label).collect();
@@ -147,25 +151,66 @@ impl Scene<'_> {
         format!("{} · {text}", self.say(&worded!("Step {0}", step)))
     }
 
+    fn event(&self, step: u32) -> &Event {
+        &self.events.steps[step as usize - 1]
+    }
+
+    /// False for a step that is greyed out. A jump is not, though a loss is in no causal past.
+    fn is_lit(&self, step: u32) -> bool {
+        self.event(step).is_cause || self.run.jumps.iter().any(|jump| jump.step == step)
+    }
+
+    /// The effect of a step, or the request that it receives from a client without a lane.
+    fn event_text(&self, step: u32) -> String {
+        let Scene { events, lanes, .. } = self;
+        let arrival = events.messages.iter().find(|it| it.ended == Some(step) && !it.is_lost);
+        match arrival.filter(|it| it.from >= events.nodes && !lanes.contains(&it.from)) {
+            Some(request) => format!("{}: {}", events.lanes[request.from], self.say(&request.text)),
+            None => self.say(&self.event(step).label),
+        }
+    }
+
+    fn violation_text(&self) -> String {
+        let effect = (self.axis.length() > 0).then(|| self.event_text(self.axis.length()));
+        (effect.filter(|it| !it.is_empty()))
+            .unwrap_or_else(|| self.say(&phrase!("violation").english()))
+    }
+
+    fn title(&self) -> String {
+        self.say(&phrase!("Share of futures that end in this violation").english())
+    }
+
+    fn rarity_note(&self) -> Option<String> {
+        self.run.is_rare.then(|| {
+            let text = phrase!("For most of the run, random futures almost never fail.").english();
+            let key = phrase!("Fewest further steps to the violation: ● exact, ○ upper bound.");
+            match self.run.distances.is_empty() {
+                true => self.say(&text),
+                false => format!("{} {}", self.say(&text), self.say(&key.english())),
+            }
+        })
+    }
+
+    fn jump_note(&self, Jump { step, before, after, text }: &Jump) -> String {
+        self.at_step(*step, &format!("{before}% → {after}% · {}", self.say(text)))
+    }
+
+    fn no_escape_note(&self, step: u32) -> String {
+        self.say(&worded!("From step {0} on, no sampled future escapes.", step))
+    }
+
     /// Says what the chart shows, and returns the bottom of that.
     fn heading(&self, canvas: &mut Canvas, top: i32) -> i32 {
         let Scene { run, margin, size, .. } = *self;
         let room = canvas.width - 2 * margin;
-        let title = phrase!("Share of futures that end in this violation").english();
-        let title = Label::new(&self.say(&title), Font::bold(size + 1, INK), room, 2);
+        let title = Label::new(&self.title(), Font::bold(size + 1, INK), room, 2);
         let mut bottom = canvas.paragraph(&title, (margin, top));
         let sample = Label::new(&self.say(&run.sample), Font::plain(size - 1, SOFT), room, 3);
         let beside = ((margin + room, (top + bottom) / 2), Anchor::End);
         if !canvas.place(&sample, &[beside]) {
             bottom = canvas.paragraph(&sample, (margin, bottom));
         }
-        if run.is_rare {
-            let mut text = self
-                .say(&phrase!("For most of the run, random futures almost never fail.").english());
-            if !run.distances.is_empty() {
-                let key = phrase!("Fewest further steps to the violation: ● exact, ○ upper bound.");
-                text = format!("{text} {}", self.say(&key.english()));
-            }
+        if let Some(text) = self.rarity_note() {
             let label = Label::new(&text, Font::plain(size - 1, SEARCH), room, 4);
             bottom = canvas.paragraph(&label, (margin, bottom + 1));
         }
@@ -173,7 +218,7 @@ impl Scene<'_> {
     }
 
     /// The missing rules, the violation, the key and the models.
-    fn notes(&self, lanes: &[usize]) -> Vec<Note> {
+    fn notes(&self) -> Vec<Note> {
         let mut notes = Vec::new();
         for rule in &self.run.missing_rules {
             let text = self.say(&worded!("Missing rule: {0}", rule.text));
@@ -187,8 +232,8 @@ impl Scene<'_> {
         if self.axis.is_dense {
             sentences.push(phrase!("The axis is stretched at the decisive steps.").english());
         }
-        let hidden = self.events.lanes.len() - lanes.len();
-        if hidden > 0 && lanes.len() == lanes::LANES_MAX {
+        let hidden = self.events.lanes.len() - self.lanes.len();
+        if hidden > 0 && self.lanes.len() == lanes::LANES_MAX {
             sentences.push(worded!("Lanes not shown: {0}.", hidden));
         }
         sentences.push(worded!("Futures: {0}.", self.run.fault_model));

@@ -131,3 +131,13 @@ fn an_upper_bound_is_not_drawn_as_an_exact_distance() {
     let markup = svg(&run, &events);
     assert!(markup.contains("almost never") && markup.contains(">≤33<") && markup.contains(">27<"));
 }
+
+#[test]
+fn the_diagram_of_a_long_run_is_small_and_keeps_its_decisive_steps() {
+    let (run, events) = sample(100_000, 9, "appends");
+    let diagram = diagram::WhyDiagram::new(&run, &events, 1000, &str::to_owned);
+    assert!(diagram.events.len() < 100 && diagram.ticks.len() <= 9 * 251 * 2);
+    assert!(diagram.lanes.iter().all(|lane| lane.stops.len() <= 251));
+    let at = |step| diagram.events.iter().find(|event| event.step == step).unwrap().at;
+    assert!(at(50_001) - at(50_000) >= 10);
+}
