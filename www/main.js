@@ -13,7 +13,7 @@ import { createKeys } from "./pages/main/keys.js";
 import { createMeters } from "./pages/main/meters.js";
 import { createRunName } from "./pages/main/run-name.js";
 import { prepareSide } from "./pages/main/side.js";
-import { createStrip } from "./diagram/strip.js";
+import { createTimeControls } from "./pages/main/time-controls.js";
 import { createTransport } from "./pages/main/transport.js";
 import { followAddress, likelyProtocol } from "./pages/main/url.js";
 import { watchViolations } from "./pages/main/violation-watch.js";
@@ -81,11 +81,10 @@ async function boot() {
   createEventLog(part("log"), app);
   createCaption(part("sentence"), app, overlays);
   createMeters(part("name"), app);
-  createTransport(part("bar"), app, overlays, controls);
+  createTransport(part("bar"), app, overlays, controls, createTimeControls(part("time"), app, overlays));
   prepareSide(part("side"), app, overlays);
   watchViolations(part("card"), app, overlays);
   createKeys(app, controls, overlays, more);
-  createStrip(part("time"), app, overlays);
   // Whoever is sent a run that was changed is told so.
   app.on("undo", () => app.run.playground.setInterventions(app.undo.steps));
   document.addEventListener("visibilitychange", () => document.hidden && app.savedRuns.save());
@@ -108,7 +107,7 @@ async function boot() {
   followAddress(app, overlays, showError);
 }
 
-/** Once is enough: the time strip shows every branch. */
+/** Once is enough: from then on the bar has a button for the branches. */
 function announceFirstBranch() {
   const off = app.on("act", (before) => {
     const { branches, branch } = app.run.frame.cursor;

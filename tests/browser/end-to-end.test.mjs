@@ -107,7 +107,7 @@ test("figure 8 plays from its link and from its file, to the violation it promis
   await page.close();
 });
 
-test("dragging on the diagram goes to another moment", async () => {
+test("dragging the scrubber goes to another moment", async () => {
   const { page, calm } = await open(browser, server.address, "?scenario=raft/figure-7");
   await seek(page, 1e9);
   const late = await state(page);

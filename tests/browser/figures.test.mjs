@@ -214,24 +214,6 @@ test("a reply on its way to a client beside its node can be clicked and dropped"
   calm();
 });
 
-test("the diagram opens and grows by its upper edge, with the pointer and with the keys", async () => {
-  const { page, calm } = await open(browser, server.address, "?scenario=quorum/quorums-overlap&at=8", LAPTOP);
-  const height = async () => (await page.locator("#time").boundingBox()).height;
-  const edge = page.getByRole("separator", { name: "Height of the diagram" });
-  const { y } = await edge.boundingBox();
-  await page.mouse.move(400, y + 4);
-  await page.mouse.down();
-  await page.mouse.move(400, y - 250, { steps: 5 });
-  await page.mouse.up();
-  await page.locator("#time.tall").waitFor();
-  const dragged = await height();
-  assert.ok(Math.abs(dragged - 306) < 6, `${dragged} px`);
-  await edge.press("ArrowUp");
-  assert.equal(await height(), dragged + 40);
-  assert.match(page.url(), /at=8/);
-  calm();
-});
-
 test("an unused client waits for the mouse, and is always drawn on a tablet", async () => {
   for (const hasTouch of [false, true]) {
     const query = "?lang=en&scenario=quorum/quorums-overlap";
@@ -282,7 +264,7 @@ test("logs that are copied while a run plays look as drawn ones do, at every ste
 
 test("the diagram below the stage fits a timed run to its width, until the user zooms", async () => {
   const { page } = await open(browser, server.address, "?scenario=written/late-holder", LAPTOP);
-  await page.locator(".strip-open").click();
+  await page.locator("#diagram-toggle").click();
   const plot = page.locator(".timeline-plot");
   const isEndAt = async (share) => {
     await idle(page);

@@ -254,7 +254,7 @@ for (const lang of ["en", "zh"]) {
       return { flown: [...labels], last: probe.frame.last.text };
     });
     assert.ok(flown.length >= 3, flown.join());
-    await page.locator(".strip-open").click();
+    await page.locator("#diagram-toggle").click();
     // Those that have arrived long ago are named, too, and none by its kind.
     await page.waitForFunction((labels) => labels.filter((label) => globalThis.written.has(label)).length >= 3, flown);
     // Labels are read in time slices, the latest message last.
@@ -324,7 +324,7 @@ test("on a phone a finger that wipes changes nothing, and a tap opens a sheet", 
   await plays(page);
   await wipe("[data-endpoint='0']", 0, -120);
   await wipe("[data-endpoint='1']", -150, 120);
-  await wipe(".strip-slider", 0, -80);
+  await wipe(".scrubber", 0, -80);
   const after = await page.evaluate(() => {
     const { playing, frame, undoCount } = probe;
     return { playing, cuts: frame.cuts.flat(), undoCount };

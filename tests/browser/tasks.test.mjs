@@ -130,9 +130,9 @@ for (const [screen, options] of Object.entries(SCREENS)) {
 
     const sentences = ["One leader.", "Two leaders.", "An old answer."];
     for (const [place, words] of sentences.entries()) {
-      const strip = page.locator(".strip-slider");
-      const { width } = await strip.boundingBox();
-      await strip.click({ position: { x: width * (0.3 + 0.2 * place), y: 20 } });
+      const scrubber = page.locator(".scrubber");
+      const { width } = await scrubber.boundingBox();
+      await scrubber.click({ position: { x: width * (0.3 + 0.2 * place), y: 20 } });
       await idle(page);
       // The length of the run varies, so the click may hit the broken promise, where nobody can write.
       while (await broken.isVisible()) {

@@ -2,6 +2,7 @@
 
 import { fill, h, icon } from "../lib/dom.js";
 import { SPEEDS } from "../run/run-playback.js";
+import { createRunScrubber } from "../ui/run-scrubber.js";
 
 /**
  * @param {HTMLElement} host
@@ -17,19 +18,9 @@ export function createBar(host, app) {
   const back = button("step-back", () => app.playback.step(-1));
   const play = button("play", () => app.togglePlay());
   const forward = button("step-forward", () => app.playback.step(1));
-  const scrub = h("input", {
-    type: "range",
-    class: "scrub",
-    part: "slider",
-    min: "0",
-    max: "0",
-    step: "1",
-    disabled: true,
-  });
-  scrub.addEventListener(
-    "input",
-    ready(() => app.playback.seek(app.run.frame.cursor.branch, Number(scrub.value))),
-  );
+  const scrub = createRunScrubber(app);
+  scrub.part.add("slider");
+  scrub.disabled = true;
   const position = h("span", { class: "position", part: "position" });
   const speed = h("select", { part: "speed", onchange: () => app.playback.setSpeed(Number(speed.value)) });
   fill(host, start, back, play, forward, scrub, position, speed);
@@ -52,8 +43,6 @@ export function createBar(host, app) {
   const showPosition = () => {
     const { index, length } = app.run.frame.cursor;
     const max = String(Math.max(index, length));
-    if (scrub.max !== max) scrub.max = max;
-    if (scrub.value !== String(index)) scrub.value = String(index);
     const words = `${app.t("bar.ms", { ms: Math.floor(app.playback.viewMs).toLocaleString("en") })} · ${index}/${max}`;
     if (position.textContent === words) return;
     position.textContent = words;

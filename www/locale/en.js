@@ -65,11 +65,11 @@ export default {
   "bar.ask": "Request…",
   "bar.cut": "Cut…",
 
-  "strip.label": "The whole run: the current step",
-  "strip.leader": "{node} {role} · {time}",
-  "strip.edge": "Height of the diagram",
-  "strip.open": "Diagram",
-  "strip.close": "Close",
+  "bar.scrubber": "The whole run: the current step",
+  "bar.scrubberHint": "Dots mark notes, lines mark faults, and a ring marks a violation",
+  "bar.branchOf": "Branch {branch} of {branches}",
+  "bar.diagram": "Diagram",
+  "bar.diagramHeight": "Height of the diagram",
 
   "userAction.undo": "Undo",
   "userAction.undoHint": "Take back the last thing done (Ctrl Z)",

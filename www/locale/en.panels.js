@@ -6,6 +6,7 @@ export default {
   "timeline.select": "Inspect {name}",
   "timeline.branches": "Branches",
   "timeline.branch": "branch {branch}",
+  "timeline.branchOrigin": "leaves branch {branch} at step {index}",
   "timeline.branchGo": "Go to branch {branch}",
 
   "action.crash": "Crash",

@@ -62,11 +62,11 @@ export default {
   "bar.ask": "请求…",
   "bar.cut": "切断…",
 
-  "strip.label": "整个运行：当前步",
-  "strip.leader": "{node} {role} · {time}",
-  "strip.edge": "时空图的高度",
-  "strip.open": "时空图",
-  "strip.close": "收起",
+  "bar.scrubber": "整个运行：当前步",
+  "bar.scrubberHint": "圆点表示注释，竖线表示故障，圆环表示不变式被违反",
+  "bar.branchOf": "分支 {branch}，共 {branches} 个",
+  "bar.diagram": "时空图",
+  "bar.diagramHeight": "时空图的高度",
 
   "userAction.undo": "撤销",
   "userAction.undoHint": "撤销最近一步（Ctrl Z）",

@@ -7,6 +7,7 @@ export default {
   "timeline.select": "查看 {name}",
   "timeline.branches": "分支",
   "timeline.branch": "分支 {branch}",
+  "timeline.branchOrigin": "在第 {index} 步从分支 {branch} 分出",
   "timeline.branchGo": "转到分支 {branch}",
 
   "action.crash": "崩溃",

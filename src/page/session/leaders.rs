@@ -1,4 +1,4 @@
-//! Who leads when along a branch: the bars of the time strip.
+//! Who leads when along a branch.
 //!
 //! A copy of the world replays the branch, a portion at each call, so that the recorded future is known too
 //! and a long run does not hold up a frame.

@@ -40,7 +40,7 @@ export function createKeys(app, controls, overlays, helpButton) {
 function ownsKeys(event) {
   const { target } = event;
   if (!(target instanceof HTMLElement)) return false;
-  if (target.isContentEditable || target.matches("textarea, select, input")) return true;
+  if (target.isContentEditable || target.matches("textarea, select, input:not(.scrubber)")) return true;
   if (target.closest("[data-own-keys]")) return true;
   // A scrolling panel keeps its arrows, a button its space and enter.
   if (target.matches("button, a, summary, [role=tab], [role=switch]")) {

@@ -56,7 +56,7 @@ export async function requestModule(app, missing) {
 }
 
 export * from "../../stage/menus-and-forms.js";
-export { showBranchButtons } from "../../diagram/branch-buttons.js";
+export { openBranchMenu } from "./branch-menu.js";
 export { createRunDiagram } from "../../diagram/run-source.js";
 export { openNotesForm } from "../../features/scenarios/notes-form.js";
 export { openPartitionForm } from "../../stage/partition-form.js";

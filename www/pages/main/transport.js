@@ -18,8 +18,9 @@ const PACE_KEYS = { "by-hand": "bar.byHand", "at-random": "bar.atRandom" };
  * @param {App} app
  * @param {import("./overlays.js").Overlays} overlays
  * @param {import("../../stage/controls.js").StageControls} controls
+ * @param {HTMLElement} timeControls
  */
-export function createTransport(host, app, overlays, controls) {
+export function createTransport(host, app, overlays, controls, timeControls) {
   const step = (/** @type {string} */ name, /** @type {() => void} */ onclick) =>
     h("button", { type: "button", class: "edge square", onclick }, icon(name));
   const back = step("step-back", () => app.playback.step(-1));
@@ -42,7 +43,7 @@ export function createTransport(host, app, overlays, controls) {
     const button = h(
       "button",
       { type: "button", id, class: "edge with-icon", "aria-haspopup": "dialog" },
-      h("span", { class: "wide-only" }, icon(name)),
+      h("span", { class: "wide-only button-icon" }, icon(name)),
       words,
     );
     return { button, words };
@@ -59,7 +60,7 @@ export function createTransport(host, app, overlays, controls) {
     });
   });
   rules.button.addEventListener("click", () => app.panels.show("rules"));
-  fill(host, back, play, forward, pace, now, ask.button, cut.button, rules.button);
+  fill(host, back, play, forward, pace, now, timeControls, ask.button, cut.button, rules.button);
 
   const relabel = () => {
     for (const [element, key] of /** @type {const} */ ([

@@ -1,7 +1,8 @@
 // The bar: commands for the whole run. They hold its messages, move through it, end it and save it.
 
 import { button, icon, options, withValue } from "../../ui/components.js";
-import { html, live, noChange, render } from "../../ui/html.js";
+import { html, noChange, render } from "../../ui/html.js";
+import { Scrubber } from "../../ui/scrubber.js";
 import { saveMermaid, saveText } from "./recorded-files.js";
 
 /** @typedef {import("./run.js").OwnRun} OwnRun */
@@ -16,6 +17,7 @@ const PACES = [0, 0.01, USUAL_PACE, 0.2, 1];
  */
 export function createBar(host, run) {
   let clientsSend = true;
+  const scrubber = new Scrubber((index) => run.seek(index));
 
   async function toggleClients() {
     if (await run.order({ do: clientsSend ? "rest" : "ask" })) clientsSend = !clientsSend;
@@ -47,14 +49,15 @@ export function createBar(host, run) {
     const isChoosing = document.activeElement === host.querySelector("select");
     const playing = playback.playing ? "pause" : "play";
     host.hidden = !recording.header;
+    scrubber.setPosition(index, length);
+    scrubber.input.ariaLabel = run.t("programs.moment");
     const view = html`
       <div class="bar-group moments">
         ${button(icon("step-back", 15), () => run.seek(run.index - 1), { look: "edge square", label: run.t("programs.back") })}
         ${isPast && command(`programs.${playing}`, () => playback.toggle(), playing)}
         <button type="button" class="edge square" aria-label=${run.t("programs.on")} ?disabled=${!isPast}
           @click=${() => run.seek(run.index + 1)}>${icon("step-forward", 15)}</button>
-        <input type="range" min="0" max=${length} class="moment" aria-label=${run.t("programs.moment")}
-          .value=${live(String(index))} @input=${withValue((value) => run.seek(Number(value)))}>
+        ${scrubber.input}
         <span class="num soft">${recording.header?.untimed ? `${index} / ${length}` : `${(state.nowMs / 1000).toFixed(2)} s`}</span>
       </div>
       <div class="bar-group" ?hidden=${!isLive || !isPast}>
