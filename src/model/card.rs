@@ -3,6 +3,7 @@
 
 use serde::Serialize;
 
+use crate::model::picture::{CellState, Entry};
 use crate::model::view::LogCell;
 
 /// The most cells of a card.
@@ -50,6 +51,17 @@ impl Card {
         self.skipped = length.saturating_sub(cells.len() as u64);
         self.cells = cells;
         self
+    }
+
+    /// With the end of the log that the node's tile shows. `entry` gives the entry at an index, if it is kept.
+    pub(crate) fn with_entries(self, length: u64, entry: &dyn Fn(u64) -> Option<Entry>) -> Self {
+        let cell = |index| {
+            let Entry { text, colour, state, .. } = entry(index)?;
+            let text = if state == CellState::Missing { String::new() } else { text };
+            Some(LogCell { index, period: colour, text, committed: state == CellState::Settled })
+        };
+        let first = length.saturating_sub(CARD_CELLS_MAX as u64) + 1;
+        self.with_log(length, (first..=length).filter_map(cell).collect())
     }
 
     /// With a copy of data; of much, what changed last.

@@ -1,10 +1,9 @@
-//! A protocol's figure: one arrangement, a card for each node, and parts. It is data without pixels.
-//!
-//! All parts are lists of cells, so that the page's first load holds the code for one type of part.
+//! The figure that the npm package answers: one arrangement, a card for each node, and parts that are all
+//! lists of cells. It is converted from the typed picture, which protocols build and the page draws.
+
+mod conversion;
 
 use serde::Serialize;
-
-use crate::model::ids::{NodeId, NodeSet};
 
 /// The most nodes that get tiles. The figure of a larger cluster is its summary alone.
 pub(crate) const TILED_NODES_MAX: u16 = 9;
@@ -196,50 +195,9 @@ pub(crate) enum CellState {
     Locked,
 }
 
-impl Tile {
-    /// The tile of a node, in the first tier.
-    pub fn of(node: NodeId, parts: Vec<Part>) -> Self {
-        Tile { node: node.0, parts, ..Tile::default() }
-    }
-}
-
-impl Part {
-    /// A settled part without a note.
-    #[inline(never)]
-    pub fn new(kind: PartKind, name: &str, size: u64, cells: Vec<Cell>) -> Self {
-        let (name, note, state) = (name.to_owned(), String::new(), CellState::Settled);
-        Part { kind, name, note, size, state, cells }
-    }
-
-    /// A mark with the words on the entries behind it, the longest first.
-    #[inline(never)]
-    pub fn mark(name: &str, index: u64, legends: &[&str]) -> Self {
-        let mut cells = Vec::new();
-        for text in legends {
-            cells.push(Cell::entry(1, (*text).to_owned(), 0, CellState::Open));
-        }
-        Part::new(PartKind::Mark, name, index, cells)
-    }
-
-    /// A tally or a group.
-    #[inline(never)]
-    pub fn of_nodes(kind: PartKind, name: &str, size: u64, nodes: NodeSet) -> Self {
-        let mut cells = Vec::new();
-        for node in nodes.iter() {
-            cells.push(Cell { at: node.0.into(), ..Cell::default() });
-        }
-        Part::new(kind, name, size, cells)
-    }
-}
-
 impl Cell {
     /// A cell without an index or a note.
     pub fn new(text: String, colour: u64, state: CellState) -> Self {
         Cell { text, colour, state, ..Cell::default() }
-    }
-
-    /// The entry at an index.
-    pub fn entry(index: u64, text: String, colour: u64, state: CellState) -> Self {
-        Cell { at: index, to: index, ..Cell::new(text, colour, state) }
     }
 }

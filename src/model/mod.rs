@@ -12,6 +12,7 @@ pub mod initial_data;
 pub mod lanes;
 pub mod operation;
 pub mod phrase;
+pub(crate) mod picture;
 pub mod request;
 pub(crate) mod schedule;
 pub(crate) mod staleness;

@@ -80,3 +80,11 @@ fn the_types_of_the_why_diagram_are_those_of_rust() {
     types.visit::<crate::why::picture::diagram::WhyDiagram>();
     types.check("src/page/why.d.ts");
 }
+
+/// The package's declarations do not contain these types, so they may change with the page.
+#[test]
+fn the_types_of_the_picture_are_those_of_rust() {
+    let mut types = Declared::default();
+    types.visit::<crate::model::picture::Picture>();
+    types.check("src/page/picture.d.ts");
+}

@@ -433,6 +433,12 @@ impl Playground {
         plain(&self.session.figure())
     }
 
+    /// The typed figure that the page draws, as in `picture.d.ts`. It is no part of the package's API.
+    #[wasm_bindgen(skip_typescript)]
+    pub fn picture(&mut self) -> Result<JsValue, JsValue> {
+        plain(&self.session.picture())
+    }
+
     /// The clients.
     #[wasm_bindgen(unchecked_return_type = "ClientFrame[]")]
     pub fn clients(&self) -> Result<JsValue, JsValue> {

@@ -11,11 +11,11 @@ use std::marker::PhantomData;
 use std::sync::Arc;
 
 use crate::model::card::Card;
-use crate::model::figure::Figure;
 use crate::model::ids::{NodeId, RuleId, RuleSet, TimerId};
 use crate::model::initial_data::{Owner, Remembered};
 use crate::model::lanes::LaneAdditions;
 use crate::model::operation::{Operation, Text};
+use crate::model::picture::Picture;
 use crate::model::view::{Field, Formula, MessageLabel, Meter, NodeView, WholeLog};
 use crate::protocol::cluster::{Cluster, ClusterState};
 use crate::protocol::observation::{Observation, RecentSteps};
@@ -137,7 +137,7 @@ pub(crate) trait Machine: Send + Sync {
     /// A node's card.
     fn card(&self, owner: &Owner<'_>, disk: &dyn Any, node: Option<&Opaque>) -> Card;
     /// The protocol's figure.
-    fn figure(&self, recent: RecentSteps<'_>) -> Figure;
+    fn figure(&self, recent: RecentSteps<'_>) -> Picture;
     /// What the last of the steps adds to a space-time diagram.
     fn lane_additions(
         &self,
@@ -379,7 +379,7 @@ impl<P: Protocol> Machine for Typed<P> {
         P::default().card(owner, seen(disk), node.map(|node| seen(&**node)))
     }
 
-    fn figure(&self, recent: RecentSteps<'_>) -> Figure {
+    fn figure(&self, recent: RecentSteps<'_>) -> Picture {
         Observation::new(recent).map(|seen| P::default().figure(&seen)).unwrap_or_default()
     }
 

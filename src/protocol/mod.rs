@@ -26,11 +26,11 @@ use std::hash::Hash;
 use std::sync::Arc;
 
 use crate::model::card::Card;
-use crate::model::figure::Figure;
 use crate::model::ids::{NodeId, RuleId, RuleSet, TimerId};
 use crate::model::initial_data::{Owner, Remembered};
 use crate::model::lanes::LaneAdditions;
 use crate::model::operation::{Operation, Text};
+use crate::model::picture::Picture;
 pub use crate::model::request::{Answer, Execution, Reply, Request, SESSION_BEFORE_THE_RUN};
 use crate::model::view::{Field, Formula, MessageLabel, Meter, NodeView, WholeLog};
 pub use crate::protocol::choice::ChoiceMade;
@@ -259,8 +259,8 @@ pub trait Protocol: Clone + Default + Send + Sync + 'static {
 
     /// The protocol's own figure; for more than nine nodes, its summary alone.
     #[doc(hidden)] // For the built-in protocols alone.
-    fn figure(&self, _seen: &Observation<'_, Self>) -> Figure {
-        Figure::default()
+    fn figure(&self, _seen: &Observation<'_, Self>) -> Picture {
+        Picture::default()
     }
 
     /// What the last of the steps adds to a space-time diagram, given the messages that it sent; `None`

@@ -80,6 +80,26 @@ impl<'a, P: Protocol> Observation<'a, P> {
         None
     }
 
+    /// The steps since a node last started, the latest first; none while it is crashed.
+    pub(crate) fn since_start(&self, id: NodeId) -> impl Iterator<Item = Self> + use<'a, P> {
+        self.backwards().take_while(move |step| step.node(id).is_some())
+    }
+
+    /// True if a node has been down at an earlier step or since, and has thus lost its memory of that step.
+    pub(crate) fn has_crashed_since(&self, id: NodeId, earlier: &Self) -> bool {
+        self.since_start(id).nth(self.steps_since(earlier)).is_none()
+    }
+
+    /// Like [`Self::latest`], but only since a node last started.
+    pub(crate) fn remembered<T>(
+        &self,
+        id: NodeId,
+        find: impl Fn(&Self) -> Option<T>,
+    ) -> Option<(T, Option<Self>)> {
+        self.latest(find)
+            .filter(|(_, after)| !self.has_crashed_since(id, after.as_ref().unwrap_or(self)))
+    }
+
     /// The cluster before and after each step in which a node acted, and that node; the latest first.
     pub(crate) fn changes(&self) -> impl Iterator<Item = (Self, Self, NodeId)> + use<'a, P> {
         self.backwards().filter_map(|after| {

@@ -2,10 +2,10 @@
 //! quorums that wrote and read them.
 
 use super::parts::{self, row};
-use crate::model::figure::{Cell, CellState, Figure, Part, Tile};
 use crate::model::history::History;
 use crate::model::ids::{NodeId, NodeSet};
 use crate::model::operation::{Operation, Text};
+use crate::model::picture::{CellState, Group, Part, Row, Tally, Tile};
 use stdx::worded;
 
 /// The most characters of a row.
@@ -30,7 +30,7 @@ pub fn shown_keys<'a>(
 }
 
 /// A node's copy of a key; without a value, the key is deleted. The version is left out if it is too long.
-pub fn copy(key: &str, value: Option<&str>, version: &str, colour: u64, is_stale: bool) -> Cell {
+pub fn copy(key: &str, value: Option<&str>, version: &str, colour: u64, is_stale: bool) -> Row {
     let text = format!("{key} = {}", value.unwrap_or("∅"));
     if is_stale {
         return row(&text, "stale", colour, CellState::Bad);
@@ -40,7 +40,7 @@ pub fn copy(key: &str, value: Option<&str>, version: &str, colour: u64, is_stale
 }
 
 /// The row of a key that a node does not have. It is stale if another node has a value.
-pub fn no_copy(key: &str, is_elsewhere: bool) -> Cell {
+pub fn no_copy(key: &str, is_elsewhere: bool) -> Row {
     row(
         &worded!("{0}: no value", key),
         if is_elsewhere { "stale" } else { "" },
@@ -50,7 +50,7 @@ pub fn no_copy(key: &str, is_elsewhere: bool) -> Cell {
 }
 
 /// The colours of a read quorum and of a write quorum, as periods.
-pub const READ_COLOUR: u64 = 4;
+const READ_COLOUR: u64 = 4;
 const WRITE_COLOUR: u64 = 2;
 
 /// One round of an operation: its coordinator asks, and waits for a quorum.
@@ -65,6 +65,8 @@ pub(crate) struct Round<'a> {
     pub answered_by: NodeSet,
     pub needed: u32,
     pub is_open: bool,
+    /// True if its coordinator has crashed since.
+    pub is_forgotten: bool,
 }
 
 impl Round<'_> {
@@ -95,7 +97,9 @@ pub fn replica(id: NodeId, role: &str, table: Part, rounds: &[Round<'_>]) -> Til
     let shown = compared(rounds);
     let is_shown = |round: &&Round<'_>| {
         let is_same = |other: &Round<'_>| (other.coordinator, other.number) == (id, round.number);
-        round.coordinator == id && (round.is_open || shown.iter().flatten().any(is_same))
+        round.coordinator == id
+            && !round.is_forgotten
+            && (round.is_open || shown.iter().flatten().any(is_same))
     };
     let Some(round) = rounds.iter().find(is_shown) else {
         return parts::tile(id, 0, role, vec![table, parts::no_tally()]);
@@ -108,23 +112,22 @@ pub fn replica(id: NodeId, role: &str, table: Part, rounds: &[Round<'_>]) -> Til
     };
     let name = if round.reads { "replies" } else { "acks" };
     let tally =
-        parts::coloured(parts::tally(name, round.needed, round.answered_by), round.colour());
-    parts::tile(id, 0, status, vec![table, tally])
+        Tally { colour: round.colour(), ..Tally::new(name, round.needed, round.answered_by) };
+    parts::tile(id, 0, status, vec![table, tally.into()])
 }
 
-/// Adds the write quorum and the read quorum of `replicas` nodes, and says where they meet.
-pub fn add_quorums(figure: &mut Figure, rounds: &[Round<'_>], replicas: u32) {
-    let [write, read] = compared(rounds);
-    for round in [write, read].iter().flatten().filter(|round| !round.answered_by.is_empty()) {
+/// The write quorum and the read quorum among `replicas` nodes, each once it has a member.
+pub fn quorums(rounds: &[Round<'_>], replicas: u32) -> [Option<Group>; 2] {
+    compared(rounds).map(|round| {
+        let round = round.filter(|round| !round.answered_by.is_empty())?;
         let (name, letter) = if round.reads { ("read quorum", 'R') } else { ("write quorum", 'W') };
         let note = worded!("{0} = {1} of N = {2}", letter, round.needed, replicas);
-        let mut group = parts::quorum(name, 0, round.answered_by, round.needed, &note);
-        if !round.is_open && group.state == CellState::Open {
-            (group.state, group.note) = (CellState::Bad, "less than a quorum".to_owned());
+        let mut group = parts::quorum(name, round.answered_by, round.needed, &note);
+        if !round.is_open && group.is_open {
+            (group.is_bad, group.note) = (true, "less than a quorum".to_owned());
         }
-        figure.parts.push(parts::coloured(group, round.colour()));
-    }
-    figure.summary = summary(rounds);
+        Some(Group { colour: round.colour(), ..group })
+    })
 }
 
 /// How far the first round has come, or else where the quorums meet.

@@ -1,87 +1,77 @@
 //! Short ways to write the tiles and parts that several protocols' figures have.
 
-use crate::model::figure::{Arrangement, Cell, CellState, Figure, Part, PartKind, Tile};
 use crate::model::ids::{NodeId, NodeSet};
+use crate::model::picture::{
+    Arrangement, CellState, Chip, Group, KindStyle, Part, Picture, Row, Step, StepState, Table,
+    TableStyle, Tally, Tile, Track,
+};
 
 /// The most cells of a log.
 pub const LOG_CELLS_MAX: u64 = 24;
 
 /// A figure in these tiers, without tiles yet.
-pub fn tiers(names: &[&str], routes: &[[u16; 2]]) -> Figure {
-    Figure {
+pub fn tiers(names: &[&str], routes: &[[u16; 2]]) -> Picture {
+    let style = |&[sender, receiver]: &[u16; 2]| KindStyle {
+        sender_tier: Some(sender),
+        receiver_tier: Some(receiver),
+        ..KindStyle::default()
+    };
+    Picture {
         arrangement: Arrangement::Tiers,
         tiers: names.iter().map(|name| (*name).to_owned()).collect(),
-        routes: routes.iter().map(|route| route.to_vec()).collect(),
-        ..Figure::default()
+        kinds: routes.iter().map(style).collect(),
+        ..Picture::default()
     }
 }
 
 /// A tile without a chip.
 pub fn tile(node: NodeId, tier: u16, status: &str, parts: Vec<Part>) -> Tile {
-    let (status, chip) = (Some(status.to_owned()), Some(String::new()));
-    Tile { tier, status, chip, ..Tile::of(node, parts) }
+    Tile { tier, activity: Some(status.to_owned()), chip: Chip::None, ..Tile::of(node, parts) }
 }
 
-/// A row of a table, or a step of a wide track.
-pub fn row(text: &str, note: &str, colour: u64, state: CellState) -> Cell {
-    Cell { note: note.to_owned(), ..Cell::new(text.to_owned(), colour, state) }
+/// A row of a table.
+pub fn row(text: &str, note: &str, colour: u64, state: CellState) -> Row {
+    Row { text: text.to_owned(), note: note.to_owned(), colour, state, ..Row::default() }
 }
 
-/// A table with room for so many rows.
-pub fn table(size: u64, rows: Vec<Cell>) -> Part {
-    Part::new(PartKind::Table, "", size, rows)
+/// A table with space for so many rows.
+pub fn table(capacity: u64, rows: Vec<Row>) -> Part {
+    styled_table(TableStyle::Remarks, capacity, rows)
 }
 
 /// A table whose rows are named, and have their values in their notes.
-pub fn fields(rows: Vec<Cell>) -> Part {
-    Part { state: CellState::Now, ..table(rows.len() as u64, rows) }
+pub fn fields(rows: Vec<Row>) -> Part {
+    styled_table(TableStyle::Values, rows.len() as u64, rows)
 }
 
-/// A table whose cells stand side by side, each above its note.
-pub fn side_by_side(cells: Vec<Cell>) -> Part {
-    Part { state: CellState::Open, ..table(2, cells) }
-}
-
-/// Those who have answered, of so many that are needed.
-pub fn tally(name: &str, needed: u32, nodes: NodeSet) -> Part {
-    Part::of_nodes(PartKind::Tally, name, needed.into(), nodes)
-}
-
-/// A tally or a group in the colour of a period.
-pub fn coloured(mut part: Part, colour: u64) -> Part {
-    for member in &mut part.cells {
-        member.colour = colour;
-    }
-    part
+/// A table in any style.
+pub fn styled_table(style: TableStyle, capacity: u64, rows: Vec<Row>) -> Part {
+    Table { capacity, style, rows, ..Table::default() }.into()
 }
 
 /// The line of a tally while nothing is counted.
 pub fn no_tally() -> Part {
-    tally("", 0, NodeSet::default())
+    Tally::default().into()
 }
 
-/// A track of short steps.
-pub fn track(steps: &[(&str, CellState)]) -> Part {
-    let cells = steps.iter().map(|(text, state)| row(text, "", 0, *state)).collect();
-    Part::new(PartKind::Track, "", 0, cells)
+/// A step of a track.
+pub fn step(text: &str, note: &str, state: StepState) -> Step {
+    Step { text: text.to_owned(), note: note.to_owned(), state, ..Step::default() }
 }
 
-/// A wide track of steps with notes. It is done before the step `present`, which has the given state.
-pub fn banner(steps: &[(&str, &str)], present: usize, state: CellState) -> Part {
-    let cell = |(place, (text, note)): (usize, &(&str, &str))| match place.cmp(&present) {
-        std::cmp::Ordering::Less => row(text, note, 0, CellState::Settled),
-        std::cmp::Ordering::Equal => row(text, note, 0, state),
-        std::cmp::Ordering::Greater => row(text, note, 0, CellState::Missing),
-    };
-    Part::new(PartKind::Track, "", 0, steps.iter().enumerate().map(cell).collect())
+/// A track of steps without notes.
+pub fn track(steps: &[(&str, StepState)]) -> Part {
+    track_of(steps.iter().map(|(text, state)| step(text, "", *state)).collect())
 }
 
-/// A group at a tier or an index, which says whether it is a quorum.
-pub fn quorum(name: &str, at: u64, nodes: NodeSet, needed: u32, note: &str) -> Part {
-    let mut group = Part::of_nodes(PartKind::Group, name, at, nodes);
-    if nodes.len() < needed {
-        group.state = CellState::Open;
-    }
-    group.note.push_str(if nodes.len() < needed { "not a quorum yet" } else { note });
-    group
+/// A track of any steps.
+pub fn track_of(steps: Vec<Step>) -> Part {
+    Track { steps, ..Track::default() }.into()
+}
+
+/// A group that has its note once it is a quorum.
+pub fn quorum(name: &str, nodes: NodeSet, needed: u32, note: &str) -> Group {
+    let is_open = nodes.len() < needed;
+    let note = if is_open { "not a quorum yet" } else { note }.to_owned();
+    Group { is_open, note, ..Group::new(name, nodes) }
 }

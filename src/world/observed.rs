@@ -3,16 +3,16 @@
 use std::any::Any;
 
 use super::{Payload, World};
-use crate::model::figure::Figure;
 use crate::model::history::History;
 use crate::model::ids::{MessageId, NodeId, RuleSet, TimerId};
 use crate::model::lanes::LaneAdditions;
+use crate::model::picture::Picture;
 use crate::protocol::observation::{Observed, RecentSteps};
 use crate::protocol::{Fault, Opaque};
 
 impl World {
     /// The protocol's figure of these steps.
-    pub(crate) fn figure(&self, recent: RecentSteps<'_>) -> Figure {
+    pub(crate) fn figure(&self, recent: RecentSteps<'_>) -> Picture {
         self.machine.figure(recent)
     }
 

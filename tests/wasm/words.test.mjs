@@ -66,7 +66,7 @@ function answers(playground) {
   const last = playground.last();
   return [
     ["last", last],
-    ...["nodes", "checks", "meters", "figure"].map((method) => [method, playground[method]()]),
+    ...["nodes", "checks", "meters", "picture"].map((method) => [method, playground[method]()]),
     ["inspect", playground.inspect(last.touched ?? nodes - 1)],
     ...ids.map((id) => ["label", playground.label(id)]),
   ];

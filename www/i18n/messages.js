@@ -25,8 +25,23 @@ const VIEW = [
   "logs.cells.text",
 ];
 const CELL = ["text", "note"];
-const PART = ["name", "note", "cells.text", "cells.note"];
 const within = (/** @type {string} */ name, /** @type {string[]} */ paths) => paths.map((path) => `${name}.${path}`);
+const MATRIX_ROW = ["heading.texts", "heading.notes", "cells.texts", "cells.notes"];
+const PART = [
+  "name",
+  "note",
+  "title",
+  "summary",
+  "legendBefore",
+  "legendAfter",
+  "rootLabel",
+  "levels",
+  "overlap.title",
+  "columns.texts",
+  "ticks.former.text",
+  ...["rows", "entries", "steps", "timers", "marks", "members", "journeys"].flatMap((name) => within(name, CELL)),
+  ...["rows", "truth"].flatMap((name) => within(name, MATRIX_ROW)),
+];
 
 /**
  * The parts of a playground's answers that are for people: by method, the ways to the words. What clients wrote and
@@ -53,13 +68,13 @@ export const FOR_PEOPLE = {
   formulas: ["text", "filled", "meaning", "quorums.name"],
   meters: ["name"],
   nodes: ["timers.name", ...within("view", VIEW), "card.activity", "card.cells.text"],
-  figure: [
+  picture: [
     "tiers",
     "summary",
     "tiles.status",
-    "tiles.chip",
-    "tiles.longChip",
-    "arrows.text",
+    "tiles.chip.texts",
+    "traces.label.texts",
+    "messages.label.texts",
     ...within("tiles.parts", PART),
     ...within("parts", PART),
   ],
@@ -115,6 +130,9 @@ const FIELD = "{0} {1}";
 const FIELDS = " · ";
 /** Between the members of a list. */
 const LIST = ", ";
+
+/** Between the pieces of a text, in both languages. A shorter form of the text may be one piece. */
+const PIECES = / · |: |：/;
 
 const CHINESE_FIRST = /^\p{Script=Han}/u;
 const CHINESE_LAST = /\p{Script=Han}$/u;
@@ -250,12 +268,48 @@ export class Translator {
         })),
       };
     }
+    if (method === "picture") this.#shortenings(answer);
     if (method === "last" && answer.refused) answer.refused = this.phrase(answer.said ?? answer.refused);
     if (method === "checks") {
       for (const { violated } of answer) if (violated) violated.why = this.phrase(violated.said);
     }
     for (const path of FOR_PEOPLE[method] ?? []) answer = this.#along(answer, path === "" ? [] : path.split("."));
     return answer;
+  }
+
+  /**
+   * Translates the shorter forms in a picture, while their full texts are still in English.
+   * @param {import("../../src/page/picture.js").Picture} picture which is changed
+   */
+  #shortenings({ tiles, parts, traces, messages }) {
+    const all = [...parts, ...tiles.flatMap((tile) => tile.parts)];
+    const entries = all.flatMap((part) => (part.kind === "log" ? part.entries : []));
+    for (const item of [...entries, ...messages])
+      item.shorter = item.shorter.map((text) => this.#shortened(item.text, text));
+    for (const entry of entries) entry.noteLines = entry.noteLines.map((line) => this.#shortened(entry.note, line));
+    for (const row of all.flatMap((part) => (part.kind === "table" ? part.rows : []))) {
+      row.shorter = row.shorter.map(({ text, note }) => ({
+        text: this.#shortened(row.text, text),
+        note: this.#shortened(row.note, note),
+      }));
+    }
+    const beliefs = all.flatMap((part) => (part.kind === "matrix" ? part.rows.flatMap((row) => row.cells) : []));
+    for (const label of [...beliefs, ...traces.map((trace) => trace.label)]) {
+      label.texts = label.texts.map((text, index) => (index === 0 ? text : this.#shortened(label.texts[0], text)));
+    }
+  }
+
+  /**
+   * Translates a shorter form, which has no template of its own. A piece of the full text becomes the same piece of
+   * the translation, and an English abbreviation becomes the whole translation.
+   * @param {string} full
+   * @param {string} short
+   */
+  #shortened(full, short) {
+    const translation = this.say(full);
+    if (translation.includes(short) || !/[a-z]{2}/i.test(short)) return short;
+    const [english, chinese] = [full, translation].map((text) => text.split(PIECES));
+    return (english.length === chinese.length && chinese[english.indexOf(short)]) || translation;
   }
 
   /**

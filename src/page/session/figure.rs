@@ -1,14 +1,23 @@
 //! The protocol's figure at the present step, and the recent worlds that it is made from.
 
+mod callouts;
+mod shorter;
+mod tiles;
+mod traffic;
+
+use super::ACTION_WORK_MAX;
 use super::opening::SLICE_WORK;
+use super::stage::CARDS_MAX;
 use super::{Session, TextProblem};
 use crate::model::action::ActionKind;
 use crate::model::figure::{Arrangement, Figure, TILED_NODES_MAX};
 use crate::model::ids::NodeId;
+use crate::model::picture::Picture;
 use crate::protocol::observation::{Observed, RecentSteps};
 use crate::scenario::{Pace, Scenario, Step};
 use crate::timeline::BranchId;
 use crate::world::World;
+use stdx::meter::Meter;
 use stdx::worded;
 
 /// How many steps a figure can look back.
@@ -21,6 +30,13 @@ pub(super) struct RecentWorlds {
     branch: BranchId,
     worlds: Vec<World>,
     keys: u64,
+}
+
+/// Work that the pictures of successive steps share.
+#[derive(Default)]
+pub(super) struct PictureCache {
+    defaults: Vec<tiles::TileDefaults>,
+    at_note: Option<callouts::Snapshot>,
 }
 
 impl Session {
@@ -51,8 +67,29 @@ impl Session {
         None
     }
 
-    /// The figure of the present step. It does not depend on the way there.
+    /// The released figure of the present step.
     pub(crate) fn figure(&mut self) -> Figure {
+        Figure::of(self.described_picture())
+    }
+
+    /// The picture of the present step, ready for layout.
+    pub(crate) fn picture(&mut self) -> Picture {
+        let (mut picture, world) = (self.described_picture(), self.timeline.world());
+        if picture.tiles.is_empty() {
+            picture.arrangement = Arrangement::Circle;
+        }
+        if world.config().nodes <= CARDS_MAX {
+            let _meter = Meter::start(ACTION_WORK_MAX);
+            tiles::resolve(&mut picture, world, &mut self.picture_cache.defaults);
+            tiles::complete_parts(&mut picture);
+            traffic::complete(&mut picture, world);
+        }
+        self.add_callouts(&mut picture);
+        picture
+    }
+
+    /// The protocol's description of the present step. It does not depend on the steps shown before.
+    pub(super) fn described_picture(&mut self) -> Picture {
         let mut figure = self.figure_of_protocol();
         let has_loop = self.timeline.loop_of(self.timeline.cursor().branch).is_some();
         figure.is_design |= has_loop
@@ -71,7 +108,7 @@ impl Session {
         recent.map_or(&[], |recent| &recent.worlds)
     }
 
-    fn figure_of_protocol(&mut self) -> Figure {
+    fn figure_of_protocol(&mut self) -> Picture {
         let (timeline, cursor) = (&self.timeline, self.timeline.cursor());
         let world = timeline.world();
         let is_manual = timeline.scenario().pace == Pace::ByHand;
@@ -102,8 +139,8 @@ impl Session {
             steps.push(world);
         }
         let mut figure = world.figure(RecentSteps { steps: &steps, keys: recent.keys, is_manual });
-        for node in (0..world.config().nodes).filter(|node| world.is_liar(NodeId(*node))) {
-            figure.byzantine.push(node);
+        for tile in &mut figure.tiles {
+            tile.is_byzantine = world.is_liar(NodeId(tile.node));
         }
         figure
     }

@@ -64,13 +64,14 @@ pub struct Session {
     leaders: Option<leaders::LeaderScan>,
     opening: opening::Opening,
     recent: Option<figure::RecentWorlds>,
+    picture_cache: figure::PictureCache,
     #[cfg(any(test, target_arch = "wasm32"))]
     pub(super) space_time: super::space_time::Cache,
 }
 
 impl Session {
     fn of(timeline: Timeline) -> Self {
-        let (annotations, opening) = Default::default();
+        let (annotations, opening, picture_cache) = Default::default();
         Session {
             timeline,
             divergence: None,
@@ -78,6 +79,7 @@ impl Session {
             leaders: None,
             opening,
             recent: None,
+            picture_cache,
             #[cfg(any(test, target_arch = "wasm32"))]
             space_time: super::space_time::Cache::default(),
         }

@@ -6,7 +6,7 @@ use crate::model::card::Card;
 use crate::model::ids::NodeId;
 
 /// With more nodes than this a card is a dot, which shows the newest of what it holds.
-const CARDS_MAX: u16 = 24;
+pub(super) const CARDS_MAX: u16 = 24;
 
 impl Session {
     /// A node's card.

@@ -49,7 +49,8 @@ impl Session {
         let (id, at_ms) = (NodeId(node), self.timeline.moment_ms());
         let refusal = |why| SessionError::new("refused", "no-edit", why);
         let closed = || refusal(worded!("{0} cannot be edited now", id));
-        let old = self.figure().tiles.get(id.index()).and_then(|tile| tile.editor.clone());
+        let old =
+            self.described_picture().tiles.get(id.index()).and_then(|tile| tile.editor.clone());
         let requests = requests(&old.ok_or_else(closed)?, text, caret);
         if requests.len() > EDIT_CHARS_MAX {
             return Err(refusal(worded!(

@@ -1,11 +1,16 @@
 //! ABD's figure: lanes with the two rounds of each operation, and cards with the registers and their tags.
 
 use super::rules::{self, Quorum};
+use super::state::{Disk, Node};
 use super::{Abd, Phase};
-use crate::model::figure::{Arrangement, Cell, CellState, Figure};
+use crate::model::card::Card;
+use crate::model::figure::{Cell, CellState};
 use crate::model::ids::{NodeId, NodeSet};
+use crate::model::initial_data::Owner;
 use crate::model::lanes::{LaneAdditions, LaneMark, LaneMarkKind};
 use crate::model::operation::Text;
+use crate::model::picture::{Arrangement, Picture, Row};
+use crate::model::view::LogCell;
 use crate::protocol::observation::Observation;
 use crate::protocols::copies::{self, Round};
 use crate::protocols::parts;
@@ -13,20 +18,19 @@ use stdx::worded;
 
 type Seen<'a> = Observation<'a, Abd>;
 
-pub fn figure(seen: &Seen<'_>) -> Figure {
+pub fn figure(seen: &Seen<'_>) -> Picture {
     let size = seen.keys().max(1);
     let mut on_disks = seen.ids().flat_map(|id| seen.disk(id).registers.keys());
     let keys = copies::shown_keys(seen.history(), &mut on_disks, size);
     let keys: Vec<_> = keys.iter().map(|key| (key, latest(seen, key))).collect();
-    let (rounds, mut figure) =
-        (rounds(seen), Figure { arrangement: Arrangement::Lanes, ..Figure::default() });
+    let (rounds, mut figure) = (rounds(seen), Picture::new(Arrangement::Lanes));
     for id in seen.ids() {
         let rows = keys.iter().map(|(key, latest)| copy(seen, id, key, *latest)).collect();
         figure.tiles.push(copies::replica(id, "replica", parts::table(size, rows), &rounds));
     }
     for id in in_both_quorums(&rounds).unwrap_or_default().iter() {
         let tile = &mut figure.tiles[id.index()];
-        (tile.status, tile.colour) = (Some("in both quorums".to_owned()), 3);
+        (tile.activity, tile.colour) = (Some("in both quorums".to_owned()), 3);
     }
     figure.summary = match keys.iter().find(|(_, nodes)| !nodes.is_empty()) {
         Some((key, nodes)) => {
@@ -94,7 +98,7 @@ fn in_both_quorums(rounds: &[Round<'_>]) -> Option<NodeSet> {
     Some(read.answered_by.intersection(write.answered_by))
 }
 
-fn copy(seen: &Seen<'_>, id: NodeId, key: &Text, latest: NodeSet) -> Cell {
+fn copy(seen: &Seen<'_>, id: NodeId, key: &Text, latest: NodeSet) -> Row {
     let Some(own) = seen.disk(id).registers.get(key) else {
         return copies::no_copy(key, !latest.is_empty());
     };
@@ -122,6 +126,7 @@ fn open<'a>(seen: &Seen<'a>, id: NodeId) -> Vec<Round<'a>> {
             answered_by,
             needed,
             is_open: true,
+            is_forgotten: false,
         });
     }
     rounds
@@ -155,6 +160,7 @@ fn rounds<'a>(seen: &Seen<'a>) -> Vec<Round<'a>> {
                     answered_by,
                     needed,
                     is_open: false,
+                    is_forgotten: seen.has_crashed_since(id, &after),
                 });
             }
         }
@@ -162,8 +168,32 @@ fn rounds<'a>(seen: &Seen<'a>) -> Vec<Round<'a>> {
             if let Some((from, _)) = after.received(id) {
                 round.answered_by.insert(from);
             }
-            rounds.push(Round { is_open: false, ..round });
+            rounds.push(Round {
+                is_open: false,
+                is_forgotten: seen.has_crashed_since(id, &after),
+                ..round
+            });
         }
     }
     rounds
+}
+
+/// The card of a running node, or of the disk that a crashed one has left.
+pub fn card(owner: &Owner<'_>, disk: &Disk, node: Option<&Node>) -> Card {
+    let registers = (1..).zip(&disk.registers).map(|(index, (key, version))| LogCell {
+        index,
+        period: version.tag.counter,
+        text: format!("{key}={}", version.value),
+        committed: false,
+    });
+    let card = match node.map(|node| node.operations.first()) {
+        None => Card::default(),
+        Some(None) => Card::of("keeps a copy"),
+        Some(Some(open)) => {
+            let verb = if open.request.operation.is_read() { "reads" } else { "writes" };
+            let activity = worded!("{0} {1}", verb, open.request.operation.key());
+            Card::counting(activity, open.heard.len(), u32::from(owner.nodes) / 2 + 1)
+        }
+    };
+    card.with_data(registers.collect())
 }

@@ -52,6 +52,16 @@ pub const KINDS: &[MessageKind] = &[
 ];
 
 impl Message {
+    /// The counter of the version that the message carries.
+    pub(super) fn period(&self) -> u64 {
+        match self {
+            Message::QueryReply { version: Some(version), .. } | Message::Store { version, .. } => {
+                version.tag.counter
+            }
+            _ => 0,
+        }
+    }
+
     /// An index into [`KINDS`].
     pub fn kind(&self) -> u8 {
         match self {

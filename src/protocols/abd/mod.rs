@@ -44,7 +44,6 @@
 //! JACM 42(1), 1995 ("ABD"); Lynch and Shvartsman, *Robust Emulation of Shared Memory Using
 //! Dynamic Quorum-Acknowledged Broadcasts*, FTCS 1997 ("LS"), for many writers and for quorums.
 
-mod card;
 mod coordinator;
 mod figure;
 mod invariants;
@@ -59,11 +58,11 @@ pub use message::Message;
 pub use state::{Disk, Known, Node, Operation, Phase, Put, Round, Tag, Version};
 
 use crate::model::card::Card;
-use crate::model::figure::Figure;
 use crate::model::ids::{NodeId, RuleSet, TimerId};
 use crate::model::initial_data::{Owner, Remembered};
 use crate::model::lanes::LaneAdditions;
 use crate::model::operation::{self, GET, PUT, Text};
+use crate::model::picture::Picture;
 use crate::model::view::{Formula, MessageLabel, NodeView};
 use crate::protocol::observation::Observation;
 use crate::protocol::symmetry::Symmetry;
@@ -232,10 +231,10 @@ impl Protocol for Abd {
     }
 
     fn card(&self, owner: &Owner<'_>, disk: &Disk, node: Option<&Node>) -> Card {
-        card::card(owner, disk, node)
+        figure::card(owner, disk, node)
     }
 
-    fn figure(&self, seen: &Observation<'_, Self>) -> Figure {
+    fn figure(&self, seen: &Observation<'_, Self>) -> Picture {
         super::arrows::with_all(figure::figure(seen), seen)
     }
 
@@ -248,7 +247,7 @@ impl Protocol for Abd {
     }
 
     fn period_of(&self, message: &Message) -> u64 {
-        card::period_of(message)
+        message.period()
     }
 
     fn label(&self, message: &Message) -> MessageLabel {

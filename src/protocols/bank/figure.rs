@@ -1,10 +1,11 @@
 //! What the figures of the commit protocols share: a participant's tile, and the state of a transaction.
 
 use super::{Record, Shard, State, Tx};
-use crate::model::figure::{Cell, CellState, Part, Tile};
+use crate::model::card::Card;
 use crate::model::history::History;
 use crate::model::ids::{NodeId, NodeSet};
 use crate::model::operation::{Operation, Text};
+use crate::model::picture::{CellState, Outcome, Part, Row, Tile, Trace, TraceKind};
 use crate::protocols::arrows;
 use crate::protocols::parts::{self, row};
 use stdx::worded;
@@ -25,7 +26,7 @@ pub fn tile(id: NodeId, tx: Option<Tx>, status: &str, parts: Vec<Part>) -> Tile 
     let tier = if id == super::COORDINATOR { COORDINATOR_TIER } else { PARTICIPANTS_TIER };
     let mut tile = parts::tile(id, tier, status, parts);
     if let Some(tx) = tx {
-        (tile.chip, tile.colour) = (Some(tx.to_string()), tx.0.into());
+        tile.set_chip(tx.to_string(), tx.0.into());
     }
     tile
 }
@@ -46,9 +47,24 @@ pub fn in_words(operation: &Operation) -> String {
     }
 }
 
-/// A shard's accounts, the locked ones last. A scenario with many `keys` gets room for two.
+/// How a transaction in this state has ended.
+pub fn outcome(state: State) -> Option<Outcome> {
+    match state {
+        State::Committed => Some(Outcome::Success),
+        State::Aborted => Some(Outcome::Failure),
+        _ => None,
+    }
+}
+
+/// The table of a shard's accounts. A scenario with many `keys` gets space for two.
 pub fn accounts(shard: &Shard, keys: u64) -> Part {
-    let account = |name: &Text| -> Cell {
+    let rows = account_rows(shard);
+    parts::table(if keys > 2 || rows.len() > 1 { 2 } else { 1 }, rows)
+}
+
+/// A shard's accounts, the locked ones last.
+pub fn account_rows(shard: &Shard) -> Vec<Row> {
+    let account = |name: &Text| -> Row {
         let text = shard
             .accounts
             .get(name)
@@ -61,11 +77,11 @@ pub fn accounts(shard: &Shard, keys: u64) -> Part {
     let free = shard.accounts.keys().filter(|name| shard.lock_on(name).is_none());
     let locks = shard.undecided().filter(|(_, record)| !record.early);
     let locked = locks.flat_map(|(_, record)| &record.writes).map(|write| &write.account);
-    let mut rows: Vec<Cell> = free.chain(locked).map(account).collect();
+    let mut rows: Vec<Row> = free.chain(locked).map(account).collect();
     if rows.is_empty() {
         rows.push(row("no account", "", 0, CellState::Missing));
     }
-    parts::table(if keys > 2 || rows.len() > 1 { 2 } else { 1 }, rows)
+    rows
 }
 
 /// A participant's status: who waits for its locks.
@@ -78,8 +94,8 @@ pub fn status(reads: Option<&super::Reads>) -> &'static str {
 }
 
 /// The arrows of the clients whose reads wait for a lock at a node.
-pub fn blocked(history: &History, id: NodeId, reads: &super::Reads) -> Vec<Cell> {
-    let arrow = |request| arrows::held(history, request, id, "blocked", CellState::Bad);
+pub fn blocked(history: &History, id: NodeId, reads: &super::Reads) -> Vec<Trace> {
+    let arrow = |request| arrows::held(history, request, id, "blocked", TraceKind::Blocked);
     reads.waiting.iter().filter_map(arrow).collect()
 }
 
@@ -111,4 +127,21 @@ pub fn summary(shards: &[&Shard]) -> String {
         (_, false, _) => worded!("{0} is aborted at {1}.", tx, aborted),
         _ => worded!("No participant has a record of {0}.", tx),
     }
+}
+
+/// A shard's activity: its first open transaction, and how far that is.
+pub fn activity(shard: &Shard) -> Card {
+    match shard.undecided().next() {
+        Some((tx, record)) if record.state == State::Prepared => {
+            Card::of(worded!("voted yes on {0}", tx))
+        }
+        Some((tx, record)) => Card::of(worded!("{0} {1}", tx, record.state.word())),
+        None => Card::of("keeps accounts"),
+    }
+}
+
+/// The outcome that a coordinator knows, which another node may have decided.
+pub fn coordinator_activity(shard: &Shard) -> Card {
+    let state = shown(shard).map(|(_, record)| record.state);
+    Card::of(state.filter(|state| state.is_decided()).map_or("coordinates", State::word))
 }

@@ -25,7 +25,7 @@ mod view;
 pub use desk::{Reads, Register, place_of, reply_all};
 pub use invariants::{Ghost, INVARIANTS};
 pub use shard::{Record, Refusal, Shard, State, Vote, Write};
-pub use view::{activity, cells, coordinator_activity, disk_view, fact, tx_list, whole_log};
+pub use view::{cells, disk_view, fact, tx_list, whole_log};
 
 use std::fmt;
 

@@ -1,7 +1,6 @@
 //! The view of a shard for a person.
 
 use super::{Register, Shard, State, Tx};
-use crate::model::card::Card;
 use crate::model::view::{Field, LOG_CELLS_MAX, LogCell, LogView, NodeView, WholeLog};
 use stdx::worded;
 
@@ -49,23 +48,6 @@ pub fn cells(shard: &Shard) -> Vec<LogCell> {
         .collect();
     cells.reverse();
     cells
-}
-
-/// A shard's activity: its first open transaction, and how far that is.
-pub fn activity(shard: &Shard) -> Card {
-    match shard.undecided().next() {
-        Some((tx, record)) if record.state == State::Prepared => {
-            Card::of(worded!("voted yes on {0}", tx))
-        }
-        Some((tx, record)) => Card::of(worded!("{0} {1}", tx, record.state.word())),
-        None => Card::of("keeps accounts"),
-    }
-}
-
-/// The outcome that a coordinator knows, which another node may have decided.
-pub fn coordinator_activity(shard: &Shard) -> Card {
-    let state = super::figure::shown(shard).map(|(_, record)| record.state);
-    Card::of(state.filter(|state| state.is_decided()).map_or("coordinates", State::word))
 }
 
 /// The balances, then the locks.

@@ -2,10 +2,15 @@
 
 use std::cmp::Ordering;
 
+use super::state::{Disk, Node};
 use super::{Gossip, Version, rules};
-use crate::model::figure::{Arrangement, Cell, CellState, Figure, Part, PartKind};
+use crate::model::card::Card;
 use crate::model::ids::{NodeId, NodeSet};
 use crate::model::operation::Text;
+use crate::model::picture::{
+    Arrangement, Edge, Part, Picture, Row, StepState, Trace, TraceKind, Tree,
+};
+use crate::model::view::LogCell;
 use crate::protocol::observation::Observation;
 use crate::protocols::{arrows, copies, parts};
 use stdx::worded;
@@ -17,8 +22,8 @@ const ROUNDS_SHOWN: u64 = 3;
 /// From this many nodes on, a tree of who told whom says more than their cards.
 const TREE_FROM: usize = 7;
 
-pub fn figure(seen: &Seen<'_>) -> Figure {
-    let (mut figure, current) = (Figure::default(), up_to_date(seen));
+pub fn figure(seen: &Seen<'_>) -> Picture {
+    let (mut figure, current) = (Picture::default(), up_to_date(seen));
     figure.summary = worded!("Up to date: {0} of {1} nodes.", current.len(), seen.node_count());
     if seen.is_large() {
         return figure;
@@ -28,23 +33,23 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
     for id in seen.ids() {
         let standing = if current.contains(id) { "up to date" } else { "behind" };
         let (status, told) = news(seen, id, &keys).unwrap_or_else(|| (standing.to_owned(), None));
-        figure.arrows.extend(told);
+        figure.traces.extend(told);
         let rows = keys.iter().map(|key| copy(seen, id, key)).collect();
         let mut tile = parts::tile(id, 0, &status, vec![parts::table(size, rows)]);
         if let Some(rumor) = seen.node(id).and_then(|node| node.hot.values().next()) {
-            (tile.chip, tile.colour) = (Some("infective".to_owned()), rumor.stamp.time);
+            tile.set_chip("infective".to_owned(), rumor.stamp.time);
         }
         figure.tiles.push(tile);
     }
     // With several keys, the cards need the track's room.
     match round(seen).filter(|_| size == 1) {
         Some(_) if figure.tiles.len() >= TREE_FROM => {
-            (figure.arrangement, figure.parts) = (Arrangement::Panel, tree(seen));
+            (figure.arrangement, figure.parts) = (Arrangement::Panel, vec![tree(seen).into()]);
         }
         Some(present) => figure.parts.push(spread(seen, present)),
         None => {}
     }
-    figure.bystanders = seen.quiet_clients(|record| !record.operation.is_read());
+    figure.add_bystanders(seen.quiet_clients(|record| !record.operation.is_read()));
     figure
 }
 
@@ -56,26 +61,26 @@ fn round(seen: &Seen<'_>) -> Option<u64> {
 
 /// How many nodes were up to date at the end of the last rounds, and are so in the present one.
 fn spread(seen: &Seen<'_>, present: u64) -> Part {
-    let cell = |number: u64| {
+    let step = |number: u64| {
         let (note, state) = match number.cmp(&present) {
-            Ordering::Less => ("were up to date at its end", CellState::Settled),
-            Ordering::Equal => ("are up to date", CellState::Now),
-            Ordering::Greater => ("", CellState::Missing),
+            Ordering::Less => ("were up to date at its end", StepState::Done),
+            Ordering::Equal => ("are up to date", StepState::Current),
+            Ordering::Greater => ("", StepState::Pending),
         };
         let end = seen.backwards().find(|past| round(past) <= Some(number));
         let Some(end) = end.filter(|_| number <= present) else {
-            return parts::row(&worded!("round {0}", number), "", 0, state);
+            return parts::step(&worded!("round {0}", number), "", state);
         };
         let text =
             worded!("round {0}: {1} of {2}", number, up_to_date(&end).len(), seen.node_count());
-        parts::row(&text, note, 0, state)
+        parts::step(&text, note, state)
     };
     let first = present.saturating_sub(ROUNDS_SHOWN) + 1;
-    Part::new(PartKind::Track, "", 0, (first..first + ROUNDS_SHOWN).map(cell).collect())
+    parts::track_of((first..first + ROUNDS_SHOWN).map(step).collect())
 }
 
-/// The headings and the arcs of the newest version's tree, with a level for each round in which it spread.
-fn tree(seen: &Seen<'_>) -> Vec<Part> {
+/// The newest version's tree, with a level for each round in which it spread.
+fn tree(seen: &Seen<'_>) -> Tree {
     // Holders whose message is not among the recent steps are roots, in round zero.
     let (mut holders, mut title) = (Vec::new(), String::new());
     if let Some(key) = stored_keys(seen).next() {
@@ -91,17 +96,17 @@ fn tree(seen: &Seen<'_>) -> Vec<Part> {
             title = copy(seen, id, key).text;
         }
     }
-    let (mut headings, mut arcs, mut next) = (Vec::new(), Vec::new(), Some(0));
+    let (mut levels, mut edges, mut next) = (Vec::new(), Vec::new(), Some(0));
     while let Some(number) = next {
-        let colour = headings.len() as u64 + 1;
+        let level = levels.len() as u64 + 1;
         for (_, from, id) in holders.iter().filter(|it| it.0 == number) {
-            arcs.push(Cell { at: from.0.into(), to: id.0.into(), colour, ..Cell::default() });
+            edges.push(Edge { from: from.0, to: id.0, level });
         }
         let text = if number == 0 { title.clone() } else { worded!("round {0}", number) };
-        headings.push(Cell::entry(colour, text, colour, CellState::Settled));
+        levels.push(text);
         next = holders.iter().map(|it| it.0).filter(|later| *later > number).min();
     }
-    vec![Part::new(PartKind::Log, "", 0, headings), Part::new(PartKind::Arcs, "source", 0, arcs)]
+    Tree { root_label: "source".to_owned(), levels, edges, ..Tree::default() }
 }
 
 fn stored_keys<'a>(seen: &Seen<'a>) -> impl Iterator<Item = &'a Text> {
@@ -136,7 +141,7 @@ fn has(seen: &Seen<'_>, id: NodeId, key: &Text, newest: Option<&Version>) -> boo
     }
 }
 
-fn copy(seen: &Seen<'_>, id: NodeId, key: &Text) -> Cell {
+fn copy(seen: &Seen<'_>, id: NodeId, key: &Text) -> Row {
     let is_stale = !has_newest(seen, id, key);
     let Some(own) = seen.disk(id).items.get(key) else { return copies::no_copy(key, is_stale) };
     let value = own.value().map(|value| &**value);
@@ -146,7 +151,7 @@ fn copy(seen: &Seen<'_>, id: NodeId, key: &Text) -> Cell {
 }
 
 /// Where the copy came from that a node took last; and the trace of its message, while it is the newest.
-fn news(seen: &Seen<'_>, id: NodeId, keys: &[&Text]) -> Option<(String, Option<Cell>)> {
+fn news(seen: &Seen<'_>, id: NodeId, keys: &[&Text]) -> Option<(String, Option<Trace>)> {
     seen.changes().filter(|(.., changed)| *changed == id).find_map(|(before, after, _)| {
         let (key, version) = keys.iter().find_map(|key| {
             let own = seen.disk(id).items.get(*key)?;
@@ -159,7 +164,7 @@ fn news(seen: &Seen<'_>, id: NodeId, keys: &[&Text]) -> Option<(String, Option<C
                     Some(number) => worded!("round {0}", number),
                     None => format!("{key}={}", value.map_or("∅", |value| value)),
                 };
-                let told = arrows::trace(from, id, message.kind(), &text, CellState::Now);
+                let told = arrows::trace(from, id, message.kind(), &text, TraceKind::Current);
                 Some((
                     worded!("got {0} from {1}", key, from),
                     has_newest(seen, id, key).then_some(told),
@@ -170,4 +175,20 @@ fn news(seen: &Seen<'_>, id: NodeId, keys: &[&Text]) -> Option<(String, Option<C
             (None, None) => Some((worded!("deleted {0}", key), None)),
         }
     })
+}
+
+/// The card of a running node, or of the disk that a crashed one has left.
+pub fn card(disk: &Disk, node: Option<&Node>) -> Card {
+    let items = (1..).zip(&disk.items).map(|(index, (key, version))| LogCell {
+        index,
+        period: version.stamp.time,
+        text: format!("{key}={}", version.value().map_or("∅", |value| value)),
+        committed: false,
+    });
+    let card = match node {
+        None => Card::default(),
+        Some(node) if node.hot.is_empty() => Card::of("listens"),
+        Some(_) => Card::of("spreads news"),
+    };
+    card.with_data(items.collect())
 }

@@ -57,6 +57,16 @@ pub const KINDS: &[MessageKind] = &[
 const LABEL_ITEMS_MAX: usize = 1;
 
 impl Message {
+    /// The time of the newest version that the message carries.
+    pub(super) fn period(&self) -> u64 {
+        match self {
+            Message::Items { items, .. } | Message::Rumor { items } => {
+                items.values().map(|version| version.stamp.time).max().unwrap_or(0)
+            }
+            _ => 0,
+        }
+    }
+
     /// An index into [`KINDS`].
     pub fn kind(&self) -> u8 {
         match self {

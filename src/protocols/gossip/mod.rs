@@ -39,7 +39,6 @@
 //! 2007 ("Dynamo"), §4.7, for hash trees; Lamport, *Time, Clocks, and the Ordering of Events in a
 //! Distributed System*, CACM 21(7), 1978.
 
-mod card;
 mod exchange;
 mod figure;
 mod invariants;
@@ -56,10 +55,10 @@ pub use message::Message;
 pub use state::{Content, Disk, Items, Node, Rumor, Stamp, Version, Written};
 
 use crate::model::card::Card;
-use crate::model::figure::Figure;
 use crate::model::ids::{NodeId, RuleSet, TimerId};
 use crate::model::initial_data::{Owner, Remembered};
 use crate::model::operation::{DELETE, GET, Operation, PUT, Text};
+use crate::model::picture::Picture;
 use crate::model::view::{Formula, MessageLabel, Meter, NodeView};
 use crate::protocol::observation::Observation;
 use crate::protocol::symmetry::Symmetry;
@@ -261,16 +260,16 @@ impl Protocol for Gossip {
     }
 
     fn card(&self, _owner: &Owner<'_>, disk: &Disk, node: Option<&Node>) -> Card {
-        card::card(disk, node)
+        figure::card(disk, node)
     }
 
-    fn figure(&self, seen: &Observation<'_, Self>) -> Figure {
+    fn figure(&self, seen: &Observation<'_, Self>) -> Picture {
         // Its own arrows say who told whom; exchanges that brought nothing new would hide them.
         super::arrows::with(figure::figure(seen), seen, |_| false)
     }
 
     fn period_of(&self, message: &Message) -> u64 {
-        card::period_of(message)
+        message.period()
     }
 
     fn label(&self, message: &Message) -> MessageLabel {

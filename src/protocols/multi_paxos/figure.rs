@@ -1,42 +1,47 @@
 //! The figure of Multi-Paxos: the slots of all nodes aligned. Each is decided by itself, so there are holes.
 
+use super::state::Disk;
 use super::{Command, MultiPaxos, Node, Role};
-use crate::model::figure::{Arrangement, Cell, CellState, Figure, Part, PartKind, Tile};
+use crate::model::card::Card;
 use crate::model::ids::{NodeId, NodeSet};
+use crate::model::picture::{
+    Arrangement, CellState, Entry, Group, Log, Mark, Part, Picture, Tally, Tile,
+};
 use crate::protocol::observation::Observation;
 use crate::protocols::parts::{self, LOG_CELLS_MAX};
 use stdx::worded;
 
 type Seen<'a> = Observation<'a, MultiPaxos>;
 
-pub fn figure(seen: &Seen<'_>) -> Figure {
-    let mut figure = Figure { arrangement: Arrangement::Rows, ..Figure::default() };
+pub fn figure(seen: &Seen<'_>) -> Picture {
+    let mut figure = Picture::new(Arrangement::Rows);
     for id in seen.ids() {
         let (disk, node) = (seen.disk(id), seen.node(id));
-        let last = disk.accepted.last().max(node.map_or(0, |node| node.decided.last()));
+        let last = last_slot(disk, node);
         let mut cells = Vec::new();
         for slot in last.saturating_sub(LOG_CELLS_MAX) + 1..=last {
             if is_filled_hole(seen, id, slot) {
-                cells.push(Cell::entry(slot, "hole".to_owned(), 0, CellState::Gone));
+                cells.push(Entry::new(slot, "hole".to_owned(), 0, CellState::Gone));
             }
             cells.push(cell(seen, id, slot));
         }
-        let log = Part::new(PartKind::Log, "slot", 0, cells);
+        let log = Log::new("slot", cells).into();
         let (status, promises) = match node.map(|node| (node, &node.role)) {
-            Some((node, Role::Candidate(own))) => {
-                ("phase 1: prepare", parts::tally("promises", node.quorums.phase_1, own.promised))
-            }
+            Some((node, Role::Candidate(own))) => (
+                "phase 1: prepare",
+                Tally::new("promises", node.quorums.phase_1, own.promised).into(),
+            ),
             Some((_, Role::Leader(_))) => ("leader, in phase 2", parts::no_tally()),
             _ => ("acceptor", parts::no_tally()),
         };
-        let tier = node.and_then(Node::own_ballot).is_some().into();
-        let status = Some(status.to_owned());
-        figure.tiles.push(Tile { tier, status, ..Tile::of(id, vec![promises, log]) });
+        let is_hub = node.and_then(Node::own_ballot).is_some();
+        let activity = Some(status.to_owned());
+        figure.tiles.push(Tile { is_hub, activity, ..Tile::of(id, vec![promises, log]) });
     }
     let running = || seen.ids().filter_map(|id| Some((id, seen.node(id)?)));
     let executed = running().map(|(_, node)| node.executed).max().unwrap_or(0);
     let mark = worded!("executed up to slot {0}", executed);
-    figure.parts.push(Part::mark(&mark, executed, &["dashed: not known to be chosen"]));
+    figure.parts.push(Mark::new(mark, executed, &["dashed: not known to be chosen"]).into());
     let highest = running()
         .filter_map(|(id, node)| Some((id, node, node.own_ballot()?)))
         .max_by_key(|it| it.2);
@@ -48,7 +53,7 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
         Some((id, _, ballot)) => worded!("{0} asks for promises for ballot {1}.", id, ballot),
     };
     figure.parts.extend(highest.and_then(|(_, node, _)| acceptors(seen, node)));
-    figure.bystanders = seen.quiet_clients(|record| !record.operation.is_read());
+    figure.add_bystanders(seen.quiet_clients(|record| !record.operation.is_read()));
     figure
 }
 
@@ -62,31 +67,45 @@ fn is_filled_hole(seen: &Seen<'_>, id: NodeId, slot: u64) -> bool {
         && seen.backwards().any(is_hole)
 }
 
-fn cell(seen: &Seen<'_>, id: NodeId, slot: u64) -> Cell {
-    let decided_at = |id| seen.node(id)?.decided.get(slot);
-    let (decided, accepted) = (decided_at(id), seen.disk(id).accepted.get(slot));
+fn last_slot(disk: &Disk, node: Option<&Node>) -> u64 {
+    disk.accepted.last().max(node.map_or(0, |node| node.decided.last()))
+}
+
+/// A slot as its node knows it, and the command in it.
+fn known_entry<'a>(
+    disk: &'a Disk,
+    node: Option<&'a Node>,
+    slot: u64,
+) -> (Entry, Option<&'a Command>) {
+    let (decided, accepted) =
+        (node.and_then(|node| node.decided.get(slot)), disk.accepted.get(slot));
     let Some(command) = decided.or(accepted.map(|own| &own.command)) else {
-        return Cell::entry(slot, "hole".to_owned(), 0, CellState::Missing);
-    };
-    let is_other = seen.ids().filter_map(decided_at).any(|other| other != command);
-    let state = match (decided, is_other) {
-        (Some(_), true) => CellState::Bad,
-        (Some(_), false) => CellState::Settled,
-        (None, true) => CellState::Conflict,
-        (None, false) => CellState::Open,
+        return (Entry::new(slot, "hole".to_owned(), 0, CellState::Missing), None);
     };
     let text = match &**command {
         Command::Request(request) => request.operation.brief(),
         Command::NoOp => command.to_string(),
     };
+    let state = if decided.is_some() { CellState::Settled } else { CellState::Open };
+    let mut entry = Entry::new(slot, text, 0, state);
     match accepted.filter(|own| own.command == *command) {
-        Some(own) if state == CellState::Conflict => {
-            let cell = Cell::entry(slot, text, own.ballot.number(), state);
-            Cell { note: "superseded".to_owned(), ..cell }
-        }
-        Some(own) => Cell::entry(slot, text, own.ballot.number(), state),
+        Some(own) => entry.colour = own.ballot.number(),
         // A decision carries no ballot.
-        None => Cell { note: "learned".to_owned(), ..Cell::entry(slot, text, 0, state) },
+        None => entry.note.push_str("learned"),
+    }
+    (entry, Some(command))
+}
+
+/// A slot, marked if some node has decided another command for it.
+fn cell(seen: &Seen<'_>, id: NodeId, slot: u64) -> Entry {
+    let (entry, command) = known_entry(seen.disk(id), seen.node(id), slot);
+    let mut decisions = seen.ids().filter_map(|id| seen.node(id)?.decided.get(slot));
+    match (entry.state, decisions.any(|other| Some(&**other) != command)) {
+        (CellState::Settled, true) => Entry { state: CellState::Bad, ..entry },
+        (CellState::Open, true) => {
+            Entry { state: CellState::Conflict, note: "superseded".to_owned(), ..entry }
+        }
+        _ => entry,
     }
 }
 
@@ -100,6 +119,25 @@ fn acceptors(seen: &Seen<'_>, node: &Node) -> Option<Part> {
     };
     let nodes: NodeSet = seen.ids().filter(has).collect();
     let name = worded!("accepted by {0} of {1}", nodes.len(), seen.node_count());
-    (!nodes.is_empty())
-        .then(|| parts::quorum(&name, *slot, nodes, node.quorums.phase_2, "a quorum: chosen"))
+    let group = parts::quorum(&name, nodes, node.quorums.phase_2, "a quorum: chosen");
+    (!nodes.is_empty()).then(|| Group { index: Some(*slot), ..group }.into())
+}
+
+/// The card of a running node, or of the disk that a crashed one has left.
+pub fn card(disk: &Disk, node: Option<&Node>) -> Card {
+    node.map_or_else(Card::default, activity)
+        .with_entries(last_slot(disk, node), &|slot| Some(known_entry(disk, node, slot).0))
+}
+
+fn activity(node: &Node) -> Card {
+    match &node.role {
+        Role::Replica => match node.leader {
+            Some(leader) => Card::of(worded!("follows {0}", leader)),
+            None => Card::of("waits for a leader"),
+        },
+        Role::Candidate(candidate) => {
+            Card::counting("wants to lead", candidate.promised.len(), node.quorums.phase_1)
+        }
+        Role::Leader(_) => Card::of("leads"),
+    }
 }

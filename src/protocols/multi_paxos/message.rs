@@ -80,6 +80,19 @@ pub const KINDS: &[MessageKind] = &[
 ];
 
 impl Message {
+    /// The ballot that the message is of.
+    pub(super) fn period(&self) -> u64 {
+        match self {
+            Message::Prepare { ballot, .. }
+            | Message::Promise { ballot, .. }
+            | Message::Accept { ballot, .. }
+            | Message::Accepted { ballot, .. }
+            | Message::Preempted { promised: ballot }
+            | Message::Heartbeat { ballot, .. } => ballot.number(),
+            Message::Decision { .. } | Message::CatchUp { .. } => 0,
+        }
+    }
+
     /// The message's place in [`KINDS`].
     pub fn kind(&self) -> u8 {
         match self {

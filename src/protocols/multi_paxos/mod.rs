@@ -37,7 +37,6 @@
 //! Malkhi and Spiegelman, *Flexible Paxos*, OPODIS 2016.
 
 mod acceptor;
-mod card;
 mod figure;
 mod invariants;
 mod leader;
@@ -56,10 +55,10 @@ pub use pvalue::{Ballot, Command, Pvalue, Slots};
 pub use state::{Candidate, Disk, Leader, Node, Proposal, Quorums, Role};
 
 use crate::model::card::Card;
-use crate::model::figure::Figure;
 use crate::model::ids::{ClientId, NodeId, RuleSet, TimerId};
 use crate::model::initial_data::{Owner, Remembered};
 use crate::model::operation::Operation;
+use crate::model::picture::Picture;
 use crate::model::view::{Formula, MessageLabel, NodeView, WholeLog};
 use crate::protocol::observation::Observation;
 use crate::protocol::tolerance::{FaultKind, Tolerance};
@@ -264,17 +263,17 @@ impl Protocol for MultiPaxos {
     }
 
     fn card(&self, _owner: &Owner<'_>, disk: &Disk, node: Option<&Node>) -> Card {
-        card::card(disk, node)
+        figure::card(disk, node)
     }
 
-    fn figure(&self, seen: &Observation<'_, Self>) -> Figure {
+    fn figure(&self, seen: &Observation<'_, Self>) -> Picture {
         super::arrows::with(figure::figure(seen), seen, |it| {
             !matches!(it, Message::Heartbeat { .. })
         })
     }
 
     fn period_of(&self, message: &Message) -> u64 {
-        card::period_of(message)
+        message.period()
     }
 
     fn label(&self, message: &Message) -> MessageLabel {

@@ -1,8 +1,12 @@
 //! Paxos's figure: proposers above, acceptors below, and the quorums of the two phases around the acceptors.
 
+use super::state::Disk;
 use super::{Attempt, Ballot, Message, Node, Paxos, Proposal, Sizes};
-use crate::model::figure::{CellState, Figure, Part, PartKind, Tile};
+use crate::model::card::Card;
 use crate::model::ids::{NodeId, NodeSet};
+use crate::model::initial_data::Owner;
+use crate::model::picture::{CellState, Group, Part, Picture, Tally, Tile};
+use crate::model::view::LogCell;
 use crate::protocol::observation::Observation;
 use crate::protocols::parts::{self, row};
 use stdx::worded;
@@ -14,7 +18,7 @@ const ACCEPTORS: u16 = 1;
 const DOWN: [u16; 2] = [PROPOSERS, ACCEPTORS];
 const UP: [u16; 2] = [ACCEPTORS, PROPOSERS];
 
-pub fn figure(seen: &Seen<'_>) -> Figure {
+pub fn figure(seen: &Seen<'_>) -> Picture {
     let sizes = Sizes::of(seen.node_count(), seen.settings());
     let has_learners = seen.node_count() > sizes.acceptors.max(sizes.proposers);
     let top = if has_learners { "Proposers, learners" } else { "Proposers" };
@@ -31,9 +35,10 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
     for id in sizes.acceptors().take(sizes.proposers.into()) {
         figure.tiles.push(acceptor(seen, id, &learned(seen.node(id), "")));
     }
-    add_quorums(&mut figure, seen, sizes);
-    figure.bystanders = seen.quiet_clients(|record| record.completion.is_none());
-    figure.parts.push(Part::new(PartKind::Group, "", ACCEPTORS.into(), Vec::new()));
+    let (groups, summary) = quorums(seen, sizes);
+    (figure.parts, figure.summary) = (groups.into_iter().map(Part::from).collect(), summary);
+    figure.add_bystanders(seen.quiet_clients(|record| record.completion.is_none()));
+    figure.has_groups = true;
     figure
 }
 
@@ -45,7 +50,7 @@ fn learned(node: Option<&Node>, otherwise: &str) -> String {
 fn proposer(seen: &Seen<'_>, id: NodeId, sizes: Sizes) -> Tile {
     let (node, ballot) = (seen.node(id), seen.disk(id).attempted);
     let status = match node.map(|node| &node.attempt) {
-        // Without a status it is drawn small: this node is at work as an acceptor only.
+        // This node is at work as an acceptor only.
         None | Some(Attempt::Idle) if ballot == Ballot::NONE && sizes.is_acceptor(id) => {
             String::new()
         }
@@ -55,33 +60,43 @@ fn proposer(seen: &Seen<'_>, id: NodeId, sizes: Sizes) -> Tile {
         Some(Attempt::Preparing { .. }) => "phase 1".to_owned(),
         Some(Attempt::Accepting { proposal }) => worded!("phase 2: “{0}”", proposal.value),
     };
-    let mut tile = parts::tile(id, PROPOSERS, &status, vec![parts::no_tally(), parts::no_tally()]);
+    let mut tile =
+        parts::tile(id, PROPOSERS, &status, tallies(seen, id, sizes).map(Part::from).into());
+    tile.is_unused = status.is_empty();
     if ballot != Ballot::NONE {
-        (tile.chip, tile.colour) = (Some(worded!("ballot {0}", ballot)), ballot.number());
-    }
-    let tally =
-        |name, needed, nodes| parts::coloured(parts::tally(name, needed, nodes), ballot.number());
-    if node.is_none_or(|node| node.ballot().is_some() || node.learned.is_some()) {
-        if let Some(nodes) = promises(seen, id, ballot) {
-            tile.parts[0] = tally("promises", sizes.phase_1, nodes);
-        }
-        let is_preparing =
-            node.is_some_and(|node| matches!(node.attempt, Attempt::Preparing { .. }));
-        if let Some(nodes) = acceptances(seen, id, ballot).filter(|_| !is_preparing) {
-            tile.parts[1] = tally("accepted", sizes.phase_2, nodes);
-        }
-        // Of a crashed proposer, only the phase in which it stopped matters.
-        if node.is_none() {
-            let phase = usize::from(tile.parts[1].size > 0);
-            let mut last = tile.parts.swap_remove(phase);
-            // One that had its quorum was done with that phase.
-            if (last.cells.len() as u64) < last.size {
-                last.name = worded!("in phase {0}", phase + 1);
-            }
-            tile.parts = vec![last, parts::no_tally()];
-        }
+        tile.set_chip(worded!("ballot {0}", ballot), ballot.number());
     }
     tile
+}
+
+/// A proposer's counts of both phases; of a crashed one, the phase in which it stopped.
+fn tallies(seen: &Seen<'_>, id: NodeId, sizes: Sizes) -> [Tally; 2] {
+    let (node, ballot) = (seen.node(id), seen.disk(id).attempted);
+    let has_attempted = |past: Seen<'_>| past.node(id).and_then(Node::ballot) == Some(ballot);
+    // A proposer that has restarted since its attempt knows nothing of the answers.
+    let is_over = |node: &Node| node.learned.is_none() || !seen.since_start(id).any(has_attempted);
+    if node.is_some_and(|node| node.ballot().is_none() && is_over(node)) {
+        return Default::default();
+    }
+    let tally = |name, needed, nodes: Option<NodeSet>| {
+        nodes.map_or_else(Tally::default, |nodes| Tally {
+            colour: ballot.number(),
+            ..Tally::new(name, needed, nodes)
+        })
+    };
+    let is_preparing = node.is_some_and(|node| matches!(node.attempt, Attempt::Preparing { .. }));
+    let first = tally("promises", sizes.phase_1, promises(seen, id, ballot));
+    let second =
+        tally("accepted", sizes.phase_2, acceptances(seen, id, ballot).filter(|_| !is_preparing));
+    if node.is_some() {
+        return [first, second];
+    }
+    let (phase, mut last) = if second.slots > 0 { (2, second) } else { (1, first) };
+    // A proposer that had its quorum was done with that phase.
+    if last.count < last.slots {
+        last.name = worded!("in phase {0}", phase);
+    }
+    [last, Tally::default()]
 }
 
 /// The promises that a proposer has counted. It forgets them with the one that completes the quorum.
@@ -123,39 +138,41 @@ fn acceptor(seen: &Seen<'_>, id: NodeId, status: &str) -> Tile {
             row("promised", &disk.promised.to_string(), disk.promised.number(), CellState::Settled);
     }
     if let Some(Proposal { ballot, value }) = &disk.accepted {
-        let is_chosen = seen.ghost().chosen().contains_key(value);
-        let state = if is_chosen { CellState::Settled } else { CellState::Open };
+        let is_learned = seen.node(id).is_some_and(|node| node.learned.as_ref() == Some(value));
+        let state = if is_learned { CellState::Settled } else { CellState::Open };
         rows[1] = row("accepted", &format!("{ballot}: {value}"), ballot.number(), state);
     }
     Tile { leads: Some(false), ..parts::tile(id, ACCEPTORS, status, vec![parts::fields(rows)]) }
 }
 
 /// The acceptors of what is chosen, or else of the highest proposal; and those that promised a higher ballot.
-fn add_quorums(figure: &mut Figure, seen: &Seen<'_>, sizes: Sizes) {
+/// The summary says what is chosen.
+fn quorums(seen: &Seen<'_>, sizes: Sizes) -> (Vec<Group>, String) {
     let (chosen, accepted) = (seen.ghost().chosen(), seen.ghost().accepted());
-    let group = |name: &str, ballot: Ballot, nodes, needed, note| -> Part {
-        parts::coloured(parts::quorum(name, ACCEPTORS.into(), nodes, needed, note), ballot.number())
+    let group = |name: &str, ballot: Ballot, nodes, needed, note| Group {
+        tier: ACCEPTORS,
+        colour: ballot.number(),
+        ..parts::quorum(name, nodes, needed, note)
     };
     let mut shown = Ballot::NONE;
-    figure.summary.push_str("No value is chosen yet.");
+    let (mut groups, mut summary) = (Vec::new(), "No value is chosen yet.".to_owned());
     for (Proposal { ballot, value }, nodes) in accepted {
-        if chosen.get(value) == Some(ballot) && figure.parts.len() < 2 {
+        if chosen.get(value) == Some(ballot) && groups.len() < 2 {
             let name = worded!("ballot {1} chose “{0}”", value, ballot);
-            figure.parts.push(group(&name, *ballot, *nodes, sizes.phase_2, "quorum of phase 2"));
-            figure.summary = worded!("“{0}” is chosen in ballot {1}.", value, ballot);
+            groups.push(group(&name, *ballot, *nodes, sizes.phase_2, "quorum of phase 2"));
+            summary = worded!("“{0}” is chosen in ballot {1}.", value, ballot);
             shown = *ballot;
         }
     }
-    if let [_, second] = &mut figure.parts[..] {
-        second.state = CellState::Bad;
-        figure.summary = "More than one value is chosen.".to_owned();
-        return;
+    if let [_, second] = &mut groups[..] {
+        second.is_bad = true;
+        return (groups, "More than one value is chosen.".to_owned());
     }
     if let Some((Proposal { ballot, value }, nodes)) =
         accepted.last_key_value().filter(|_| chosen.is_empty())
     {
         let name = worded!("accepted {0}: “{1}”", ballot, value);
-        figure.parts.push(group(&name, *ballot, *nodes, sizes.phase_2, "quorum of phase 2"));
+        groups.push(group(&name, *ballot, *nodes, sizes.phase_2, "quorum of phase 2"));
         shown = *ballot;
     }
     let promised = |id: NodeId| seen.disk(id).promised;
@@ -163,6 +180,41 @@ fn add_quorums(figure: &mut Figure, seen: &Seen<'_>, sizes: Sizes) {
     {
         let nodes = sizes.acceptors().filter(|id| promised(*id) == highest).collect();
         let name = worded!("promised ballot {0}", highest);
-        figure.parts.push(group(&name, highest, nodes, sizes.phase_1, "quorum of phase 1"));
+        groups.push(group(&name, highest, nodes, sizes.phase_1, "quorum of phase 1"));
+    }
+    (groups, summary)
+}
+
+/// The card of a running node, or of the disk that a crashed one has left.
+pub fn card(owner: &Owner<'_>, disk: &Disk, node: Option<&Node>) -> Card {
+    let learned = node.and_then(|node| node.learned.as_ref());
+    let accepted = disk.accepted.as_ref();
+    let value = learned.or(accepted.map(|it| &it.value));
+    let ballot = accepted.filter(|it| Some(&it.value) == value).map_or(0, |it| it.ballot.number());
+    let cell = |value: &crate::model::operation::Text| LogCell {
+        index: 1,
+        period: ballot,
+        text: value.to_string(),
+        committed: learned.is_some(),
+    };
+    let card = node.map_or_else(Card::default, |node| activity(owner, node));
+    card.with_data(value.map(cell).into_iter().collect())
+}
+
+fn activity(owner: &Owner<'_>, node: &Node) -> Card {
+    let sizes = Sizes::of(owner.nodes, owner.settings);
+    match &node.attempt {
+        Attempt::Waiting => Card::of("will try again"),
+        Attempt::Preparing { promised, .. } => {
+            Card::counting("asks for promises", promised.len(), sizes.phase_1)
+        }
+        Attempt::Accepting { proposal } => {
+            let accepted = node.heard.values().filter(|it| *it == proposal).count();
+            Card::counting(worded!("proposes {0}", proposal.value), accepted as u32, sizes.phase_2)
+        }
+        Attempt::Idle if node.learned.is_some() => Card::of("knows the choice"),
+        Attempt::Idle if node.disk.accepted.is_some() => Card::of("has accepted"),
+        Attempt::Idle if node.disk.promised.number() > 0 => Card::of("has promised"),
+        Attempt::Idle => Card::of("listens"),
     }
 }

@@ -56,6 +56,19 @@ pub const KINDS: &[MessageKind] = &[
 ];
 
 impl Message {
+    /// The ballot that the message is of.
+    pub(super) fn period(&self) -> u64 {
+        match self {
+            Message::Prepare { ballot }
+            | Message::Promise { ballot, .. }
+            | Message::Rejected { promised: ballot, .. } => ballot.number(),
+            Message::Accept { proposal } | Message::Accepted { proposal } => {
+                proposal.ballot.number()
+            }
+            Message::Chosen { .. } => 0,
+        }
+    }
+
     /// The message's place in [`KINDS`].
     pub fn kind(&self) -> u8 {
         match self {

@@ -38,7 +38,6 @@
 
 mod acceptor;
 mod ballot;
-mod card;
 mod figure;
 mod invariants;
 mod learner;
@@ -56,10 +55,10 @@ pub use sizes::Sizes;
 pub use state::{Attempt, Disk, Node};
 
 use crate::model::card::Card;
-use crate::model::figure::Figure;
 use crate::model::ids::{NodeId, RuleSet, TimerId};
 use crate::model::initial_data::{Owner, Remembered};
 use crate::model::operation::{PROPOSE, TEXT_BYTES_MAX, Text};
+use crate::model::picture::Picture;
 use crate::model::view::{Formula, MessageLabel, Meter, NodeView};
 use crate::protocol::observation::Observation;
 use crate::protocol::symmetry::{Renaming, Symmetry};
@@ -255,10 +254,10 @@ impl Protocol for Paxos {
     }
 
     fn card(&self, owner: &Owner<'_>, disk: &Disk, node: Option<&Node>) -> Card {
-        card::card(owner, disk, node)
+        figure::card(owner, disk, node)
     }
 
-    fn figure(&self, seen: &Observation<'_, Self>) -> Figure {
+    fn figure(&self, seen: &Observation<'_, Self>) -> Picture {
         // Once a value is chosen, the quorum's outline says all that its ballot's requests would.
         let chosen = seen.ghost().chosen().values().min();
         super::arrows::with(figure::figure(seen), seen, |it| match it {
@@ -270,7 +269,7 @@ impl Protocol for Paxos {
     }
 
     fn period_of(&self, message: &Message) -> u64 {
-        card::period_of(message)
+        message.period()
     }
 
     fn label(&self, message: &Message) -> MessageLabel {

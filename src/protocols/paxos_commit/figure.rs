@@ -2,13 +2,19 @@
 //! instance of Paxos, and at the end of each row what the node knows of the transaction.
 
 use super::message::{PHASE_2A, PHASE_2B};
-use super::state::acceptor_count;
+use super::state::{Disk, Node, acceptor_count};
 use super::{Ballot, PaxosCommit};
-use crate::model::figure::{Arrangement, Cell, CellState, Figure, Part, PartKind, Tile};
+use crate::model::card::Card;
 use crate::model::ids::{NodeId, NodeSet};
+use crate::model::picture::{
+    Arrangement, CellState, Entry, Group, Headings, Label, Log, Mark, MarkState, Part, Picture,
+    Row, Tile,
+};
 use crate::protocol::observation::Observation;
 use crate::protocols::bank::figure as bank;
-use crate::protocols::bank::{COORDINATOR, Shard, State, Tx, Vote, participants_of_a_transfer};
+use crate::protocols::bank::{
+    COORDINATOR, Shard, State, Tx, Vote, cells, participants_of_a_transfer,
+};
 use crate::protocols::parts::{self, row};
 use stdx::worded;
 
@@ -26,8 +32,8 @@ struct Instance {
     holders: NodeSet,
 }
 
-pub fn figure(seen: &Seen<'_>) -> Figure {
-    let mut figure = Figure { arrangement: Arrangement::Rows, ..Figure::default() };
+pub fn figure(seen: &Seen<'_>) -> Picture {
+    let mut figure = Picture::new(Arrangement::Rows);
     let shards: Vec<&Shard> = seen.ids().map(|id| &seen.disk(id).shard).collect();
     let acceptors = NodeSet::all(acceptor_count(seen.settings()) as u16);
     let tx = bank::present(&shards);
@@ -43,28 +49,26 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
             None => no_vote(index),
         };
         let cells = (1..=columns).filter(|_| acceptors.contains(id)).map(entry).collect();
-        let parts = vec![Part::new(PartKind::Log, "vote", 0, cells), outcome(seen, id, tx)];
+        let parts = vec![Log::new("vote", cells).into(), outcome(seen, id, tx)];
         let has_vote = instances.is_empty() || instances.iter().any(|it| it.participant == id);
         let only_accepts = acceptors.contains(id) && !has_vote;
         figure.tiles.push(Tile { parts, ..head(seen, id, tx, successor, only_accepts) });
     }
-    let mut headings = Vec::new();
-    for (index, instance) in (1..).zip(&instances) {
-        let name = worded!("{0}’s vote", instance.participant);
-        let heading = Cell::entry(index, name, 0, CellState::Settled);
-        headings.push(Cell { note: instance.participant.to_string(), ..heading });
-    }
-    figure.parts.push(Part::new(PartKind::Log, "Paxos instance:", 0, headings));
+    let heading = |id: NodeId| Label::new(vec![worded!("{0}’s vote", id), id.to_string()]);
+    let columns = instances.iter().map(|it| heading(it.participant)).collect();
+    let name = "Paxos instance:".to_owned();
+    figure.parts.push(Headings { name, columns, ..Headings::default() }.into());
     figure.parts.extend(majorities(&instances, acceptors));
     figure.parts.extend(verdict(&instances, acceptors));
     for (id, node) in seen.ids().filter_map(|id| Some((id, seen.node(id)?))) {
-        figure.arrows.extend(bank::blocked(seen.history(), id, &node.reads));
+        figure.traces.extend(bank::blocked(seen.history(), id, &node.reads));
     }
     // Once the outcome is known, votes on their way to further acceptors change nothing.
     if bank::shown(shards[0]).is_some_and(|(_, record)| record.state.is_decided()) {
-        figure.background = vec![PHASE_2A.into(), PHASE_2B.into()];
+        figure.kind(PHASE_2A).is_background = true;
+        figure.kind(PHASE_2B).is_background = true;
     }
-    figure.bystanders = seen.quiet_clients(|record| !record.operation.is_read());
+    figure.add_bystanders(seen.quiet_clients(|record| !record.operation.is_read()));
     figure.summary = bank::summary(&shards);
     figure
 }
@@ -101,29 +105,30 @@ fn held(seen: &Seen<'_>, id: NodeId, tx: Tx, participant: NodeId) -> Option<(Bal
 fn majorities(instances: &[Instance], acceptors: NodeSet) -> Vec<Part> {
     let common = instances.iter().fold(acceptors, |all, it| all.intersection(it.holders));
     if !instances.is_empty() && is_majority(common.len(), acceptors) {
-        let group = Part::of_nodes(PartKind::Group, "a majority", 0, common);
-        return vec![Part { note: "of acceptors has every vote".to_owned(), ..group }];
+        let group = Group::new("a majority", common);
+        return vec![Group { note: "of acceptors has every vote".to_owned(), ..group }.into()];
     }
     let held = (1..).zip(instances).filter(|(_, it)| !it.holders.is_empty());
-    held.map(|(index, it)| Part::of_nodes(PartKind::Group, "", index, it.holders)).collect()
+    held.map(|(index, it)| Group { index: Some(index), ..Group::new("", it.holders) }.into())
+        .collect()
 }
 
 /// The line behind the votes, which says what follows from them.
 fn verdict(instances: &[Instance], acceptors: NodeSet) -> Option<Part> {
     let any = |is: &dyn Fn(&Instance) -> bool| instances.iter().any(is);
     let (name, state) = if any(&|it| it.is_overturned) {
-        ("both yes and no were chosen", CellState::Bad)
+        ("both yes and no were chosen", MarkState::Bad)
     } else if any(&|it| it.chosen.is_some() && !is_majority(it.holders.len(), acceptors)) {
-        ("a chosen vote is forgotten", CellState::Bad)
+        ("a chosen vote is forgotten", MarkState::Bad)
     } else if any(&|it| it.chosen.is_some_and(|vote| vote.is_err())) {
-        ("a no is chosen: abort", CellState::Bad)
+        ("a no is chosen: abort", MarkState::Bad)
     } else if any(&|it| it.chosen.is_none()) {
-        ("each vote needs a majority", CellState::Open)
+        ("each vote needs a majority", MarkState::Open)
     } else {
-        ("every yes is chosen: commit", CellState::Settled)
+        ("every yes is chosen: commit", MarkState::Settled)
     };
-    let mark = Part::mark(name, instances.len() as u64, &["dashed: not chosen"]);
-    (!instances.is_empty()).then_some(Part { state, ..mark })
+    let mark = Mark::new(name.to_owned(), instances.len() as u64, &["dashed: not chosen"]);
+    (!instances.is_empty()).then_some(Mark { state, ..mark }.into())
 }
 
 /// The participant that leads a transaction in the highest ballot, or has led it until it knew the outcome.
@@ -155,31 +160,34 @@ fn head(
     };
     let status = ballot().map_or_else(|| role.to_owned(), |it| worded!("leads ballot {0}", it));
     let leads = successor.unwrap_or(COORDINATOR) == id;
+    let mut tile = parts::tile(id, 0, &status, Vec::new());
     // "Crashed" takes the place of the status.
-    let chip = if id == COORDINATOR && node.is_none() { role } else { "" };
-    let tile = parts::tile(id, leads.into(), &status, Vec::new());
-    Tile { leads: Some(leads), chip: Some(chip.to_owned()), ..tile }
+    if id == COORDINATOR && node.is_none() {
+        tile.set_chip(role.to_owned(), 0);
+    }
+    Tile { leads: Some(leads), is_hub: leads, ..tile }
 }
 
 /// The state of the transaction at a node, below its name and the node's latest account.
 fn outcome(seen: &Seen<'_>, id: NodeId, tx: Option<Tx>) -> Part {
     let shard = &seen.disk(id).shard;
-    let account = bank::accounts(shard, 1).cells.pop().and_then(|it| match it.state {
+    let account = bank::account_rows(shard).pop().and_then(|it| match it.state {
         CellState::Locked => Some(worded!("{0}, locked", it.text)),
         CellState::Missing if tx.is_some() => None,
         _ => Some(it.text),
     });
     let about: Vec<String> = tx.map(|tx| tx.to_string()).into_iter().chain(account).collect();
     let state = tx.map_or("idle", |tx| shard.state(tx).map_or("–", State::word));
-    parts::table(1, vec![row(state, &about.join(" · "), 0, CellState::Settled)])
+    let outcome = tx.and_then(|tx| bank::outcome(shard.state(tx)?));
+    parts::table(1, vec![Row { outcome, ..row(state, &about.join(" · "), 0, CellState::Settled) }])
 }
 
-fn no_vote(index: u64) -> Cell {
-    Cell::entry(index, "nothing".to_owned(), 0, CellState::Missing)
+fn no_vote(index: u64) -> Entry {
+    Entry::new(index, "nothing".to_owned(), 0, CellState::Missing)
 }
 
 /// What an acceptor holds in one instance, and a promise that it has given since.
-fn accepted(seen: &Seen<'_>, id: NodeId, instance: &Instance, index: u64) -> Cell {
+fn accepted(seen: &Seen<'_>, id: NodeId, instance: &Instance, index: u64) -> Entry {
     let own = held(seen, id, instance.tx, instance.participant);
     let mut notes: Vec<String> =
         own.iter().map(|(ballot, _)| worded!("ballot {0}", ballot)).collect();
@@ -195,8 +203,22 @@ fn accepted(seen: &Seen<'_>, id: NodeId, instance: &Instance, index: u64) -> Cel
                 Some(_) => CellState::Conflict,
             };
             let text = if vote.is_ok() { "yes" } else { "no" };
-            Cell::entry(index, text.to_owned(), instance.tx.0.into(), state)
+            Entry::new(index, text.to_owned(), instance.tx.0.into(), state)
         },
     );
-    Cell { note: notes.join(" · "), ..cell }
+    Entry { note: notes.join(" · "), ..cell }
+}
+
+/// The card of a running node, or of the disk that a crashed one has left.
+pub fn card(disk: &Disk, node: Option<&Node>) -> Card {
+    node.map_or_else(Card::default, activity).with_data(cells(&disk.shard))
+}
+
+fn activity(node: &Node) -> Card {
+    match node.leading.keys().next() {
+        Some(_) if node.coordinates => Card::of("counts votes"),
+        Some(tx) => Card::of(worded!("wants to end {0}", tx)),
+        None if node.coordinates => bank::coordinator_activity(&node.disk.shard),
+        None => bank::activity(&node.disk.shard),
+    }
 }

@@ -36,7 +36,6 @@
 //! **Source.** Gray and Lamport, *Consensus on Transaction Commit*, ACM TODS 31(1), 2006 ("GL").
 
 mod acceptor;
-mod card;
 mod figure;
 mod invariants;
 mod leader;
@@ -52,9 +51,9 @@ pub use state::{Accepted, Acceptor, Ballot, Disk, Leading, Node, NodeIndex};
 
 use super::bank::{self, COORDINATOR, State};
 use crate::model::card::Card;
-use crate::model::figure::Figure;
 use crate::model::ids::{NodeId, RuleSet, TimerId};
 use crate::model::initial_data::{Owner, Remembered};
+use crate::model::picture::Picture;
 use crate::model::view::{Formula, MessageLabel, Meter, NodeView, Quorum, WholeLog};
 use crate::protocol::observation::Observation;
 use crate::protocol::tolerance::{FaultKind, Tolerance};
@@ -261,10 +260,10 @@ impl Protocol for PaxosCommit {
     }
 
     fn card(&self, _owner: &Owner<'_>, disk: &Disk, node: Option<&Node>) -> Card {
-        card::card(disk, node)
+        figure::card(disk, node)
     }
 
-    fn figure(&self, seen: &Observation<'_, Self>) -> Figure {
+    fn figure(&self, seen: &Observation<'_, Self>) -> Picture {
         // The rows show what Paxos has brought about.
         super::arrows::with_chosen(figure::figure(seen), seen, |_, message, has_arrived| {
             !has_arrived || matches!(message, Message::Prepare { .. } | Message::Decision { .. })

@@ -1,9 +1,12 @@
 //! The figure of primary-backup: the five steps, the view service beside the primary, and the backups below.
 
-use super::{Disk, Node, Primary, PrimaryBackup, Role, Round, VIEW_SERVICE, rules};
-use crate::model::figure::{Cell, CellState, Figure, Part, Tile};
+use super::{Disk, Node, Primary, PrimaryBackup, Role, Round, VIEW_SERVICE, rules, view};
+use crate::model::card::{CARD_CELLS_MAX, Card};
 use crate::model::ids::NodeId;
 use crate::model::operation::Operation;
+use crate::model::picture::{
+    CellState, KindStyle, Part, Picture, Row, Step, StepState, Tally, Tile, Trace, TraceKind,
+};
 use crate::protocol::observation::Observation;
 use crate::protocols::arrows;
 use crate::protocols::parts::{self, row};
@@ -14,16 +17,16 @@ type Seen<'a> = Observation<'a, PrimaryBackup>;
 /// The number of updates that a server shows.
 const UPDATES: u64 = 2;
 const STEPS: [(&str, &str); 5] = [
-    ("❶ initialise", "backups get the state"),
-    ("❷ detect", "is it a change?"),
-    ("❸ update", "the primary executes"),
-    ("❹ notify", "it sends the update"),
-    ("❺ acknowledge", "all confirm, then it replies"),
+    ("initialise", "backups get the state"),
+    ("detect", "is it a change?"),
+    ("update", "the primary executes"),
+    ("notify", "it sends the update"),
+    ("acknowledge", "all confirm, then it replies"),
 ];
 /// The number of the step of each kind of message.
 const NUMBERS: [u16; 7] = [0, 0, 1, 4, 5, 0, 0];
 
-pub fn figure(seen: &Seen<'_>) -> Figure {
+pub fn figure(seen: &Seen<'_>) -> Picture {
     let primaries =
         seen.ids().filter(|id| *id != VIEW_SERVICE && seen.disk(*id).view.primary == Some(*id));
     let latest = primaries.max_by_key(|id| seen.disk(*id).view.number);
@@ -33,30 +36,23 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
         Some((id, _, view)) => worded!("{0} is the primary of view {1}.", id, view),
     };
     if seen.is_large() {
-        return Figure { summary, ..Figure::default() };
+        return Picture { summary, ..Picture::default() };
     }
-    let mut figure = Figure { summary, ..parts::tiers(&["", ""], &[]) };
+    let mut figure = Picture { summary, ..parts::tiers(&["", ""], &[]) };
     figure.tiles.push(service(seen));
     figure.tiles.extend(seen.ids().skip(1).map(|id| server(seen, id, latest)));
     let steps = steps(seen, latest.and_then(|id| seen.node(id)));
     for number in NUMBERS {
         // The same kinds of message serve reads and initialisations, which do not take these steps.
-        let is_taken =
-            number > 0 && steps.cells[usize::from(number) - 1].state != CellState::Missing;
-        // Servers stand in one tier only, so any will do in a route.
-        figure.routes.push(vec![0, 0, if is_taken { number } else { 0 }]);
+        let is_taken = number > 0 && steps[usize::from(number) - 1].state != StepState::Pending;
+        figure.kinds.push(KindStyle { step: is_taken.then_some(number), ..KindStyle::default() });
     }
-    figure.parts.push(steps);
+    figure.parts.push(parts::track_of(steps));
     for id in seen.ids() {
         for waiting in seen.node(id).and_then(primary_of).map_or(&[][..], |it| &it.waiting) {
-            let text = format!("❷ {}", waiting.request.operation);
-            figure.arrows.extend(arrows::held(
-                seen.history(),
-                &waiting.request,
-                id,
-                &text,
-                CellState::Open,
-            ));
+            let (request, text) = (&waiting.request, waiting.request.operation.to_string());
+            let held = arrows::held(seen.history(), request, id, &text, TraceKind::Waiting);
+            figure.traces.extend(held.map(|trace| Trace { step: Some(2), ..trace }));
         }
     }
     figure
@@ -70,7 +66,7 @@ fn primary_of(node: &Node) -> Option<&Primary> {
 fn tile(id: NodeId, disk: &Disk, tier: u16, status: &str, parts: Vec<Part>) -> Tile {
     let mut tile = parts::tile(id, tier, status, parts);
     if disk.view.number > 0 {
-        (tile.chip, tile.colour) = (Some(worded!("view {0}", disk.view.number)), disk.view.number);
+        tile.set_chip(worded!("view {0}", disk.view.number), disk.view.number);
     }
     tile
 }
@@ -118,7 +114,7 @@ fn server(seen: &Seen<'_>, id: NodeId, latest: Option<NodeId>) -> Tile {
 }
 
 /// A server's last updates beside those of the latest primary.
-fn updates(seen: &Seen<'_>, id: NodeId, latest: Option<NodeId>) -> Vec<Cell> {
+fn updates(seen: &Seen<'_>, id: NodeId, latest: Option<NodeId>) -> Vec<Row> {
     let (history, theirs) = (&seen.disk(id).history, seen.disk(latest.unwrap_or(id)));
     let last = history.last().max(if theirs.view.backups.contains(id) {
         theirs.history.last()
@@ -138,14 +134,14 @@ fn updates(seen: &Seen<'_>, id: NodeId, latest: Option<NodeId>) -> Vec<Cell> {
         let is_transferred = update.view < theirs.view.number
             && theirs.view.backups.contains(id)
             && seen.disk(id).acknowledged == theirs.view.number;
-        let (note, state) = match (is_diverged, is_awaited) {
-            (true, _) => ("diverged", CellState::Bad),
-            (_, true) if latest == Some(id) => ("❸ executed", CellState::Open),
-            (_, true) => ("❹ applied", CellState::Open),
-            _ if is_transferred => ("❶ copied", CellState::Settled),
-            _ => ("", CellState::Settled),
+        let (step, note, state) = match (is_diverged, is_awaited) {
+            (true, _) => (None, "diverged", CellState::Bad),
+            (_, true) if latest == Some(id) => (Some(3), "executed", CellState::Open),
+            (_, true) => (Some(4), "applied", CellState::Open),
+            _ if is_transferred => (Some(1), "copied", CellState::Settled),
+            _ => (None, "", CellState::Settled),
         };
-        row(&format!("{version}: {}", update.change.brief()), note, update.view, state)
+        Row { version, step, ..row(&update.change.brief(), note, update.view, state) }
     };
     (last.saturating_sub(UPDATES) + 1..=last).map(cell).collect()
 }
@@ -158,13 +154,18 @@ fn acks(seen: &Seen<'_>, id: NodeId) -> Option<Part> {
     let needed = rules::needed(seen.settings(), disk.view.backups.len(), primary.is_alone.0);
     let holders = primary.holders(disk.view.backups, place, round);
     (needed > 0 && primary.detected.is_some())
-        .then(|| parts::coloured(parts::tally("acks", needed, holders), disk.view.number))
+        .then(|| Tally { colour: disk.view.number, ..Tally::new("acks", needed, holders) }.into())
 }
 
 /// The step that the latest primary is at.
-fn steps(seen: &Seen<'_>, node: Option<&Node>) -> Part {
+fn steps(seen: &Seen<'_>, node: Option<&Node>) -> Vec<Step> {
+    let pending = |(number, (text, note))| Step {
+        number: Some(number),
+        ..parts::step(text, note, StepState::Pending)
+    };
+    let mut steps: Vec<Step> = (1..).zip(STEPS).map(pending).collect();
     let Some((node, primary)) = node.zip(node.and_then(primary_of)) else {
-        return parts::banner(&STEPS, 0, CellState::Missing);
+        return steps;
     };
     let (backups, last) = (node.disk.view.backups, node.disk.history.last());
     let has_last = |id| seen.disk(id).history.chain_at(last) == node.disk.history.chain_at(last);
@@ -185,15 +186,41 @@ fn steps(seen: &Seen<'_>, node: Option<&Node>) -> Part {
     } else {
         3
     };
-    let mut banner = parts::banner(&STEPS, present, CellState::Now);
-    if present > 2 && is_read {
-        banner.cells[2] = row(STEPS[2].0, "not for a read", 0, CellState::Missing);
-        banner.cells[3] = row(STEPS[3].0, "not for a read", 0, CellState::Missing);
-    }
-    if primary.waiting.is_empty() && backups.is_empty() {
-        for place in [0, 3, 4] {
-            banner.cells[place] = row(STEPS[place].0, "no backup", 0, CellState::Missing);
+    for (index, step) in steps.iter_mut().enumerate() {
+        if primary.waiting.is_empty() && backups.is_empty() && matches!(index, 0 | 3 | 4) {
+            "no backup".clone_into(&mut step.note);
+        } else if present > 2 && is_read && matches!(index, 2 | 3) {
+            "not for a read".clone_into(&mut step.note);
+        } else if index <= present {
+            step.state = if index == present { StepState::Current } else { StepState::Done };
         }
     }
-    banner
+    steps
+}
+
+/// The card of a running node, or of the disk that a crashed one has left.
+pub fn card(disk: &Disk, node: Option<&Node>) -> Card {
+    let stable = node.map_or(0, |node| view::stable(&node.role));
+    let cells = view::last_cells(&disk.history, stable, CARD_CELLS_MAX, |it| it.change.brief());
+    node.map_or_else(Card::default, activity).with_log(disk.history.last(), cells)
+}
+
+fn activity(node: &Node) -> Card {
+    let (disk, view) = (&node.disk, node.disk.view);
+    match (&node.role, view.primary) {
+        (Role::Service(_), Some(primary)) => Card::of(worded!("lets {0} lead", primary)),
+        (Role::Service(_), None) => Card::of("picks a leader"),
+        (Role::Primary(primary), _) if !primary.waiting.is_empty() => {
+            let last = disk.history.last();
+            let has_all = |place: &&u64| **place >= last;
+            let count = primary.acknowledged.values().filter(has_all).count();
+            Card::counting("leads", count as u32, view.backups.len())
+        }
+        (Role::Primary(_), _) => Card::of("leads"),
+        (Role::Backup, Some(primary)) if disk.is_acknowledged() => {
+            Card::of(worded!("copies {0}", primary))
+        }
+        (Role::Backup, _) => Card::of("waits for a copy"),
+        (Role::Idle, _) => Card::of("stands by"),
+    }
 }

@@ -86,6 +86,18 @@ pub const KINDS: &[MessageKind] = &[
 ];
 
 impl Message {
+    /// The view that the message is of.
+    pub(super) fn period(&self) -> u64 {
+        match self {
+            Message::Ping { view, .. }
+            | Message::Notify { view, .. }
+            | Message::Acknowledge { view, .. }
+            | Message::Inquire { view }
+            | Message::Report { view, .. } => *view,
+            Message::View { view, .. } | Message::Initialise { view, .. } => view.number,
+        }
+    }
+
     /// An index into [`KINDS`].
     pub fn kind(&self) -> u8 {
         match self {

@@ -45,7 +45,6 @@
 //! acknowledged views is the one that courses on distributed systems build after them. Disks are of
 //! this playground: in the papers a server that crashed does not come back.
 
-mod card;
 mod figure;
 mod history;
 mod invariants;
@@ -67,12 +66,12 @@ pub use state::{Disk, Held, Node, Primary, Role, Round, Service, View, Waiting};
 use std::sync::Arc;
 
 use crate::model::card::Card;
-use crate::model::figure::Figure;
 use crate::model::ids::{ClientId, NodeId, RuleSet, TimerId};
 use crate::model::initial_data::{Owner, Remembered};
 use crate::model::operation::{
     APPEND, CAS, DELETE, DEQUEUE, ENQUEUE, GET, LOCK, Operation, PUT, STAMP, TRANSFER, UNLOCK,
 };
+use crate::model::picture::Picture;
 use crate::model::view::{Formula, MessageLabel, Meter, NodeView, WholeLog};
 use crate::protocol::observation::Observation;
 use crate::protocol::tolerance::{FaultKind, Tolerance};
@@ -324,17 +323,17 @@ impl Protocol for PrimaryBackup {
     }
 
     fn card(&self, _owner: &Owner<'_>, disk: &Disk, node: Option<&Node>) -> Card {
-        card::card(disk, node)
+        figure::card(disk, node)
     }
 
-    fn figure(&self, seen: &Observation<'_, Self>) -> Figure {
+    fn figure(&self, seen: &Observation<'_, Self>) -> Picture {
         super::arrows::with(figure::figure(seen), seen, |it| {
             !matches!(it, Message::Ping { .. } | Message::View { .. })
         })
     }
 
     fn period_of(&self, message: &Message) -> u64 {
-        card::period_of(message)
+        message.period()
     }
 
     fn label(&self, message: &Message) -> MessageLabel {

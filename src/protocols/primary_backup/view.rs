@@ -142,7 +142,7 @@ pub fn whole_log(disk: &Disk, node: Option<&Node>) -> WholeLog {
 }
 
 /// Up to which update clients have been answered: the primary alone knows.
-fn stable(role: &Role) -> u64 {
+pub fn stable(role: &Role) -> u64 {
     match role {
         Role::Primary(primary) => primary.stable,
         _ => 0,
@@ -150,15 +150,24 @@ fn stable(role: &Role) -> u64 {
 }
 
 fn log_view(history: &History, stable: u64) -> LogView {
-    let skipped = history.last().saturating_sub(LOG_CELLS_MAX as u64);
+    let cells = last_cells(history, stable, LOG_CELLS_MAX, |it| it.change.to_string());
+    LogView { title: "updates", durable: true, skipped: history.last() - cells.len() as u64, cells }
+}
+
+/// The last updates, for the inspector and for the card.
+pub fn last_cells(
+    history: &History,
+    stable: u64,
+    most: usize,
+    text: fn(&super::Update) -> String,
+) -> Vec<LogCell> {
     let cell = |(index, update): (u64, &std::sync::Arc<super::Update>)| LogCell {
         index,
         period: update.view,
-        text: update.change.to_string(),
+        text: text(update),
         committed: index <= stable,
     };
-    let cells = history.iter().skip(skipped as usize).map(cell).collect();
-    LogView { title: "updates", durable: true, cells, skipped }
+    history.iter().skip((history.last() as usize).saturating_sub(most)).map(cell).collect()
 }
 
 /// The distance of the copies from the primary of the latest view that has one.

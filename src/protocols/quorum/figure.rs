@@ -1,11 +1,15 @@
 //! The figure of the quorum store: each node's copies, and the write quorum that the read quorum should meet.
 
 use super::ring::Sizes;
-use super::version::{add, has_all, stamps, values};
+use super::state::{Disk, Node};
+use super::version::{Version, add, has_all, stamps, values};
 use super::{Message, Operation, Phase, Quorum};
-use crate::model::figure::{Cell, CellState, Figure, Part, PartKind};
+use crate::model::card::Card;
 use crate::model::ids::{NodeId, NodeSet};
+use crate::model::initial_data::Owner;
 use crate::model::operation::{Operation as Asked, Text};
+use crate::model::picture::{CellState, Group, LinkLabel, Overlap, Part, Picture, Row, TraceKind};
+use crate::model::view::LogCell;
 use crate::protocol::observation::Observation;
 use crate::protocols::arrows;
 use crate::protocols::copies::{self, Round};
@@ -15,17 +19,17 @@ use stdx::worded;
 type Seen<'a> = Observation<'a, Quorum>;
 
 /// The kind of `Message::Read`.
-const READ: u16 = 0;
+const READ: u8 = 0;
 /// The kind of `Message::ReadReply`.
 const READ_REPLY: u8 = 1;
 /// The kind of `Message::Write`.
 const WRITE: u8 = 2;
 
-pub fn figure(seen: &Seen<'_>) -> Figure {
+pub fn figure(seen: &Seen<'_>) -> Picture {
     let sizes = Sizes::of(seen.node_count(), seen.settings());
-    let (rounds, mut figure) = (rounds(seen, &sizes), Figure::default());
+    let (rounds, mut figure) = (rounds(seen, &sizes), Picture::default());
+    figure.summary = copies::summary(&rounds);
     if seen.is_large() {
-        figure.summary = copies::summary(&rounds);
         return figure;
     }
     let size = seen.keys().max(1);
@@ -45,56 +49,53 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
         };
         figure.tiles.push(copies::replica(id, role, parts::table(size, rows), &rounds));
     }
-    copies::add_quorums(&mut figure, &rounds, sizes.n);
+    let mut quorums = copies::quorums(&rounds, sizes.n);
     let is_answered = match rounds.first().filter(|round| round.is_open && round.reads) {
-        Some(read) => add_replier(&mut figure, seen, read, sizes.n).is_some(),
+        Some(read) => add_replier(&mut figure, &mut quorums, seen, read, sizes.n).is_some(),
         None => !rounds.iter().any(|round| round.is_open && round.reads),
     };
     if is_answered {
         // Nobody waits for further answers.
-        figure.background.push(READ);
+        figure.kind(READ).is_background = true;
     }
     // The member that the two quorums share is told why there must be one. A sloppy quorum has members
     // beyond the N replicas, and meets another only by luck.
-    let is_replica = |member: &Cell| {
+    let is_replica = |member: &u16| {
         let homes = rounds.first().map(|round| sizes.homes(round.operation.key()));
-        homes.is_some_and(|homes| homes.contains(&NodeId(member.at as u16)))
+        homes.is_some_and(|homes| homes.contains(&NodeId(*member)))
     };
-    if let [write, read] = &mut figure.parts[..]
+    if let [Some(write), Some(read)] = &mut quorums
         && sizes.r + sizes.w > sizes.n
-        && write.cells.iter().chain(&read.cells).all(is_replica)
-        && (write.cells.len() + read.cells.len()) as u32 > sizes.n
+        && write.nodes.iter().chain(&read.nodes).all(is_replica)
+        && (write.nodes.len() + read.nodes.len()) as u32 > sizes.n
     {
-        for member in &mut read.cells {
-            "in both, because R + W > N".clone_into(&mut member.note);
-        }
+        let (title, text) = ("in both, because".to_owned(), "R + W > N".to_owned());
+        read.overlap = Some(Overlap { title, text });
     }
     // While a read is open, the write quorum's outline says all that the write's messages would.
     let is_reading =
         rounds.first().is_some_and(|it| it.is_open && it.operation.is_read() && it.reads);
     let mut figure = arrows::with_all(figure, seen);
-    if is_reading && let Some(write) = figure.parts.iter().find(|part| part.name == "write quorum")
-    {
-        let has = |node: u64| {
-            node != u64::from(rounds[0].coordinator.0) && write.cells.iter().any(|it| it.at == node)
-        };
-        figure.arrows.retain(|it| {
-            !(it.state == CellState::Settled
+    if is_reading && let Some(write) = &quorums[0] {
+        let has = |node: u16| node != rounds[0].coordinator.0 && write.nodes.contains(&node);
+        figure.traces.retain(|it| {
+            !(it.kind == TraceKind::Delivered
                 && has(it.to)
-                && (has(it.at) || it.colour != u64::from(READ)))
+                && (has(it.from) || it.message_kind != Some(READ)))
         });
         // Nor does a question that was lost matter, once enough answers are on their way.
-        figure.arrows.retain(|it| {
-            !(is_answered && it.state == CellState::Gone && it.colour == u64::from(READ))
+        figure.traces.retain(|it| {
+            !(is_answered && it.kind == TraceKind::Lost && it.message_kind == Some(READ))
         });
         add_late_writes(&mut figure, seen, &rounds);
     }
-    figure.parts.push(Part::new(PartKind::Group, "", 0, Vec::new()));
+    figure.parts.extend(quorums.into_iter().flatten().map(Part::from));
+    figure.has_groups = true;
     figure
 }
 
 /// Marks the copies of a write that are still on their way, though its client has the answer.
-fn add_late_writes(figure: &mut Figure, seen: &Seen<'_>, rounds: &[Round<'_>]) -> Option<()> {
+fn add_late_writes(figure: &mut Picture, seen: &Seen<'_>, rounds: &[Round<'_>]) -> Option<()> {
     let mut writes = rounds.iter().filter(|round| !round.reads);
     let write = writes.next().filter(|round| !round.is_open)?;
     let Asked::Put { key, value } = write.operation else { return None };
@@ -104,7 +105,8 @@ fn add_late_writes(figure: &mut Figure, seen: &Seen<'_>, rounds: &[Round<'_>]) -
     }
     let text = worded!("{0}, late", format!("{key} = {value}"));
     for id in seen.ids().filter(|id| !write.answered_by.contains(*id)) {
-        figure.arrows.push(arrows::trace(write.coordinator, id, WRITE, &text, CellState::Missing));
+        let (from, text) = (write.coordinator, text.clone());
+        figure.link_labels.push(LinkLabel { from, to: id, kind: WRITE, text, is_muted: true });
     }
     Some(())
 }
@@ -112,13 +114,13 @@ fn add_late_writes(figure: &mut Figure, seen: &Seen<'_>, rounds: &[Round<'_>]) -
 /// Widens the group of an open read by the replica whose reply would complete its quorum: the quorums meet
 /// when that replica answers, not when the answer arrives. `None` if there is no such replica.
 fn add_replier(
-    figure: &mut Figure,
+    figure: &mut Picture,
+    [write_quorum, read_quorum]: &mut [Option<Group>; 2],
     seen: &Seen<'_>,
     read: &Round<'_>,
     replicas: u32,
 ) -> Option<()> {
-    let is_compared = figure.parts.len() > 1;
-    let group = figure.parts.iter_mut().find(|part| part.name == "read quorum")?;
+    let group = read_quorum.as_mut()?;
     let operations = &seen.node(read.coordinator)?.operations;
     let asking = operations
         .iter()
@@ -140,10 +142,9 @@ fn add_replier(
     let replier = first.filter(|_| read.answered_by.len() + 1 == read.needed)?;
     let mut members = read.answered_by;
     members.insert(replier);
-    group.cells =
-        parts::coloured(Part::of_nodes(group.kind, "", 0, members), copies::READ_COLOUR).cells;
+    group.nodes = members.iter().map(|id| id.0).collect();
     // Beside a write quorum, the note serves the sum R + W, and the tally shows the missing reply.
-    group.note = match is_compared {
+    group.note = match write_quorum.is_some() {
         true => worded!("{0} = {1} of N = {2}", 'R', read.needed, replicas),
         false => worded!("R = {0}, one reply due", read.needed),
     };
@@ -155,7 +156,7 @@ fn add_replier(
 
 /// Labels a reply in flight with its version, which the coordinator will compare.
 fn label_reply<'a>(
-    figure: &mut Figure,
+    figure: &mut Picture,
     seen: &Seen<'a>,
     read: &Round<'_>,
     replier: NodeId,
@@ -163,23 +164,17 @@ fn label_reply<'a>(
     let key = read.operation.key();
     let copy = |step: &Seen<'a>| step.disk(replier).data.get(key);
     let asked = seen.backwards().find(|step| {
-        step.received(replier)
-            .is_some_and(|it| it.0 == read.coordinator && it.1.kind() == READ as u8)
+        step.received(replier).is_some_and(|it| it.0 == read.coordinator && it.1.kind() == READ)
     })?;
     if let Some(own) = copy(&asked).filter(|own| own.len() == 1 && own[0].value.is_some()) {
         let text = format!("{key} = {} {}", values(own), stamps(own));
-        figure.arrows.push(arrows::trace(
-            replier,
-            read.coordinator,
-            READ_REPLY,
-            &text,
-            CellState::Open,
-        ));
+        let (from, to) = (replier, read.coordinator);
+        figure.link_labels.push(LinkLabel { from, to, kind: READ_REPLY, text, is_muted: false });
     }
     Some(())
 }
 
-fn copy(seen: &Seen<'_>, sizes: &Sizes, id: NodeId, key: &Text) -> Cell {
+fn copy(seen: &Seen<'_>, sizes: &Sizes, id: NodeId, key: &Text) -> Row {
     let mut newest = Vec::new();
     for version in seen.ids().flat_map(|other| seen.disk(other).known(key)) {
         add(&mut newest, &version);
@@ -226,7 +221,16 @@ fn open<'a>(id: NodeId, operation: &'a Operation, sizes: &Sizes) -> Option<Round
     };
     let (number, operation) = (operation.number, &operation.request.operation);
     let needed = if reads { sizes.r } else { sizes.w };
-    Some(Round { coordinator: id, number, operation, reads, answered_by, needed, is_open: true })
+    Some(Round {
+        coordinator: id,
+        number,
+        operation,
+        reads,
+        answered_by,
+        needed,
+        is_open: true,
+        is_forgotten: false,
+    })
 }
 
 /// The open rounds, then those that ended with an answer to the client, from the latest back.
@@ -260,7 +264,47 @@ fn rounds<'a>(seen: &Seen<'a>, sizes: &Sizes) -> Vec<Round<'a>> {
             answered_by,
             needed,
             is_open: false,
+            is_forgotten: seen.has_crashed_since(id, &after),
         });
     }
     rounds
+}
+
+/// The card of a running node, or of the disk that a crashed one has left.
+pub fn card(owner: &Owner<'_>, disk: &Disk, node: Option<&Node>) -> Card {
+    let mut cells = Vec::new();
+    let mut put = |index, key: &str, versions: &[Version], home: &str| {
+        // Siblings stand side by side under one index.
+        cells.extend(versions.iter().map(|version| LogCell {
+            index,
+            period: version.stamp.period(),
+            text: worded!("{0}={1}{2}", key, values(std::slice::from_ref(version)), home),
+            committed: false,
+        }));
+    };
+    for (index, (key, versions)) in (1..).zip(&disk.data) {
+        put(index, key, versions, "");
+    }
+    for (index, ((home, key), versions)) in (disk.data.len() as u64 + 1..).zip(&disk.hints) {
+        put(index, key, versions, &format!("→{home}"));
+    }
+    let card = match node {
+        None => Card::default(),
+        Some(node) => match node.operations.first() {
+            Some(open) => activity(open, &Sizes::of(owner.nodes, owner.settings)),
+            None if !disk.hints.is_empty() => Card::of("stands in"),
+            None => Card::of("keeps a copy"),
+        },
+    };
+    card.with_data(cells)
+}
+
+fn activity(open: &Operation, sizes: &Sizes) -> Card {
+    let (verb, heard, needed) = match &open.phase {
+        Phase::Reading(replies) => ("reads", replies.len(), sizes.r),
+        Phase::Repairing(replies) => ("repairs", replies.len(), sizes.n),
+        Phase::WritingBack { replies, .. } => ("repairs", replies.len(), sizes.r),
+        Phase::Writing { holders, .. } => ("writes", holders.len(), sizes.w),
+    };
+    Card::counting(worded!("{0} {1}", verb, open.request.operation.key()), heard as u32, needed)
 }

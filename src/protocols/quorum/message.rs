@@ -99,6 +99,21 @@ pub const KINDS: &[MessageKind] = &[
 ];
 
 impl Message {
+    /// The version that the message carries.
+    pub(super) fn period(&self) -> u64 {
+        let newest = |versions: &[Version]| versions.iter().map(|it| it.stamp.period()).max();
+        match self {
+            Message::ReadReply { versions, .. }
+            | Message::Repair { versions, .. }
+            | Message::HandOff { versions, .. }
+            | Message::WriteBack { versions, .. } => newest(versions).unwrap_or(0),
+            Message::Write { version, .. } | Message::Hint { version, .. } => {
+                version.stamp.period()
+            }
+            _ => 0,
+        }
+    }
+
     /// An index into [`KINDS`].
     pub fn kind(&self) -> u8 {
         match self {

@@ -46,7 +46,6 @@
 //! Preguiça et al., *Dotted Version Vectors*, arXiv 1011.5808, 2010. Hints that do not count and repair
 //! before the answer are Cassandra's; tombstones that are given up Riak's and Cassandra's.
 
-mod card;
 mod coordinator;
 mod figure;
 mod invariants;
@@ -64,10 +63,10 @@ pub use state::{Answered, Disk, Made, Node, Operation, Phase, Round};
 pub use version::{Stamp, Version};
 
 use crate::model::card::Card;
-use crate::model::figure::Figure;
 use crate::model::ids::{NodeId, RuleSet, TimerId};
 use crate::model::initial_data::{Owner, Remembered};
 use crate::model::operation::{DELETE, GET, PUT, Text};
+use crate::model::picture::Picture;
 use crate::model::view::{Formula, MessageLabel, Meter, NodeView};
 use crate::protocol::observation::Observation;
 use crate::protocol::symmetry::Symmetry;
@@ -284,15 +283,15 @@ impl Protocol for Quorum {
     }
 
     fn card(&self, owner: &Owner<'_>, disk: &Disk, node: Option<&Node>) -> Card {
-        card::card(owner, disk, node)
+        figure::card(owner, disk, node)
     }
 
-    fn figure(&self, seen: &Observation<'_, Self>) -> Figure {
+    fn figure(&self, seen: &Observation<'_, Self>) -> Picture {
         figure::figure(seen)
     }
 
     fn period_of(&self, message: &Message) -> u64 {
-        card::period_of(message)
+        message.period()
     }
 
     fn label(&self, message: &Message) -> MessageLabel {

@@ -1,10 +1,15 @@
 //! Raft's figure: the logs aligned by index. A scenario without data is about elections, and gets the circle
 //! with the race of the election timers.
 
-use super::state::Role;
-use super::{ELECTION, Node, Raft, card};
-use crate::model::figure::{Arrangement, Cell, CellState, Figure, Part, PartKind, Tile};
+use super::log::Command;
+use super::race::race;
+use super::state::{Disk, Role};
+use super::{Node, Raft};
+use crate::model::card::Card;
 use crate::model::ids::{NodeId, NodeSet};
+use crate::model::picture::{
+    Arrangement, CellState, Entry, Group, LinkLabel, Log, Mark, Part, Picture, Tally, Tile,
+};
 use crate::protocol::observation::Observation;
 use stdx::worded;
 
@@ -20,54 +25,62 @@ const BRIEF_FROM: u32 = 7;
 const GONE_STEPS: usize = 12;
 
 /// The kinds of a heartbeat and its reply. While the votes are news, they would hide them.
-const HEARTBEATS: [u16; 2] = [4, 5];
+const HEARTBEATS: [u8; 2] = [4, 5];
 /// The kind of `Message::RequestVoteReply`.
-const VOTE: u64 = 3;
+const VOTE: u8 = 3;
 const LEGENDS: [&str; 2] = [
     "dashed: not known to be committed; red: conflicts with the leader",
     "dashed: not known to be committed",
 ];
 
-pub fn figure(seen: &Seen<'_>) -> Figure {
+pub fn figure(seen: &Seen<'_>) -> Picture {
     let (leading, mut commit) = (leading(seen), 0);
     let leader = leading.map(|node| node.id);
     for id in seen.ids() {
         commit = commit.max(seen.node(id).map_or(0, |node| node.commit));
     }
-    let mut figure = Figure { summary: summary(seen, leader), ..Figure::default() };
+    let mut figure = Picture { summary: summary(seen, leader), ..Picture::default() };
     if seen.is_large() {
         return figure;
     }
     let has_data = seen.keys() > 0 || !seen.history().records().is_empty();
     for id in seen.ids() {
-        let mut tile = Tile::of(id, vec![votes(seen, id)]);
-        tile.status = plain_role(seen, id, leading).map(str::to_owned);
+        let votes = votes(seen, id);
+        if !has_data && !votes.answer.is_empty() {
+            for kind in HEARTBEATS {
+                figure.kind(kind).is_background = true;
+            }
+        }
+        let mut tile = Tile::of(id, vec![votes.into()]);
+        tile.activity = plain_role(seen, id, leading).map(str::to_owned);
         if has_data {
-            let mut entries = Part::new(PartKind::Log, "index", 0, log(seen, id, leader));
+            let mut entries = Log::new("index", log(seen, id, leader));
             if let Some(node) = seen.node(id).filter(|node| node.disk.log.last_index() > 1) {
-                entries.note = worded!(
+                entries.summary = worded!(
                     "{0} entries, commit index {1}",
                     node.disk.log.last_index(),
                     node.commit
                 );
             }
-            tile.parts.push(entries);
-            tile.tier =
-                seen.node(id).is_some_and(|node| !matches!(node.role, Role::Follower)).into();
+            tile.parts.push(entries.into());
+            tile.is_hub = seen.node(id).is_some_and(|node| !matches!(node.role, Role::Follower));
         }
         figure.tiles.push(tile);
     }
     if !has_data {
-        figure.parts.push(race(seen));
-        if figure.tiles.iter().any(|tile| !tile.parts[0].note.is_empty()) {
-            figure.background = HEARTBEATS.to_vec();
-        }
+        figure.parts.push(race(seen).into());
         // The label says why a vote that is still on its way to the winner is grey.
         for (voter, winner) in
             seen.ids().filter_map(|id| Some((id, leader.filter(|it| *it != id)?)))
         {
-            let label = Cell::new("late vote".to_owned(), VOTE, CellState::Open);
-            figure.arrows.push(Cell { at: voter.0.into(), to: winner.0.into(), ..label });
+            let text = "late vote".to_owned();
+            figure.link_labels.push(LinkLabel {
+                from: voter,
+                to: winner,
+                kind: VOTE,
+                text,
+                is_muted: true,
+            });
         }
         return figure;
     }
@@ -75,18 +88,21 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
     let former = leading.and_then(|leader| former_majority(seen, leader));
     if let Some(group) = &former {
         // The group says what becomes of these entries, and clients that have long waited have no part in it.
-        let cells = figure.tiles.iter_mut().flat_map(|tile| &mut tile.parts[1].cells);
-        for cell in cells.filter(|it| it.at == group.size && it.state == CellState::Conflict) {
+        let cells =
+            figure.tiles.iter_mut().filter_map(Tile::log_mut).flat_map(|log| &mut log.entries);
+        for cell in
+            cells.filter(|it| Some(it.first) == group.index && it.state == CellState::Conflict)
+        {
             cell.state = CellState::Open;
         }
-        figure.bystanders = seen.quiet_clients(|record| record.completion.is_none());
+        figure.add_bystanders(seen.quiet_clients(|record| record.completion.is_none()));
     }
     let mark = worded!("commit index {0}", commit);
-    let mut cells = figure.tiles.iter().flat_map(|tile| &tile.parts[1].cells);
+    let mut cells = figure.tiles.iter().flat_map(Tile::entries);
     let has_conflict = cells.any(|cell| cell.state == CellState::Conflict);
-    figure.parts.push(Part::mark(&mark, commit, &LEGENDS[usize::from(!has_conflict)..]));
+    figure.parts.push(Mark::new(mark, commit, &LEGENDS[usize::from(!has_conflict)..]).into());
     match (former, leading) {
-        (Some(group), _) => figure.parts.push(group),
+        (Some(group), _) => figure.parts.push(group.into()),
         (None, Some(leader)) if leader.disk.log.last_index() > commit => {
             copies(seen, leader, &mut figure.parts)
         }
@@ -144,7 +160,7 @@ fn summary(seen: &Seen<'_>, leader: Option<NodeId>) -> String {
 }
 
 /// The votes that a node has counted. A leader has forgotten them, but the steps before tell.
-fn votes(seen: &Seen<'_>, id: NodeId) -> Part {
+fn votes(seen: &Seen<'_>, id: NodeId) -> Tally {
     let (mut name, mut voters) = ("votes", NodeSet::default());
     // The votes leave traces during the election and a little longer.
     let mut has_traces = false;
@@ -167,46 +183,36 @@ fn votes(seen: &Seen<'_>, id: NodeId) -> Part {
     }
     let node = seen.node(id).filter(|_| !voters.is_empty());
     let all = node.map_or(0, |node| node.configuration_up_to(u64::MAX).1.electorate().len());
-    let mut tally = Part::of_nodes(PartKind::Tally, name, all.into(), voters);
-    if node.is_some_and(Node::is_leader) {
-        tally.state = CellState::Now;
-    }
-    if has_traces {
-        tally.note = "vote yes".to_owned();
-    }
-    tally
+    let answer = if has_traces { "vote yes" } else { "" };
+    Tally { is_won: node.is_some_and(Node::is_leader), answer, ..Tally::new(name, all, voters) }
 }
 
 /// A node's log, followed by the entries that it has just lost.
-fn log(seen: &Seen<'_>, id: NodeId, leader: Option<NodeId>) -> Vec<Cell> {
+fn log(seen: &Seen<'_>, id: NodeId, leader: Option<NodeId>) -> Vec<Entry> {
     let log = &seen.disk(id).log;
     let commit = seen.node(id).map_or(log.base(), |node| node.commit);
     let leading = leader.filter(|leader| seen.disk(*leader).term >= seen.disk(id).term);
     let mut cells = Vec::new();
     let mut index = log.last_index();
     while index > 0 {
-        let entry = log.get(index).filter(|_| cells.len() < CELLS_MAX);
-        let Some(entry) = entry else {
+        let entry =
+            known_entry(seen.disk(id), seen.node(id), index).filter(|_| cells.len() < CELLS_MAX);
+        let Some(mut cell) = entry else {
             let text = if index <= log.base() { "snapshot" } else { "…" };
-            cells
-                .push(Cell { at: 1, ..Cell::entry(index, text.to_owned(), 0, CellState::Settled) });
+            cells.push(Entry::sealed(index, text));
             break;
         };
         let theirs = leading.and_then(|leader| seen.disk(leader).log.term_at(index));
-        let state = match theirs {
-            Some(term) if term != entry.term && index <= commit => CellState::Bad,
-            Some(term) if term != entry.term => CellState::Conflict,
-            _ if index <= commit => CellState::Settled,
-            _ => CellState::Open,
-        };
-        let mut cell = Cell::entry(index, card::text(entry), entry.term, state);
+        if theirs.is_some_and(|term| term != cell.colour) {
+            cell.state = if index <= commit { CellState::Bad } else { CellState::Conflict };
+        }
         let is_folded = index + ENTRIES_MAX <= log.last_index();
         if is_folded {
             let floor = if index > commit { commit } else { log.base() };
-            cell.at = log.first_index_of_run(index).max(floor + 1);
+            cell.first = log.first_index_of_run(index).max(floor + 1);
             cell.text.clear();
         }
-        index = cell.at - 1;
+        index = cell.first - 1;
         cells.push(cell);
     }
     cells.reverse();
@@ -217,7 +223,7 @@ fn log(seen: &Seen<'_>, id: NodeId, leader: Option<NodeId>) -> Vec<Cell> {
     {
         for (index, entry) in earlier.iter().rev().take(ENTRIES_MAX as usize) {
             if index > log.base() && log.term_at(index) != Some(entry.term) {
-                cells.push(Cell::entry(index, card::text(entry), entry.term, CellState::Gone));
+                cells.push(Entry::new(index, entry_text(entry), entry.term, CellState::Gone));
             }
         }
     }
@@ -225,7 +231,7 @@ fn log(seen: &Seen<'_>, id: NodeId, leader: Option<NodeId>) -> Vec<Cell> {
 }
 
 /// The nodes that have the leader's last entry, and whether they are a quorum.
-fn holders(seen: &Seen<'_>, leader: &Node) -> (Part, bool) {
+fn holders(seen: &Seen<'_>, leader: &Node) -> (Group, bool) {
     let (index, term) = (leader.disk.log.last_index(), leader.disk.log.last_term());
     let configuration = leader.configuration_up_to(u64::MAX).1;
     let (voters, mut holders) = (configuration.electorate(), NodeSet::default());
@@ -238,16 +244,16 @@ fn holders(seen: &Seen<'_>, leader: &Node) -> (Part, bool) {
         count if count >= BRIEF_FROM => worded!("{0} of {1} logs", holders.len(), count),
         count => worded!("on {0} of {1} logs", holders.len(), count),
     };
-    (Part::of_nodes(PartKind::Group, &name, index, holders), configuration.is_quorum(holders))
+    (Group { index: Some(index), ..Group::new(&name, holders) }, configuration.is_quorum(holders))
 }
 
 /// The majority that had the last entry of the leader before, where this leader replaces that entry.
-fn former_majority(seen: &Seen<'_>, leader: &Node) -> Option<Part> {
+fn former_majority(seen: &Seen<'_>, leader: &Node) -> Option<Group> {
     let is_earlier = |node: &&Node| node.disk.term < leader.disk.term;
     let (past, former) =
         seen.backwards().find_map(|past| leading(&past).filter(is_earlier).map(|it| (past, it)))?;
     let (mut group, is_quorum) = holders(&past, former);
-    let (index, log) = (group.size, &leader.disk.log);
+    let (index, log) = (group.index?, &leader.disk.log);
     let entry = former.disk.log.get(index)?;
     let was_left_open = is_quorum && index > former.commit && entry.term < former.disk.term;
     if !was_left_open || log.last_index() > index || log.term_at(index) == Some(entry.term) {
@@ -259,8 +265,8 @@ fn former_majority(seen: &Seen<'_>, leader: &Node) -> Option<Part> {
         former.id,
         former.disk.term
     );
-    group.name = worded!("a majority had {0}", card::text(entry));
-    group.state = CellState::Open;
+    group.name = worded!("a majority had {0}", entry_text(entry));
+    group.is_open = true;
     Some(group)
 }
 
@@ -281,68 +287,57 @@ fn copies(seen: &Seen<'_>, leader: &Node, parts: &mut Vec<Part>) {
     {
         let mut counted = NodeSet::default();
         for id in configuration.voters.iter() {
-            if state.matched.get(id.index()) >= Some(&group.size) {
+            if state.matched.get(id.index()) >= group.index.as_ref() {
                 counted.insert(id);
             }
         }
         let name = worded!("{0} has counted", leader.id);
         let majority = configuration.voters.len() / 2 + 1;
-        parts.push(Part::of_nodes(PartKind::Tally, &name, majority.into(), counted));
+        parts.push(Tally::new(&name, majority, counted).into());
     }
-    parts.push(group);
+    parts.push(group.into());
 }
 
-/// The election timers: as they stood when the latest term began, or else as they run now.
-fn race(seen: &Seen<'_>) -> Part {
-    let (mut winner, mut votes) = (None, Vec::new());
-    for (before, after, id) in seen.changes() {
-        let disk = after.disk(id);
-        let old = before.disk(id);
-        let is_restarted = after.timer(id, ELECTION).is_some_and(|(at, _)| at == after.now_ms());
-        if is_restarted && (disk.voted_for, disk.term) != (old.voted_for, old.term) {
-            votes.push((id, disk, after.now_ms()));
-        }
-        // Of several candidates in one term, only the first has won the race.
-        if before.ids().all(|other| before.disk(other).term < disk.term)
-            && disk.voted_for == Some(id)
-            && before.timer(id, ELECTION).is_some_and(|(_, due)| due == after.now_ms())
-        {
-            // A leader that is gone leaves a new race.
-            winner = seen.node(id).map(|_| (id, after.now_ms(), before));
-            break;
-        }
+/// The card of a running node, or of the disk that a crashed one has left.
+pub fn card(disk: &Disk, node: Option<&Node>) -> Card {
+    node.map_or_else(Card::default, activity)
+        .with_entries(disk.log.last_index(), &|index| known_entry(disk, node, index))
+}
+
+/// An entry as its node knows it; `None` if a snapshot has replaced it.
+fn known_entry(disk: &Disk, node: Option<&Node>, index: u64) -> Option<Entry> {
+    let entry = disk.log.get(index)?;
+    let is_committed = node.is_some_and(|node| index <= node.commit);
+    let state = if is_committed { CellState::Settled } else { CellState::Open };
+    Some(Entry::new(index, entry_text(entry), entry.term, state))
+}
+
+/// An entry in a few characters.
+fn entry_text(entry: &super::Entry) -> String {
+    match &entry.command {
+        Command::Blank => "no-op".to_owned(),
+        Command::Request(request) => request.operation.brief(),
+        Command::Configuration(configuration) => configuration.to_string(),
     }
-    let mut part = Part::new(PartKind::Race, "Election timers", 0, Vec::new());
-    let (least, most) = (seen.settings()[0], seen.settings()[1]);
-    part.note = worded!("Timeouts are random: {0} to {1} ms.", least, most);
-    if let Some((id, at_ms, _)) = winner {
-        part.name = worded!("Why {0}? Its timer ran out first.", id);
-        part.size = at_ms;
+}
+
+fn activity(node: &Node) -> Card {
+    let configuration = &**node.configuration_up_to(u64::MAX).1;
+    let electorate = configuration.electorate();
+    let majority = electorate.len() / 2 + 1;
+    match &node.role {
+        Role::Follower if configuration.learners.contains(node.id) => Card::of("learns the log"),
+        Role::Follower if !electorate.contains(node.id) => Card::of("is no member"),
+        Role::Follower => match (node.leader, node.disk.voted_for) {
+            (Some(leader), _) if leader != node.id => Card::of(worded!("follows {0}", leader)),
+            (_, Some(other)) if other != node.id => Card::of(worded!("voted for {0}", other)),
+            _ => Card::of("waits for a leader"),
+        },
+        Role::PreCandidate { granted } => Card::counting("could it win?", granted.len(), majority),
+        Role::Candidate { granted } => Card::counting("wants to lead", granted.len(), majority),
+        Role::Leader(leader) => match leader.transferee {
+            Some(target) => Card::of(worded!("hands over to {0}", target)),
+            None => Card::of("leads"),
+        },
     }
-    let shown = winner.as_ref().map_or(seen, |(.., before)| before);
-    for id in seen.ids() {
-        let mut cell = Cell::new(String::new(), 0, CellState::Missing);
-        let is_leader = shown.node(id).is_some_and(Node::is_leader);
-        if let Some((at, to)) = shown.timer(id, ELECTION).filter(|_| !is_leader) {
-            let is_first = winner.as_ref().is_some_and(|(first, ..)| *first == id);
-            cell.state = if is_first { CellState::Now } else { CellState::Open };
-            cell.note.push_str(if is_first { "ran out" } else { "" });
-            (cell.at, cell.to, cell.text) = (at, to, worded!("{0} ms", to - at));
-        } else {
-            cell.text.push_str(if is_leader { "leader" } else { "crashed" });
-        }
-        part.cells.push(cell);
-    }
-    for (id, disk, at_ms) in votes {
-        if let Some((first, _, before)) = &winner
-            && (disk.voted_for, disk.term) == (Some(*first), before.disk(*first).term + 1)
-            && id != *first
-            && part.cells[id.index()].to > at_ms
-        {
-            let text = worded!("votes for {0} and restarts its timer", first);
-            part.cells
-                .push(Cell { to: at_ms, ..Cell::entry(id.0.into(), text, 0, CellState::Settled) });
-        }
-    }
-    part
 }

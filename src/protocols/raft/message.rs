@@ -155,6 +155,24 @@ pub const KINDS: &[MessageKind] = &[
 ];
 
 impl Message {
+    /// The term of the last entry that the message carries, or else the term that it is of.
+    pub(super) fn period(&self) -> u64 {
+        match self {
+            Message::AppendEntries { entries, term, .. } => {
+                entries.last().map_or(*term, |it| it.term)
+            }
+            Message::PreVote { next_term: term, .. }
+            | Message::PreVoteReply { term, .. }
+            | Message::RequestVote { term, .. }
+            | Message::RequestVoteReply { term, .. }
+            | Message::AppendReply { term, .. }
+            | Message::TimeoutNow { term }
+            | Message::InstallSnapshot { term, .. }
+            | Message::InstallSnapshotReply { term, .. } => *term,
+            Message::ReadIndex { .. } | Message::ReadIndexReply { .. } => 0,
+        }
+    }
+
     /// An index into [`KINDS`].
     pub fn kind(&self) -> u8 {
         match self {

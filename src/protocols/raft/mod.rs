@@ -33,7 +33,6 @@
 //! version, 2014 ("Raft §"); Ongaro, *Consensus: Bridging Theory and Practice*, 2014
 //! ("dissertation §"); Ongaro, *bug in single-server membership changes*, raft-dev, 10 July 2015.
 
-mod card;
 mod configuration;
 mod election;
 mod figure;
@@ -42,6 +41,7 @@ mod invariants;
 mod log;
 mod membership;
 mod message;
+mod race;
 mod reads;
 mod replication;
 mod rules;
@@ -64,9 +64,9 @@ pub use snapshot::Snapshot;
 pub use state::{Disk, Leader, Node, Role};
 
 use crate::model::card::Card;
-use crate::model::figure::Figure;
 use crate::model::ids::{NodeId, RuleId, RuleSet, TimerId};
 use crate::model::initial_data::{Owner, Remembered};
+use crate::model::picture::Picture;
 use crate::model::view::{Formula, MessageLabel, NodeView, WholeLog};
 use crate::protocol::observation::Observation;
 use crate::protocol::symmetry::Symmetry;
@@ -336,10 +336,10 @@ impl Protocol for Raft {
     }
 
     fn card(&self, _owner: &Owner<'_>, disk: &Disk, node: Option<&Node>) -> Card {
-        card::card(disk, node)
+        figure::card(disk, node)
     }
 
-    fn figure(&self, seen: &Observation<'_, Self>) -> Figure {
+    fn figure(&self, seen: &Observation<'_, Self>) -> Picture {
         figure::figure(seen)
     }
 
@@ -351,7 +351,7 @@ impl Protocol for Raft {
     }
 
     fn period_of(&self, message: &Message) -> u64 {
-        card::period_of(message)
+        message.period()
     }
 
     fn label(&self, message: &Message) -> MessageLabel {

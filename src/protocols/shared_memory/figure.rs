@@ -1,11 +1,14 @@
 //! The figure of shared memory: the memory word by word, and below it the threads with what they have loaded.
 
-use super::state::joined;
+use super::state::{Disk, joined};
 use super::{MEMORY, Node, SharedMemory, Step, Task, WRITER, Work, rules, view};
-use crate::model::figure::CellState::{Bad, Locked, Missing, Now, Open, Settled};
-use crate::model::figure::{Cell, Figure, Part, PartKind, Tile};
+use crate::model::card::Card;
 use crate::model::ids::{ClientId, NodeId, NodeSet};
 use crate::model::operation::{Operation, Outcome, Text};
+use crate::model::picture::CellState::{Bad, Locked, Missing, Open, Settled};
+use crate::model::picture::StepState::{Current, Done, Pending, Stuck};
+use crate::model::picture::{Chip, Group, Part, Picture, Row, TableStyle, Tile, TraceKind};
+use crate::model::view::LogCell;
 use crate::protocol::observation::Observation;
 use crate::protocols::parts::{self, row};
 use crate::protocols::{arrows, copies};
@@ -16,7 +19,7 @@ type Seen<'a> = Observation<'a, SharedMemory>;
 /// The memory shows several registers only while they have at most so many words together.
 const WORDS_MAX: u64 = 3;
 
-pub fn figure(seen: &Seen<'_>) -> Figure {
+pub fn figure(seen: &Seen<'_>) -> Picture {
     let setting = |place: u8| seen.settings()[usize::from(place)];
     let has_counter = setting(rules::PROTOCOL) == rules::PROTOCOL_SEQUENCE_LOCK;
     let words = u64::from(setting(rules::WORDS));
@@ -64,40 +67,44 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
             });
         }
     }
-    let contents = vec![parts::side_by_side(cells), parts::table(1, vec![guard])];
+    let contents =
+        vec![parts::styled_table(TableStyle::Columns, 2, cells), parts::table(1, vec![guard])];
     figure.tiles.push(parts::tile(MEMORY, 0, &status, contents));
     figure.tiles.extend(seen.ids().skip(1).map(|id| thread(seen, id, has_counter, words)));
     let threads = || seen.ids().skip(1).filter_map(|id| Some((id, seen.node(id)?)));
     let holders: NodeSet =
         threads().filter(|(_, node)| view::holds(node)).map(|(id, _)| id).collect();
     if !holders.is_empty() {
-        let mut group = Part::of_nodes(PartKind::Group, "critical section", 1, holders);
+        let mut group = Group { tier: 1, ..Group::new("critical section", holders) };
         if holders.len() > 1 {
-            (group.state, group.note) = (Bad, "more than one thread".to_owned());
+            (group.is_bad, group.note) = (true, "more than one thread".to_owned());
         }
-        figure.parts.push(group);
+        figure.parts.push(group.into());
     }
     for (id, node) in threads() {
         if node.task.as_ref().is_some_and(|task| task.step == Step::Spin) {
             let words = if has_counter || memory.lock.is_none() { "spins" } else { "locked out" };
-            figure.arrows.push(arrows::trace(id, MEMORY, 0, words, Bad));
+            figure.traces.push(arrows::trace(id, MEMORY, 0, words, TraceKind::Blocked));
         }
-        figure.arrows.extend(torn(seen, node));
+        for client in torn(seen, node) {
+            figure.client(client.0).warning = "torn".to_owned();
+        }
     }
     // A thread's card has the operation for which its client waits.
     for task in threads().filter_map(|(_, node)| node.task.as_ref()) {
-        figure.bystanders.extend(match &task.work {
-            Work::Read(reads) => Some(u16::from(reads[0].client.0)),
-            Work::Write(write) => Some(write.request.client.0.into()),
-            Work::Mend => None,
-        });
+        let client = match &task.work {
+            Work::Read(reads) => reads[0].client,
+            Work::Write(write) => write.request.client,
+            Work::Mend => continue,
+        };
+        figure.client(client.0).is_bystander = true;
     }
     figure.summary = summary;
     figure
 }
 
-/// Remarks for the clients whose last answer is this thread's torn read.
-fn torn(seen: &Seen<'_>, node: &Node) -> Vec<Cell> {
+/// The clients whose last answer is this thread's torn read.
+fn torn(seen: &Seen<'_>, node: &Node) -> Vec<ClientId> {
     let Some(answered) = node.answered.as_ref().filter(|it| it.seen.is_torn) else {
         return Vec::new();
     };
@@ -105,13 +112,7 @@ fn torn(seen: &Seen<'_>, node: &Node) -> Vec<Cell> {
         let last = arrows::latest(seen.history(), *client).and_then(|it| it.completion.as_ref());
         last.is_some_and(|done| done.outcome == answered.seen.outcome)
     };
-    answered
-        .requests
-        .iter()
-        .map(|it| it.client)
-        .filter(has_it)
-        .map(|it| arrows::remark(it, "torn"))
-        .collect()
+    answered.requests.iter().map(|it| it.client).filter(has_it).collect()
 }
 
 fn thread(seen: &Seen<'_>, id: NodeId, has_counter: bool, words: u64) -> Tile {
@@ -132,7 +133,8 @@ fn thread(seen: &Seen<'_>, id: NodeId, has_counter: bool, words: u64) -> Tile {
         parts.clear();
     }
     let role = if id == WRITER { "writer" } else { "reader" };
-    Tile { chip: Some(role.to_owned()), leads: Some(false), ..parts::tile(id, 1, &status, parts) }
+    let chip = Chip::Text { texts: vec![role.to_owned()], colour: 0 };
+    Tile { chip, leads: Some(false), ..parts::tile(id, 1, &status, parts) }
 }
 
 /// A thread's way in, through the words, and out. Without its rule, a thread skips the way in.
@@ -145,24 +147,24 @@ fn track(seen: &Seen<'_>, id: NodeId, task: Option<&Task>, has_counter: bool, wo
         (true, true) => ["odd", "store", "even"],
     };
     let is_odd = seen.disk(MEMORY).memory.counter % 2 == 1;
-    let states = task.map_or([Missing; 3], |task| {
+    let states = task.map_or([Pending; 3], |task| {
         let has_entered = task.holds || task.counter.is_some() || (has_counter && writes && is_odd);
         match task.step {
-            Step::Spin => [Bad, Missing, Missing],
+            Step::Spin => [Stuck, Pending, Pending],
             Step::Acquire | Step::Test | Step::Set | Step::Before | Step::Odd => {
-                [Now, Missing, Missing]
+                [Current, Pending, Pending]
             }
-            Step::Word => [if has_entered { Settled } else { Missing }, Now, Missing],
-            _ if matches!(task.work, Work::Mend) => [Missing, Missing, Now],
-            Step::After | Step::Release if u64::from(task.next) < words => [Settled, Bad, Now],
-            Step::After | Step::Release => [Settled, Settled, Now],
+            Step::Word => [if has_entered { Done } else { Pending }, Current, Pending],
+            _ if matches!(task.work, Work::Mend) => [Pending, Pending, Current],
+            Step::After | Step::Release if u64::from(task.next) < words => [Done, Stuck, Current],
+            Step::After | Step::Release => [Done, Done, Current],
         }
     });
     parts::track(&[(enter, states[0]), (access, states[1]), (leave, states[2])])
 }
 
 /// What a write is to store, the words that a read has loaded so far, or else the thread's last result.
-fn value(node: &Node, words: u64) -> Option<Cell> {
+fn value(node: &Node, words: u64) -> Option<Row> {
     let cell = |key: &Text, text: &str, found: &super::Seen, note, state| {
         let (note, state) = if found.is_torn { ("torn", Bad) } else { (note, state) };
         row(&format!("{key} = {text}"), note, found.write.unwrap_or(0), state)
@@ -192,4 +194,29 @@ fn value(node: &Node, words: u64) -> Option<Cell> {
         _ => "∅",
     };
     Some(cell(operation.key(), text, &answered.seen, note, Settled))
+}
+
+/// The card of a running node, or of the disk that a crashed one has left.
+pub fn card(disk: &Disk, node: Option<&Node>) -> Card {
+    let Some(node) = node else { return Card::default().with_data(view::cells(disk)) };
+    if node.me == MEMORY {
+        return Card::of("holds the data").with_data(view::cells(disk));
+    }
+    let seen = (1..).zip(&node.copies).map(|(index, (key, seen))| LogCell {
+        index,
+        period: seen.write.unwrap_or(0),
+        text: format!("{key}={}", seen.outcome),
+        committed: !seen.is_torn,
+    });
+    activity(node).with_data(seen.collect())
+}
+
+fn activity(node: &Node) -> Card {
+    let Some(task) = &node.task else { return Card::of("is idle") };
+    Card::of(match (task.step, &task.work) {
+        (Step::Spin, _) => "waits its turn".to_owned(),
+        (_, Work::Read(reads)) => worded!("reads {0}", reads[0].operation.key()),
+        (_, Work::Write(write)) => worded!("writes {0}", write.request.operation.key()),
+        (_, Work::Mend) => "tidies up".to_owned(),
+    })
 }

@@ -83,6 +83,15 @@ pub const KINDS: &[MessageKind] = &[
 ];
 
 impl Message {
+    /// The write that the word is from which the message carries.
+    pub(super) fn period(&self) -> u64 {
+        match self {
+            Message::Access { access: Access::Store(_, Content::Word(Some(word))), .. }
+            | Message::Answer { content: Content::Word(Some(word)), .. } => word.write,
+            _ => 0,
+        }
+    }
+
     /// An index into [`KINDS`].
     pub fn kind(&self) -> u8 {
         match self {

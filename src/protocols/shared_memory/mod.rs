@@ -49,7 +49,6 @@
 //! *Can Seqlocks Get Along with Programming Language Memory Models?*, MSPC 2012; Golab and Ramaraju,
 //! *Recoverable Mutual Exclusion*, PODC 2016, for locks whose owners crash.
 
-mod card;
 mod figure;
 mod invariants;
 mod memory;
@@ -64,10 +63,10 @@ pub use message::{Access, AccessId, Content, Message, Place};
 pub use state::{Answered, Disk, Memory, Node, Seen, Step, Task, Word, Work, Write};
 
 use crate::model::card::Card;
-use crate::model::figure::Figure;
 use crate::model::ids::{NodeId, RuleSet, TimerId};
 use crate::model::initial_data::{Owner, Remembered};
 use crate::model::operation::{GET, Operation, PUT, Text};
+use crate::model::picture::Picture;
 use crate::model::view::{Formula, MessageLabel, Meter, NodeView, WholeLog};
 use crate::protocol::observation::Observation;
 use crate::protocol::tolerance::{FaultKind, Tolerance};
@@ -218,16 +217,16 @@ impl Protocol for SharedMemory {
     }
 
     fn card(&self, _owner: &Owner<'_>, disk: &Disk, node: Option<&Node>) -> Card {
-        card::card(disk, node)
+        figure::card(disk, node)
     }
 
-    fn figure(&self, seen: &Observation<'_, Self>) -> Figure {
+    fn figure(&self, seen: &Observation<'_, Self>) -> Picture {
         // The tiles show what an access has brought about.
         super::arrows::with_chosen(figure::figure(seen), seen, |_, _, has_arrived| !has_arrived)
     }
 
     fn period_of(&self, message: &Message) -> u64 {
-        card::period_of(message)
+        message.period()
     }
 
     fn label(&self, message: &Message) -> MessageLabel {

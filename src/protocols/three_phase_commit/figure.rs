@@ -1,13 +1,15 @@
 //! The figure of three-phase commit: the three phases, every site's state, and who counts whom.
 
-use super::state::sites;
+use super::state::{Disk, Node, sites};
 use super::{Message, Quorums, ThreePhaseCommit};
-use crate::model::figure::CellState::{Missing, Now, Open, Settled};
-use crate::model::figure::{Cell, Figure, Part, PartKind, Tile};
+use crate::model::card::Card;
 use crate::model::ids::{NodeId, NodeSet};
+use crate::model::picture::CellState::{Missing, Open, Settled};
+use crate::model::picture::{Part, Picture, Row, StepState, Tally, Tile};
 use crate::protocol::observation::Observation;
-use crate::protocols::bank::{COORDINATOR, Record, Shard, State, Tx, figure as bank};
+use crate::protocols::bank::{COORDINATOR, Record, Shard, State, Tx, cells, figure as bank};
 use crate::protocols::parts;
+use stdx::worded;
 
 type Seen<'a> = Observation<'a, ThreePhaseCommit>;
 
@@ -16,12 +18,12 @@ const SIDE_COLOUR: u64 = 2;
 const COMMIT_COLOUR: u64 = 3;
 const ABORT_COLOUR: u64 = 5;
 
-pub fn figure(seen: &Seen<'_>) -> Figure {
+pub fn figure(seen: &Seen<'_>) -> Picture {
     let mut figure = parts::tiers(&["Coordinator", "Participants"], &[]);
     figure.tiles.extend(seen.ids().map(|id| site(seen, id)));
     let shards: Vec<&Shard> = seen.ids().map(|id| &seen.disk(id).shard).collect();
     for (id, node) in seen.ids().filter_map(|id| Some((id, seen.node(id)?))) {
-        figure.arrows.extend(bank::blocked(seen.history(), id, &node.reads));
+        figure.traces.extend(bank::blocked(seen.history(), id, &node.reads));
     }
     figure.parts.push(phases(seen, bank::present(&shards)));
     figure.summary = bank::summary(&shards);
@@ -44,17 +46,19 @@ fn phases(seen: &Seen<'_>, tx: Option<Tx>) -> Part {
     let sides = [("pre-commit", "spreads that all voted yes"), ("pre-abort", "prepares an abort")];
     let second = [State::PreCommitted, State::PreAborted].into_iter().position(was_taken);
     let reached = |has_begun, is_done| match (has_begun, is_done) {
-        (false, _) => Missing,
-        (true, false) => Now,
-        (true, true) => Settled,
+        (false, _) => StepState::Pending,
+        (true, false) => StepState::Current,
+        (true, true) => StepState::Done,
     };
     let (name, note) = sides[second.unwrap_or(0)];
-    let cells = vec![
-        parts::row("vote", "as in 2PC", 0, reached(tx.is_some(), has_ended || second.is_some())),
-        parts::row(name, note, 0, reached(second.is_some(), has_ended)),
-        parts::row("outcome", "another site can take over", 0, reached(has_ended, is_over)),
-    ];
-    Part::new(PartKind::Track, "", 0, cells)
+    let is_aborted = seen.ids().any(|id| state(id) == Some(State::Aborted));
+    let outcome =
+        if is_over && is_aborted { StepState::Failed } else { reached(has_ended, is_over) };
+    parts::track_of(vec![
+        parts::step("vote", "as in 2PC", reached(tx.is_some(), has_ended || second.is_some())),
+        parts::step(name, note, reached(second.is_some(), has_ended)),
+        parts::step("outcome", "another site can take over", outcome),
+    ])
 }
 
 fn site(seen: &Seen<'_>, id: NodeId) -> Tile {
@@ -66,15 +70,13 @@ fn site(seen: &Seen<'_>, id: NodeId) -> Tile {
     let heard = shown.and_then(|(tx, record)| heard(seen, id, tx, record));
     if id == COORDINATOR {
         let counted = heard.or_else(|| shown.and_then(|(tx, record)| votes(seen, tx, record)));
-        // What it had counted is gone with its crash.
-        let counted = counted.filter(|_| node.is_some());
-        let parts = vec![own, counted.unwrap_or_else(parts::no_tally)];
+        let parts = vec![own, counted.unwrap_or_default().into()];
         return bank::tile(id, tx, &bank::purpose(record), parts);
     }
     let has_counted = heard.is_some() && state.is_some_and(State::is_decided);
-    let mut heard = heard.unwrap_or_else(parts::no_tally);
+    let mut heard = heard.unwrap_or_default();
     if has_counted {
-        heard.size = heard.cells.len() as u64; // It needs no more answers.
+        heard.slots = heard.count; // It needs no more answers.
     }
     let takes_over = node.is_some_and(|node| !node.heard.is_empty());
     let status = match (takes_over, has_counted) {
@@ -83,12 +85,12 @@ fn site(seen: &Seen<'_>, id: NodeId) -> Tile {
         (false, false) => bank::status(node.map(|node| &node.reads)),
     };
     let leads = (takes_over || has_counted) && seen.node(COORDINATOR).is_none();
-    let parts = vec![own, bank::accounts(shard, seen.keys()), heard];
+    let parts = vec![own, bank::accounts(shard, seen.keys()), heard.into()];
     Tile { leads: leads.then_some(true), ..bank::tile(id, tx, status, parts) }
 }
 
 /// A site's state, in the paper's words. The track above the tiers has the order of the states.
-fn state_row(state: Option<State>) -> Cell {
+fn state_row(state: Option<State>) -> Row {
     let Some(state) = state else { return parts::row("state", "initial", 0, Missing) };
     let (colour, look) = match state {
         State::Begun | State::Prepared => (0, Open),
@@ -96,29 +98,26 @@ fn state_row(state: Option<State>) -> Cell {
         State::Committed => (COMMIT_COLOUR, Settled),
         State::Aborted => (ABORT_COLOUR, Settled),
     };
-    parts::row("state", state.word(), colour, look)
+    Row { outcome: bank::outcome(state), ..parts::row("state", state.word(), colour, look) }
 }
 
-fn votes(seen: &Seen<'_>, tx: Tx, record: &Record) -> Option<Part> {
+fn votes(seen: &Seen<'_>, tx: Tx, record: &Record) -> Option<Tally> {
     let (mut yes, after) =
-        seen.latest(|past| Some(past.node(COORDINATOR)?.voting.get(&tx)?.yes))?;
+        seen.remembered(COORDINATOR, |past| Some(past.node(COORDINATOR)?.voting.get(&tx)?.yes))?;
     if let Some((from, Message::Vote { vote: Ok(()), .. })) =
         after.and_then(|it| it.received(COORDINATOR))
     {
         yes.insert(from);
     }
-    Some(parts::tally("yes votes", record.participants.len(), yes))
+    Some(Tally::new("yes votes", record.participants.len(), yes))
 }
 
 /// The sites that this one knows to be on its side; before it has one, those that have told their state.
-fn heard(seen: &Seen<'_>, id: NodeId, tx: Tx, record: &Record) -> Option<Part> {
-    let ((heard, own), after) = seen.latest(|past| {
+fn heard(seen: &Seen<'_>, id: NodeId, tx: Tx, record: &Record) -> Option<Tally> {
+    let ((heard, own), after) = seen.remembered(id, |past| {
         let node = past.node(id)?;
         Some((node.heard.get(&tx)?, node.disk.shard.state(tx)?))
     })?;
-    if after.as_ref().is_some_and(|after| after.node(id).is_none()) && seen.node(id).is_some() {
-        return None; // It has restarted, and counts anew.
-    }
     let quorums = Quorums::of(sites(record.participants).len());
     let (name, needed) = match own {
         State::PreCommitted => ("commit quorum", quorums.commit),
@@ -135,5 +134,23 @@ fn heard(seen: &Seen<'_>, id: NodeId, tx: Tx, record: &Record) -> Option<Part> {
     {
         nodes.insert(from);
     }
-    Some(parts::tally(name, needed, nodes))
+    Some(Tally::new(name, needed, nodes))
+}
+
+/// The card of a running node, or of the disk that a crashed one has left.
+pub fn card(disk: &Disk, node: Option<&Node>) -> Card {
+    node.map_or_else(Card::default, activity).with_data(cells(&disk.shard))
+}
+
+fn activity(node: &Node) -> Card {
+    let shard = &node.disk.shard;
+    if let Some((tx, voting)) = node.voting.iter().next() {
+        let participants = shard.records.get(tx).map(|record| record.participants);
+        let all = sites(participants.unwrap_or_default()).len();
+        return Card::counting("asks for votes", voting.yes.len(), all);
+    }
+    if let Some(tx) = node.heard.keys().next() {
+        return Card::of(worded!("wants to end {0}", tx));
+    }
+    if node.coordinates { bank::coordinator_activity(shard) } else { bank::activity(shard) }
 }

@@ -40,7 +40,6 @@
 //! Protocol*, Berkeley Workshop 1982; Bernstein, Hadzilacos and Goodman 1987, chapter 7 ("BHG"); Keidar and
 //! Dolev, *Increasing the Resilience of Distributed and Replicated Database Systems*, JCSS 57(3), 1998.
 
-mod card;
 mod coordinator;
 mod figure;
 mod invariants;
@@ -57,9 +56,9 @@ pub use state::{Disk, Node, Quorums, Voting};
 
 use super::bank::{self, COORDINATOR, State};
 use crate::model::card::Card;
-use crate::model::figure::Figure;
 use crate::model::ids::{NodeId, RuleSet, TimerId};
 use crate::model::initial_data::{Owner, Remembered};
+use crate::model::picture::Picture;
 use crate::model::view::{Formula, MessageLabel, Meter, NodeView, Quorum, WholeLog};
 use crate::protocol::observation::Observation;
 use crate::protocol::tolerance::{FaultKind, Tolerance};
@@ -261,10 +260,10 @@ impl Protocol for ThreePhaseCommit {
     }
 
     fn card(&self, _owner: &Owner<'_>, disk: &Disk, node: Option<&Node>) -> Card {
-        card::card(disk, node)
+        figure::card(disk, node)
     }
 
-    fn figure(&self, seen: &Observation<'_, Self>) -> Figure {
+    fn figure(&self, seen: &Observation<'_, Self>) -> Picture {
         // What a site was told before it crashed is no news beside the others' way on without it.
         super::arrows::with_chosen(figure::figure(seen), seen, |(_, to), _, has_arrived| {
             !has_arrived || seen.node(to).is_some()

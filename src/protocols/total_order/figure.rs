@@ -2,9 +2,13 @@
 //! A manual run is drawn in lanes, which show the order of arrival. Where time passes, heartbeats would
 //! fill them.
 
-use super::{Node, Role, TotalOrder, card, rules};
-use crate::model::figure::{Arrangement, Cell, CellState, Figure, Part, PartKind, Tile};
+use super::state::Disk;
+use super::{Node, Role, TotalOrder, rules, view};
+use crate::model::card::{CARD_CELLS_MAX, Card};
 use crate::model::ids::{NodeId, NodeSet};
+use crate::model::picture::{
+    Arrangement, CellState, Entry, Group, Log, Mark, Picture, Tally, Tile,
+};
 use crate::protocol::observation::Observation;
 use crate::protocols::parts::{self, LOG_CELLS_MAX};
 use stdx::worded;
@@ -14,9 +18,9 @@ type Seen<'a> = Observation<'a, TotalOrder>;
 /// The most numbers that fit below a node's name.
 const ARRIVALS_MAX: u64 = 3;
 
-pub fn figure(seen: &Seen<'_>) -> Figure {
+pub fn figure(seen: &Seen<'_>) -> Picture {
     let arrangement = if seen.is_manual() { Arrangement::Lanes } else { Arrangement::Rows };
-    let mut figure = Figure { arrangement, ..Figure::default() };
+    let mut figure = Picture::new(arrangement);
     let (stable_quorum, collect_quorum) = rules::quorums(seen.node_count(), seen.settings());
     let running = || seen.ids().filter_map(|id| Some((id, seen.node(id)?)));
     let sequencer =
@@ -24,24 +28,23 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
     for id in seen.ids() {
         let (status, tally) = match seen.node(id).map(|node| &node.role) {
             Some(Role::Collector(own)) => {
-                ("collects logs", parts::tally("logs", collect_quorum, own.heard))
+                ("collects logs", Tally::new("logs", collect_quorum, own.heard).into())
             }
             Some(Role::Sequencer { .. }) => ("sequencer", parts::no_tally()),
             Some(Role::Recovering(_)) => ("recovering", parts::no_tally()),
             _ => ("replica", parts::no_tally()),
         };
-        let log =
-            Part::new(PartKind::Log, "number", 0, sequence(seen, id, sequencer.map(|it| it.1)));
+        let log = Log::new("number", sequence(seen, id, sequencer.map(|it| it.1)));
         let arrivals = if status == "replica" { arrivals(seen, id) } else { None };
-        let status = Some(arrivals.unwrap_or_else(|| status.to_owned()));
+        let activity = Some(arrivals.unwrap_or_else(|| status.to_owned()));
         // The lane of the first sequencer lies between the others, so that its messages leave to both sides.
         let tier = u16::from(seen.is_manual() && !(1..=seen.node_count() / 2).contains(&id.0));
-        figure.tiles.push(Tile { tier, status, ..Tile::of(id, vec![tally, log]) });
+        figure.tiles.push(Tile { tier, activity, ..Tile::of(id, vec![tally, log.into()]) });
     }
     let stable = running().map(|(_, node)| node.stable).max().unwrap_or(0);
     if stable > 0 {
         let mark = worded!("known stable up to {0}", stable);
-        figure.parts.push(Part::new(PartKind::Mark, &mark, stable, Vec::new()));
+        figure.parts.push(Mark::new(mark, stable, &[]).into());
     }
     let Some((id, node)) = sequencer else {
         figure.summary.push_str("No node is the sequencer.");
@@ -52,7 +55,8 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
         let nodes: NodeSet =
             seen.ids().filter(|id| seen.disk(*id).log.get(next.number) == Some(next)).collect();
         let name = worded!("received by {0} of {1}", nodes.len(), seen.node_count());
-        figure.parts.push(parts::quorum(&name, next.number, nodes, stable_quorum, "a quorum"));
+        let group = parts::quorum(&name, nodes, stable_quorum, "a quorum");
+        figure.parts.push(Group { index: Some(next.number), ..group }.into());
     }
     figure
 }
@@ -68,7 +72,7 @@ fn arrivals(seen: &Seen<'_>, id: NodeId) -> Option<String> {
             let early = || past.node(id)?.early.get(&number);
             past.disk(id).log.get(number).or_else(early) == log.get(number)
         };
-        seen.backwards().take_while(has).count()
+        seen.since_start(id).take_while(has).count()
     };
     let ages: Vec<usize> = (1..=log.len()).map(age).collect();
     let mut order = vec![String::new(); ages.len()];
@@ -79,18 +83,18 @@ fn arrivals(seen: &Seen<'_>, id: NodeId) -> Option<String> {
 }
 
 /// What a node has received, with the gaps before what came early.
-fn sequence(seen: &Seen<'_>, id: NodeId, sequencer: Option<&Node>) -> Vec<Cell> {
+fn sequence(seen: &Seen<'_>, id: NodeId, sequencer: Option<&Node>) -> Vec<Entry> {
     let (disk, node) = (seen.disk(id), seen.node(id));
     let early = node.and_then(|node| node.early.keys().next_back().copied());
     let last = disk.log.len().max(early.unwrap_or(0));
     let sequencer = sequencer.filter(|sequencer| sequencer.disk.epoch >= disk.epoch);
     let cell = |number: u64| {
         let Some(entry) = disk.log.get(number).or_else(|| node?.early.get(&number)) else {
-            return Cell::entry(number, "gap".to_owned(), 0, CellState::Missing);
+            return Entry::new(number, "gap".to_owned(), 0, CellState::Missing);
         };
         // It overtook a lower number: this node received in another order than it delivers.
         let came_early = seen
-            .backwards()
+            .since_start(id)
             .any(|past| past.node(id).is_some_and(|it| it.early.get(&number) == Some(entry)));
         let (note, mut state) = match node {
             None => ("on disk", CellState::Open),
@@ -107,7 +111,34 @@ fn sequence(seen: &Seen<'_>, id: NodeId, sequencer: Option<&Node>) -> Vec<Cell> 
         {
             state = CellState::Bad;
         }
-        Cell { note: note.to_owned(), ..Cell::entry(number, card::text(entry), entry.epoch, state) }
+        Entry { note: note.to_owned(), ..Entry::new(number, entry_text(entry), entry.epoch, state) }
     };
     (last.saturating_sub(LOG_CELLS_MAX) + 1..=last).map(cell).collect()
+}
+
+/// The card of a running node, or of the disk that a crashed one has left.
+pub fn card(disk: &Disk, node: Option<&Node>) -> Card {
+    let stable = node.map_or(0, |node| node.stable);
+    let cells = view::last_cells(&disk.log, stable, CARD_CELLS_MAX, entry_text);
+    node.map_or_else(Card::default, activity).with_log(disk.log.len(), cells)
+}
+
+/// A message in a few characters.
+pub fn entry_text(entry: &super::log::Entry) -> String {
+    match &entry.fixed {
+        Some(value) => format!("{}={value}", entry.cast.request.operation.key()),
+        None => entry.cast.request.operation.brief(),
+    }
+}
+
+fn activity(node: &Node) -> Card {
+    match &node.role {
+        Role::Replica if node.disk.epoch == 0 => Card::of("waits for a leader"),
+        Role::Replica => Card::of(worded!("follows {0}", node.sequencer())),
+        Role::Collector(collector) => {
+            Card::counting("wants to lead", collector.heard.len(), u32::from(node.count) / 2 + 1)
+        }
+        Role::Sequencer { .. } => Card::of("sets the order"),
+        Role::Recovering(_) => Card::of("catches up"),
+    }
 }

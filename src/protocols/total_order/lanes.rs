@@ -1,7 +1,7 @@
 //! Total order broadcast on the lanes of a space-time diagram: each number has a colour, so that the order of
 //! arrival can be compared with the order of delivery.
 
-use super::{Message, Node, TotalOrder, card};
+use super::{Message, Node, TotalOrder, figure};
 use crate::model::figure::{Cell, CellState};
 use crate::model::ids::NodeId;
 use crate::model::lanes::{LaneAdditions, LaneMark, LaneMarkKind as Kind};
@@ -61,7 +61,7 @@ fn deliveries(earlier: &Node, node: &Node) -> Vec<Cell> {
     let numbers = in_turn.chain(node.delivered_early.iter().copied());
     let cell = |number: u64| {
         let entry = node.disk.log.get(number).or_else(|| node.early.get(&number))?;
-        let cell = Cell::new(card::text(entry), number, CellState::Settled);
+        let cell = Cell::new(figure::entry_text(entry), number, CellState::Settled);
         Some(Cell { note: worded!("delivers {0}", number), ..cell })
     };
     numbers.filter(|number| !has_delivered(earlier, *number)).filter_map(cell).collect()

@@ -105,6 +105,22 @@ pub const KINDS: &[MessageKind] = &[
 ];
 
 impl Message {
+    /// The epoch that the message is of.
+    pub(super) fn period(&self) -> u64 {
+        match self {
+            Message::Order { epoch, .. }
+            | Message::Ack { epoch, .. }
+            | Message::Stable { epoch, .. }
+            | Message::Resend { epoch, .. }
+            | Message::Collect { epoch }
+            | Message::Received { epoch, .. }
+            | Message::Begin { epoch, .. }
+            | Message::Refused { epoch } => *epoch,
+            Message::Recovered { told, .. } => told.epoch,
+            Message::Forward { .. } | Message::Recover { .. } => 0,
+        }
+    }
+
     /// An index into [`KINDS`].
     pub fn kind(&self) -> u8 {
         match self {

@@ -41,7 +41,6 @@
 //! Surveys 36(4), 2004 (fixed sequencer, unicast then broadcast); the epochs are the views of Oki and
 //! Liskov, *Viewstamped Replication*, PODC 1988, and Liskov and Cowling, *Revisited*, 2012.
 
-mod card;
 mod delivery;
 mod epoch;
 mod figure;
@@ -65,13 +64,13 @@ pub use recovery::{Recovery, Told};
 pub use state::{Collector, Disk, Node, Role};
 
 use crate::model::card::Card;
-use crate::model::figure::Figure;
 use crate::model::ids::{ClientId, NodeId, RuleSet, TimerId};
 use crate::model::initial_data::{Owner, Remembered};
 use crate::model::lanes::LaneAdditions;
 use crate::model::operation::{
     APPEND, CAS, DELETE, DEQUEUE, ENQUEUE, GET, LOCK, Operation, PUT, STAMP, TRANSFER, UNLOCK,
 };
+use crate::model::picture::Picture;
 use crate::model::view::{Formula, MessageLabel, Meter, NodeView, WholeLog};
 use crate::protocol::observation::Observation;
 use crate::protocol::tolerance::{FaultKind, Tolerance};
@@ -305,10 +304,10 @@ impl Protocol for TotalOrder {
     }
 
     fn card(&self, _owner: &Owner<'_>, disk: &Disk, node: Option<&Node>) -> Card {
-        card::card(disk, node)
+        figure::card(disk, node)
     }
 
-    fn figure(&self, seen: &Observation<'_, Self>) -> Figure {
+    fn figure(&self, seen: &Observation<'_, Self>) -> Picture {
         super::arrows::with_all(figure::figure(seen), seen)
     }
 
@@ -321,7 +320,7 @@ impl Protocol for TotalOrder {
     }
 
     fn period_of(&self, message: &Message) -> u64 {
-        card::period_of(message)
+        message.period()
     }
 
     fn label(&self, message: &Message) -> MessageLabel {

@@ -88,13 +88,17 @@ pub fn whole_log(disk: &Disk, node: Option<&Node>) -> WholeLog {
 }
 
 fn log_view(title: &'static str, durable: bool, log: &Log, stable: u64) -> LogView {
-    let skipped = log.len().saturating_sub(LOG_CELLS_MAX as u64);
+    let cells = last_cells(log, stable, LOG_CELLS_MAX, Entry::to_string);
+    LogView { title, durable, skipped: log.len() - cells.len() as u64, cells }
+}
+
+/// The end of a log, for the inspector and for the card.
+pub fn last_cells(log: &Log, stable: u64, most: usize, text: fn(&Entry) -> String) -> Vec<LogCell> {
     let cell = |entry: &std::sync::Arc<Entry>| LogCell {
         index: entry.number,
         period: entry.epoch,
-        text: entry.to_string(),
+        text: text(entry),
         committed: entry.number <= stable,
     };
-    let cells = log.iter().skip(skipped as usize).map(cell).collect();
-    LogView { title, durable, cells, skipped }
+    log.iter().skip((log.len() as usize).saturating_sub(most)).map(cell).collect()
 }

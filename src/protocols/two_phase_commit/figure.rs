@@ -1,40 +1,47 @@
 //! The figure of two-phase commit: the coordinator with its votes and its log, and the participants with
 //! their locks.
 
+use super::state::{Disk, Node};
 use super::{Message, TwoPhaseCommit};
-use crate::model::figure::CellState::{Bad, Missing, Now, Settled};
-use crate::model::figure::{CellState, Figure, Part, Tile};
+use crate::model::card::Card;
 use crate::model::ids::NodeId;
 use crate::model::operation::Outcome;
+use crate::model::picture::StepState::{Current, Done, Failed, Lost, Pending, Stuck};
+use crate::model::picture::{Chip, Part, Picture, StepState, Tally, Tile};
 use crate::protocol::observation::Observation;
 use crate::protocols::bank::{
-    COORDINATOR, Record, Shard, State, accounts_of, figure as bank, shard_of,
+    COORDINATOR, Record, Shard, State, Tx, accounts_of, cells, figure as bank, shard_of,
 };
 use crate::protocols::parts;
 use stdx::worded;
 
 type Seen<'a> = Observation<'a, TwoPhaseCommit>;
 
-pub fn figure(seen: &Seen<'_>) -> Figure {
+pub fn figure(seen: &Seen<'_>) -> Picture {
     let mut figure = parts::tiers(&["Coordinator", "Participants"], &[]);
     figure.tiles.push(coordinator(seen));
     figure.tiles.extend(seen.ids().skip(1).map(|id| participant(seen, id)));
     let shards: Vec<&Shard> = seen.ids().map(|id| &seen.disk(id).shard).collect();
     for (id, node) in seen.ids().filter_map(|id| Some((id, seen.node(id)?))) {
-        figure.arrows.extend(bank::blocked(seen.history(), id, &node.reads));
+        figure.traces.extend(bank::blocked(seen.history(), id, &node.reads));
     }
     figure.summary = bank::summary(&shards);
     figure
 }
 
 /// Leaves the name of the transaction out of traces, where all tiles show that one.
-pub fn with_brief_traces(mut figure: Figure) -> Figure {
-    let shown = figure.tiles[0].chip.clone();
-    if let Some(tx) = shown.filter(|tx| figure.tiles.iter().all(|it| it.chip.as_ref() == Some(tx)))
-    {
-        for arrow in &mut figure.arrows {
-            if let Some((_, what)) = arrow.text.split_once(' ').filter(|(of, _)| *of == tx) {
-                arrow.text = what.to_owned();
+pub fn with_brief_traces(mut figure: Picture) -> Picture {
+    let name = |tile: &Tile| match &tile.chip {
+        Chip::Text { texts, .. } => texts.last().cloned(),
+        _ => None,
+    };
+    let shown = name(&figure.tiles[0]);
+    if figure.tiles.iter().all(|tile| name(tile) == shown) {
+        for text in figure.traces.iter_mut().flat_map(|trace| &mut trace.label.texts) {
+            if let Some((_, rest)) =
+                text.split_once(' ').filter(|(tx, _)| Some(*tx) == shown.as_deref())
+            {
+                *text = rest.to_owned();
             }
         }
     }
@@ -47,15 +54,17 @@ fn coordinator(seen: &Seen<'_>) -> Tile {
     let tx = first_voting(seen)
         .or_else(|| commits.keys().next().copied())
         .or_else(|| Some(seen.latest(first_voting)?.0));
-    let mut steps = [("prepare", Missing), ("decision", Missing), ("acks", Missing)];
+    let mut steps = [("prepare", Pending), ("decision", Pending), ("acks", Pending)];
     let mut votes = parts::no_tally();
     let found = seen.latest(|past| past.node(COORDINATOR)?.voting.get(&tx?));
     let purpose = found.as_ref().map(|(voting, _)| bank::in_words(&voting.request.operation));
+    let voting_end = found.as_ref().and_then(|(_, after)| after.as_ref());
+    let has_crashed = voting_end.is_some_and(|end| seen.has_crashed_since(COORDINATOR, end));
     if let Some((tx, (voting, after))) = tx.zip(found) {
         let mut yes = voting.yes;
         match after {
-            None => steps[0].1 = Now,
-            Some(after) if after.node(COORDINATOR).is_none() => steps[0].1 = Bad,
+            None => steps[0].1 = Current,
+            Some(after) if after.node(COORDINATOR).is_none() => steps[0].1 = Lost,
             Some(after) => {
                 if let Some((from, Message::Vote { vote: Ok(()), .. })) =
                     after.received(COORDINATOR)
@@ -64,15 +73,15 @@ fn coordinator(seen: &Seen<'_>) -> Tile {
                 }
                 let answer = after.disk(COORDINATOR).register.answered.earlier(&voting.request);
                 let commit = answer == Some(&Outcome::Done);
-                steps[0].1 = Settled;
-                steps[1] = (if commit { "commit" } else { "abort" }, Settled);
+                steps[0].1 = Done;
+                steps[1] = if commit { ("commit", Done) } else { ("abort", Failed) };
                 let is_done = |id| seen.disk(id).shard.state(tx) == Some(State::Committed);
                 if commit && voting.participants.iter().all(is_done) {
-                    steps[2].1 = Settled;
+                    steps[2].1 = Done;
                 }
             }
         }
-        votes = parts::tally("yes votes", voting.participants.len(), yes);
+        votes = Tally::new("yes votes", voting.participants.len(), yes).into();
     }
     let otherwise = if tx.is_some() { "waits for acks" } else { "idle" };
     let mut status = purpose.clone().unwrap_or_else(|| otherwise.to_owned());
@@ -82,8 +91,15 @@ fn coordinator(seen: &Seen<'_>) -> Tile {
     let is_acknowledged = matches!(last, Some((_, Message::Acknowledge { .. })));
     if tx.is_some_and(|tx| commits.contains_key(&tx)) {
         let (logged, acks) =
-            if seen.node(COORDINATOR).is_some() { (Settled, Now) } else { (Now, Missing) };
-        steps = [("prepare", Settled), ("commit logged", logged), ("acks", acks)];
+            if seen.node(COORDINATOR).is_some() { (Done, Current) } else { (Current, Pending) };
+        steps = [("prepare", Done), ("commit logged", logged), ("acks", acks)];
+    } else if has_crashed {
+        // Only a commit record outlives a crash, and vouches for the votes.
+        votes = parts::no_tally();
+        for (_, state) in steps.iter_mut().filter(|it| it.1 != Pending && !is_acknowledged) {
+            *state = Lost;
+        }
+        status = tx.map_or(status, |tx| worded!("has no record of {0}", tx));
     } else if is_acknowledged {
         "log erased after all acks".clone_into(&mut status);
     }
@@ -91,7 +107,8 @@ fn coordinator(seen: &Seen<'_>) -> Tile {
     let mut tile = bank::tile(COORDINATOR, tx, &status, parts);
     // A crash takes the place of the status.
     if let (Some(tx), Some(purpose), None) = (tx, purpose, seen.node(COORDINATOR)) {
-        tile.long_chip = worded!("{0}: {1}", tx, purpose);
+        let texts = vec![worded!("{0}: {1}", tx, purpose), tx.to_string()];
+        tile.chip = Chip::Text { texts, colour: tile.colour };
     }
     tile
 }
@@ -109,32 +126,51 @@ fn participant(seen: &Seen<'_>, id: NodeId) -> Tile {
 }
 
 /// A step of a track.
-type Step = (&'static str, CellState);
+type NamedState = (&'static str, StepState);
 
 /// A participant's vote. A shard without an account in the transaction has no reason to say no.
-fn vote(record: Option<&Record>, id: NodeId, nodes: u16) -> Step {
-    let Some(record) = record else { return ("vote", Missing) };
-    let Some(request) = &record.request else { return ("no vote", Missing) };
+fn vote(record: Option<&Record>, id: NodeId, nodes: u16) -> NamedState {
+    let Some(record) = record else { return ("vote", Pending) };
+    let Some(request) = &record.request else { return ("no vote", Pending) };
     let is_involved = accounts_of(&request.operation).iter().any(|it| shard_of(it, nodes) == id);
-    (if record.writes.is_empty() && is_involved { "voted no" } else { "voted yes" }, Settled)
+    if record.writes.is_empty() && is_involved { ("voted no", Failed) } else { ("voted yes", Done) }
 }
 
 /// The last step of a track.
-fn outcome(record: Option<&Record>) -> Step {
+fn outcome(record: Option<&Record>) -> NamedState {
     match record.map(|record| record.state).filter(|state| state.is_decided()) {
-        Some(state) => (state.word(), Settled),
-        None => ("outcome", Missing),
+        Some(state) => (state.word(), if state == State::Aborted { Failed } else { Done }),
+        None => ("outcome", Pending),
     }
 }
 
 /// A participant's track where it is prepared between its vote and the outcome.
 fn track(record: Option<&Record>, id: NodeId, nodes: u16, is_in_doubt: bool) -> Part {
     let (vote, outcome) = (vote(record, id, nodes), outcome(record));
-    let between = match (vote.0, outcome.1) {
-        ("voted yes", Settled) => ("prepared", Settled),
-        ("voted yes", _) if is_in_doubt => ("in doubt", Bad),
-        ("voted yes", _) => ("prepared", Now),
-        _ => ("prepared", Missing),
+    let between = match (vote.1, outcome.1) {
+        (Done, Done | Failed) => ("prepared", Done),
+        (Done, _) if is_in_doubt => ("in doubt", Stuck),
+        (Done, _) => ("prepared", Current),
+        _ => ("prepared", Pending),
     };
     parts::track(&[vote, between, outcome])
+}
+
+/// The card of a running node, or of the disk that a crashed one has left.
+pub fn card(disk: &Disk, node: Option<&Node>) -> Card {
+    node.map_or_else(Card::default, activity).with_data(cells(&disk.shard))
+}
+
+fn activity(node: &Node) -> Card {
+    if let Some(voting) = node.voting.values().next() {
+        return Card::counting("asks for votes", voting.yes.len(), voting.participants.len());
+    }
+    if let Some(tx) = node.in_doubt.keys().next() {
+        return Card::of(worded!("in doubt on {0}", tx));
+    }
+    if !node.coordinates {
+        return bank::activity(&node.disk.shard);
+    }
+    let is_committed = node.disk.commits.contains_key(&Tx(node.disk.register.last));
+    Card::of(if is_committed { "committed" } else { "coordinates" })
 }

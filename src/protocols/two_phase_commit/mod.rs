@@ -36,7 +36,6 @@
 //! Goodman, *Concurrency Control and Recovery in Database Systems*, 1987, chapter 7 ("BHG");
 //! presumed abort: Mohan and Lindsay, PODC 1983.
 
-mod card;
 mod coordinator;
 mod figure;
 mod invariants;
@@ -52,9 +51,9 @@ pub use state::{Disk, Node, Voting};
 
 use super::bank::{self, COORDINATOR, State};
 use crate::model::card::Card;
-use crate::model::figure::Figure;
 use crate::model::ids::{NodeId, RuleSet, TimerId};
 use crate::model::initial_data::{Owner, Remembered};
+use crate::model::picture::Picture;
 use crate::model::view::{Formula, MessageLabel, Meter, NodeView, WholeLog};
 use crate::protocol::observation::Observation;
 use crate::protocol::tolerance::{FaultKind, Tolerance};
@@ -288,10 +287,10 @@ impl Protocol for TwoPhaseCommit {
     }
 
     fn card(&self, _owner: &Owner<'_>, disk: &Disk, node: Option<&Node>) -> Card {
-        card::card(disk, node)
+        figure::card(disk, node)
     }
 
-    fn figure(&self, seen: &Observation<'_, Self>) -> Figure {
+    fn figure(&self, seen: &Observation<'_, Self>) -> Picture {
         // Of two participants that have asked each other, one's question and the other's answer say all.
         let mut answers = Vec::new();
         let figure = super::arrows::with_chosen(

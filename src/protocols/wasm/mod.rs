@@ -18,9 +18,9 @@ use std::any::Any;
 use guest::wire::Event;
 
 use crate::model::card::Card;
-use crate::model::figure::Figure;
 use crate::model::ids::{NodeId, RuleId, RuleSet, TimerId};
 use crate::model::initial_data::{Owner, Remembered};
+use crate::model::picture::Picture;
 use crate::model::view::{MessageLabel, NodeView, WholeLog};
 use crate::protocol::observation::Observation;
 use crate::protocol::tolerance::{FaultKind, Tolerance};
@@ -166,7 +166,7 @@ impl Protocol for Wasm {
         view::card(owner, disk, node)
     }
 
-    fn figure(&self, seen: &Observation<'_, Self>) -> Figure {
+    fn figure(&self, seen: &Observation<'_, Self>) -> Picture {
         view::figure(seen)
     }
 

@@ -10,9 +10,9 @@ use guest::{EntryContent, RaftRole, RaftState};
 use super::Wasm;
 use super::state::{Disk, Node};
 use super::step::{Input, host_request};
-use crate::model::figure::Figure;
 use crate::model::history::History;
 use crate::model::ids::{ClientId, MessageId, NodeId, NodeSet, RuleSet, TimerId};
+use crate::model::picture::Picture;
 use crate::protocol::cluster::{ClusterState, Members};
 use crate::protocol::observation::{Observation, Observed, RecentSteps};
 use crate::protocol::{Cluster, Opaque, Protocol, Reply, Request, Tone, seen};
@@ -177,21 +177,21 @@ impl Members for MappedMembers<'_> {
 }
 
 /// Raft's figure, with the module's kinds of message in place of the built-in ones.
-pub fn figure(seen: &Observation<'_, Wasm>) -> Figure {
+pub fn figure(seen: &Observation<'_, Wasm>) -> Picture {
     let election_ms = seen.ids().filter_map(|id| Some(seen.node(id)?.election_ms)).max();
     let step = |&inner| MappedStep { inner, election_ms: election_ms.unwrap_or_default() };
     let steps: Vec<MappedStep<'_>> = seen.recent.steps.iter().map(step).collect();
     let steps: Vec<&dyn Observed> = steps.iter().map(|step| step as &dyn Observed).collect();
     let mapped = Observation::new(RecentSteps { steps: &steps, ..seen.recent });
     let mut figure = mapped.map(|it| Raft.figure(&it)).unwrap_or_default();
-    let kinds = (0..).zip(seen.disk(NodeId(0)).module().sheet.messages);
+    let kinds = (0..=u8::MAX).zip(seen.disk(NodeId(0)).module().sheet.messages);
     let of_tone = |tone| kinds.clone().filter(move |(_, kind)| kind.tone == tone);
-    if !figure.background.is_empty() {
-        figure.background = of_tone(Tone::Append).map(|(index, _)| index).collect();
+    if std::mem::take(&mut figure.kinds).iter().any(|kind| kind.is_background) {
+        of_tone(Tone::Append).for_each(|(index, _)| figure.kind(index).is_background = true);
     }
     match of_tone(Tone::Vote).find(|(_, kind)| kind.reply) {
-        Some((vote, _)) => figure.arrows.iter_mut().for_each(|arrow| arrow.colour = vote.into()),
-        None => figure.arrows.clear(),
+        Some((vote, _)) => figure.link_labels.iter_mut().for_each(|label| label.kind = vote),
+        None => figure.link_labels.clear(),
     }
     figure
 }

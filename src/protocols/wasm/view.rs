@@ -6,10 +6,12 @@ use guest::wire::Value;
 use super::state::{Disk, Message, Node};
 use super::{Wasm, raft_mapping};
 use crate::model::card::Card;
-use crate::model::figure::{Arrangement, Cell, CellState, Figure, Part, PartKind, Tile};
 use crate::model::ids::NodeId;
 use crate::model::initial_data::Owner;
 use crate::model::operation::Operation;
+use crate::model::picture::{
+    Arrangement, CellState, Entry, Log, Mark, Picture, Row, TableStyle, Tile,
+};
 use crate::model::view::{Field, LOG_CELLS_MAX, LogCell, LogView, MessageLabel, NodeView, Shape};
 use crate::protocol::Protocol;
 use crate::protocol::observation::Observation;
@@ -104,7 +106,7 @@ pub fn card(owner: &Owner<'_>, disk: &Disk, node: Option<&Node>) -> Card {
     card
 }
 
-pub fn figure(seen: &Observation<'_, Wasm>) -> Figure {
+pub fn figure(seen: &Observation<'_, Wasm>) -> Picture {
     let mut figure = match seen.disk(NodeId(0)).raft {
         Some(_) => raft_mapping::figure(seen),
         None if seen.ids().any(|id| seen.disk(id).view.log.is_some()) => rows(seen),
@@ -113,35 +115,34 @@ pub fn figure(seen: &Observation<'_, Wasm>) -> Figure {
     for tile in &mut figure.tiles {
         let Some(Node { trap, disk, .. }) = seen.node(NodeId(tile.node)) else { continue };
         if trap.is_some() {
-            tile.status = Some(TRAPPED.to_owned());
+            tile.activity = Some(TRAPPED.to_owned());
         } else if let Some((name, value)) = disk.raft().and(disk.view.fields.first()) {
-            tile.status = Some(worded!("{0}: {1}", short(name), short(value)));
+            tile.activity = Some(worded!("{0}: {1}", short(name), short(value)));
         }
     }
     figure
 }
 
-fn rows(seen: &Observation<'_, Wasm>) -> Figure {
-    let (mut figure, mut decided) =
-        (Figure { arrangement: Arrangement::Rows, ..Figure::default() }, 0);
+fn rows(seen: &Observation<'_, Wasm>) -> Picture {
+    let (mut figure, mut decided) = (Picture::new(Arrangement::Rows), 0);
     for id in seen.ids() {
         let (view, mut cells) = (&seen.disk(id).view, Vec::new());
         for entry in log(view, parts::LOG_CELLS_MAX as usize).into_iter().flat_map(|log| log.cells)
         {
             decided = decided.max(if entry.committed { entry.index } else { 0 });
             let state = if entry.committed { CellState::Settled } else { CellState::Open };
-            cells.push(Cell::entry(entry.index, entry.text, entry.period, state));
+            cells.push(Entry::new(entry.index, entry.text, entry.period, state));
         }
-        let tier = (seen.node(id).is_some() && shape(view) != Shape::Plain).into();
-        let parts = vec![parts::no_tally(), Part::new(PartKind::Log, "index", 0, cells)];
-        figure.tiles.push(Tile { tier, ..Tile::of(id, parts) });
+        let is_hub = seen.node(id).is_some() && shape(view) != Shape::Plain;
+        let parts = vec![parts::no_tally(), Log::new("index", cells).into()];
+        figure.tiles.push(Tile { is_hub, ..Tile::of(id, parts) });
     }
     let mark = worded!("decided up to {0}", decided);
-    figure.parts.push(Part::mark(&mark, decided, &["dashed: not known to be decided"]));
+    figure.parts.push(Mark::new(mark, decided, &["dashed: not known to be decided"]).into());
     figure
 }
 
-fn tables(seen: &Observation<'_, Wasm>) -> Figure {
+fn tables(seen: &Observation<'_, Wasm>) -> Picture {
     let tile = |id| {
         let view = &seen.disk(id).view;
         let pairs = view.fields.iter().chain(&view.data).take(TABLE_ROWS_MAX);
@@ -151,11 +152,12 @@ fn tables(seen: &Observation<'_, Wasm>) -> Figure {
         };
         // Room for data that comes later, so that nodes do not move.
         let size = (view.fields.len() as u64 + seen.keys()).min(TABLE_ROWS_MAX as u64);
-        let table = parts::fields(pairs.map(row).collect());
-        let table = Part { size: size.max(table.size), ..table };
-        Tile::of(id, if table.size > 0 { vec![table] } else { Vec::new() })
+        let rows: Vec<Row> = pairs.map(row).collect();
+        let capacity = size.max(rows.len() as u64);
+        let table = parts::styled_table(TableStyle::Values, capacity, rows);
+        Tile::of(id, if capacity > 0 { vec![table] } else { Vec::new() })
     };
-    Figure { tiles: seen.ids().map(tile).collect(), ..Figure::default() }
+    Picture { tiles: seen.ids().map(tile).collect(), ..Picture::default() }
 }
 
 pub fn label(message: &Message) -> MessageLabel {

@@ -23,11 +23,11 @@ use std::sync::Arc;
 use language::{Event, Graph, Value};
 
 use crate::model::card::Card;
-use crate::model::figure::Figure;
 use crate::model::ids::{NodeId, RuleId, RuleSet, TimerId};
 use crate::model::initial_data::{Owner, Remembered};
 use crate::model::lanes::LaneAdditions;
 use crate::model::operation::Text;
+use crate::model::picture::Picture;
 use crate::model::view::{Field, MessageLabel, Meter, NodeView, WholeLog};
 use crate::protocol::observation::Observation;
 use crate::protocol::{Cluster, Context, Definition, Fault, Protocol, Request, Sheet, Source};
@@ -244,7 +244,7 @@ impl Protocol for Written {
         view::card(disk, node)
     }
 
-    fn figure(&self, seen: &Observation<'_, Self>) -> Figure {
+    fn figure(&self, seen: &Observation<'_, Self>) -> Picture {
         figure::with_arrows(figure::figure(seen), seen)
     }
 

@@ -1,14 +1,16 @@
 //! The arrows of a written protocol's figure: its traces, and the clients whose acknowledged write is lost.
 
 use super::sources::{Seen, Sources};
-use crate::model::figure::{Arrangement, Cell, CellState, Figure, PartKind, Tile};
 use crate::model::ids::NodeId;
 use crate::model::operation::{Operation, Outcome};
+use crate::model::picture::{
+    Arrangement, CellState, Entry, MarkState, Picture, Tile, Trace, TraceKind,
+};
 use crate::protocols::arrows;
 use stdx::meter::Meter;
 
 /// The figure with its arrows.
-pub fn with_arrows(figure: Figure, seen: &Seen<'_>) -> Figure {
+pub fn with_arrows(figure: Picture, seen: &Seen<'_>) -> Picture {
     let _meter = Meter::start(super::WORK_MAX);
     // Lanes draw no traces, and should not wait for them.
     let code = super::super::code_of(seen.disk(NodeId(0)));
@@ -29,43 +31,37 @@ pub fn with_arrows(figure: Figure, seen: &Seen<'_>) -> Figure {
     if figure.tiles.len() > 2 {
         keep_one_trace(&mut figure);
     }
-    if figure.parts.iter().any(|part| part.kind == PartKind::Mark && part.state == CellState::Bad) {
+    if figure.marks().any(|mark| mark.state == MarkState::Bad) {
         mark_lost_writes(&mut figure, seen);
     }
     figure
 }
 
-fn entries(tile: &Tile) -> impl Iterator<Item = &Cell> {
-    tile.parts.iter().filter(|part| part.kind == PartKind::Log).flat_map(|part| &part.cells)
-}
-
 /// Beside rows all ways share one gutter. The trace that stays is one to a log that has just lost entries,
 /// or else the weightiest.
-fn keep_one_trace(figure: &mut Figure) {
-    let is_trace = |arrow: &Cell| arrow.at != arrow.to;
-    let has_undone = |arrow: &&Cell| {
-        let receiver = figure.tiles.get(arrow.to as usize);
-        arrow.state == CellState::Settled
-            && receiver.is_some_and(|tile| entries(tile).any(|it| it.state == CellState::Gone))
+fn keep_one_trace(figure: &mut Picture) {
+    let has_undone = |trace: &Trace| {
+        let entries = figure.tiles[usize::from(trace.to)].entries();
+        trace.kind == TraceKind::Delivered && entries.iter().any(|it| it.state == CellState::Gone)
     };
-    let traces = || figure.arrows.iter().filter(|it| is_trace(it));
-    let kept = traces().find(has_undone).or_else(|| traces().next()).cloned();
-    figure.arrows.retain(|arrow| !is_trace(arrow) || Some(arrow) == kept.as_ref());
+    let kept = figure.traces.iter().position(has_undone).unwrap_or(0);
+    figure.traces.drain(..kept);
+    figure.traces.truncate(1);
 }
 
 /// Marks each client whose last operation is an acknowledged write of a value that is struck out wherever a
 /// log had it.
-fn mark_lost_writes(figure: &mut Figure, seen: &Seen<'_>) {
+fn mark_lost_writes(figure: &mut Picture, seen: &Seen<'_>) {
     for (_, record) in seen.history().latest_records() {
         let (Operation::Append { value, .. } | Operation::Put { value, .. }) = &record.operation
         else {
             continue;
         };
-        let has_value = |cell: &&Cell| cell.text.split(" · ").any(|part| *part == **value);
-        let copies = || figure.tiles.iter().flat_map(entries).filter(has_value);
+        let has_value = |cell: &&Entry| cell.text.split(" · ").any(|part| *part == **value);
+        let copies = || figure.tiles.iter().flat_map(Tile::entries).filter(has_value);
         let is_lost = copies().next().is_some() && copies().all(|it| it.state == CellState::Gone);
         if is_lost && record.completion.as_ref().is_some_and(|it| it.outcome == Outcome::Done) {
-            figure.arrows.push(arrows::remark(record.client, "but lost"));
+            figure.client(record.client.0).warning = "but lost".to_owned();
         }
     }
 }

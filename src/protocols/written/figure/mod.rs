@@ -16,8 +16,8 @@ mod tests;
 mod tile;
 
 use super::view;
-use crate::model::figure::{Arrangement, Cell, Figure, Part, PartKind, Tile};
-use crate::model::ids::NodeId;
+use crate::model::ids::{NodeId, NodeSet};
+use crate::model::picture::{Arrangement, Chip, Group, Part, Picture, Tally, Tile};
 pub use arrows::with_arrows;
 use sources::{Call, Seen, Sources};
 use stdx::meter::Meter;
@@ -25,8 +25,8 @@ use stdx::meter::Meter;
 /// The work of all functions of one figure. A frame must not wait for them.
 const WORK_MAX: u64 = 400_000;
 
-pub fn figure(seen: &Seen<'_>) -> Figure {
-    let Some(code) = super::code_of(seen.disk(NodeId(0))) else { return Figure::default() };
+pub fn figure(seen: &Seen<'_>) -> Picture {
+    let Some(code) = super::code_of(seen.disk(NodeId(0))) else { return Picture::default() };
     let _meter = Meter::start(WORK_MAX);
     let (program, design) = (&code.program, code.program.design());
     let form = |(place, handler): (usize, &language::Handler)| match handler.inputs.is_empty() {
@@ -34,7 +34,7 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
         true => "plain",
         false => "about",
     };
-    Figure {
+    Picture {
         is_design: design.actions > 0
             || design.has_choices
             || design.ghost.is_some()
@@ -45,12 +45,12 @@ pub fn figure(seen: &Seen<'_>) -> Figure {
     }
 }
 
-fn arranged(sources: &Sources<'_>) -> Figure {
+fn arranged(sources: &Sources<'_>) -> Picture {
     let seen = sources.seen;
     if seen.is_large() {
-        let bare = |id| Tile { status: computed_role(sources, id), ..Tile::of(id, Vec::new()) };
+        let bare = |id| Tile { activity: computed_role(sources, id), ..Tile::of(id, Vec::new()) };
         let tiles: Vec<Tile> = seen.ids().map(bare).collect();
-        return Figure { summary: summary::summary(sources, &tiles), ..Figure::default() };
+        return Picture { summary: summary::summary(sources, &tiles), ..Picture::default() };
     }
     let (call, word) = sources.calls("arrange").next().unwrap_or((Call::default(), "circle"));
     let word = if word == "rows" && tile::log_source(sources).is_none() { "circle" } else { word };
@@ -63,7 +63,7 @@ fn arranged(sources: &Sources<'_>) -> Figure {
         "versions" => Arrangement::Versions,
         _ => Arrangement::Circle,
     };
-    let mut figure = Figure { arrangement, tiers: vec![String::new(); 2], ..Figure::default() };
+    let mut figure = Picture { arrangement, tiers: vec![String::new(); 2], ..Picture::default() };
     for id in seen.ids() {
         figure.tiles.push(tile(sources, id, word, apart == Some(id)));
     }
@@ -72,11 +72,11 @@ fn arranged(sources: &Sources<'_>) -> Figure {
     let authority = apart.or(leader).unwrap_or(NodeId(0));
     let order = match call.text("order") {
         Some(source) => members(sources, source, authority),
-        None => seen.ids().filter(|id| Some(*id) != apart).map(member).collect(),
+        None => seen.ids().filter(|id| Some(*id) != apart).map(|id| id.0).collect(),
     };
-    let mut panel = Vec::new();
+    let mut panel: Option<Part> = None;
     match word {
-        "line" => figure.parts.push(across::line(sources, call, authority, order)),
+        "line" => figure.parts.push(across::line(sources, call, authority, &order)),
         "rows" => {
             figure.parts.extend(across::arcs(sources));
             for (id, tile) in seen.ids().zip(&mut figure.tiles) {
@@ -85,39 +85,36 @@ fn arranged(sources: &Sources<'_>) -> Figure {
             }
         }
         "ring" if call.text("ticks").is_none() => {
-            panel.push(Part::new(PartKind::Order, "", 0, seen.ids().map(member).collect()));
+            panel = Some(panel::node_ring(sources, &figure.tiles).into());
         }
-        "ring" => panel.extend(panel::ring(sources, call, authority, &order).into_iter().flatten()),
+        "ring" => panel = panel::ring(sources, call, authority, &order).map(Part::from),
         "lanes" => {
             for tile in &mut figure.tiles {
-                let place = order.iter().position(|it| it.at == u64::from(tile.node));
+                let place = order.iter().position(|it| *it == tile.node);
                 tile.tier = place.map_or(0, |place| place as u16 + 1);
             }
         }
         "circle" => {
             centre_hub(sources, &mut figure.tiles);
             let matrix = sources.calls("matrix").next();
-            panel.extend(matrix.map(|(call, source)| panel::matrix(sources, call, source)));
+            panel = matrix.map(|(call, source)| panel::matrix(sources, call, source).into());
         }
         _ => {}
     }
     // While keys move, the writes that once stored them are history.
-    if matches!(&panel[..], [_, moved, _, _] if !moved.cells.is_empty()) {
-        figure.bystanders =
-            seen.quiet_clients(|it| it.completion.is_some() && !it.operation.is_read());
+    if matches!(&panel, Some(Part::Ring(ring)) if ring.ticks.iter().any(|it| it.former.is_some())) {
+        figure.add_bystanders(
+            seen.quiet_clients(|it| it.completion.is_some() && !it.operation.is_read()),
+        );
     }
-    if !panel.is_empty() {
+    if let Some(panel) = panel {
         panel::chips(&panel, &mut figure.tiles);
-        (figure.arrangement, figure.parts) = (Arrangement::Panel, panel);
+        (figure.arrangement, figure.parts) = (Arrangement::Panel, vec![panel]);
     }
     for (call, source) in sources.calls("group") {
-        let cells = members(sources, source, authority);
-        figure.parts.push(Part::new(
-            PartKind::Group,
-            call.text("name").unwrap_or(source),
-            0,
-            cells,
-        ));
+        let name = call.text("name").unwrap_or(source).to_owned();
+        let nodes = members(sources, source, authority);
+        figure.parts.push(Group { name, nodes, ..Group::default() }.into());
     }
     for (call, source) in sources.calls("mark") {
         across::marks(sources, call.text("name").unwrap_or(source), source, leader, &mut figure);
@@ -150,28 +147,34 @@ fn tile(sources: &Sources<'_>, id: NodeId, arrangement: &str, is_apart: bool) ->
     // A table that shows the log's content makes the usual log needless.
     let has_log =
         is_row || sources.calls("log").next().is_some() || sources.calls("table").next().is_none();
-    let parts = [table, log.filter(|_| has_log), tile::tally(sources, id)];
+    let parts =
+        [table, log.filter(|_| has_log).map(Part::from), tile::tally(sources, id).map(Part::from)];
     let mut tile = Tile::of(id, parts.into_iter().flatten().collect());
-    tile.tier = if is_row { sources.leads(id) } else { !is_apart }.into();
-    tile.status = computed_role(sources, id);
+    tile.tier = (!is_row && !is_apart).into();
+    tile.is_hub = is_row && sources.leads(id);
+    tile.activity = computed_role(sources, id);
     tile.editor = tile::editor(sources, id);
     if let Some(declared) = view::declared_role(sources.program, id.index()) {
         let field = || Some(sources.value(view::role_field(sources.program)?, id)?.words(false));
-        tile.status = Some(match tile.status.take().or_else(field) {
+        tile.activity = Some(match tile.activity.take().or_else(field) {
             Some(own) if !own.is_empty() && own != declared => format!("{declared} · {own}"),
             _ => declared.to_owned(),
         });
     }
     if sources.seen.node(id).is_some_and(|node| node.failure.is_some()) {
-        tile.status = Some("handler failed".to_owned());
+        tile.activity = Some("handler failed".to_owned());
     }
     if sources.seen.disk(id).is_liar {
         // Its fields mean nothing. Its parts keep their room.
         for part in &mut tile.parts {
-            part.cells.clear();
-            part.size *= u64::from(part.kind == PartKind::Table);
+            match part {
+                Part::Table(table) => table.rows.clear(),
+                Part::Log(log) => log.entries.clear(),
+                Part::Tally(tally) => *tally = Tally::new(&tally.name, 0, NodeSet::default()),
+                _ => {}
+            }
         }
-        (tile.status, tile.chip) = (Some("Byzantine".to_owned()), Some(String::new()));
+        (tile.activity, tile.chip) = (Some("Byzantine".to_owned()), Chip::None);
     }
     tile
 }
@@ -182,12 +185,8 @@ fn computed_role(sources: &Sources<'_>, id: NodeId) -> Option<String> {
     Some(sources.value(source, id)?.words(false))
 }
 
-fn member(id: NodeId) -> Cell {
-    Cell { at: id.0.into(), ..Cell::default() }
-}
-
 /// The nodes that a field or function names at a node.
-fn members(sources: &Sources<'_>, source: &str, id: NodeId) -> Vec<Cell> {
+fn members(sources: &Sources<'_>, source: &str, id: NodeId) -> Vec<u16> {
     let nodes = sources.value(source, id).map(|nodes| nodes.nodes(sources.count()));
-    nodes.into_iter().flatten().map(member).collect()
+    nodes.into_iter().flatten().map(|id| id.0).collect()
 }

@@ -1,11 +1,14 @@
-//! The parts that stand beside the nodes: a hash ring, and the matrix of what nodes believe of each other.
+//! The parts that stand beside the nodes: a hash ring, a ring of nodes, and a matrix of beliefs.
 
 use language::Value;
 
 use super::datum::Datum;
 use super::sources::{Call, Sources, field_at};
-use crate::model::figure::{Cell, CellState, Part, PartKind, Tile};
 use crate::model::ids::NodeId;
+use crate::model::picture::{
+    CellState, Chip, FormerOwner, Journey, Key, Link, Matrix, MatrixCell, MatrixRow, NodeRing,
+    Part, Ring, RingMember, Tick, Tile,
+};
 use stdx::worded;
 
 const TICKS_MAX: usize = 32;
@@ -32,14 +35,8 @@ fn is_before(one: &Value, other: &Value) -> bool {
     }
 }
 
-/// The ticks of a ring, those that the last change of members has moved, the keys and the members. Each has
-/// the colour of its owner, the next member clockwise.
-pub fn ring(
-    sources: &Sources<'_>,
-    call: Call<'_>,
-    at: NodeId,
-    order: &[Cell],
-) -> Option<[Part; 4]> {
+/// A hash ring. A tick or a key belongs to the next member clockwise.
+pub fn ring(sources: &Sources<'_>, call: Call<'_>, at: NodeId, order: &[u16]) -> Option<Ring> {
     let given = sources.value(call.text("ticks")?, at)?;
     let ticks: Vec<(Value, String)> = match &given.value {
         Value::Text(text) => {
@@ -55,142 +52,180 @@ pub fn ring(
     };
     let placed = |nodes: Vec<NodeId>| {
         let member = |id: NodeId| {
-            let to = tick_of(&sources.value(call.text("place")?, id)?)?;
-            Some(Cell {
-                at: id.0.into(),
-                to,
-                colour: swapped(u64::from(id.0) + 1),
-                ..Cell::default()
-            })
+            let tick = tick_of(&sources.value(call.text("place")?, id)?)?;
+            Some(RingMember { node: id.0, tick, colour: swapped(u64::from(id.0) + 1) })
         };
-        nodes.into_iter().map(member).collect::<Option<Vec<Cell>>>()
+        nodes.into_iter().map(member).collect::<Option<Vec<_>>>()
     };
-    let nodes: Vec<NodeId> = order.iter().map(|it| NodeId(it.at as u16)).collect();
+    let nodes: Vec<NodeId> = order.iter().map(|it| NodeId(*it)).collect();
     let before = call.text("order").and_then(|order| sources.field(order)).and_then(|place| {
         let then = |past| Some((field_at(&past, at, place)?.nodes(sources.count()), past));
         sources.seen.backwards().filter_map(then).find(|(then, _)| *then != nodes)
     });
     let former = before.as_ref().and_then(|(then, _)| placed(then.clone()));
     let members = placed(nodes)?;
-    let cell = |tick, text| Cell::entry(tick, text, owner(&members, tick), CellState::Settled);
-    let arcs = (0..).zip(&ticks).map(|(tick, (_, text))| cell(tick, text.clone())).collect();
     let name = |colour: u64| NodeId(swapped(colour) as u16 - 1);
     let was = |tick| {
         let old = owner(former.as_deref()?, tick);
         (old != 0 && old != owner(&members, tick))
-            .then(|| Cell::entry(tick, worded!("was {0}’s", name(old)), old, CellState::Gone))
+            .then(|| FormerOwner { text: worded!("was {0}’s", name(old)), colour: old })
     };
-    let moved: Vec<Cell> = (0..ticks.len() as u64).filter_map(was).collect();
+    let mut ring = Ring::default();
+    for (tick, (_, text)) in (0..).zip(&ticks) {
+        ring.ticks.push(Tick {
+            text: text.clone(),
+            colour: owner(&members, tick),
+            former: was(tick),
+        });
+    }
+    let moved: Vec<_> =
+        ring.ticks.iter().filter_map(|it| Some((it.colour, it.former.as_ref()?.colour))).collect();
 
     let given = call.text("keys").and_then(|keys| sources.value(keys, at));
     let given = given.map(|keys| keys.first(keys.len())).unwrap_or_default();
-    let is_moved =
-        |key: &&Datum| tick_of(key).is_some_and(|tick| moved.iter().any(|it| it.at == tick));
-    let drawn =
-        given.iter().take(KEYS_MAX).filter_map(|key| Some(cell(tick_of(key)?, key.words(false))));
-    let mut keys = Part::new(PartKind::Keys, "", 0, drawn.collect());
-    let change = |old: &Cell| (owner(&members, old.at), old.colour);
-    let count = given.iter().filter(is_moved).count();
+    let is_moved = |tick: u64| ring.ticks[tick as usize].former.is_some();
+    let key = |datum: &Datum| {
+        let (tick, text) = (tick_of(datum)?, datum.words(false));
+        Some(Key { text, tick, colour: owner(&members, tick), is_moved: is_moved(tick) })
+    };
+    ring.keys = given.iter().take(KEYS_MAX).filter_map(key).collect();
+    let count = given.iter().filter(|key| tick_of(key).is_some_and(is_moved)).count();
     // A key that was first written after the change lies in the arc, but does not move.
     let keys_before = before
         .and_then(|(_, past)| Sources::new(&past, sources.program).value(call.text("keys")?, at));
     let are_old = !given.is_empty() && keys_before.is_some_and(|it| it.len() == given.len());
-    keys.note = match moved.first().map(change) {
+    ring.note = match moved.first().copied() {
         None => "A key belongs to the next node clockwise.".to_owned(),
-        Some((new, old)) if new != 0 && moved.iter().all(|it| change(it) == (new, old)) => {
-            match count {
-                1 if are_old => worded!("moves from {0} to {1}", name(old), name(new)),
-                _ if are_old => worded!("move from {0} to {1}", name(old), name(new)),
-                _ => worded!("in the arc that {0} took from {1}", name(new), name(old)),
-            }
-        }
+        Some((new, old)) if new != 0 && moved.iter().all(|it| *it == (new, old)) => match count {
+            1 if are_old => worded!("moves from {0} to {1}", name(old), name(new)),
+            _ if are_old => worded!("move from {0} to {1}", name(old), name(new)),
+            _ => worded!("in the arc that {0} took from {1}", name(new), name(old)),
+        },
         Some(_) => "in the arcs that changed their owner".to_owned(),
     };
     if !moved.is_empty() {
-        keys.name = worded!("{0} of {1} keys", count, given.len());
+        ring.title = worded!("{0} of {1} keys", count, given.len());
     }
-    Some([
-        Part::new(PartKind::Ring, "", 0, arcs),
-        Part::new(PartKind::Ring, "", 0, moved),
-        keys,
-        Part::new(PartKind::Order, "", 0, members),
-    ])
+    Some(Ring { members, ..ring })
 }
 
 /// The colour of the first member at or behind a tick; zero without members.
-fn owner(members: &[Cell], tick: u64) -> u64 {
-    members.iter().min_by_key(|it| (it.to < tick, it.to, it.at)).map_or(0, |it| it.colour)
+fn owner(members: &[RingMember], tick: u64) -> u64 {
+    members.iter().min_by_key(|it| (it.tick < tick, it.tick, it.node)).map_or(0, |it| it.colour)
 }
 
 /// Puts into the corner of each tile what the panel says of its node: its arc, or its own number.
-pub fn chips(panel: &[Part], tiles: &mut [Tile]) {
-    for tile in tiles.iter_mut().filter(|tile| tile.chip.is_none()) {
-        let node = u64::from(tile.node);
+pub fn chips(panel: &Part, tiles: &mut [Tile]) {
+    for tile in tiles.iter_mut().filter(|tile| matches!(tile.chip, Chip::Period { .. })) {
         let chip = match panel {
-            [ring, _, _, members] => {
-                arc(&ring.cells, &members.cells, node).map(|it| (it, swapped(node + 1)))
-            }
-            [matrix] if !matrix.name.is_empty() => {
-                let own = matrix.cells.iter().find(|it| (it.at, it.to) == (node + 1, node + 1));
-                let own = own.filter(|it| !it.note.is_empty());
-                own.map(|it| (worded!("{0} {1}", matrix.name, it.note), it.colour))
+            Part::Ring(ring) => arc(ring, tile.node),
+            Part::Matrix(matrix) if !matrix.name.is_empty() => {
+                let own = &matrix.rows[usize::from(tile.node)].cells[usize::from(tile.node)];
+                own.notes.first().map(|note| (note.clone(), own.colour))
             }
             _ => None,
         };
         if let Some((text, colour)) = chip {
-            (tile.chip, tile.colour) = (Some(text), colour);
+            tile.set_chip(text, colour);
         }
     }
 }
 
-/// The arc that a node owns, from the tick of the member before it.
-fn arc(ticks: &[Cell], members: &[Cell], node: u64) -> Option<String> {
-    let to = members.iter().find(|it| it.at == node && owner(members, it.to) == it.colour)?.to;
-    let from = members.iter().map(|it| it.to).max_by_key(|from| (*from < to, *from))?;
-    Some(worded!("owns ({0}, {1}]", ticks[from as usize].text, ticks[to as usize].text))
+/// The arc that a node owns, from the tick of the member before it, and its colour.
+fn arc(Ring { ticks, members, .. }: &Ring, node: u16) -> Option<(String, u64)> {
+    let own = members.iter().find(|it| it.node == node && owner(members, it.tick) == it.colour)?;
+    let from = members.iter().map(|it| it.tick).max_by_key(|from| (*from < own.tick, *from))?;
+    let [from, to] = [from, own.tick].map(|tick| &ticks[tick as usize].text);
+    Some((worded!("owns ({0}, {1}]", from, to), own.colour))
 }
 
-/// A row for each node's beliefs, and a last one for the truth. Row and column 0 are the headings.
-pub fn matrix(sources: &Sources<'_>, call: Call<'_>, source: &str) -> Part {
-    let (seen, count) = (sources.seen, sources.count() as u64);
-    let mut cells = Vec::new();
-    let mut put = |at, to, text: String, note: &str, state| {
-        cells.push(Cell { at, to, note: note.to_owned(), ..Cell::new(text, 0, state) });
+/// The journeys of tokens. A table row in the colour of a node's number shows that this node's token has come
+/// by. The row is open if the token has skipped nodes, and bad if the token was stopped.
+pub fn node_ring(sources: &Sources<'_>, tiles: &[Tile]) -> NodeRing {
+    let count = tiles.len() as u64;
+    let journey = |from: NodeId| {
+        let node_at = |hops: u64| NodeId(((u64::from(from.0) + hops) % count) as u16);
+        let mut journey =
+            Journey { from: from.0, colour: u64::from(from.0) + 1, ..Journey::default() };
+        for hops in 1..=count {
+            let rows = tiles[node_at(hops).index()].rows();
+            let Some(row) = rows.iter().find(|row| row.colour == journey.colour) else { continue };
+            let has_skipped = row.state == CellState::Open;
+            let mut visited = if has_skipped { hops } else { journey.hops + 1 }..=hops;
+            // A path through a crashed node would look like a sign of life.
+            if visited.any(|hop| sources.seen.node(node_at(hop)).is_none()) {
+                return None;
+            }
+            journey.gaps.extend(has_skipped.then_some(Link { from: journey.hops, to: hops }));
+            (journey.hops, journey.is_stopped) = (hops, row.state == CellState::Bad);
+            (journey.text, journey.note) = (row.text.clone(), row.note.clone());
+        }
+        (journey.hops > 0).then_some(journey)
     };
-    put(count + 1, 0, "in truth".to_owned(), "", CellState::Settled);
-    for (place, id) in (1..).zip(seen.ids()) {
-        put(0, place, id.to_string(), "about", CellState::Settled);
-        put(place, 0, id.to_string(), "believes", CellState::Settled);
-        match seen.node(id) {
-            Some(_) => put(count + 1, place, "running".to_owned(), "", CellState::Settled),
-            None => put(count + 1, place, "crashed".to_owned(), "", CellState::Bad),
-        }
+    NodeRing { journeys: sources.seen.ids().filter_map(journey).collect(), ..NodeRing::default() }
+}
+
+fn matrix_cell(texts: &[&str], notes: &[&str], state: CellState) -> MatrixCell {
+    let [texts, notes] = [texts, notes].map(|all| {
+        let mut kept: Vec<String> =
+            all.iter().filter(|it| !it.is_empty()).map(|it| (*it).to_owned()).collect();
+        kept.dedup();
+        kept
+    });
+    MatrixCell { texts, notes, colour: 0, state }
+}
+
+/// A belief is a word, or a word and a number in any order. `name` is the protocol's word for the number.
+fn belief(datum: &Datum, name: &str) -> MatrixCell {
+    let parts = if datum.is_tuple() { datum.first(2) } else { vec![datum.clone()] };
+    let word = parts.iter().position(|part| part.number().is_none()).unwrap_or(0);
+    let [text, note] =
+        [word, 1 - word].map(|at| parts.get(at).map(|it| it.words(false)).unwrap_or_default());
+    let is_named = !name.is_empty() && !note.is_empty();
+    let named = if is_named { worded!("{0} {1}", name, note) } else { String::new() };
+    matrix_cell(&[&text, &format!("{text:.4}")], &[&named, &note], CellState::Settled)
+}
+
+/// A row for each node's beliefs, and a last one for the truth.
+pub fn matrix(sources: &Sources<'_>, call: Call<'_>, source: &str) -> Matrix {
+    let (seen, name) = (sources.seen, call.text("name").unwrap_or(""));
+    let mut matrix = Matrix { name: name.to_owned(), ..Matrix::default() };
+    matrix.truth.heading = matrix_cell(&["in truth", "truth"], &[], CellState::Settled);
+    for id in seen.ids() {
+        let (node, about) = (id.to_string(), worded!("{0} {1}", "about", id));
+        matrix.columns.push(matrix_cell(&[&about, &node], &[], CellState::Settled));
+        matrix.truth.cells.push(match seen.node(id) {
+            Some(_) => matrix_cell(&["running", "✓"], &[], CellState::Settled),
+            None => matrix_cell(&["crashed", "✗"], &[], CellState::Bad),
+        });
         let row = seen.node(id).and_then(|_| sources.value(source, id));
-        let pairs: Vec<_> = (0..count as usize).map_while(|at| row.as_ref()?.pair(at)).collect();
-        for other in 0..count {
-            let Some((_, belief)) = pairs.iter().find(|(key, _)| key.number() == Some(other))
-            else {
-                put(place, other + 1, String::new(), "", CellState::Missing);
-                continue;
+        let pairs: Vec<_> = (0..sources.count()).map_while(|at| row.as_ref()?.pair(at)).collect();
+        let cell =
+            |other: NodeId| match pairs.iter().find(|it| it.0.number() == Some(other.0.into())) {
+                Some((_, datum)) => belief(datum, name),
+                None => matrix_cell(&[], &[], CellState::Missing),
             };
-            let parts = if belief.is_tuple() { belief.first(2) } else { vec![belief.clone()] };
-            let word = parts.iter().position(|part| part.number().is_none()).unwrap_or(0);
-            let words = |at: usize| parts.get(at).map(|it| it.words(false)).unwrap_or_default();
-            put(place, other + 1, words(word), &words(1 - word), CellState::Settled);
+        let heading = matrix_cell(&[&node], &["believes"], CellState::Settled);
+        matrix.rows.push(MatrixRow { heading, cells: seen.ids().map(cell).collect() });
+    }
+    colour_disagreements(&mut matrix.rows);
+    matrix
+}
+
+fn colour_disagreements(rows: &mut [MatrixRow]) {
+    let own =
+        rows.iter().enumerate().find_map(|(node, row)| row.cells[node].texts.first().cloned());
+    for node in 0..rows.len() {
+        for about in 0..rows.len() {
+            let cell = &rows[node].cells[about];
+            let is_behind =
+                |it: &MatrixCell| it.state == CellState::Settled && it.notes != cell.notes;
+            rows[node].cells[about].colour = match cell.state {
+                CellState::Missing => 0,
+                _ if cell.texts.first() != own.as_ref() => DOUBT,
+                _ if node == about && rows.iter().any(|row| is_behind(&row.cells[about])) => NEWS,
+                _ => 0,
+            };
         }
     }
-    let own =
-        cells.iter().find(|it| it.at == it.to && !it.text.is_empty()).map(|it| it.text.clone());
-    let is_belief =
-        |it: &Cell| (1..=count).contains(&it.at) && it.to > 0 && it.state == CellState::Settled;
-    for place in 0..cells.len() {
-        let cell = &cells[place];
-        let is_behind = |it: &Cell| is_belief(it) && it.to == cell.to && it.note != cell.note;
-        cells[place].colour = match is_belief(cell) {
-            true if Some(&cell.text) != own.as_ref() => DOUBT,
-            true if cell.at == cell.to && cells.iter().any(is_behind) => NEWS,
-            _ => 0,
-        };
-    }
-    Part::new(PartKind::Matrix, call.text("name").unwrap_or(""), count, cells)
 }

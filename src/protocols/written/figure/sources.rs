@@ -114,14 +114,14 @@ impl<'a> Sources<'a> {
         }
     }
 
-    /// The same; of a function that asks for a message, what it said of the last one that the node handled,
-    /// leaving out those of which it says `None`.
+    /// The same; of a function that asks for a message, what it said of the last one that the node handled
+    /// since it started, leaving out those of which it says `None`.
     pub fn last_value(&self, name: &str, id: NodeId) -> Option<Datum> {
         if !self.program.takes_message(name) {
             return self.value(name, id);
         }
         let handled =
-            self.seen.backwards().filter_map(|step| Some((step.received(id)?, step.before()?)));
+            self.seen.since_start(id).filter_map(|step| Some((step.received(id)?, step.before()?)));
         handled.take(HANDLED_MAX).find_map(|((from, message), before)| {
             let then = Sources::new(&before, self.program);
             then.value_for(name, id, Some((from, &message.held)))

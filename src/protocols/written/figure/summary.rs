@@ -3,8 +3,8 @@
 use super::super::view;
 use super::sources::{Sources, field_at};
 use super::tile::described;
-use crate::model::figure::{CellState, PartKind, Tile};
 use crate::model::ids::{NodeId, NodeSet};
+use crate::model::picture::{CellState, Tile};
 use stdx::worded;
 
 /// The most groups of nodes that a caption has room for.
@@ -18,11 +18,10 @@ pub fn summary(sources: &Sources<'_>, tiles: &[Tile]) -> String {
     let honest: NodeSet = running.iter().filter(|id| !seen.disk(*id).is_liar).collect();
     let role = |id: NodeId| {
         let own = || Some(sources.value(view::role_field(sources.program)?, id)?.words(false));
-        tiles[id.index()].status.clone().or_else(own)
+        tiles[id.index()].activity.clone().or_else(own)
     };
     let content = |id: NodeId| {
-        let table = tiles[id.index()].parts.iter().find(|part| part.kind == PartKind::Table)?;
-        let row = table.cells.first().filter(|it| it.state == CellState::Settled)?;
+        let row = tiles[id.index()].rows().first().filter(|it| it.state == CellState::Settled)?;
         Some(row.text.clone())
     };
     // Where a role says only what a node is for, a bar on its lane says what it does.

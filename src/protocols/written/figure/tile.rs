@@ -7,8 +7,10 @@ use language::{Object, Value};
 use super::super::{node_names, view};
 use super::datum::Datum;
 use super::sources::{Call, Sources, field_at};
-use crate::model::figure::{Cell, CellState, Part, PartKind, STAND_INS};
+use crate::model::figure::{Cell, STAND_INS};
 use crate::model::ids::NodeId;
+use crate::model::picture::{CellState, Entry, Log, Outcome, Part, Row, Tally};
+use crate::protocols::parts;
 use stdx::worded;
 
 /// The last entries of a log are cells of their own; those before are one cell.
@@ -41,11 +43,32 @@ pub fn described(datum: &Datum) -> Cell {
     Cell { note: words(1), ..Cell::new(words(0), colour, state.unwrap_or_default()) }
 }
 
+fn described_entry(datum: &Datum) -> Entry {
+    let Cell { text, note, colour, state, .. } = described(datum);
+    Entry { text, note, colour, state, ..Entry::default() }
+}
+
+fn described_row(datum: &Datum) -> Row {
+    let Cell { text, note, colour, state, .. } = described(datum);
+    let outcome =
+        outcome(&text).or(outcome(&note)).filter(|_| state == CellState::Settled && colour == 0);
+    Row { text, note, colour, state, outcome, ..Row::default() }
+}
+
+/// The end of a transaction, where a source uses one of the usual words for it.
+pub fn outcome(word: &str) -> Option<Outcome> {
+    match word {
+        "commit" | "committed" => Some(Outcome::Success),
+        "abort" | "aborted" => Some(Outcome::Failure),
+        _ => None,
+    }
+}
+
 /// An entry of a field. In a protocol with periods, the number that it begins with is its period.
-fn entry(datum: &Datum, periods: Option<&str>) -> Cell {
+fn entry(datum: &Datum, periods: Option<&str>) -> Entry {
     // Entries are put into words for many steps back, so only their top is.
     if !datum.is_tuple() {
-        return Cell::new(datum.words_within(false, 1), 0, CellState::Settled);
+        return Entry::new(0, datum.words_within(false, 1), 0, CellState::Settled);
     }
     let parts = datum.first(6);
     let period = parts.first().and_then(Datum::number).filter(|_| periods.is_some());
@@ -55,24 +78,21 @@ fn entry(datum: &Datum, periods: Option<&str>) -> Cell {
     let colour = period.unwrap_or(0).min(u32::MAX.into());
     // Period 0 has no colour that could tell it.
     let note = periods.filter(|_| period == Some(0)).map(|name| worded!("{0} {1}", name, 0));
-    Cell {
+    Entry {
         note: note.unwrap_or_default(),
-        ..Cell::new(words.join(" · "), colour, CellState::Settled)
+        ..Entry::new(0, words.join(" · "), colour, CellState::Settled)
     }
 }
 
-fn entries(log: &Datum, cell: &dyn Fn(&Datum) -> Cell) -> Vec<Cell> {
+fn entries(log: &Datum, cell: &dyn Fn(&Datum) -> Entry) -> Vec<Entry> {
     let skipped = log.len().saturating_sub(ENTRIES_MAX);
     let mut cells = Vec::new();
     if skipped > 0 {
-        cells
-            .push(Cell {
-                at: 1, ..Cell::entry(skipped as u64, "…".into(), 0, CellState::Settled)
-            });
+        cells.push(Entry::sealed(skipped as u64, "…"));
     }
     for place in skipped..log.len() {
         let Some((_, value)) = log.pair(place) else { break };
-        cells.push(Cell { at: place as u64 + 1, to: place as u64 + 1, ..cell(&value) });
+        cells.push(Entry { first: place as u64 + 1, last: place as u64 + 1, ..cell(&value) });
     }
     cells
 }
@@ -84,37 +104,40 @@ pub fn log_source<'a>(sources: &Sources<'a>) -> Option<(Call<'a>, &'a str)> {
 }
 
 /// A node's log, followed by the entries that it has just lost.
-pub fn log(sources: &Sources<'_>, id: NodeId) -> Option<Part> {
+pub fn log(sources: &Sources<'_>, id: NodeId) -> Option<Log> {
     let (call, source) = log_source(sources)?;
-    let lower = (call.number("first") == Some(0)).into();
-    let mut part =
-        Part::new(PartKind::Log, call.text("name").unwrap_or("index"), lower, Vec::new());
+    let mut part = Log {
+        offset: (call.number("first") == Some(0)).into(),
+        // Entries with arcs have the colour of their author or their phase.
+        shows_periods: sources.calls("arcs").next().is_none(),
+        ..Log::new(call.text("name").unwrap_or("index"), Vec::new())
+    };
     let Some(log) = sources.value(source, id) else { return Some(part) };
     let Some(place) = sources.field(source) else {
-        part.cells = entries(&log, &described);
+        part.entries = entries(&log, &described_entry);
         return (log.value != Value::None).then_some(part);
     };
     let periods = view::period_field(sources.program);
     let cell = |datum: &Datum| entry(datum, periods);
-    part.cells = entries(&log, &cell);
+    part.entries = entries(&log, &cell);
     let committed = view::committed_field(sources.program).and_then(|it| sources.value(it, id));
     if let Some(committed) = committed.and_then(|it| it.number()) {
-        part.cells
+        part.entries
             .iter_mut()
-            .filter(|it| it.to > committed)
+            .filter(|it| it.last > committed)
             .for_each(|it| it.state = CellState::Open);
     }
-    let is_lost = |old: &Cell| {
-        let now = log.pair(old.at as usize - 1).map(|(_, now)| cell(&now));
+    let is_lost = |old: &Entry| {
+        let now = log.pair(old.first as usize - 1).map(|(_, now)| cell(&now));
         old.text != "…" && now.is_none_or(|now| (&now.text, now.colour) != (&old.text, old.colour))
     };
     for past in sources.seen.backwards().take(GONE_STEPS) {
         let Some(old) = field_at(&past, id, place) else { continue };
-        let lost: Vec<Cell> = entries(&old, &cell).into_iter().filter(is_lost).collect();
+        let lost: Vec<Entry> = entries(&old, &cell).into_iter().filter(is_lost).collect();
         if !lost.is_empty() {
             for old in lost {
-                let note = if old.at > log.len() as u64 { "truncated" } else { "" }.to_owned();
-                part.cells.push(Cell { state: CellState::Gone, note, ..old });
+                let note = if old.first > log.len() as u64 { "truncated" } else { "" }.to_owned();
+                part.entries.push(Entry { state: CellState::Gone, note, ..old });
             }
             break;
         }
@@ -124,15 +147,16 @@ pub fn log(sources: &Sources<'_>, id: NodeId) -> Option<Part> {
 
 /// `name = value`; of a long collection, its keys or its size. What clients have written is not offered for
 /// translation.
-fn row(name: &str, datum: &Datum, is_nodes: bool, is_data: bool, is_design: bool) -> Cell {
+fn row(name: &str, datum: &Datum, is_nodes: bool, is_data: bool, is_design: bool) -> Row {
     let equation = |words: &str| match is_data {
         true => format!("{name} = {words}"),
         false => worded!("{0} = {1}", name, words),
     };
     let words = datum.words(is_nodes);
     if words.is_empty() {
-        return Cell::new(equation("–"), 0, CellState::Missing);
+        return parts::row(&equation("–"), "", 0, CellState::Missing);
     }
+    let outcome = outcome(&words).filter(|_| !is_data);
     // Without a comma, a design's collection would pass for its one member.
     let mut text = equation(&match datum.object().filter(|_| is_design && datum.len() == 1) {
         Some(Object::List(_)) => format!("[{words}]"),
@@ -149,7 +173,7 @@ fn row(name: &str, datum: &Datum, is_nodes: bool, is_data: bool, is_design: bool
             }
         }
     }
-    Cell::new(text, 0, CellState::Settled)
+    Row { text, outcome, ..Row::default() }
 }
 
 /// The fields that a table shows unasked: the badges, or else those not shown otherwise, plain ones first.
@@ -226,7 +250,7 @@ pub fn table(sources: &Sources<'_>, id: NodeId) -> Option<Part> {
             }
             (Some(datum), None) if datum.object().is_some() => {
                 rows += ROWS;
-                cells.extend(last(&datum).iter().map(|(_, it)| described(it)));
+                cells.extend(last(&datum).iter().map(|(_, it)| described_row(it)));
             }
             (Some(datum), _) => {
                 rows += 1;
@@ -235,7 +259,7 @@ pub fn table(sources: &Sources<'_>, id: NodeId) -> Option<Part> {
                 let is_lost = sources.seen.node(id).is_none()
                     && field.is_some_and(|place| !sources.program.fields[place].is_durable);
                 cells.push(match is_lost {
-                    true => Cell::new(worded!("{0} = {1}", name, "–"), 0, CellState::Missing),
+                    true => parts::row(&worded!("{0} = {1}", name, "–"), "", 0, CellState::Missing),
                     false => {
                         row(name, &datum, is_nodes && !datum.is_dictionary(), false, is_design)
                     }
@@ -245,29 +269,29 @@ pub fn table(sources: &Sources<'_>, id: NodeId) -> Option<Part> {
     }
     if call.is_none() && !sources.program.design().roles.is_empty() {
         if names.is_empty() {
-            cells.push(Cell::new("as at the start".to_owned(), 0, CellState::Missing));
+            cells.push(parts::row("as at the start", "", 0, CellState::Missing));
         }
         // Room for fields that are not used yet, so that the cards stand still.
         rows = rows.max(ROWS.min(sources.program.fields.len()));
     }
     let size = call.and_then(|call| call.number("rows")).unwrap_or(rows.min(9) as u64);
-    (rows > 0).then(|| Part::new(PartKind::Table, "", size, cells))
+    (rows > 0).then(|| parts::table(size, cells))
 }
 
 /// The first of a node's tallies in which somebody has answered.
-pub fn tally(sources: &Sources<'_>, id: NodeId) -> Option<Part> {
+pub fn tally(sources: &Sources<'_>, id: NodeId) -> Option<Tally> {
     let mut empty = None;
     for (call, source) in sources.calls("tally") {
-        let mut part =
-            Part::new(PartKind::Tally, call.text("name").unwrap_or(source), 0, Vec::new());
-        part.cells = super::members(sources, source, id);
-        if !part.cells.is_empty() {
-            let said = || sources.value(call.text("need")?, id)?.number();
+        let name = call.text("name").unwrap_or(source).to_owned();
+        let voters = super::members(sources, source, id);
+        let tally = Tally { name, count: voters.len() as u32, voters, ..Tally::default() };
+        if tally.count > 0 {
+            let computed = || sources.value(call.text("need")?, id)?.number();
             let count = sources.count() as u64;
-            part.size = call.number("need").or_else(said).unwrap_or(count / 2 + 1).min(count);
-            return Some(part);
+            let needed = call.number("need").or_else(computed).unwrap_or(count / 2 + 1);
+            return Some(Tally { slots: needed.min(count) as u32, ..tally });
         }
-        empty.get_or_insert(part);
+        empty.get_or_insert(tally);
     }
     empty
 }

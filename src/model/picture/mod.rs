@@ -1,0 +1,296 @@
+//! The typed figure of a cluster at one step: meaning without pixels. A `colour` is the number of a period,
+//! or zero for none.
+//!
+//! A protocol describes a [`Picture`]. The session completes it for the page with ids, shorter texts, callouts
+//! and the defaults of tiles. Fields that are not serialised are read by that completion, or by the conversion
+//! to the released [`Figure`](super::figure::Figure).
+
+/// Derives what all types of a picture need.
+macro_rules! picture_types {
+    ($($item:item)*) => {$(
+        #[derive(Clone, Debug, Default, PartialEq, Eq, serde::Serialize)]
+        #[cfg_attr(test, derive(ts_rs::TS))]
+        #[serde(rename_all = "camelCase")]
+        $item
+    )*};
+}
+
+mod panels;
+mod parts;
+
+pub(crate) use super::figure::{Arrangement, CellState};
+use super::ids::{Endpoint, NodeId};
+pub(crate) use panels::*;
+pub(crate) use parts::*;
+
+picture_types! {
+    /// The figure of a cluster at one step.
+    pub struct Picture {
+        pub(crate) arrangement: Arrangement,
+        /// The names of the tiers, from the top; a name may be empty.
+        pub(crate) tiers: Vec<String>,
+        /// One tile for each node in order, then the tiles of nodes that stand in a second tier.
+        pub(crate) tiles: Vec<Tile>,
+        /// The parts that belong to no single tile.
+        pub(crate) parts: Vec<Part>,
+        /// By kind of message; kinds beyond the end have the default style.
+        pub(crate) kinds: Vec<KindStyle>,
+        /// The most important trace comes first.
+        pub(crate) traces: Vec<Trace>,
+        /// The messages in flight that differ from the default style.
+        pub(crate) messages: Vec<MessageStyle>,
+        #[serde(skip)]
+        pub(crate) link_labels: Vec<LinkLabel>,
+        /// By client; clients beyond the end have the defaults.
+        pub(crate) clients: Vec<Client>,
+        /// The callouts of the present note that still hold, in both languages.
+        pub(crate) callouts: Vec<Callout>,
+        /// True if space is kept for groups, also while there are none.
+        pub(crate) has_groups: bool,
+        /// The present state in a sentence.
+        pub(crate) summary: String,
+        /// True if the stage needs the row of a design: for actions, choices, output or a loop.
+        pub(crate) is_design: bool,
+        /// True if the source has declarations, by which it can be checked without options.
+        pub(crate) is_declared: bool,
+        /// For each command of a source: `action`, `plain` if it takes no argument, or else `about`.
+        pub(crate) commands: Vec<&'static str>,
+    }
+
+    /// A text with its shorter alternatives.
+    pub(crate) struct Label {
+        /// The longest text comes first. Empty for no label.
+        pub texts: Vec<String>,
+        pub priority: Priority,
+    }
+
+    /// The order in which labels get space. A required label without space moves into the caption.
+    #[derive(Copy)]
+    pub(crate) enum Priority {
+        #[allow(dead_code, reason = "the page gives it to callouts, violations and the next message")]
+        Required,
+        #[default]
+        Normal,
+        Optional,
+    }
+
+    /// The card of a node in one of its roles.
+    pub(crate) struct Tile {
+        pub id: String,
+        pub node: u16,
+        /// In a line, tier 0 stands apart. Lanes are ordered by tier.
+        pub tier: u16,
+        /// The protocol's text below the name; `None` for the activity on the node's card.
+        #[serde(skip)]
+        pub activity: Option<String>,
+        /// The alternatives for the text below the name, the preferred one first.
+        pub status: Vec<String>,
+        pub chip: Chip,
+        /// The colour of the node's lane, and the key to the colours of its entries or arcs.
+        pub colour: u64,
+        /// Overrides the shape of the node's role in deciding `is_leader`.
+        #[serde(skip)]
+        pub leads: Option<bool>,
+        /// False for a crashed node.
+        pub is_leader: bool,
+        pub is_candidate: bool,
+        /// True for a row whose node talks to all others.
+        pub is_hub: bool,
+        /// True for a role that the node does not play. The node has another tile.
+        pub is_unused: bool,
+        pub is_byzantine: bool,
+        /// The text in which the user can type now.
+        pub editor: Option<String>,
+        /// From the top. Their kinds and capacities stay the same through a run, so that nodes do not move.
+        pub parts: Vec<Part>,
+    }
+
+    /// The label in the corner of a tile.
+    #[serde(tag = "kind")]
+    pub(crate) enum Chip {
+        #[default]
+        None,
+        Period { period: u64 },
+        Text { texts: Vec<String>, colour: u64 },
+    }
+
+    /// How the messages of one kind are drawn.
+    pub(crate) struct KindStyle {
+        /// Chooses the tile of a sender that stands in several tiers.
+        pub sender_tier: Option<u16>,
+        pub receiver_tier: Option<u16>,
+        /// The number of the step on the track that such a message belongs to.
+        pub step: Option<u16>,
+        /// True if such messages are beside the point at this step.
+        pub is_background: bool,
+    }
+
+    /// How one message in flight is drawn.
+    pub(crate) struct MessageStyle {
+        pub id: u32,
+        /// Replaces the default label.
+        pub label: Option<Label>,
+        /// The default label, if it has shorter forms.
+        pub text: String,
+        pub shorter: Vec<String>,
+        pub is_muted: bool,
+        /// Between two rows: the index of the one entry that the message is about, which both logs have.
+        pub entry: Option<u64>,
+    }
+
+    /// An arrow between two endpoints that is no message in flight.
+    pub(crate) struct Trace {
+        pub from: u16,
+        pub to: u16,
+        pub kind: TraceKind,
+        pub message_kind: Option<u8>,
+        pub label: Label,
+        /// The number of a step on the track, which stands before the label.
+        pub step: Option<u16>,
+        /// Between two rows: the index of the one entry that the message was about.
+        pub entry: Option<u64>,
+    }
+
+    /// A `current` trace is the subject of the figure, a `counted` one is an answer in a tally, and a
+    /// `waiting` one leads from a client to the node that holds its request.
+    #[derive(Copy)]
+    pub(crate) enum TraceKind {
+        #[default]
+        Delivered,
+        Current,
+        Lost,
+        Blocked,
+        Counted,
+        Waiting,
+    }
+
+    /// What a figure adds to a client.
+    pub(crate) struct Client {
+        /// Alternatives for the latest operation; empty for the default text.
+        pub request: Vec<String>,
+        /// That the client is blocked, or the fault of its last answer.
+        pub warning: String,
+        /// True if the client is beside the point at this step.
+        pub is_bystander: bool,
+        /// An answer of several values in two lines; empty for other answers.
+        pub answer_lines: Vec<String>,
+    }
+
+    /// A part of a note that points at a node.
+    pub(crate) struct Callout {
+        pub id: String,
+        #[cfg_attr(test, ts(type = r#""en" | "zh""#))]
+        pub language: &'static str,
+        pub node: u16,
+        /// The index of a tile that is drawn; the node itself in a picture without tiles.
+        pub tile: u16,
+        /// The index of a log entry, counted from 1.
+        pub index: Option<u64>,
+        /// The first of several sentences, or else empty.
+        pub title: String,
+        pub text: String,
+    }
+}
+
+/// The label of all messages of one kind that are in flight on one link.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct LinkLabel {
+    pub from: NodeId,
+    pub to: NodeId,
+    pub kind: u8,
+    pub text: String,
+    pub is_muted: bool,
+}
+
+impl Picture {
+    /// An empty picture in an arrangement.
+    pub(crate) fn new(arrangement: Arrangement) -> Self {
+        Picture { arrangement, ..Picture::default() }
+    }
+
+    /// The style of a kind of message, for changing it.
+    pub(crate) fn kind(&mut self, kind: u8) -> &mut KindStyle {
+        grown_to(&mut self.kinds, kind.into())
+    }
+
+    /// A client, for changing it.
+    pub(crate) fn client(&mut self, client: impl Into<usize>) -> &mut Client {
+        grown_to(&mut self.clients, client.into())
+    }
+
+    pub(crate) fn add_bystanders(&mut self, clients: Vec<u16>) {
+        for client in clients {
+            self.client(client).is_bystander = true;
+        }
+    }
+
+    pub(crate) fn marks(&self) -> impl Iterator<Item = &Mark> {
+        self.parts.iter().filter_map(|part| if let Part::Mark(it) = part { Some(it) } else { None })
+    }
+
+    /// The index of the tile that stands for a node: its first one in use.
+    pub(crate) fn anchor(&self, node: u16) -> u16 {
+        let index = self.tiles.iter().position(|tile| tile.node == node && !tile.is_unused);
+        index.map_or(node, |index| index as u16)
+    }
+}
+
+fn grown_to<T: Default>(list: &mut Vec<T>, index: usize) -> &mut T {
+    while list.len() <= index {
+        list.push(T::default());
+    }
+    &mut list[index]
+}
+
+impl Label {
+    /// A label of normal priority. Empty texts are left out.
+    pub fn new(mut texts: Vec<String>) -> Self {
+        texts.retain(|text| !text.is_empty());
+        Label { texts, priority: Priority::Normal }
+    }
+
+    /// The longest text.
+    pub fn text(&self) -> &str {
+        self.texts.first().map_or("", |text| text)
+    }
+}
+
+impl Tile {
+    /// A tile in the first tier, with the node's activity and period.
+    pub fn of(node: NodeId, parts: Vec<Part>) -> Self {
+        Tile { node: node.0, parts, chip: Chip::Period { period: 0 }, ..Tile::default() }
+    }
+
+    /// Gives the tile a chip, and the chip's colour.
+    pub fn set_chip(&mut self, text: String, colour: u64) {
+        (self.chip, self.colour) = (Chip::Text { texts: vec![text], colour }, colour);
+    }
+
+    /// The entries of the tile's log.
+    pub fn entries(&self) -> &[Entry] {
+        let log =
+            self.parts.iter().find_map(|it| if let Part::Log(it) = it { Some(it) } else { None });
+        log.map_or(&[], |log| &log.entries)
+    }
+
+    pub fn log_mut(&mut self) -> Option<&mut Log> {
+        self.parts.iter_mut().find_map(|it| if let Part::Log(it) = it { Some(it) } else { None })
+    }
+
+    /// The rows of the tile's first table.
+    pub fn rows(&self) -> &[Row] {
+        let table =
+            self.parts.iter().find_map(|it| if let Part::Table(it) = it { Some(it) } else { None });
+        table.map_or(&[], |table| &table.rows)
+    }
+}
+
+impl Trace {
+    pub fn new(from: Endpoint, to: Endpoint, text: &str, kind: TraceKind) -> Self {
+        let mut label = Label::new(vec![text.to_owned()]);
+        if matches!(kind, TraceKind::Delivered | TraceKind::Counted) {
+            label.priority = Priority::Optional;
+        }
+        Trace { from: from.code(), to: to.code(), kind, label, ..Trace::default() }
+    }
+}

@@ -1,0 +1,128 @@
+//! The parts that have an area of their own beside the nodes.
+
+use super::{CellState, Link};
+
+picture_types! {
+    /// One timer of each node, side by side.
+    pub(crate) struct Race {
+        pub id: String,
+        pub name: String,
+        pub note: String,
+        /// The time at which the timers are shown; none for the present.
+        pub frozen_ms: Option<u64>,
+        pub timers: Vec<Timer>,
+        pub marks: Vec<TimerMark>,
+    }
+
+    /// A timer that does not run has both times at zero.
+    pub(crate) struct Timer {
+        pub armed_ms: u64,
+        pub due_ms: u64,
+        pub text: String,
+        pub note: String,
+        pub is_winner: bool,
+    }
+
+    /// An event on the timer of a node.
+    pub(crate) struct TimerMark {
+        pub node: u16,
+        pub ms: u64,
+        pub text: String,
+    }
+
+    /// The spread of a value from node to node.
+    pub(crate) struct Tree {
+        pub id: String,
+        pub root_label: String,
+        /// The heading of each level.
+        pub levels: Vec<String>,
+        pub edges: Vec<Edge>,
+    }
+
+    /// The node `from` has informed the node `to`. A root has informed itself.
+    pub(crate) struct Edge {
+        pub from: u16,
+        pub to: u16,
+        /// Counted from 1. The level is also the colour.
+        pub level: u64,
+    }
+
+    /// A hash ring. Ticks and keys have the colour of their owner.
+    pub(crate) struct Ring {
+        pub id: String,
+        /// Counts the keys that move; empty if no tick has changed its owner.
+        pub title: String,
+        pub note: String,
+        pub ticks: Vec<Tick>,
+        pub members: Vec<RingMember>,
+        pub keys: Vec<Key>,
+    }
+
+    pub(crate) struct Tick {
+        pub text: String,
+        pub colour: u64,
+        /// Set if the last change of members gave the tick another owner.
+        pub former: Option<FormerOwner>,
+    }
+
+    pub(crate) struct FormerOwner {
+        pub text: String,
+        pub colour: u64,
+    }
+
+    pub(crate) struct RingMember {
+        pub node: u16,
+        pub tick: u64,
+        pub colour: u64,
+    }
+
+    /// A key lies just before its tick.
+    pub(crate) struct Key {
+        pub text: String,
+        pub tick: u64,
+        pub colour: u64,
+        pub is_moved: bool,
+    }
+
+    /// The ring that the nodes themselves form.
+    pub(crate) struct NodeRing {
+        pub id: String,
+        pub journeys: Vec<Journey>,
+    }
+
+    /// The path of a node's token, `hops` nodes clockwise.
+    pub(crate) struct Journey {
+        pub from: u16,
+        pub hops: u64,
+        /// The hops between which the token has skipped nodes.
+        pub gaps: Vec<Link>,
+        pub is_stopped: bool,
+        pub text: String,
+        pub note: String,
+        pub colour: u64,
+    }
+
+    /// A row for each node with its beliefs about all nodes, above the truth.
+    pub(crate) struct Matrix {
+        pub id: String,
+        /// The protocol's word for the number in a belief.
+        #[serde(skip)]
+        pub name: String,
+        pub columns: Vec<MatrixCell>,
+        pub rows: Vec<MatrixRow>,
+        pub truth: MatrixRow,
+    }
+
+    pub(crate) struct MatrixRow {
+        pub heading: MatrixCell,
+        pub cells: Vec<MatrixCell>,
+    }
+
+    /// Both `texts` and `notes` are alternatives, the longest first.
+    pub(crate) struct MatrixCell {
+        pub texts: Vec<String>,
+        pub notes: Vec<String>,
+        pub colour: u64,
+        pub state: CellState,
+    }
+}

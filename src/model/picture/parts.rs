@@ -1,0 +1,286 @@
+//! The parts of tiles, and the parts that span several tiles.
+
+use super::{CellState, Label, Matrix, NodeRing, Race, Ring, Tree};
+use crate::model::ids::NodeSet;
+
+macro_rules! parts {
+    ($($kind:ident),*) => {
+        /// A part of a tile or of a picture. Its `id` is unique in the picture, and stable from step to step.
+        #[derive(Clone, Debug, PartialEq, Eq, serde::Serialize)]
+        #[cfg_attr(test, derive(ts_rs::TS))]
+        #[serde(tag = "kind", rename_all = "camelCase")]
+        pub(crate) enum Part {
+            $($kind($kind)),*
+        }
+
+        impl Part {
+            /// The name of the part's kind, and its id.
+            pub fn kind_and_id(&mut self) -> (&'static str, &mut String) {
+                match self {
+                    $(Part::$kind(part) => (stringify!($kind), &mut part.id)),*
+                }
+            }
+        }
+
+        $(impl From<$kind> for Part {
+            fn from(part: $kind) -> Self {
+                Part::$kind(part)
+            }
+        })*
+    };
+}
+
+parts!(
+    Table, Log, Tally, Track, Group, Race, Headings, Arcs, Mark, Order, Tree, Ring, NodeRing,
+    Matrix
+);
+
+picture_types! {
+    pub(crate) struct Table {
+        pub id: String,
+        /// The number of rows for which space is kept.
+        pub capacity: u64,
+        pub style: TableStyle,
+        pub rows: Vec<Row>,
+    }
+
+    /// The notes of a table are `remarks` on its texts, or the `values` of the names in its texts. With
+    /// `columns` the rows stand side by side, each text above its note.
+    #[derive(Copy)]
+    pub(crate) enum TableStyle {
+        #[default]
+        Remarks,
+        Values,
+        Columns,
+    }
+
+    pub(crate) struct Row {
+        pub id: String,
+        /// Such as `v1`, or empty. The version stands before the text.
+        pub version: String,
+        pub text: String,
+        pub note: String,
+        /// The number of a step on the track, which stands before the note.
+        pub step: Option<u16>,
+        /// The longest alternative comes first.
+        pub shorter: Vec<ShortRow>,
+        pub colour: u64,
+        pub state: CellState,
+        /// Set if the row tells how a transaction ended.
+        pub outcome: Option<Outcome>,
+    }
+
+    pub(crate) struct ShortRow {
+        pub text: String,
+        pub note: String,
+    }
+
+    #[derive(Copy)]
+    pub(crate) enum Outcome {
+        #[default]
+        Success,
+        Failure,
+    }
+
+    /// Entries by index, counted from 1.
+    pub(crate) struct Log {
+        pub id: String,
+        /// The protocol's word for an index; empty for no headings.
+        pub name: String,
+        pub summary: String,
+        /// A heading shows the index minus this offset.
+        pub offset: u64,
+        /// True if the colours of entries are periods, which an entry without a note names.
+        pub shows_periods: bool,
+        /// An entry that is gone may share its index with the entry that replaced it.
+        pub entries: Vec<Entry>,
+    }
+
+    /// The entry at one index, or a fold of the indexes from `first` to `last`.
+    pub(crate) struct Entry {
+        pub id: String,
+        pub first: u64,
+        pub last: u64,
+        pub text: String,
+        /// Shorter texts, which keep the entry's value.
+        pub shorter: Vec<String>,
+        pub note: String,
+        /// The parts of the note.
+        pub note_lines: Vec<String>,
+        /// True for a fold that cannot be opened, such as a snapshot.
+        pub is_sealed: bool,
+        pub colour: u64,
+        pub state: CellState,
+    }
+
+    /// The answers that a node has counted.
+    pub(crate) struct Tally {
+        pub id: String,
+        /// Empty for a tally that is only counted in the header of its card.
+        pub name: String,
+        /// Zero while nothing is counted.
+        pub slots: u32,
+        pub count: u32,
+        /// Empty if only the count is known.
+        pub voters: Vec<u16>,
+        pub is_reached: bool,
+        /// True if the answers are enough even with empty slots.
+        #[serde(skip)]
+        pub is_won: bool,
+        /// The label of a trace from each voter; empty for no traces.
+        #[serde(skip)]
+        pub answer: &'static str,
+        pub colour: u64,
+    }
+
+    pub(crate) struct Track {
+        pub id: String,
+        pub steps: Vec<Step>,
+    }
+
+    pub(crate) struct Step {
+        pub number: Option<u16>,
+        pub text: String,
+        pub note: String,
+        pub state: StepState,
+        /// The state and colour as `show(…)` gave them, which the released figure passes on.
+        #[serde(skip)]
+        pub given: Option<(CellState, u64)>,
+    }
+
+    /// A `failed` step has ended in an abort or a no. A `lost` one was forgotten in a crash.
+    #[derive(Copy)]
+    pub(crate) enum StepState {
+        Done,
+        Failed,
+        Current,
+        Stuck,
+        #[default]
+        Pending,
+        Lost,
+    }
+
+    /// A set of nodes, such as a quorum.
+    pub(crate) struct Group {
+        pub id: String,
+        /// Between rows the name may be empty, for a band without a label.
+        pub name: String,
+        pub note: String,
+        /// The indexes of the tiles of `nodes`.
+        pub members: Vec<u16>,
+        pub nodes: Vec<u16>,
+        /// Chooses the tile of a node that stands in several tiers.
+        #[serde(skip)]
+        pub tier: u16,
+        /// Between rows, the index that the group encloses; none for whole rows.
+        pub index: Option<u64>,
+        pub colour: u64,
+        pub is_bad: bool,
+        /// True if the group has settled nothing yet.
+        pub is_open: bool,
+        /// The reason why this group must share a node with the first group.
+        pub overlap: Option<Overlap>,
+    }
+
+    pub(crate) struct Overlap {
+        pub title: String,
+        pub text: String,
+    }
+
+    /// The headings of log columns that are each decided by themselves, from index 1.
+    pub(crate) struct Headings {
+        pub id: String,
+        pub name: String,
+        pub columns: Vec<Label>,
+    }
+
+    /// Arrows between the indexes of one node's log.
+    pub(crate) struct Arcs {
+        pub id: String,
+        pub name: String,
+        pub node: u16,
+        pub links: Vec<Link>,
+    }
+
+    pub(crate) struct Link {
+        pub from: u64,
+        pub to: u64,
+    }
+
+    /// A line across all rows, after an index.
+    pub(crate) struct Mark {
+        pub id: String,
+        pub name: String,
+        pub index: u64,
+        pub state: MarkState,
+        /// Explains the entries before the line.
+        pub legend_before: String,
+        /// Alternatives that explain the dashed entries, the longest first.
+        pub legend_after: Vec<String>,
+    }
+
+    #[derive(Copy)]
+    pub(crate) enum MarkState {
+        #[default]
+        Settled,
+        Open,
+        Bad,
+    }
+
+    /// The nodes of a line, in order.
+    pub(crate) struct Order {
+        pub id: String,
+        pub members: Vec<Member>,
+    }
+
+    /// A node in a line. The ends of the line have texts.
+    pub(crate) struct Member {
+        pub node: u16,
+        pub text: String,
+        pub note: String,
+    }
+}
+
+impl Log {
+    pub fn new(name: &str, entries: Vec<Entry>) -> Self {
+        Log { name: name.to_owned(), entries, shows_periods: true, ..Log::default() }
+    }
+}
+
+impl Entry {
+    pub fn new(index: u64, text: String, colour: u64, state: CellState) -> Self {
+        Entry { first: index, last: index, text, colour, state, ..Entry::default() }
+    }
+
+    /// The fold of all entries up to an index, which are not known one by one.
+    pub fn sealed(last: u64, text: &str) -> Self {
+        Entry { first: 1, last, text: text.to_owned(), is_sealed: last > 1, ..Entry::default() }
+    }
+}
+
+impl Tally {
+    #[inline(never)]
+    pub fn new(name: &str, slots: u32, voters: NodeSet) -> Self {
+        let (count, voters) = (voters.len(), numbers(voters));
+        Tally { name: name.to_owned(), slots, count, voters, ..Tally::default() }
+    }
+}
+
+impl Group {
+    #[inline(never)]
+    pub fn new(name: &str, nodes: NodeSet) -> Self {
+        Group { name: name.to_owned(), nodes: numbers(nodes), ..Group::default() }
+    }
+}
+
+impl Mark {
+    #[inline(never)]
+    pub fn new(name: String, index: u64, legends: &[&str]) -> Self {
+        let legend_after = legends.iter().map(|text| (*text).to_owned()).collect();
+        Mark { name, index, legend_after, ..Mark::default() }
+    }
+}
+
+fn numbers(nodes: NodeSet) -> Vec<u16> {
+    nodes.iter().map(|node| node.0).collect()
+}

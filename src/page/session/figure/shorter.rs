@@ -1,0 +1,85 @@
+//! Shorter alternatives of texts. Sources and modules give plain text, so the alternatives follow from its
+//! punctuation, by the same rules for all protocols.
+
+use crate::model::picture::{Entry, Row, ShortRow};
+
+/// A name of this many letters is still recognised by its beginning.
+const LONG_NAME: usize = 7;
+
+/// The parts of a text such as `ballot 1 · promised 2`.
+#[inline(never)]
+pub(super) fn pieces(text: &str) -> Vec<&str> {
+    text.split('·').map(str::trim_ascii).filter(|piece| !piece.is_empty()).collect()
+}
+
+fn is_number(text: &str) -> bool {
+    !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit())
+}
+
+/// An entry's value is its last piece, and within that the text behind an operation's sign.
+pub(super) fn complete_entry(entry: &mut Entry) {
+    entry.note_lines = pieces(&entry.note).into_iter().map(str::to_owned).collect();
+    let Some(last) = pieces(&entry.text).pop() else { return };
+    let value = match last.split_once(['=', '+', '←', '→']) {
+        Some((key, value)) if !key.is_empty() => value.trim_ascii(),
+        _ if last == "no-op" => "–",
+        _ => "",
+    };
+    for text in [last, value] {
+        if !text.is_empty() && text != entry.text {
+            entry.shorter.push(text.to_owned());
+        }
+    }
+}
+
+/// Separates a row's version from its text, and shortens the row. A name never loses its value.
+pub(super) fn complete_row(row: &mut Row) {
+    if let Some((version, text)) = row.text.split_once([':', '·'])
+        && row.version.is_empty()
+        && text.starts_with(' ')
+        && version.trim_ascii().strip_prefix('v').is_some_and(is_number)
+    {
+        (row.version, row.text) = (version.trim_ascii().to_owned(), text.trim_ascii().to_owned());
+    }
+    let (text, note) = (&row.text, &row.note);
+    if note.is_empty() {
+        return;
+    }
+    let mut add = |text: &str, note: &str| {
+        row.shorter.push(ShortRow { text: text.to_owned(), note: note.to_owned() })
+    };
+    for piece in pieces(note).into_iter().rev().filter(|piece| piece != note) {
+        add(text, piece);
+    }
+    if text.contains(['=', ':']) || !row.version.is_empty() {
+        return add(text, "");
+    }
+    let items: Vec<&str> = note.split(' ').collect();
+    if items.len() > 2 && items.iter().all(|item| is_number(item.trim_matches(['n', ',']))) {
+        for count in (1..items.len()).rev() {
+            add(text, &format!("{} +{}", items[..count].join(" "), items.len() - count));
+        }
+    }
+    // An outcome is never abbreviated.
+    if text.len() >= LONG_NAME
+        && text.bytes().all(|it| it.is_ascii_lowercase())
+        && row.outcome.is_none()
+    {
+        for length in [4, 3] {
+            add(&format!("{}.", &text[..length]), note);
+        }
+    }
+}
+
+/// A message's label without its details, or without a kind in capitals that stands before them.
+pub(super) fn of_label(label: &str) -> Option<String> {
+    if let Some((head, details)) = label.rsplit_once(':')
+        && details.starts_with(' ')
+        && head.ends_with(|last: char| last.is_ascii_digit())
+    {
+        return Some(head.to_owned());
+    }
+    let (head, details) = label.split_once('·')?;
+    let is_kind = head.trim_ascii().bytes().all(|byte| byte.is_ascii_uppercase());
+    Some(if is_kind { details } else { head }.trim_ascii().to_owned())
+}

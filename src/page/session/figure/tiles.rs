@@ -1,0 +1,130 @@
+//! Completes the tiles and parts of a picture: what a protocol has left to its nodes' views, and all ids.
+
+use std::sync::Arc;
+
+use super::shorter;
+use crate::model::card::Card;
+use crate::model::ids::NodeId;
+use crate::model::picture::{CellState, Chip, Entry, Log, Part, Picture, Tally, Tile};
+use crate::model::view::Shape;
+use crate::protocol::Opaque;
+use crate::protocol::observation::Observed;
+use crate::world::World;
+
+/// The defaults of a node's tiles. A view is costly, so they are kept until the node's state changes.
+#[derive(Default)]
+pub(super) struct TileDefaults {
+    state: Option<Opaque>,
+    role: &'static str,
+    shape: Shape,
+    period: u64,
+    card: Card,
+}
+
+impl TileDefaults {
+    fn update(&mut self, world: &World, id: NodeId) {
+        let state = Observed::node(world, id);
+        if !state.zip(self.state.as_ref()).is_some_and(|(new, old)| Arc::ptr_eq(new, old)) {
+            let view = world.node_view(id);
+            (self.role, self.shape, self.period) = (view.role, view.shape, view.period);
+            (self.state, self.card) = (state.cloned(), world.node_card(id));
+        }
+    }
+}
+
+/// Gives each node a tile, and each tile its status, period and role.
+pub(super) fn resolve(picture: &mut Picture, world: &World, defaults: &mut Vec<TileDefaults>) {
+    defaults.resize_with(world.config().nodes.into(), TileDefaults::default);
+    for (id, own) in (0..).map(NodeId).zip(defaults.iter_mut()) {
+        own.update(world, id);
+        if picture.tiles.len() == id.index() {
+            picture.tiles.push(Tile::of(id, parts_of_card(&own.card)));
+        }
+    }
+    let twins: Vec<u16> = picture.tiles[defaults.len()..].iter().map(|tile| tile.node).collect();
+    for (index, tile) in picture.tiles.iter_mut().enumerate() {
+        let own = &defaults[usize::from(tile.node)];
+        let is_running = own.state.is_some();
+        tile.id = format!("tile{index}");
+        tile.is_leader = is_running && tile.leads.unwrap_or(own.shape == Shape::Double);
+        tile.is_candidate = is_running
+            && tile.leads.is_none()
+            && matches!(own.shape, Shape::Dashed | Shape::Dotted);
+        let activity = tile.activity.as_deref().unwrap_or(&own.card.activity);
+        // The role of a node in several tiers does not describe each of its tiles.
+        let has_role = !twins.contains(&tile.node) && tile.activity.as_deref() != Some("");
+        for text in [activity, if has_role && own.role != activity { own.role } else { "" }] {
+            if !text.is_empty() {
+                tile.status.push(text.to_owned());
+            }
+        }
+        match &mut tile.chip {
+            Chip::Period { .. } if world.sheet().period.is_empty() => tile.chip = Chip::None,
+            Chip::Period { period } => *period = own.period,
+            _ => {}
+        }
+    }
+}
+
+fn parts_of_card(card: &Card) -> Vec<Part> {
+    let mut entries = Vec::new();
+    for (index, cell) in (card.skipped + 1..).zip(&card.cells) {
+        let is_hole = cell.text.is_empty() && cell.period == 0;
+        let state = if is_hole { CellState::Missing } else { CellState::Settled };
+        entries.push(Entry::new(index, cell.text.clone(), cell.period, state));
+    }
+    let mut parts = vec![Log::new("", entries).into()];
+    if let Some(tally) = card.tally {
+        parts.push(Tally { slots: tally.needed, count: tally.count, ..Tally::default() }.into());
+    }
+    parts
+}
+
+/// Gives all parts their ids and shorter texts, and groups their tiles.
+pub(super) fn complete_parts(picture: &mut Picture) {
+    for tile in &mut picture.tiles {
+        complete(&mut tile.parts, &tile.id);
+    }
+    let mut parts = std::mem::take(&mut picture.parts);
+    complete(&mut parts, "figure");
+    for part in &mut parts {
+        let Part::Group(group) = part else { continue };
+        for &node in &group.nodes {
+            let is_member = |it: &Tile| it.node == node && it.tier == group.tier && !it.is_unused;
+            let tile = picture.tiles.iter().position(is_member);
+            group.members.push(tile.map_or(picture.anchor(node), |index| index as u16));
+        }
+    }
+    picture.parts = parts;
+}
+
+fn complete(parts: &mut [Part], owner: &str) {
+    let mut earlier = Vec::new();
+    for part in parts {
+        // Groups come and go, so a group is known by its colour before its position.
+        let colour = if let Part::Group(group) = part { group.colour } else { 0 };
+        let (kind, id) = part.kind_and_id();
+        let position = earlier.iter().filter(|other| **other == (kind, colour)).count();
+        earlier.push((kind, colour));
+        *id = format!("{owner}.{kind}{colour}.{position}");
+        match part {
+            Part::Tally(tally) => {
+                tally.is_reached = tally.is_won || (1..=tally.count).contains(&tally.slots)
+            }
+            Part::Table(table) => {
+                for (index, row) in table.rows.iter_mut().enumerate() {
+                    row.id = format!("{}.{index}", table.id);
+                    shorter::complete_row(row);
+                }
+            }
+            Part::Log(log) => {
+                for entry in &mut log.entries {
+                    let suffix = if entry.state == CellState::Gone { ".gone" } else { "" };
+                    entry.id = format!("{}.{}{suffix}", log.id, entry.first);
+                    shorter::complete_entry(entry);
+                }
+            }
+            _ => {}
+        }
+    }
+}

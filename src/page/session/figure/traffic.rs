@@ -1,0 +1,137 @@
+//! Completes what passes between the nodes of a picture: messages in flight, traces and clients.
+
+use super::shorter;
+use crate::model::ids::{ClientId, Endpoint, NodeId};
+use crate::model::picture::{
+    Arrangement, CellState, Entry, Label, MessageStyle, Part, Picture, Tile, Trace, TraceKind,
+};
+use crate::protocol::observation::Observed;
+use crate::world::World;
+
+/// The most messages whose labels are shortened. More labels have no space beside rows.
+const SHORTENED_MAX: usize = 12;
+
+pub(super) fn complete(picture: &mut Picture, world: &World) {
+    add_messages(picture, world);
+    complete_traces(picture, world);
+    complete_clients(picture, world);
+}
+
+fn add_messages(picture: &mut Picture, world: &World) {
+    let mut budget = if picture.arrangement == Arrangement::Rows { SHORTENED_MAX } else { 0 };
+    world.for_each_message(&mut |message| {
+        let Some((from, to)) = message.from.node().zip(message.to.node()) else { return };
+        let mut style = MessageStyle { id: message.id.0, ..MessageStyle::default() };
+        let mut labels = picture.link_labels.iter();
+        if let Some(own) = labels.find(|it| (it.from, it.to, it.kind) == (from, to, message.kind)) {
+            (style.label, style.is_muted) =
+                (Some(Label::new(vec![own.text.clone()])), own.is_muted);
+        } else if budget > 0
+            && let Some(label) = world.message_label(message.id)
+        {
+            budget -= 1;
+            style.entry = named_entry(&label.short, &picture.tiles, from.0, to.0);
+            if let Some(text) = shorter::of_label(&label.short) {
+                (style.text, style.shorter) = (label.short, vec![text]);
+            }
+        }
+        if style.label.is_some() || style.entry.is_some() || !style.shorter.is_empty() {
+            picture.messages.push(style);
+        }
+    });
+}
+
+fn complete_traces(picture: &mut Picture, world: &World) {
+    for tile in &picture.tiles {
+        for part in &tile.parts {
+            let Part::Tally(tally) = part else { continue };
+            for voter in
+                tally.voters.iter().filter(|it| **it != tile.node && !tally.answer.is_empty())
+            {
+                let [from, to] = [*voter, tile.node].map(|node| Endpoint::Node(NodeId(node)));
+                picture.traces.push(Trace::new(from, to, tally.answer, TraceKind::Counted));
+            }
+        }
+    }
+    // A trace from a crashed node would look like a sign of life.
+    picture.traces.retain(|trace| {
+        !matches!(trace.kind, TraceKind::Delivered | TraceKind::Counted)
+            || Observed::node(world, NodeId(trace.from)).is_some()
+    });
+    for trace in &mut picture.traces {
+        let Some(kind) = trace.message_kind else { continue };
+        trace.step = picture.kinds.get(usize::from(kind)).and_then(|style| style.step);
+        trace.entry = named_entry(trace.label.text(), &picture.tiles, trace.from, trace.to);
+        trace.label.texts.extend(shorter::of_label(trace.label.text()));
+    }
+}
+
+fn complete_clients(picture: &mut Picture, world: &World) {
+    for (_, record) in world.history().latest_records() {
+        let client = picture.client(record.client.0);
+        if !client.request.is_empty() {
+            client.request.push(record.operation.brief());
+        }
+        let answer =
+            record.completion.as_ref().map(|it| it.outcome.to_string()).unwrap_or_default();
+        if let Some((first, rest)) = answer.split_once('|') {
+            client.answer_lines = vec![format!("{first}|"), rest.to_owned()];
+        }
+    }
+    for id in (0..world.config().clients).map(ClientId) {
+        let Some(info) = world.client(id).filter(|info| info.open.is_some()) else { continue };
+        let from = Endpoint::Client(id);
+        if let Some(own) = picture.traces.iter_mut().find(|trace| trace.from == from.code()) {
+            // That a client is blocked is written beside the client, not on its arrow.
+            if own.kind == TraceKind::Blocked {
+                let warning = own.label.texts.pop().unwrap_or_default();
+                picture.client(id.0).warning = warning;
+            }
+        } else if !picture.client(id.0).is_bystander {
+            picture.traces.push(Trace::new(
+                from,
+                Endpoint::Node(info.contact),
+                "",
+                TraceKind::Waiting,
+            ));
+        }
+    }
+}
+
+/// Between two nodes, the index of the one entry that a label names by its text, or else by an id in its note.
+/// Of several such entries it is the one that is news to the receiver, or else the one that is not gone.
+fn named_entry(label: &str, tiles: &[Tile], from: u16, to: u16) -> Option<u64> {
+    if tiles.len() != 2 || from + to != 1 {
+        return None;
+    }
+    let [own, theirs] = [from, to].map(|node| tiles[usize::from(node)].entries());
+    let twin =
+        |entry: &Entry| theirs.iter().find(|it| it.first == entry.first && it.text == entry.text);
+    let by_text = |entry: &Entry| label.split([' ', '“', '”']).any(|word| word == entry.text);
+    let by_note = |entry: &Entry| {
+        entry
+            .note_lines
+            .iter()
+            .any(|id| id.bytes().any(|it| it.is_ascii_digit()) && label.contains(&**id))
+    };
+    let is_news = |entry: &Entry| {
+        twin(entry).is_none_or(|it| ![entry.state, CellState::Gone].contains(&it.state))
+    };
+    let mut named: Vec<&Entry> = own.iter().filter(|it| it.state != CellState::Missing).collect();
+    narrow(&mut named, &by_text, &by_note);
+    if named.len() > 1 {
+        narrow(&mut named, &is_news, &|entry| entry.state != CellState::Gone);
+    }
+    let [only] = named[..] else { return None };
+    twin(only).map(|entry| entry.first)
+}
+
+/// Keeps the entries that pass a test, or if none does, those that pass the fallback.
+fn narrow(
+    entries: &mut Vec<&Entry>,
+    test: &dyn Fn(&Entry) -> bool,
+    fallback: &dyn Fn(&Entry) -> bool,
+) {
+    let test = if entries.iter().any(|entry| test(entry)) { test } else { fallback };
+    entries.retain(|entry| test(entry));
+}
