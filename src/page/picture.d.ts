@@ -33,6 +33,7 @@ export type MessageStyle = {
   label: Label | null;
   /** Shorter forms of the default label, the longest first. */
   shorter: string[];
+  text: string;
   isMuted: boolean;
   /** Between two rows: the index of the one entry that the message is about, which both logs have. */
   entry: number | null;
@@ -57,6 +58,7 @@ export type Tile = {
   isCandidate: boolean;
   isHub: boolean;
   isUnused: boolean;
+  isAside: boolean;
   isByzantine: boolean;
   editor: string | null;
   parts: Part[];

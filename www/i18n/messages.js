@@ -307,7 +307,7 @@ export class Translator {
    */
   #shortened(full, short) {
     const translation = this.say(full);
-    if (translation.includes(short) || !/[a-z]{2}/i.test(short)) return short;
+    if (translation === full || translation.includes(short) || !/[a-z]{2}/i.test(short)) return short;
     const [english, chinese] = [full, translation].map((text) => text.split(PIECES));
     return (english.length === chinese.length && chinese[english.indexOf(short)]) || translation;
   }

@@ -98,6 +98,8 @@ picture_types! {
         pub is_hub: bool,
         /// True for a role that the node does not play. The node has another tile.
         pub is_unused: bool,
+        /// True for a role that never leads, such as a view service beside a primary.
+        pub is_aside: bool,
         pub is_byzantine: bool,
         /// The text in which the user can type now.
         pub editor: Option<String>,

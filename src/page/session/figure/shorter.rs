@@ -51,7 +51,10 @@ pub(super) fn complete_row(row: &mut Row) {
     for piece in pieces(note).into_iter().rev().filter(|piece| piece != note) {
         add(text, piece);
     }
-    if text.contains(['=', ':']) || !row.version.is_empty() {
+    if !row.version.is_empty() {
+        return add(&format!("{}: {text}", row.version), "");
+    }
+    if text.contains(['=', ':']) {
         return add(text, "");
     }
     let items: Vec<&str> = note.split(' ').collect();

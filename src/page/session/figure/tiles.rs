@@ -46,6 +46,7 @@ pub(super) fn resolve(picture: &mut Picture, world: &World, defaults: &mut Vec<T
         let own = &defaults[usize::from(tile.node)];
         let is_running = own.state.is_some();
         tile.id = format!("tile{index}");
+        tile.is_aside = tile.leads == Some(false);
         tile.is_leader = is_running && tile.leads.unwrap_or(own.shape == Shape::Double);
         tile.is_candidate = is_running
             && tile.leads.is_none()
