@@ -22,7 +22,7 @@ const hasScript = (page, parts) => page.waitForURL(({ hash }) => hash === `#s1.$
 const says = (page, words) => page.locator("#headline", { hasText: words }).waitFor();
 const handle = (page, which, run = "weak") =>
   page.locator(typeof which === "number" ? `[data-run=${run}] [data-handle="${which}"]` : `[data-handle=${which}]`);
-const labels = (page, text) => page.locator(".picture .label").getByText(text, { exact: true }).count();
+const labels = (page, text) => page.locator(".picture").getByText(text, { exact: true }).count();
 
 /** The middle of an element, and where it is after so many milliseconds of the figure and pixels down. */
 async function way(page, element, ms, down = 0) {

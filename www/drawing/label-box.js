@@ -18,6 +18,7 @@ import { LABEL, TEXT } from "./sizes.js";
  * @property {Colour} [colour]
  * @property {"left" | "center"} [align] centred by default
  * @property {number | null} [step] number in a disc before the text
+ * @property {string} [icon] before the text
  * @property {number} [paddingX]
  * @property {number} [paddingY]
  * @property {number[]} [wrap] line widths to try; by default a text has one line
@@ -37,6 +38,9 @@ import { LABEL, TEXT } from "./sizes.js";
  *
  * @typedef {Size & {lines: {text: string, size: number, weight?: number}[]}} TextBox
  */
+
+/** @param {LabelText} style */
+const iconWidth = ({ icon, size }) => (icon ? size + LABEL.gap : 0);
 
 /**
  * @param {import("./text.js").TextMeasurer} measurer
@@ -60,7 +64,7 @@ export function textBox(measurer, wording, style, maxWidth) {
   const width = Math.max(0, ...lines.map((line) => measurer.width(line.text, line)));
   return {
     lines,
-    w: width + (step ? TEXT.stepWidthEm * size : 0) + 2 * paddingX,
+    w: width + (step ? TEXT.stepWidthEm * size : 0) + iconWidth(style) + 2 * paddingX,
     h: sum(lines.map((line) => line.size)) * TEXT.lineHeightEm + 2 * paddingY,
   };
 }
@@ -107,7 +111,11 @@ export function addTextBox(scene, { lines }, rect, { style, anchor, leader }) {
     scene.path([tip, nearestPoint(rect, tip)], leader);
   }
   if (style.fill || style.stroke) scene.rect(rect, style);
-  const x = rect.x + (align === "left" ? paddingX : rect.w / 2);
+  if (style.icon) {
+    const centre = { x: rect.x + paddingX + style.size / 2, y: centreOf(rect).y };
+    scene.icon(style.icon, centre, style.size, { stroke: colour, lineWidth: 2, opacity });
+  }
+  const x = rect.x + (align === "left" ? paddingX + iconWidth(style) : (rect.w + iconWidth(style)) / 2);
   let top = rect.y + paddingY;
   lines.forEach(({ text, size, weight }, index) => {
     const height = size * TEXT.lineHeightEm;

@@ -66,3 +66,60 @@ export const CYCLE = {
 };
 
 // ---- Bands, schedules and Why
+
+export const BANDS = {
+  /** A wide figure has the name of a run beside its lanes, and the others above. */
+  variants: [
+    { minWidth: 860, isWide: true, minFont: 14, maxFont: 19, heading: 0, leftEm: 20, right: 14 },
+    { minWidth: 560, isWide: false, minFont: 14, maxFont: 14, heading: 26, leftEm: 2.3, right: 8 },
+    { minWidth: 0, isWide: false, minFont: 13, maxFont: 13, heading: 26, leftEm: 2.45, right: 8 },
+  ],
+  minPitchEm: 1.92,
+  minWidthEm: 80,
+  stripHeight: 28,
+  axisHeight: 46,
+  panelGap: 6,
+  panelPadding: 5,
+  panelRadius: 10,
+  clientInset: 2,
+  replicaInset: 3,
+  radius: 3,
+  readRadius: 7,
+  tickLength: 5,
+  tickSpacing: 64,
+  gripInset: 5,
+  tooth: { w: 7, h: 2.2 },
+  pinRadius: 5,
+  flagPadding: 7,
+  /** The distance of a label from its own operation, and from any other mark on the lane. */
+  ownGap: 5,
+  otherGap: 13,
+  arrowGap: 8,
+  minArrow: 20,
+};
+
+export const WHY = {
+  /** The right margin of the widest variant holds the label of the violation. */
+  variants: [
+    { minWidth: 1000, fontSize: 15, margin: 18, right: 150 },
+    { minWidth: 600, fontSize: 14, margin: 18, right: 30 },
+    { minWidth: 0, fontSize: 12, margin: 10, right: 20 },
+  ],
+  maxHeight: 1100,
+  noteSize: 13,
+  noteGap: 2,
+  headWidthEm: 2.8,
+  headGap: 10,
+  /** The curve's part of the height is smaller above many lanes. */
+  curve: { share: 0.31, crowdedShare: 0.24, crowdedAbove: 5, minHeight: 104, above: 20, below: 28, dot: 5 },
+  jumpShifts: [0, -7, 7, -13, 13, -23, 23, -30, 34, -46],
+  /** Lanes are `minPitch` apart, plus their weight times a stretch that fills the height. */
+  lanes: { minPitch: 28, nodeWeight: 5, clientWeight: 2, minStretch: 3, maxStretch: 20, network: 18 },
+  /** Steps that are this far apart get larger marks, and labels on their messages. */
+  wideStep: 24,
+  marks: { dot: 5, smallDot: 3.5, fault: 6, missingRule: 8, violation: 11, lossGap: 14 },
+  lateMessage: { length: 260, steps: 4 },
+  labelWidthEm: 14,
+  calloutDistance: 50,
+  greyOpacity: 0.38,
+};

@@ -9,7 +9,8 @@ import { withModule } from "../user-modules.js";
 /** @import { WhyEscape, WhyPicture, WhyReport } from "../../../src/page/types.js" */
 /**
  * @typedef {{failure: Conclusion | null, start: WhyReport, advance: WhyReport, scenario: string,
- *   escape: WhyEscape | null, picture: [picture: WhyPicture, untranslated: string[]]}} Answers
+ *   escape: WhyEscape | null, picture: [picture: WhyPicture, untranslated: string[]],
+ *   diagram: [diagram: import("../../../src/page/why.js").WhyDiagram, untranslated: string[]]}} Answers
  */
 
 export class WhyWorker {

@@ -1,12 +1,14 @@
 // Turns dragging, keys and menus into edits of the script.
 
+import { centreOf, clamp } from "../../drawing/geometry.js";
 import { anchorOf, openMenu } from "../../ui/popover.js";
-import { SNAP_MS, nearestRow, within } from "./layout.js";
 import { clientName, operationName } from "./words.js";
 
 /** @typedef {import("./page.js").FigurePage} FigurePage */
 /** @typedef {import("./page.js").Bands} Bands */
 /** @typedef {import("../../ui/popover.js").Anchor} Anchor */
+/** @typedef {import("../../drawing/geometry.js").Rect} Rect */
+/** @typedef {import("../../drawing/layouts/bands/grid.js").Grid & {view: import("../../drawing/backends/svg-view.js").SvgView}} Layout */
 /** What can be moved: a call by its index, the partition, or one of its ends. @typedef {number | "partition" | "from" | "to"} Handle */
 
 /** A press that moves less is a click, in pixels. */
@@ -15,6 +17,19 @@ const DRAG_FROM = 4;
 const NEW_PARTITION = 0.4;
 /** With Shift, an arrow key moves so many times as far. */
 const STRIDE = 5;
+const SNAP_MS = 10;
+
+/** @param {Layout} layout @param {number} pixels */
+const durationOf = ({ msPerPixel }, pixels) => Math.round((pixels * msPerPixel) / SNAP_MS) * SNAP_MS;
+
+/** @param {Layout} layout @param {MouseEvent} event */
+export const timeAt = (layout, event) => durationOf(layout, layout.view.pointOf(event).x - layout.x(0));
+
+/** @param {Rect[]} rows @param {number} y */
+function nearestRow(rows, y) {
+  const distances = rows.map((row) => Math.abs(centreOf(row).y - y));
+  return distances.indexOf(Math.min(...distances));
+}
 
 /**
  * Moves something from where a figure has it.
@@ -29,13 +44,13 @@ function move(page, { calls, partition, endMs, callMsMax, partitionMsMin }, hand
   const differ = (one, other) => JSON.stringify(one) !== JSON.stringify(other);
   if (typeof handle === "number") {
     const call = calls[handle];
-    const moved = { ...call, client: row ?? call.client, atMs: within(call.atMs + byMs, 0, callMsMax) };
+    const moved = { ...call, client: row ?? call.client, atMs: clamp(call.atMs + byMs, 0, callMsMax) };
     if (differ(moved, page.figure.calls[handle])) page.setCall(handle, moved);
   } else if (partition) {
     const { fromMs, toMs, replica } = partition;
     const least = handle === "to" ? fromMs + partitionMsMin - toMs : -fromMs;
     const most = handle === "from" ? toMs - partitionMsMin - fromMs : endMs - toMs;
-    const by = within(byMs, least, most);
+    const by = clamp(byMs, least, most);
     const moved = {
       replica: row ?? replica,
       fromMs: handle === "to" ? fromMs : fromMs + by,
@@ -50,13 +65,13 @@ function move(page, { calls, partition, endMs, callMsMax, partitionMsMin }, hand
  * @param {FigurePage} page
  * @param {PointerEvent} press
  * @param {Handle} handle
- * @param {import("./layout.js").Layout} layout
- * @param {import("./layout.js").Box[]} [rows] those that it may be dragged between
+ * @param {Layout} layout
+ * @param {Rect[]} [rows] those that it may be dragged between
  */
 export function drag(page, press, handle, layout, rows) {
   if (press.button !== 0 || !press.isPrimary) return;
   const element = /** @type {HTMLElement} */ (press.currentTarget);
-  const host = /** @type {HTMLElement} */ (element.closest("#bands"));
+  const start = layout.view.pointOf(press);
   const from = page.figure;
   const ended = new AbortController();
   const { signal } = ended;
@@ -64,8 +79,8 @@ export function drag(page, press, handle, layout, rows) {
   const follow = (/** @type {PointerEvent} */ { clientX, clientY }) => {
     const [dx, dy] = [clientX - press.clientX, clientY - press.clientY];
     isDragged ||= Math.hypot(dx, dy) >= DRAG_FROM;
-    const row = rows && nearestRow(rows, clientY - host.getBoundingClientRect().top);
-    if (isDragged) move(page, from, handle, layout.ms(dx), row);
+    const { x, y } = layout.view.pointOf({ clientX, clientY });
+    if (isDragged) move(page, from, handle, durationOf(layout, x - start.x), rows && nearestRow(rows, y));
   };
   element.setPointerCapture(press.pointerId);
   element.addEventListener("pointermove", follow, { signal });
@@ -93,7 +108,7 @@ export function onKey(page, event, handle) {
       typeof handle === "number"
         ? [figure.calls[handle].client, figure.clients]
         : [figure.partition?.replica ?? 0, figure.replicas];
-    move(page, figure, handle, 0, within(row + byRows, 0, rows.length - 1));
+    move(page, figure, handle, 0, clamp(row + byRows, 0, rows.length - 1));
   } else if (event.key === "Delete" || event.key === "Backspace") remove(page, handle);
   else if (event.key === "Enter" || event.key === " ") openMenuOf(page, handle, anchorOf(element));
   else return;
@@ -157,13 +172,13 @@ export function addPartition(page, aroundMs) {
 /** @param {FigurePage} page @param {number} aroundMs */
 function spanAround({ figure: { endMs } }, aroundMs) {
   const length = endMs * NEW_PARTITION;
-  const fromMs = within(aroundMs - length / 2, 0, endMs - length);
+  const fromMs = clamp(aroundMs - length / 2, 0, endMs - length);
   return { fromMs, toMs: fromMs + length };
 }
 
 /** Offers a read or a write where a client's row was clicked. @param {FigurePage} page @param {MouseEvent} click @param {number} client @param {number} ms */
 export function offerCall(page, click, client, ms) {
-  const atMs = within(ms, 0, page.figure.callMsMax);
+  const atMs = clamp(ms, 0, page.figure.callMsMax);
   const title = `${clientName(page, client)} · ${page.t("bar.ms", { ms: atMs })}`;
   openMenu(pointOf(click), { title }, [
     {

@@ -1,48 +1,49 @@
 // The figure in the page: its picture, and over it the elements that pointers, keys and screen readers use.
 
+import { canvasText } from "../../drawing/backends/canvas.js";
+import { SvgView } from "../../drawing/backends/svg-view.js";
+import { inflate } from "../../drawing/geometry.js";
+import { bandsScene } from "../../drawing/layouts/bands/bands.js";
+import { bandsGrid } from "../../drawing/layouts/bands/grid.js";
 import { activeBeside } from "../../lib/dom.js";
 import { icon, withValue } from "../../ui/components.js";
 import { html, live, render } from "../../ui/html.js";
-import { picture, span } from "./draw.js";
-import { addPartition, drag, offerCall, onKey } from "./editing.js";
-import { layOut } from "./layout.js";
-import { clientName, operationName, outcome, replicasSummary, wordsOf } from "./words.js";
+import "../../ui/more-icons.js";
+import { addPartition, drag, offerCall, onKey, timeAt } from "./editing.js";
+import { clientName, operationName, outcome, replicasSummary, valueName, wordsOf } from "./words.js";
 
-/** @typedef {import("./layout.js").Box} Box */
-/** @typedef {import("./layout.js").Layout} Layout */
+/** @typedef {import("../../drawing/geometry.js").Rect} Rect */
+/** @typedef {import("./editing.js").Layout} Layout */
 /** @typedef {import("./page.js").FigurePage} FigurePage */
 
-/** The least width of what can be grabbed, in pixels. */
+/** The minimum width of a handle, in pixels. */
 const GRIP = 26;
 
-/** @param {Box} box */
-const at = ({ x, y, width, height }) => `left:${x}px;top:${y}px;width:${width}px;height:${height}px`;
+/** @param {Rect} rect */
+const at = ({ x, y, w, h }) => `left:${x}px;top:${y}px;width:${w}px;height:${h}px`;
 
-/** @param {Box} box @returns {Box} */
-function grabbable({ x, y, width, height }) {
-  const wide = Math.max(GRIP, width);
-  return { x: x - (wide - width) / 2, y: y - 2, width: wide, height: height + 4 };
-}
+/** @param {Rect} rect */
+const grabbable = (rect) => inflate(rect, Math.max(0, GRIP - rect.w) / 2, 2);
 
 /** @param {HTMLElement} host @param {FigurePage} page */
 export function createFigure(host, page) {
+  const view = new SvgView();
+  view.element.classList.add("picture");
   function show() {
     if (page.isEmpty || host.clientWidth === 0) return;
     const hadFocus = host.contains(activeBeside(host));
-    const layout = layOut(page.figure, host.clientWidth, host.clientHeight);
-    host.classList.toggle("wide", layout.isWide);
-    host.style.fontSize = `${layout.font}px`;
-    const runs = layout.panels.map((_, index) => runControls(page, layout, index));
-    render(
-      [
-        picture(page, layout, getComputedStyle(host).fontFamily),
-        partitionControls(page, layout),
-        runs,
-        scrubber(page, layout),
-      ],
-      host,
+    const { figure, playback, language } = page;
+    const grid = bandsGrid(figure, { width: host.clientWidth, height: host.clientHeight });
+    const valueNames = figure.values.map((_, value) => valueName(page, value));
+    view.show(
+      bandsScene({ figure, grid, nowMs: playback.simMs, t: page.t.bind(page), valueNames }, canvasText(language)),
     );
-    // What had the focus has been removed from the script.
+    const layout = { ...grid, view };
+    host.classList.toggle("wide", layout.isWide);
+    host.style.fontSize = `${layout.fontSize}px`;
+    const runs = layout.panels.map((_, index) => runControls(page, layout, index));
+    render([view.element, partitionControls(page, layout), runs, scrubber(page, layout)], host);
+    // The focused operation has been removed from the script.
     if (hadFocus && !host.contains(activeBeside(host)))
       /** @type {HTMLElement | null} */ (host.querySelector("[data-handle]"))?.focus({ preventScroll: true });
   }
@@ -54,7 +55,7 @@ export function createFigure(host, page) {
  * @param {FigurePage} page
  * @param {Layout} layout
  * @param {import("./editing.js").Handle} handle
- * @param {{box: Box, name: string, ms: number, text: string, rows?: Box[]}} what
+ * @param {{box: Rect, name: string, ms: number, text: string, rows?: Rect[]}} what
  */
 function slider(page, layout, handle, { box, name, ms, text, rows }) {
   const keys = page.t(typeof handle === "number" ? "bands.keys.call" : "bands.keys.partition");
@@ -70,34 +71,34 @@ function slider(page, layout, handle, { box, name, ms, text, rows }) {
 function partitionControls(page, layout) {
   const { partition, replicas, endMs } = page.figure;
   if (!partition) {
-    // A click by a key has no place.
+    // A click by a key has no position.
     const add = (/** @type {MouseEvent} */ click) =>
-      addPartition(page, click.detail > 0 ? layout.ms(click.offsetX) : endMs / 2);
+      addPartition(page, click.detail > 0 ? timeAt(layout, click) : endMs / 2);
     return html`
-      <button type="button" class="room" data-handle="none" aria-label=${page.t("bands.addPartition")}
+      <button type="button" class="add-area" data-handle="none" aria-label=${page.t("bands.addPartition")}
         .style=${at(layout.strip)} @click=${add}></button>`;
   }
   const { fromMs, toMs, replica } = partition;
-  const bar = grabbable(span(layout, layout.strip, fromMs, toMs));
-  // The ends give way, so that the middle of a short partition can still be grabbed.
-  const inset = Math.min(GRIP / 2, (bar.width - GRIP) / 2);
+  const bar = grabbable(layout.during(layout.strip, fromMs, toMs));
+  // The handles of the ends move outwards, so that the middle of a short partition can still be grabbed.
+  const inset = Math.min(GRIP / 2, (bar.w - GRIP) / 2);
   /** @type {(end: "from" | "to", x: number, ms: number) => unknown} */
   const end = (end, x, ms) =>
     slider(page, layout, end, {
-      box: { ...bar, x, width: Math.min(GRIP, layout.width - x) },
+      box: { ...bar, x, w: Math.min(GRIP, layout.width - x) },
       name: page.t(`bands.say.${end}`),
       ms,
       text: page.t("bar.ms", { ms }),
     });
   return [
     slider(page, layout, "partition", {
-      box: { ...bar, x: bar.x + inset, width: bar.width - 2 * inset },
+      box: { ...bar, x: bar.x + inset, w: bar.w - 2 * inset },
       name: page.t("bands.partition", { replica: replicas[replica] }),
       ms: fromMs,
       text: page.t("bands.say.span", { from: fromMs, to: toMs }),
     }),
     end("from", bar.x + inset - GRIP, fromMs),
-    end("to", bar.x + bar.width - inset, toMs),
+    end("to", bar.x + bar.w - inset, toMs),
   ];
 }
 
@@ -108,23 +109,23 @@ function runControls(page, layout, index) {
   const [name, gist, how] = ["", ".gist", ".how"].map((part) => wordsOf(page, panel.id + part));
   const openRun = page.t("bands.openRun", { how });
   const heading = layout.isWide
-    ? { ...rows.box, width: layout.left - 4.6 * layout.font }
-    : { ...rows.box, height: rows.top - rows.box.y + 4 };
-  const rooms = rows.clients.map(
+    ? { ...rows.frame, w: rows.bounds.x - 4.6 * layout.fontSize }
+    : { ...rows.frame, h: rows.bounds.y - rows.frame.y + 4 };
+  const tracks = rows.clients.map(
     (row, client) => html`
-      <div class="room" data-client=${client} .style=${at(grabbable(row))}
-        @click=${(/** @type {MouseEvent} */ click) => offerCall(page, click, client, layout.ms(click.offsetX))}></div>`,
+      <div class="add-area" data-client=${client} .style=${at(grabbable(row))}
+        @click=${(/** @type {MouseEvent} */ click) => offerCall(page, click, client, timeAt(layout, click))}></div>`,
   );
   const cutOff =
     partition &&
     html`
-      <div class="handle cut-off" .style=${at(grabbable(span(layout, rows.replicas[partition.replica], partition.fromMs, partition.toMs)))}
+      <div class="handle cut-off" .style=${at(grabbable(layout.during(rows.replicas[partition.replica], partition.fromMs, partition.toMs)))}
         @pointerdown=${(/** @type {PointerEvent} */ event) => drag(page, event, "partition", layout, rows.replicas)}></div>`;
   const operations = calls.map(({ client, isWrite, atMs }, call) => {
     const { sentMs, answeredMs } = panel.operations[call];
     const [fromMs, toMs] = sentMs === null ? [atMs, atMs] : [sentMs, answeredMs ?? endMs];
     return slider(page, layout, call, {
-      box: grabbable(span(layout, rows.clients[client], fromMs, toMs)),
+      box: grabbable(layout.during(rows.clients[client], fromMs, toMs)),
       name: page.t("bands.say.call", {
         client: clientName(page, client),
         operation: operationName(page, isWrite, null),
@@ -143,15 +144,15 @@ function runControls(page, layout, index) {
           title=${openRun}><span>${how}</span>${icon("chevron", 13)}</a>
       </div>
       <p class="unseen">${replicasSummary(page, panel)}</p>
-      ${rooms}${cutOff}${operations}
+      ${tracks}${cutOff}${operations}
     </section>`;
 }
 
 /** @param {FigurePage} page @param {Layout} layout */
-function scrubber(page, { left, right, height }) {
+function scrubber(page, { strip, height }) {
   const ms = Math.floor(page.playback.simMs);
-  // Its thumb's middle lies on the time.
-  const box = { x: left - 8, y: height - 24, width: right - left + 16, height: 24 };
+  // The middle of the thumb lies on the time.
+  const box = { x: strip.x - 8, y: height - 24, w: strip.w + 16, h: 24 };
   return html`
     <input class="scrubber" type="range" min="0" max=${page.figure.endMs} step="5" .value=${live(String(ms))}
       .style=${at(box)} aria-label=${page.t("page.time")} aria-valuetext=${page.t("bar.ms", { ms })}

@@ -55,16 +55,18 @@ export class Analysis {
   }
 
   /**
-   * The core lays texts out by their widths, so it draws again once it has the translations that it lacked.
-   * @param {number} run
-   * @param {{width: number, height: number} | {file: true}} target
+   * The core joins and measures translated texts, so a request is repeated with the translations that the core lacked.
+   * @template {"picture" | "diagram"} Request an SVG file, or the data for a scene
+   * @param {Request} request
+   * @param {{run: number, width?: number, file?: true}} target
    * @param {(english: string) => string} say
+   * @returns {Promise<import("../../core/search/why-worker.js").Answers[Request][0]>}
    */
-  async picture(run, target, say) {
+  async translated(request, target, say) {
     for (;;) {
       const english = [...this.#texts];
-      const fields = { run, ...target, english, translated: english.map(say) };
-      const [picture, untranslated] = await this.#worker.ask("picture", fields);
+      const fields = { ...target, english, translated: english.map(say) };
+      const [picture, untranslated] = await this.#worker.ask(request, fields);
       // NUL separates fields.
       const missing = untranslated.filter((text) => say(text) !== text && !text.includes("\0"));
       if (missing.length === 0) return picture;

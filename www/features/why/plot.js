@@ -1,8 +1,10 @@
-// The core's picture with a cursor on its step axis, moved by pointer or keys.
+// The scene of an analysis with a cursor on its step axis, moved by pointer or keys.
 
+import { SvgView } from "../../drawing/backends/svg-view.js";
 import { h } from "../../lib/dom.js";
 
-/** @import { WhyColumn, WhyPicture } from "../../../src/page/types.js" */
+/** @import { WhyColumn } from "../../../src/page/types.js" */
+/** @import { WhyLayout } from "../../drawing/layouts/why/why.js" */
 
 /** @type {Record<string, number | undefined>} */
 const MOVES = { ArrowLeft: -1, ArrowRight: 1, PageUp: 10, PageDown: -10, Home: -Infinity, End: Infinity };
@@ -12,10 +14,11 @@ const MOVES = { ArrowLeft: -1, ArrowRight: 1, PageUp: 10, PageDown: -10, Home: -
  * @param {(step: number) => void} onPick
  */
 export function createPlot(describe, onPick) {
-  /** @type {WhyPicture | null} */
+  /** @type {WhyLayout | null} */
   let picture = null;
   /** The step under the cursor, and that of the run, to which the cursor returns. */
   let [step, present] = [0, 0];
+  const view = new SvgView();
   const [drawing, cursor, tip] = ["drawing", "cursor", "tip"].map((name) => h("div", { class: `why-${name}` }));
   const element = h("div", { class: "why-plot", role: "slider", tabindex: 0, hidden: true }, drawing, cursor, tip);
 
@@ -35,17 +38,17 @@ export function createPlot(describe, onPick) {
     for (const [name, value] of Object.entries(values)) element.setAttribute(`aria-value${name}`, String(value));
     cursor.style.cssText = `left: ${column.x}px; top: ${top}px; height: ${bottom - top}px`;
     cursor.classList.toggle("earlier", column !== columns.at(-1));
-    const room = element.clientWidth - tip.offsetWidth - 4;
-    tip.style.left = `${Math.max(4, Math.min(room, column.x - tip.offsetWidth / 2))}px`;
+    const maxLeft = element.clientWidth - tip.offsetWidth - 4;
+    tip.style.left = `${Math.max(4, Math.min(maxLeft, column.x - tip.offsetWidth / 2))}px`;
   }
 
   /** @param {number} wanted */
   const select = (wanted) => mark(nearest("step", (step = wanted)));
 
   /** @param {MouseEvent} event */
-  function point({ clientX, clientY }) {
-    const { left, top } = element.getBoundingClientRect();
-    const column = picture && clientY - top <= picture.bottom ? nearest("x", clientX - left) : undefined;
+  function point(event) {
+    const { x, y } = view.pointOf(event);
+    const column = picture && y <= picture.bottom ? nearest("x", x) : undefined;
     element.classList.toggle("pointed", Boolean(column));
     if (column) select(column.step);
     return column;
@@ -63,12 +66,12 @@ export function createPlot(describe, onPick) {
     event.preventDefault();
   });
 
-  /** @param {WhyPicture | null} next */
+  /** @param {WhyLayout} next */
   function show(next) {
-    // The core has escaped every text.
-    if (next?.markup !== picture?.markup) drawing.innerHTML = next?.markup ?? "";
+    view.show(next.scene);
+    if (!picture) drawing.append(view.element);
     picture = next;
-    element.hidden = !next;
+    element.hidden = false;
     select(step);
   }
 

@@ -3,6 +3,8 @@
 
 import { fetchWords } from "../../i18n/i18n.js";
 import { fetchMore } from "../../core/engine.js";
+import { canvasText } from "../../drawing/backends/canvas.js";
+import { axisLength, whyLayout } from "../../drawing/layouts/why/why.js";
 import { h } from "../../lib/dom.js";
 import { fileName, saveFile } from "../../lib/save.js";
 import { prefersReducedMotion } from "../../lib/theme.js";
@@ -19,6 +21,7 @@ import { say } from "./words.js";
 /** @typedef {import("../../run/run.js").Headline} Headline */
 
 const REDRAW_MS = 200;
+const WIDTH_MIN = 280;
 
 /** Fetches what a view needs. English stands in for words that cannot be fetched. @param {App} app */
 export const prepare = (app) =>
@@ -185,7 +188,9 @@ export class WhyView {
 
   async download() {
     const { app } = this;
-    const { markup } = await this.analysis.picture(this.runIndex, { file: true }, (text) => say(app, text));
+    const { markup } = await this.analysis.translated("picture", { run: this.runIndex, file: true }, (text) =>
+      say(app, text),
+    );
     const name = fileName(app.words(app.run.about.title), app.run.sheet.id);
     saveFile(`${name}-why.svg`, new Blob([markup], { type: "image/svg+xml" }));
   }
@@ -271,8 +276,10 @@ export class WhyView {
       this.#isOutdated = this.#isDrawing;
       if (this.#isDrawing) return;
       this.#isDrawing = true;
-      const size = { width: this.#frame.clientWidth, height: this.#frame.clientHeight };
-      this.#plot.show(await analysis.picture(this.runIndex, size, (text) => say(app, text)));
+      const size = { width: Math.max(WIDTH_MIN, this.#frame.clientWidth), height: this.#frame.clientHeight };
+      const target = { run: this.runIndex, width: axisLength(size.width) };
+      const diagram = await analysis.translated("diagram", target, (text) => say(app, text));
+      this.#plot.show(whyLayout(diagram, size, canvasText(app.language)));
       this.#isDrawing = false;
       if (this.#isOutdated) this.#updateSoon();
     }

@@ -1,0 +1,212 @@
+// The lower half of Why: the run's lanes, with the causal past of the violation in ink and the rest in grey.
+
+import { between, centreOf, curve, lengthOf, rectAround, slicePath } from "../../geometry.js";
+import { LAYER, periodColour } from "../../scene.js";
+import { DASH, TEXT, WHY } from "../../sizes.js";
+
+/**
+ * @import { Arrow, Event, Tick } from "../../../../src/page/why.js"
+ * @import { Point, Rect, Size } from "../../geometry.js"
+ * @typedef {import("./why.js").Section & {y: (lane: number | null) => number, isWide: boolean}} Run `isWide` is true
+ *   if the average step has space for labels
+ */
+
+/** @param {import("./why.js").Section} section */
+export function addRun(section) {
+  const { diagram, chart, x } = section;
+  const y = (/** @type {number | null} */ lane) =>
+    lane === null ? chart.minV + WHY.lanes.network / 2 : chart.lanes[lane];
+  const run = { ...section, y, isWide: diagram.axisLength >= WHY.wideStep * diagram.steps };
+  diagram.lanes.forEach((_, index) => addLane(run, index));
+  for (const { step, at } of diagram.jumps) {
+    const lane =
+      diagram.arrows.find((it) => it.step === step)?.to ?? diagram.events.find((it) => it.step === step)?.lane;
+    if (lane !== undefined)
+      chart.rule({
+        key: `rule ${step}`,
+        u: x(at),
+        extent: [chart.minV, y(lane)],
+        style: { stroke: "bad", dash: DASH.dotted },
+      });
+  }
+  diagram.ticks.forEach((tick, index) => {
+    const { colour, opacity } = toneOf(tick);
+    const radius = tick.isFault ? WHY.marks.fault : WHY.marks.smallDot;
+    chart.event({
+      key: `tick ${index}`,
+      shape: "tick",
+      u: x(tick.at),
+      v: y(tick.lane),
+      radius,
+      style: { stroke: colour, opacity, lineWidth: 2 },
+    });
+  });
+  const darkPaths = diagram.arrows.filter(({ isRelevant }) => isRelevant).map((arrow) => pathOf(run, arrow));
+  // Labels are placed in the order of their items, and later steps are nearer to the violation.
+  const items = [...diagram.events, ...diagram.arrows].sort((a, b) => rankOf(a) - rankOf(b) || b.step - a.step);
+  items.forEach((item, index) => ("from" in item ? addMessage(run, item, index) : addEvent(run, item, darkPaths)));
+  addViolation(run);
+  chart.placeLabels();
+}
+
+/** @param {Event | Arrow} item */
+const rankOf = (item) => [item.isDecisive, "isFault" in item && item.isFault, item.isRelevant, true].indexOf(true);
+
+/** @param {Pick<Tick, "isRelevant"> & Partial<Tick>} item @returns {{colour: import("../../scene.js").Colour, opacity?: number}} */
+const toneOf = ({ isRelevant, isFault }) =>
+  isRelevant ? { colour: isFault ? "client" : "ink" } : { colour: "soft", opacity: WHY.greyOpacity };
+
+/** @type {(run: Run, text: string, size: number) => string} */
+const shortened = ({ chart }, text, size) =>
+  chart.scene.measurer.truncate(text, { size, weight: 700 }, WHY.labelWidthEm * size);
+
+/** A lane's head, and its line, which is dotted while the node is stopped. @param {Run} run @param {number} index */
+function addLane({ diagram, chart, x, margin }, index) {
+  const { name, isNode, stops } = diagram.lanes[index];
+  const { scene, fontSize } = chart;
+  const v = chart.lanes[index];
+  const ends = [chart.start - WHY.headGap, ...stops.flat().map(x), chart.end];
+  ends.slice(1).forEach((to, piece) =>
+    chart.lane({
+      key: `lane ${index} ${piece}`,
+      v,
+      from: ends[piece],
+      to,
+      style: piece % 2 ? { stroke: "client", dash: DASH.dotted } : { stroke: isNode ? "soft" : "line" },
+    }),
+  );
+  const head = chart.band(margin, ends[0], v, (isNode ? 2 : 1.5) * fontSize);
+  const colour = isNode ? "ink" : "soft";
+  scene.placer.reserve(head);
+  chart.group({ key: `head ${index}` }, "head", LAYER.bodies, () => {
+    scene.rect(head, { fill: "panel", stroke: colour, radius: WHY.headGap });
+    scene.text(name, centreOf(head), {
+      size: fontSize,
+      weight: isNode ? 700 : 400,
+      colour,
+      align: "center",
+      maxWidth: head.w - 4,
+    });
+  });
+}
+
+/** @param {Run} run @param {Arrow} arrow */
+function pathOf({ chart, x, y }, arrow) {
+  const [from, to] = [chart.point(x(arrow.sentAt), y(arrow.from)), chart.point(x(arrow.at), y(arrow.to))];
+  if (arrow.isLost) to.y += WHY.marks.lossGap * Math.sign(from.y - to.y);
+  const isLate = to.x - from.x > WHY.lateMessage.length && arrow.step - arrow.sentStep > WHY.lateMessage.steps;
+  if (!isLate || arrow.from === arrow.to) return chart.route(from, to, -chart.fontSize);
+  // A late message stays near its sender, clear of the messages that overtake.
+  return curve(from, { x: between(from, to, 0.8).x, y: between(from, to, 0.2).y }, to);
+}
+
+/** @param {Run} run @param {Arrow} arrow @param {number} index */
+function addMessage(run, arrow, index) {
+  const { diagram, chart, isWide } = run;
+  const { step, text, period, spacing, isLost, isRelevant, isDecisive } = arrow;
+  const { colour, opacity } = toneOf(arrow);
+  const isLast = step === diagram.steps && !isLost;
+  const path = pathOf(run, arrow);
+  const tipGap = isLast ? WHY.marks.violation + 2 : WHY.marks.dot;
+  const size = Math.max(TEXT.minSize, chart.fontSize - 2);
+  const isLabelled = isRelevant && (isDecisive || spacing >= WHY.wideStep);
+  chart.arrow({
+    key: `message ${index}`,
+    layer: isRelevant ? LAYER.paths : LAYER.background,
+    points: isLost ? path : slicePath(path, 0, 1 - tipGap / lengthOf(path)),
+    ending: isLost ? "cross" : "head",
+    crossColour: isRelevant ? "ink" : "line",
+    style:
+      isLast && isRelevant
+        ? { stroke: "bad", lineWidth: 3 }
+        : { stroke: colour, opacity, lineWidth: isRelevant && isWide ? 2 : 1 },
+    label: {
+      texts: isLabelled ? [shortened(run, text, size)] : [],
+      style: { size, fill: periodColour(period), paddingY: 2 },
+    },
+  });
+}
+
+/** A dot, or a diamond for a fault. @param {Run} run @param {Event} event @param {Point[][]} avoid */
+function addEvent(run, event, avoid) {
+  const { diagram, chart, x, y, isWide } = run;
+  const { step, lane, text, isFault, isRelevant, isDecisive } = event;
+  if (step === diagram.steps) return;
+  const { colour, opacity } = toneOf(event);
+  const [u, v] = [x(event.at), y(lane)];
+  const size = isWide ? Math.max(TEXT.minSize, chart.fontSize - 1) : TEXT.minSize;
+  const core = rectAround({ x: u, y: v }, 2 * WHY.marks.smallDot);
+  // Between close lanes, a label below its dot would seem to belong to the next lane.
+  const isCrowded = chart.lanes.some((other) => other > v && other < v + 3 * size);
+  const positions = (/** @type {Size} */ box) =>
+    lane === null
+      ? [1, -1].map((side) => chart.point(u + side * (box.w / 2 + WHY.headGap), v))
+      : (isWide ? [0, 0.4, -0.4] : [0]).flatMap((shift) =>
+          chart.beside(core, box, -1, [shift]).slice(0, isCrowded ? 1 : 2),
+        );
+  chart.scene.placer.reserve(core);
+  chart.event({
+    key: `step ${step}`,
+    u,
+    v,
+    shape: isFault ? "diamond" : "dot",
+    radius: isFault ? WHY.marks.fault : WHY.marks[isWide ? "dot" : "smallDot"],
+    style: { fill: colour, opacity },
+    label: {
+      texts: isWide || isDecisive || isRelevant || isFault ? [shortened(run, text, size)] : [],
+      style: { size, colour, weight: isRelevant ? 700 : 400, fill: "bg", fillOpacity: 0.85, paddingX: 1, paddingY: -1 },
+      positions,
+      avoid,
+    },
+  });
+}
+
+/** The notes below the lanes repeat the violation and the missing rules in full. @param {Run} run */
+function addViolation(run) {
+  const { diagram, chart, x, y } = run;
+  const { violation, missingRules } = diagram;
+  const { scene } = chart;
+  const rings = missingRules.map(({ at, lane }, index) =>
+    chart.event({
+      key: `missing rule ${index}`,
+      u: x(at),
+      v: y(lane),
+      radius: WHY.marks.missingRule,
+      style: { fill: undefined, stroke: "bad", lineWidth: 2 },
+    }),
+  );
+  const disc = rectAround({ x: x(violation.at), y: y(violation.lane) }, 2 * WHY.marks.violation);
+  chart.group({ key: "violation" }, "violation", LAYER.marks, () => {
+    scene.rect(disc, { fill: "bad", stroke: "bad", radius: disc.w });
+    scene.icon("cross", centreOf(disc), 0.75 * disc.w, { stroke: "bg", lineWidth: 3 });
+  });
+  scene.placer.reserve(disc);
+  addCallout(run, "violation label", violation.text, disc, 700);
+  missingRules.forEach(({ text }, index) => addCallout(run, `missing rule ${index} label`, text, rings[index], 400));
+}
+
+/** A mark at the end of the axis has its label in the right margin, if there is one. @type {(run: Run, key: string, text: string, anchor: Rect, weight: number) => void} */
+function addCallout(run, key, text, anchor, weight) {
+  const { chart } = run;
+  const left = chart.end + WHY.marks.violation + WHY.marks.dot;
+  const space = chart.scene.width - left - WHY.marks.dot;
+  const isInMargin = anchor.x + anchor.w > chart.end && space > 0;
+  const inMargin = (/** @type {Size} */ { w, h }) =>
+    [0, 1.2, 1.7, -1.2, -1.7].map((lines) => chart.point(left + w / 2, centreOf(anchor).y + lines * h));
+  chart.label({
+    key,
+    role: "callout",
+    texts: [shortened(run, text, chart.fontSize)],
+    style: {
+      colour: "bad",
+      weight,
+      align: "left",
+      fill: "bg",
+      fillOpacity: 0.85,
+      wrap: isInMargin && space > WHY.calloutDistance ? [space] : undefined,
+    },
+    positions: (size) => [...(isInMargin ? inMargin(size) : []), ...chart.beside(anchor, size, 1)],
+    anchor,
+    maxDistance: WHY.calloutDistance,
+  });
+}
