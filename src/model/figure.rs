@@ -200,4 +200,10 @@ impl Cell {
     pub fn new(text: String, colour: u64, state: CellState) -> Self {
         Cell { text, colour, state, ..Cell::default() }
     }
+
+    /// The entry at an index.
+    #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
+    pub fn entry(index: u64, text: String, colour: u64, state: CellState) -> Self {
+        Cell { at: index, to: index, ..Cell::new(text, colour, state) }
+    }
 }
