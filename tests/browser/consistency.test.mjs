@@ -91,7 +91,7 @@ test("the order that explains the answers is listed and numbered on the diagram"
   // Pointing at a bar says the number in words.
   const bar = await page.evaluate(() => {
     const box = document.querySelector(".timeline-plot").getBoundingClientRect();
-    const name = document.querySelector(".timeline-names button[data-client='1']").getBoundingClientRect();
+    const name = document.querySelector(".timeline-names [aria-label='Inspect B']").getBoundingClientRect();
     return { left: box.left, right: box.right, y: name.top + name.height / 2 };
   });
   const status = page.locator(".timeline-status");

@@ -252,7 +252,7 @@ test("a recording plays on the same clock, and the diagram reads its messages, f
   assert.deepEqual([...records.statuses(0, 5), ...records.statuses(0, 6)], [0, 0, 0, 2]);
   const [{ text, callIndex, returnIndex, outcome }] = records.operations();
   assert.deepEqual([text, callIndex, returnIndex, outcome], ["read 7", 3, 7, "4"]);
-  assert.equal(source.label({ message: 1 }).period, 3);
+  assert.equal(source.label({ id: 1 }).period, 3);
   source.seek(0, 4);
   assert.deepEqual([run.index, source.run.frame.cursor.index, source.run.frame.messages[0]], [4, 4, 1]);
   source.step(1);

@@ -1,9 +1,9 @@
-// The stage's labels of messages, for those that the diagram shows as well: the core knows it only while a message
-// is in flight. So those of the past and of the recorded future are read from a copy of the run, each at a moment at
-// which it flew.
+// The labels of past and future messages. The core labels a message only while it is in flight, so other labels are
+// read from a copy of the run that seeks to each message.
 
 import { fetchMore } from "../core/engine.js";
 import { DONE, inSlices, replayed } from "../run/slices.js";
+import { COST_FACTOR } from "./content.js";
 
 /** @typedef {import("../run/run-page.js").RunPage} RunPage */
 /** @typedef {import("../core/types.js").MessageLabel} Label */
@@ -11,45 +11,38 @@ import { DONE, inSlices, replayed } from "../run/slices.js";
 /** Longer runs are not copied: their messages are named as they are seen in flight. */
 const COPIED_MAX = 20_000;
 const PORTION_MS = 8;
-/** A copy is made anew after many times what the last one took. */
-const COST_FACTOR = 20;
 
 export class MessageLabels {
-  /** By the number of the message; null for what has none. @type {Map<number, Label | null>} */
+  /** By message id; null for a message without a label. @type {Map<number, Label | null>} */
   #labels = new Map();
-  /** When a message that was asked for is taken or lost. @type {Map<number, number>} */
+  /** By message id, the action that ends each message whose label is still to be read. @type {Map<number, number>} */
   #wanted = new Map();
   #key = "";
   /** @type {object | null} */
   #playground = null;
   /** @type {any} */
   #copy = null;
-  /** The number of its actions. */
+  /** The number of actions in the copy. */
   #length = 0;
   #timer = 0;
   #copiedAt = 0;
   #cost = 0;
 
-  /** @param {RunPage} app @param {() => void} onNews */
-  constructor(app, onNews) {
+  /** @param {RunPage} app @param {() => void} onChange */
+  constructor(app, onChange) {
     this.app = app;
-    this.onNews = onNews;
+    this.onChange = onChange;
   }
 
-  /** Forgets what belongs to another run, branch or language. */
+  /** Forgets the labels of another run, branch or language. */
   #follow() {
     const { app } = this;
     const key = `${app.run.frame.cursor.branch} ${app.language}`;
     if (key === this.#key && app.run.playground === this.#playground) return;
-    this.#clear();
     this.#key = key;
     this.#playground = app.run.playground;
-  }
-
-  #clear() {
     clearTimeout(this.#timer);
     this.#timer = 0;
-    this.#key = "";
     this.#labels.clear();
     this.#wanted.clear();
     this.#drop();
@@ -57,11 +50,11 @@ export class MessageLabels {
   }
 
   /**
-   * The stage's label of a message; undefined as long as that is not known.
-   * @param {Pick<import("./scene.js").Line, "message" | "sent" | "action">} line
+   * Undefined while the label is being read.
+   * @param {import("./types.js").Message} message
    * @returns {Label | null | undefined}
    */
-  of({ message, sent, action }) {
+  of({ id: message, sent, action }) {
     this.#follow();
     const known = this.#labels.get(message);
     if (known !== undefined) return known;
@@ -85,12 +78,11 @@ export class MessageLabels {
   async #read() {
     const playground = this.#playground;
     const key = this.#key;
-    // Meanwhile something else may have been opened.
-    const isOver = () => key !== this.#key || playground !== this.#playground;
+    const isStale = () => key !== this.#key || playground !== this.#playground;
     try {
       const wanted = [...this.#wanted].sort((one, other) => one[1] - other[1]);
-      if (this.#length <= wanted[wanted.length - 1][1]) await this.#renew(isOver);
-      if (isOver()) return;
+      if (this.#length <= wanted[wanted.length - 1][1]) await this.#renew(isStale);
+      if (isStale()) return;
       const end = performance.now() + PORTION_MS;
       for (const [message, action] of wanted) {
         if (performance.now() > end || this.#length <= action) break;
@@ -99,43 +91,43 @@ export class MessageLabels {
         this.#wanted.delete(message);
       }
     } catch {
-      // Without them messages are lines without words; what went wrong is told where it matters.
-      if (!isOver()) this.#wanted.clear();
+      // The diagram works without labels, and the run itself reports errors of the core.
+      if (!isStale()) this.#wanted.clear();
     }
-    if (isOver()) return;
+    if (isStale()) return;
     this.#timer = 0;
     if (this.#wanted.size > 0) {
-      const isThere = this.#length > Math.min(...this.#wanted.values());
-      const wait = isThere ? 0 : this.#copiedAt + this.#cost * COST_FACTOR - performance.now();
+      const isCopied = this.#length > Math.min(...this.#wanted.values());
+      const wait = isCopied ? 0 : this.#copiedAt + this.#cost * COST_FACTOR - performance.now();
       this.#timer = window.setTimeout(() => this.#read(), Math.max(0, wait));
     }
-    this.onNews();
+    this.onChange();
   }
 
-  /** Copies the run anew, though not at every step of one that grows. @param {() => boolean} isOver */
-  async #renew(isOver) {
+  /** Copies the run again, unless the last copy is too recent for its cost. @param {() => boolean} isStale */
+  async #renew(isStale) {
     if (this.#copiedAt > 0 && performance.now() < this.#copiedAt + this.#cost * COST_FACTOR) return;
     const { app } = this;
     const isBuiltIn = app.run.scenarioId !== null && !app.run.isModified && app.run.frame.cursor.branch === 0;
-    // The printer of runs is a part of the core that many never need.
+    // Printing a run needs a part of the core that is loaded on demand.
     if (!isBuiltIn) await fetchMore();
-    if (isOver()) return;
+    if (isStale()) return;
     const began = performance.now();
     this.#drop();
     const text = isBuiltIn ? app.run.scenarioText : app.run.playground.text();
-    const { playground } = await replayed(null, () => app.engine.Playground.beginText(text), isOver);
-    if (isOver()) return playground.free();
+    const { playground } = await replayed(null, () => app.engine.Playground.beginText(text), isStale);
+    if (isStale()) return playground.free();
     this.#copy = playground;
     this.#copy.translator = app.run.playground.translator;
     this.#length = this.#copy.cursor().length;
-    // A built-in run may have been played on beyond its end: so it goes on by itself.
+    // A built-in run may have been played beyond the end of its text, so the copy catches up.
     this.#copy.seek(0, this.#length);
     const piece = () => {
       if (this.#length >= app.run.frame.cursor.length || !playground.forward()) return DONE;
       this.#length++;
       return 0;
     };
-    if (isBuiltIn) await inSlices(null, piece, isOver);
+    if (isBuiltIn) await inSlices(null, piece, isStale);
     this.#copiedAt = performance.now();
     this.#cost = this.#copiedAt - began;
   }
@@ -144,7 +136,7 @@ export class MessageLabels {
     try {
       this.#copy?.free();
     } catch {
-      // It went down with a panic.
+      // After a panic of the core there is nothing to free.
     }
     this.#copy = null;
     this.#length = 0;

@@ -1,117 +1,26 @@
-// The names of the lanes at the left, as buttons that select, and the zoom buttons. They are made
-// anew only when something about them changes, so that focus stays.
+// The names of the lanes, as buttons that select a node or client.
 
-import { fill, h } from "../lib/dom.js";
-import { clientY, laneY } from "./layout.js";
+import { CLIENT_BASE } from "../core/types.js";
+import { DIAGRAM } from "../drawing/sizes.js";
+import { html } from "../ui/html.js";
 
-/** Below this, the names of neighbouring lanes would touch. */
-const NAME_HEIGHT = 13;
-
-export class Names {
-  /** @param {HTMLElement} names @param {HTMLElement} tools
-   * @param {import("../run/page.js").Page} page @param {import("./diagram.js").DiagramSource} source */
-  constructor(names, tools, page, source) {
-    this.names = names;
-    this.tools = tools;
-    this.page = page;
-    this.source = source;
-    this.key = "";
-    this.language = "";
-    names.addEventListener("click", (event) => this.select(event));
-  }
-
-  /** @param {Event} event */
-  select(event) {
-    const button = /** @type {HTMLElement} */ (event.target).closest("button");
-    if (!button) return;
-    const { node, client } = button.dataset;
-    this.source.select(
-      node !== undefined ? { type: "node", node: Number(node) } : { type: "client", client: Number(client) },
-    );
-  }
-
-  /** @param {import("./layout.js").Layout} layout */
-  update(layout) {
-    this.nameTools();
-    this.nameRows(layout);
-  }
-
-  nameTools() {
-    const { page } = this;
-    if (this.language === page.language) return;
-    this.language = page.language;
-    fill(
-      this.tools,
-      /** @type {const} */ ([
-        ["out", "−", "timeline.zoomOut"],
-        ["in", "+", "timeline.zoomIn"],
-      ]).map(([tool, sign, words]) =>
-        h("button", { type: "button", data: { tool }, "aria-label": page.t(words), title: page.t(words) }, sign),
-      ),
-    );
-  }
-
-  /** The names of the lanes, as buttons that select. @param {import("./layout.js").Layout} layout */
-  nameRows(layout) {
-    const { page, source, names } = this;
-    const { nodes, clients } = source.run.frame;
-    const { selection } = source.run;
-    const key = [
-      page.language,
-      layout.laneStep,
-      layout.clientStep,
-      layout.gutter,
-      layout.lanesBottom,
-      JSON.stringify(selection),
-      nodes.map(({ name }) => name),
-      clients.map(({ name }) => name),
-    ].join();
-    if (key === this.key) return;
-    this.key = key;
-    const every = Math.ceil(NAME_HEIGHT / layout.laneStep);
-    const button = (
-      /** @type {string} */ name,
-      /** @type {number} */ y,
-      /** @type {number} */ step,
-      /** @type {Record<string, number>} */ data,
-      /** @type {boolean} */ selected,
-    ) => {
-      const height = Math.min(24, step * every);
-      return h(
-        "button",
-        {
-          type: "button",
-          tabindex: "-1",
-          data,
-          "aria-pressed": String(selected),
-          "aria-label": page.t("timeline.select", { name }),
-          style: { top: `${y - height / 2}px`, height: `${height}px`, width: `${layout.gutter - 4}px` },
-        },
-        name,
-      );
-    };
-    fill(
-      names,
-      nodes.map(({ name }, node) =>
-        node % every
-          ? null
-          : button(
-              name,
-              laneY(layout, node),
-              layout.laneStep,
-              { node },
-              selection?.type === "node" && selection.node === node,
-            ),
-      ),
-      clients.map(({ name }, client) =>
-        button(
-          name,
-          clientY(layout, client),
-          layout.clientStep,
-          { client },
-          selection?.type === "client" && selection.client === client,
-        ),
-      ),
-    );
-  }
+/**
+ * @param {import("../run/page.js").Page} page
+ * @param {import("./types.js").DiagramSource} source
+ * @param {import("../drawing/layouts/diagram/layout.js").LaneGrid} grid
+ */
+export function laneNames(page, source, { yOf, nodePitch, clientPitch }) {
+  const { frame, selection } = source.run;
+  const selected =
+    selection?.type === "client" ? CLIENT_BASE + selection.client : selection?.type === "node" && selection.node;
+  // Where lanes are closer than a line of text, only every few are named.
+  const stride = Math.ceil(DIAGRAM.nameFont.size / nodePitch);
+  /** @type {(name: string, endpoint: number, height: number, target: import("../core/types.js").Selection) => unknown} */
+  const button = (name, endpoint, height, target) => html`
+    <button type="button" tabindex="-1" aria-pressed=${String(endpoint === selected)}
+      aria-label=${page.t("timeline.select", { name })} .style=${`top: ${yOf(endpoint)}px; height: ${height}px`}
+      @click=${() => source.select(target)}>${name}</button>`;
+  return html`
+    ${frame.nodes.map(({ name }, node) => node % stride === 0 && button(name, node, stride * nodePitch, { type: "node", node }))}
+    ${frame.clients.map(({ name }, client) => button(name, CLIENT_BASE + client, clientPitch, { type: "client", client }))}`;
 }

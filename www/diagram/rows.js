@@ -4,7 +4,7 @@ import { AT_MS, CODE, Code, FLAGS, FLAG_CUT, FLAG_VIOLATED, ROW } from "../core/
 
 const CHUNK = 512;
 const CHUNKS_KEPT = 96;
-/** Rows looked through for faults in one go; the rest waits for the next quiet moment. */
+/** The number of rows that one call scans for faults. */
 const SCAN_ROWS = 8192;
 
 /** @typedef {{ data: Int32Array, filled: number }} Chunk */
@@ -21,7 +21,7 @@ export class Rows {
   }
 
   /**
-   * Calls `visit` for each action of [from, to) of a branch, with the numbers and where they begin.
+   * Calls `visit` for each action of [from, to) of a branch, with the data and the offset of the action's row.
    * @param {number} branch @param {number} from @param {number} to
    * @param {number} length actions on the branch
    * @param {(data: Int32Array, offset: number, index: number) => void} visit
@@ -38,7 +38,7 @@ export class Rows {
   }
 
   /**
-   * When an action happens; 0 before the first.
+   * The time of an action; 0 before the first.
    * @param {number} branch @param {number} index @param {number} length
    */
   atMs(branch, index, length) {
@@ -60,7 +60,7 @@ export class Rows {
         if (oldest !== undefined) this.chunks.delete(oldest);
       }
     }
-    // A run only ever grows, so what is there stays and only the missing rows are asked for.
+    // A branch only grows, so cached rows stay valid.
     const wanted = Math.min(CHUNK, length - number * CHUNK);
     if (chunk.filled < wanted) {
       const from = number * CHUNK + chunk.filled;
@@ -72,7 +72,7 @@ export class Rows {
   }
 
   /**
-   * The crashes, cuts and switches of a branch, and the actions that broke an invariant, in order, as far as they have been looked for.
+   * The faults, rule changes and violations of a branch, in order. Each call scans further, until `complete`.
    * @param {number} branch @param {number} length
    * @returns {{ faults: Fault[], violations: number[], complete: boolean }}
    */

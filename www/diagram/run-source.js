@@ -2,7 +2,7 @@
 
 import { Diagram } from "./diagram.js";
 import { MessageLabels } from "./message-labels.js";
-import { followStates } from "./states.js";
+import { followStamps } from "./stamps.js";
 
 /**
  * @param {HTMLElement} host
@@ -19,9 +19,9 @@ export function createRunDiagram(host, page) {
     nowMs: () => playback.viewMs,
     revealedUntil: () => lesson.revealedUntil,
     snapshotCut: () => (run.hasSource ? [...run.playground.snapshotCut()] : []),
-    states: followStates(page, () => diagram.update()),
+    stamps: followStamps(page, () => diagram.update()),
     overlay: () => panels?.overlay ?? null,
-    label: (line) => labels.of(line),
+    label: (message) => labels.of(message),
     named: (ids) => run.named(ids),
     select: (selection) => run.select(selection),
     seek: (branch, index) => playback.seek(branch, index),

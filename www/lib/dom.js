@@ -85,6 +85,8 @@ export const ICON_PATHS = {
   more: "M3 8h.2M8 8h.2M13 8h.2",
   pen: "M3 13l.8-3.2 6.8-6.8 2.4 2.4-6.8 6.8zM9.4 4.2l2.4 2.4",
   branch: "M2 5h12M4.5 5c3 0 2 6 5.5 6h4",
+  copy: "M6 6h7.5v7.5H6zM3.5 10h-1V2.5H10v1",
+  hourglass: "M4 2.5h8l-8 11h8z",
   plus: "M8 3v10M3 8h10",
   up: "M4 10l4-4 4 4",
   rule: "M4.8 4.5h6.4a3.5 3.5 0 0 1 0 7h-6.4a3.5 3.5 0 0 1 0-7M11 6.6v2.8",

@@ -1,6 +1,6 @@
 // The panel of invariants: whether each holds, and if not, since when and why; and the scenario's own expectations.
 
-import { formatMs } from "../../diagram/labels.js";
+import { formatMs } from "../../lib/duration.js";
 import { reasonWords } from "../../i18n/reasons.js";
 import { button, buttons, heading, icon, quiet } from "../../ui/components.js";
 import { html, render, repeat } from "../../ui/html.js";

@@ -1,7 +1,7 @@
 // The panel of rules: each invariant with the rules that protect it, as switches. A rule shows when it would have
 // applied, and leads to the counterexample that it prevents.
 
-import { formatMs } from "../../diagram/labels.js";
+import { formatMs } from "../../lib/duration.js";
 import { addStyles } from "../../lib/workers.js";
 import { button, details, heading, icon, joined, link, quiet } from "../../ui/components.js";
 import { html, live, noChange, render, repeat } from "../../ui/html.js";

@@ -6,7 +6,7 @@ import { inShort, outcome } from "./run.js";
 
 /** @typedef {import("./recording.js").Event} Event */
 /** @typedef {import("./recording.js").Recording} Recording */
-/** @typedef {import("../../diagram/diagram.js").DiagramSource} DiagramSource */
+/** @typedef {import("../../diagram/types.js").DiagramSource} DiagramSource */
 
 /** The events that are steps of the diagram, as kinds of action. @type {Record<string, number>} */
 const CODES = {
@@ -171,10 +171,10 @@ export function diagramSource(run) {
     },
     records,
     nowMs: () => run.state.nowMs,
-    label({ message }) {
-      const { type = "", ...fields } = run.bodyOf(message)?.body ?? {};
+    label({ id }) {
+      const { type = "", ...fields } = run.bodyOf(id)?.body ?? {};
       const named = Object.entries(fields).map(([name, value]) => ({ name, value: inShort({ value }) }));
-      return /** @type {any} */ ({ ...run.label(message), kind: type, fields: named });
+      return /** @type {any} */ ({ ...run.label(id), kind: type, fields: named });
     },
     select: (selection) => run.emit("choose", selection),
     seek,

@@ -50,7 +50,7 @@ async function boot() {
   const { choose } = createDetails(part("details"), run);
   const diagram = new Diagram(part("time"), run, diagramSource(run));
   run.on("change", () => diagram.update());
-  run.on("replaced", () => run.frame && diagram.onOpen());
+  run.on("replaced", () => run.frame && diagram.reset());
   run.on("choose", (chosen) => {
     if (chosen?.type === "node") choose({ type: "node", name: run.frame.nodes[chosen.node].name });
     if (chosen?.type === "client") choose({ type: "client", name: run.frame.clients[chosen.client].name });

@@ -20,6 +20,7 @@ import { Plot } from "./plot.js";
  * @property {"head" | "cross" | "none"} [ending] a cross marks the loss of a message
  * @property {number} [crossSize]
  * @property {Colour} [crossColour]
+ * @property {number} [crossOpacity]
  * @property {number} [progress] of a message in flight; the rest of the path is dotted
  * @property {Colour} [halo] a wide line behind the arrow
  * @property {boolean} [isZigzag]
@@ -94,7 +95,7 @@ export class LaneChart extends Plot {
     });
     if (ending === "cross") {
       const [tip, group] = [points[points.length - 1], { ...item, key: `${item.key} cross`, role: undefined }];
-      const style = { stroke: crossColour, lineWidth: Math.max(2, crossSize / 8) };
+      const style = { stroke: crossColour, lineWidth: Math.max(2, crossSize / 8), opacity: item.crossOpacity };
       this.group(group, "loss", LAYER.marks, () => scene.icon("cross", tip, crossSize, style));
       scene.placer.reserve(rectAround(tip, crossSize / 2), { yields: true });
     }
