@@ -160,7 +160,28 @@ async function frames() {
     await page.evaluate(() => /** @type {any} */ (globalThis).consensusPlayground.playback.play());
     await measure(page, session, `frame, nine nodes, ${name}`, 4 * FRAMES);
   }
+  await page.goto(`${address}?protocol=raft&nodes=5`);
+  await page.waitForSelector("body.ready");
+  await page.click("#diagram-toggle");
+  await page.waitForSelector(".timeline-plot");
+  await page.evaluate(scrollLongRun);
+  await measure(page, session, "scrolling the diagram of 100,000 steps");
+  for (let presses = 0; presses < 14; presses++) await page.press(".timeline-plot", "-");
+  await measure(page, session, "scrolling the same, zoomed out");
   await browser.close();
+}
+
+/** Runs in the page: records a long run, and scrolls its diagram backwards in every frame. */
+function scrollLongRun() {
+  const { run, playback } = /** @type {any} */ (globalThis).consensusPlayground;
+  playback.pause();
+  for (let step = 0; step < 100_000; step++) run.playground.forward();
+  playback.seek(0, 90_000);
+  const scroll = () => {
+    document.querySelector(".timeline-plot")?.dispatchEvent(new WheelEvent("wheel", { deltaX: -15 }));
+    requestAnimationFrame(scroll);
+  };
+  scroll();
 }
 
 /**

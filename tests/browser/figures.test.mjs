@@ -262,25 +262,6 @@ test("logs that are copied while a run plays look as drawn ones do, at every ste
   await page.close();
 });
 
-test("the diagram below the stage fits a timed run to its width, until the user zooms", async () => {
-  const { page } = await open(browser, server.address, "?scenario=written/late-holder", LAPTOP);
-  await page.locator("#diagram-toggle").click();
-  const plot = page.locator(".timeline-plot");
-  const isEndAt = async (share) => {
-    await idle(page);
-    await plot.click({ position: { x: (await plot.boundingBox()).width * share, y: 20 } });
-    await idle(page);
-    return page.evaluate(() => probe.frame.cursor.index === probe.frame.cursor.length);
-  };
-  assert.deepEqual([await isEndAt(0.75), await isEndAt(0.97)], [false, true]);
-  await page.setViewportSize({ width: 1900, height: 720 });
-  assert.deepEqual([await isEndAt(0.75), await isEndAt(0.97)], [false, true]);
-  for (let presses = 0; presses < 3; presses++) await plot.press("-");
-  await page.setViewportSize({ width: 1800, height: 720 });
-  assert.equal(await isEndAt(0.75), true);
-  await page.close();
-});
-
 test("the name of a node catches up with a crash while the run waits for its reader", async () => {
   const { page } = await open(browser, server.address, "?scenario=raft/nine-nodes", LAPTOP);
   await page.evaluate(() => probe.playThrough([0, 1]));

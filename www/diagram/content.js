@@ -22,8 +22,9 @@ const ICONS = {
   [Code.COMMAND]: ["step-forward", A],
   [Code.CORRUPT]: ["mask", A],
   [Code.RETRY]: ["restart", A],
-  [Code.CUT]: ["cut"],
-  [Code.PARTITION]: ["cut"],
+  // At this size the icon "cut" looks like a plus, so two bars stand for the gap in a link.
+  [Code.CUT]: ["pause"],
+  [Code.PARTITION]: ["pause"],
   [Code.HEAL]: ["plus"],
   [Code.HEAL_ALL]: ["plus"],
   [Code.SET_RULE]: ["rule"],

@@ -100,8 +100,8 @@ export const DIAGRAM = {
     /** The height of a message to its own sender, in lanes. */
     arch: 0.4,
     /** The greatest width of a pill, in widths of its arrow. */
-    overhang: 1.5,
-    wideOverhang: 2.1,
+    overhang: 1.43,
+    wideOverhang: 1.85,
     fractions: [0.5, 0.36, 0.64, 0.24, 0.76],
     padding: 4.5,
     ring: 3,

@@ -10,9 +10,19 @@ import { inShort, outcome } from "./run.js";
 
 /** The events that are steps of the diagram, as kinds of action. @type {Record<string, number>} */
 const CODES = {
-  ...{ say: Code.WAIT, copy: Code.WAIT, arrive: Code.DELIVER, lost: Code.DROP, call: Code.INVOKE, return: Code.WAIT },
-  ...{ crash: Code.CRASH, exit: Code.CRASH, start: Code.RESTART, pause: Code.PAUSE, resume: Code.RESUME },
-  ...{ cut: Code.CUT, heal: Code.HEAL },
+  say: Code.WAIT,
+  copy: Code.WAIT,
+  arrive: Code.DELIVER,
+  lost: Code.DROP,
+  call: Code.INVOKE,
+  return: Code.WAIT,
+  crash: Code.CRASH,
+  exit: Code.CRASH,
+  start: Code.RESTART,
+  pause: Code.PAUSE,
+  resume: Code.RESUME,
+  cut: Code.CUT,
+  heal: Code.HEAL,
 };
 /** A node's status after an event, as the diagram numbers it. @type {Record<string, number>} */
 const STATUSES = { start: 0, resume: 0, pause: 1, crash: 2, exit: 2 };
@@ -156,9 +166,9 @@ export function diagramSource(run) {
         stageFrame = run.frame;
         const steps = records();
         const cursor = { ...stageFrame.cursor, index: steps.within(run.index), length: steps.events.length };
-        const messages = [...run.state.flights.values()].flatMap(({ id, from, to, sentMs, dueMs }) => [
-          ...[id, run.endpoint(from), run.endpoint(to), 0, sentMs, dueMs ?? sentMs, 0, 0, steps.sent(id)],
-        ]);
+        const messages = [...run.state.flights.values()].flatMap(({ id, from, to, sentMs, dueMs }) => {
+          return [id, run.endpoint(from), run.endpoint(to), 0, sentMs, dueMs ?? sentMs, 0, 0, steps.sent(id)];
+        });
         return (frame = { ...stageFrame, cursor, messages: Int32Array.from(messages) });
       },
       get sheet() {

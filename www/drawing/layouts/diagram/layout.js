@@ -29,7 +29,7 @@ import { addRuler } from "./ruler.js";
  */
 
 /** @type {Record<string, Colour>} */
-const ICON_COLOURS = { cut: "bad", plus: "ok" };
+const ICON_COLOURS = { pause: "bad", plus: "ok" };
 const CLUSTER_Y = DIAGRAM.ruler + DIAGRAM.clusterRow / 2;
 
 /** Divides a height among the lanes. Below `minHeight` they overflow. @param {number} height @param {number} nodes @param {number} clients */
@@ -123,7 +123,7 @@ function addOperations(layout) {
       v,
       thickness: grid.barHeight,
       style: { fill: "panel", stroke: colour, lineWidth: 1.4, dash: state === "answered" ? undefined : DASH.dashed },
-      label: limit - from > DIAGRAM.icon ? { texts, positions, gap: 0, style: { colour, paddingX: 1 } } : undefined,
+      label: limit - from > DIAGRAM.icon ? { texts, positions, gap: 0, style: { colour, paddingX: 2.5 } } : undefined,
     });
     layout.bars.set(index, rect);
     if (state !== "abandoned") continue;

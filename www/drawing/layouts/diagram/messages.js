@@ -9,7 +9,7 @@ import { DASH, DIAGRAM } from "../../sizes.js";
 
 /**
  * @import { Message } from "../../../diagram/types.js"
- * @import { Point } from "../../geometry.js"
+ * @import { Point, Rect } from "../../geometry.js"
  * @import { Style, Target } from "../../scene.js"
  * @import { DiagramLayout } from "./layout.js"
  * @typedef {{message: Message, from: Point, to: Point, points: Point[], length: number, target?: Target}} Line
@@ -117,11 +117,19 @@ function addLabel({ scene, chart, viewport, playheadX, labelOf }, { message, fro
   const isFuture = from.x >= playheadX;
   const key = `message ${message.id} label`;
   /** @type {Style} */
-  const colours = { fill: periodColour(label.period), stroke: message.isLost ? "bad" : isFuture ? "soft" : "ink" };
-  const ring = (/** @type {import("../../geometry.js").Rect} */ rect) => {
-    if (!isNext) return;
-    scene.rect(inflate(rect, SIZES.ring), { stroke: "ink", radius: rect.h });
-    scene.placer.reserve(inflate(rect, SIZES.ring));
+  const colours = {
+    fill: periodColour(label.period),
+    stroke: message.isLost ? "bad" : isFuture ? "soft" : "ink",
+    fillOpacity: isFuture ? 0.5 : 1,
+  };
+  // The backing hides the lines under a pale fill, and forms the ring of the next message.
+  const addBacking = (/** @type {Rect} */ rect) => {
+    if (!isNext && !isFuture) return;
+    const bounds = inflate(rect, isNext ? SIZES.ring : 0);
+    if (isNext) scene.placer.reserve(bounds);
+    chart.group({ key: "backing" }, isNext ? "next" : "backing", LAYER.marks, () =>
+      scene.rect(bounds, { fill: "panel", stroke: isNext ? "ink" : undefined, radius: bounds.h }),
+    );
   };
   // A pill much wider than its arrow would hide the neighbouring arrows.
   const maxWidth = isNext
@@ -129,15 +137,15 @@ function addLabel({ scene, chart, viewport, playheadX, labelOf }, { message, fro
     : (to.x - from.x) * (viewport.spacing < detail.wideLabels ? SIZES.overhang : SIZES.wideOverhang);
   const font = { size: chart.fontSize, weight: 600 };
   if (scene.measurer.width(label.short, font) + 2 * SIZES.padding < maxWidth) {
-    const style = chart.pill({ ...font, ...colours, paddingX: SIZES.padding, paddingY: 0, colour: "ink" });
+    const style = chart.pill({ ...font, ...colours, paddingX: SIZES.padding, paddingY: 0 });
     const positions = SIZES.fractions.map((fraction) => pointAlong(points, fraction));
-    if (chart.label({ key, role: "pill", target, texts: [label.short], style, positions }, ring)) return;
+    if (chart.label({ key, role: "pill", target, texts: [label.short], style, positions }, addBacking)) return;
   }
   const dot = scene.placer.first({ w: SIZES.dot, h: SIZES.dot }, [pointAlong(points, 0.5)]);
   if (!dot) return;
   scene.placer.reserve(dot);
   chart.group({ key, target }, "dot", LAYER.labels, () => {
     scene.circle(centreOf(dot), SIZES.dot / 2, colours);
-    ring(dot);
+    addBacking(dot);
   });
 }

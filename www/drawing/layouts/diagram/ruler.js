@@ -12,9 +12,11 @@ import { roundInterval } from "../lanes/plot.js";
 export function addRuler(layout) {
   const { scene, chart, content, viewport, playheadX } = layout;
   chart.lane({ key: "ruler", v: DIAGRAM.ruler + 0.5 });
-  chart.group({ key: "playhead" }, "playhead", LAYER.overlay, () => {
+  chart.group({ key: "playhead" }, "playhead", LAYER.marks, () => {
     scene.path([chart.point(playheadX, 0), chart.point(playheadX, scene.height)], { stroke: "accent", lineWidth: 2 });
-    addPin(layout, { x: playheadX, y: 0 }, RULER.handle, "accent");
+    scene.group({ key: "handle", layer: LAYER.overlay }, () =>
+      addPin(layout, { x: playheadX, y: 0 }, RULER.handle, "accent"),
+    );
   });
   content.notes.forEach(({ step, text }, index) => {
     const offset = content.violations.some((other) => other.step === step) ? RULER.diamond + RULER.note.w : 0;
