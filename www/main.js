@@ -19,7 +19,7 @@ import { followAddress, likelyProtocol } from "./pages/main/url.js";
 import { watchViolations } from "./pages/main/violation-watch.js";
 import { App } from "./run/app.js";
 import { yieldToBrowser } from "./run/page.js";
-import { StageControls } from "./stage/controls.js";
+import { StageControls } from "./stage/input/controls.js";
 import { Stage } from "./stage/stage.js";
 import { createErrorDialog } from "./ui/error-dialog.js";
 import { OverlayLoader } from "./ui/overlay-loader.js";

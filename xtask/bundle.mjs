@@ -17,7 +17,7 @@ const isEmbed = what === "embed";
 const npm = what === "npm" ? forBundlers(dirname(gluePath), site) : null;
 const isPage = what === "page";
 /** The scripts of a frame, and the way to the root, as its first script has them. */
-const AHEAD = ["frame.js", "player.js", "../stage/parts.js"],
+const AHEAD = ["frame.js", "player.js"],
   UP = "../";
 
 const replace = replacing({
@@ -44,7 +44,7 @@ const LATER = [
   "features/scenarios/scenario",
   "features/code/code",
   "pages/main/open-by-kind",
-  "stage/inbox-buttons",
+  "stage/input/inbox-buttons",
   "features/why/why",
 ].map((name) => join(root, `www/${name}.js`));
 const later = {
@@ -150,8 +150,8 @@ function keepingStageWhole(inputs) {
     .filter((modules) => modules.has("www/stage/stage.js"));
   const common = [...(hosts[0] ?? [])].filter((path) => hosts.every((modules) => modules.has(path)));
   const imports = common.map((path) => `import ${JSON.stringify(join(root, path.replace(/^replaced:/, "")))};`);
-  const lazy = inputs["www/stage/drawing-code.js"]?.imports.map(({ path }) => join(root, path)) ?? [];
-  lazy.push(join(root, "www/embed/code.js"));
+  const lazy = inputs["www/drawing/layouts/index.js"]?.imports.map(({ path }) => join(root, path)) ?? [];
+  lazy.push(join(root, "www/embed/code.js"), join(root, "www/stage/input/inbox-buttons.js"));
   return {
     name: "stage",
     setup({ onLoad }) {

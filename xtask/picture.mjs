@@ -16,9 +16,10 @@ import { addWords, fetchWords, pick, translate } from "../www/i18n/i18n.js";
 import pictureWords from "../www/locale/en.share.js";
 import { frameOf } from "../www/core/frame.js";
 import { coloursIn } from "../www/features/share/colours.js";
-import { drawPicture, momentOf, momentWords, sentenceOf, titleOf } from "../www/features/share/picture.js";
-import { SvgPen } from "../www/features/share/svg-pen.js";
-import { writeSvg } from "../www/features/share/svg.js";
+import { momentWords, pictureScene, sentenceOf, titleOf } from "../www/features/share/picture.js";
+import { svgDocument } from "../www/drawing/backends/svg.js";
+import { estimatedText } from "../www/drawing/font-metrics.js";
+import { loadAllLayouts } from "../www/drawing/layouts/index.js";
 
 const ROOT = new URL("../", import.meta.url);
 /** A build draws with the core that it has just made, before that is in pkg/. */
@@ -33,6 +34,7 @@ const BUSY = 6;
 const ON_THE_WAY = 0.6;
 
 addWords(pictureWords, () => import("../www/locale/zh.share.js"));
+await loadAllLayouts();
 
 // ---- the core
 
@@ -142,31 +144,6 @@ export function coloursOf(theme) {
   return coloursIn(readFileSync(new URL("www/ui/palette.css", ROOT), "utf8"), theme);
 }
 
-/** Widths in thousandths of the size, of the characters from the space to the tilde. */
-const WIDTHS = [
-  278, 278, 355, 556, 556, 889, 667, 191, 333, 333, 389, 584, 278, 333, 278, 278, 556, 556, 556, 556, 556, 556, 556,
-  556, 556, 556, 278, 278, 584, 584, 584, 556, 1015, 667, 667, 722, 722, 667, 611, 778, 722, 278, 500, 667, 556, 833,
-  722, 778, 667, 778, 722, 667, 611, 722, 667, 944, 667, 667, 611, 278, 278, 278, 469, 556, 333, 556, 556, 500, 556,
-  556, 278, 556, 556, 222, 222, 500, 222, 833, 556, 556, 556, 556, 333, 500, 278, 556, 500, 722, 500, 500, 500, 334,
-  260, 334, 584,
-];
-const OTHERS = new Map(
-  Object.entries({ "·": 278, "…": 1000, "→": 1000, "×": 584, "“": 333, "”": 333, "’": 222, "‘": 222 }),
-);
-const USUAL = 600,
-  WIDE = 1000,
-  BOLD = 1.06;
-
-/** @param {string} text @param {string} font */
-export function measure(text, font) {
-  const [, weight = "400", size] = /^(?:(\d+) )?([\d.]+)px /.exec(font);
-  let width = 0;
-  for (const character of text) {
-    width += WIDTHS[character.codePointAt(0) - 32] ?? OTHERS.get(character) ?? (character >= "\u2e80" ? WIDE : USUAL);
-  }
-  return (width / 1000) * Number(size) * (Number(weight) > 500 ? BOLD : 1);
-}
-
 /**
  * The present moment of a playground as SVG.
  * @param {any} playground from openPlayground
@@ -189,13 +166,10 @@ export async function picture(
   const words = (/** @type {any} */ said) => pick(lang, said);
   const t = (/** @type {string} */ key, /** @type {any} */ values) => translate(lang, key, values);
   const [about, sheet, frame] = [playground.about(), playground.sheet(), frameOf(playground)];
-  if (told) [about.title, frame.note] = [told.title, told.say];
-  const moment = momentOf(playground, frame, { about, sheet, nowMs, view });
-  const pen = new SvgPen(measure);
-  drawPicture(pen, moment, { width, height, colours: coloursOf(theme), t, words, language: lang });
-  return writeSvg(pen.drawn, {
-    width,
-    height,
+  if (told) [about.title, frame.note, frame.figure.callouts] = [told.title, told.say, []];
+  const moment = { playground, frame, about, sheet, nowMs, view };
+  const scene = pictureScene(moment, { width, height, measurer: estimatedText, t, words, language: lang });
+  return svgDocument(scene, coloursOf(theme), {
     zoom,
     language: lang === "zh" ? "zh-Hans" : "en",
     title: titleOf(moment, words),

@@ -1,20 +1,20 @@
-// Draws a step of a run as the page does, and finds the faults of its geometry.
+// Lays out a step of a run as the page does, and finds the faults of a scene.
 import { readdirSync } from "node:fs";
-import { calloutsOf, translate } from "../../www/i18n/i18n.js";
+import { readFile } from "node:fs/promises";
+import { wordingOf } from "../../pkg/consensus_playground.js";
 import { frameOf } from "../../www/core/frame.js";
-import { momentOf, sceneOf } from "../../www/features/share/picture.js";
-import { SvgPen } from "../../www/features/share/svg-pen.js";
-import { isPlaceholder, partOfKind } from "../../www/stage/figure.js";
-import { crosses, endpointBox, pathBetween, pointAt } from "../../www/stage/paths.js";
-import { pillOf, rectOf, touches } from "../../www/stage/place.js";
-import { drawScene } from "../../www/stage/scene.js";
-import { CLIENT_BASE } from "../../www/core/types.js";
-import { coloursOf, measure, openPlayground } from "../../xtask/picture.mjs";
+import { groupBounds } from "../../www/drawing/backends/hit-test.js";
+import { estimatedText } from "../../www/drawing/font-metrics.js";
+import { contains, inflate, overlaps } from "../../www/drawing/geometry.js";
+import { layoutMoment } from "../../www/features/share/picture.js";
+import { fetchWords, translate } from "../../www/i18n/i18n.js";
+import { translatorOf } from "../../www/i18n/messages.js";
+import { openPlayground } from "../../xtask/picture.mjs";
 
-export const LAPTOP = [1280, 508];
-export const PHONE = [390, 558];
+export const LAPTOP = [1280, 560];
+export const PHONE = [390, 570];
 export const OTHER_SIZES = [
-  [1440, 688],
+  [1440, 740],
   [680, 330],
 ];
 
@@ -25,114 +25,105 @@ export const ids = readdirSync(folder).flatMap((protocol) =>
     .map((name) => `${protocol}/${name.slice(0, -".txt".length)}`),
 );
 
-/** The room that a written text takes. */
-function textBox({ attributes: { x, y, "font-size": size, "text-anchor": anchor, textLength: w } }) {
-  const left = anchor === "middle" ? x - w / 2 : anchor === "end" ? x - w : x;
-  return { x: left, y: y - size * 0.72, w, h: size * 0.72 };
-}
+export const withRole = (scene, role) => scene.groups.filter((group) => group.role === role);
 
-/** The faults of a picture, in words. */
-export function faults(pen, scene) {
-  const { layout, placed } = scene;
-  const found = faultsOfRows(pen, scene);
-  const named = (what, rect) => ({ what, rect });
-  const ends = [...layout.nodes.keys(), ...layout.clients.map((_, client) => CLIENT_BASE + client)];
-  const boxes = [
-    ...ends.map((end) => named(`endpoint ${end}`, rectOf(layout, end))),
-    ...placed.filter(({ text }) => text !== "").map((message) => named(`label ${message.text}`, pillOf(message))),
-  ];
-  // Dots have no words to be covered; there may be hundreds of them.
-  const looked = [
-    ...(layout.isDots ? boxes.slice(layout.nodes.length) : boxes),
-    ...scene.annotations.map(({ lines, rect }) => named(`annotation ${lines[0]}`, rect)),
-  ];
-  looked.forEach(({ what, rect }, at) => {
-    if (rect.x < 0 || rect.y < 0 || rect.x + rect.w > layout.width || rect.y + rect.h > layout.height)
-      found.push(`${what} leaves the stage`);
-    for (const other of looked.slice(at + 1))
-      if (touches(rect, other.rect, 0)) found.push(`${what} lies on ${other.what}`);
-  });
-  for (const { from, to, kind } of layout.isDots || layout.plot ? [] : placed) {
-    const path = pathBetween(layout, from, to, kind);
-    const { x, y } = pointAt(path, 0.5);
-    if (x < 0 || y < 0 || x > layout.width || y > layout.height) found.push(`the way ${from} → ${to} leaves the stage`);
-    // A curve cannot pass a full tier between two others, nor all cards of a crowded tier or of a small stage.
-    const most = [Infinity, Infinity, 5][scene.figure.tiers.length] ?? 3;
-    if (layout.width < LAPTOP[0] || (layout.count > most && (most === 3 || scene.figure.arrangement === "tiers")))
-      continue;
-    const own = [layout.ports(kind, 0, from), layout.ports(kind, 1, to)];
-    for (const tile of layout.nodes.keys())
-      if (
-        !own.includes(tile) &&
-        !isPlaceholder(layout.nodes[tile].w, layout) &&
-        crosses(path, endpointBox(layout, tile), 0)
+/** The text shapes of a scene, a group, or a list of groups. */
+export const textShapes = (owner) =>
+  [owner.groups ?? owner].flat().flatMap(({ shapes }) => shapes.filter(({ type }) => type === "text"));
+
+export const textsOf = (owner) => textShapes(owner).map(({ text }) => text);
+
+/** Descriptions of the pairs of named rectangles that overlap. */
+const collisions = (items) =>
+  items.flatMap((a, index) =>
+    items.slice(0, index).flatMap((b) => (overlaps(a.rect, b.rect, -0.5) ? `${a.name} overlaps ${b.name}` : [])),
+  );
+
+/** The faults that no scene may have. */
+export function sceneFaults(scene) {
+  const bounds = inflate({ x: 0, y: 0, w: scene.width, h: scene.height }, 0.5);
+  const groups = scene.groups.filter(({ clip }) => !clip);
+  const labels = groups.flatMap(({ key, label }) => (label ? { name: key, rect: label } : []));
+  // Letters fill about three quarters of the height of their shape.
+  const texts = textShapes(groups).map((shape) => ({
+    name: `“${shape.text}”`,
+    rect: inflate(shape, 0, -0.14 * shape.h),
+  }));
+  const keys = scene.groups.map(({ key }) => key).filter(Boolean);
+  return [
+    ...collisions(labels),
+    ...collisions(texts),
+    ...[...labels, ...texts]
+      .filter(({ rect }) => !contains(bounds, rect))
+      .map(({ name }) => `${name} leaves the scene`),
+    ...keys.filter((key, index) => keys.indexOf(key) < index).map((key) => `the key ${key} is used twice`),
+    ...scene.groups
+      .filter(
+        (group) =>
+          !Object.values(groupBounds(group)).every(Number.isFinite) || group.shapes.some(({ w, h }) => w < 0 || h < 0),
       )
-        found.push(`the way ${from} → ${to} goes under ${tile}`);
+      .map(({ key }) => `${key} has invalid coordinates`),
+  ];
+}
+
+/** Callouts, violations and messages that a reader would miss. */
+function lostContent({ scene, context: { callouts, frame, next } }) {
+  const isOmitted = (key) => scene.omitted.some((label) => label.key === key);
+  const isShown = (key) => scene.groups.some((group) => group.key === key) || isOmitted(key);
+  const required = callouts.map(({ id }) => `callout ${id}`);
+  if (next?.message != null) required.push(`message ${next.message}`);
+  const found = required.filter((key) => !isShown(key)).map((key) => `${key} is missing`);
+  const isViolation = frame.last.violated.length > 0 && frame.last.touched != null;
+  if (isViolation && withRole(scene, "violation").length === 0 && !isOmitted("violation"))
+    found.push("the violation is missing");
+  for (const message of withRole(scene, "message")) {
+    const body = groupBounds({ shapes: [message.shapes[0]] });
+    const inFront = scene.groups.slice(scene.groups.indexOf(message) + 1);
+    const cover = inFront.find(({ label }) => label && overlaps(label, body, -0.5));
+    if (cover) found.push(`${cover.key} covers ${message.key}`);
   }
-  for (const { attributes } of layout.width < LAPTOP[0] ? [] : pen.drawn) {
-    const isHull = attributes["fill-opacity"] === 0.13 && attributes.d;
-    const heights = isHull ? [...attributes.d.matchAll(/ (-?[\d.]+)/g)].map(([, y]) => Number(y)) : [];
-    if (heights.some((y) => y < 0 || y > layout.height)) found.push("a group's outline leaves the stage");
-  }
-  const texts = pen.drawn.filter(({ tag }) => tag === "text");
-  const least = layout.width === LAPTOP[0] && layout.count <= 5 ? 14 : 12;
-  for (const one of texts) {
-    const [{ text, attributes }, { x, y, w, h }] = [one, textBox(one)];
-    if (attributes["font-size"] < least) found.push(`“${text}” has ${attributes["font-size"]} px`);
+  const cards = withRole(scene, "card").map(({ target }) => target.node);
+  return [...found, ...frame.nodes.flatMap(({ name }, node) => (cards.includes(node) ? [] : `${name} has no card`))];
+}
+
+/** The faults of a result of `draw`. A stage of unusual size may truncate texts. */
+export function faults(drawn, { mayTruncate = false } = {}) {
+  const { scene, context } = drawn;
+  const boxes = [...context.tiles, ...context.clients].map((rect, index) => ({ name: `box ${index}`, rect }));
+  const stage = inflate({ x: 0, y: 0, w: scene.width, h: scene.height }, 0.5);
+  const texts = textShapes(scene);
+  return [
+    ...sceneFaults(scene),
+    ...lostContent(drawn),
+    ...collisions(boxes),
+    ...boxes.filter(({ rect }) => !contains(stage, rect)).map(({ name }) => `${name} leaves the stage`),
+    ...texts.filter(({ size }) => size < context.minFontSize).map(({ text, size }) => `“${text}” has ${size} px`),
     // In shared memory, “new|…” is a value that is half read.
-    if (/[^|]…$/.test(text)) found.push(`“${text}” is clipped`);
-    if (x < 0 || y < 0 || x + w > layout.width || y + h > layout.height) found.push(`“${text}” leaves the stage`);
-  }
-  const written = texts.map((one) => named(`“${one.text}”`, textBox(one)));
-  written.forEach(({ what, rect }, at) => {
-    for (const other of written.slice(at + 1))
-      if (touches(rect, other.rect, -0.5)) found.push(`${what} is written over ${other.what}`);
-  });
-  return found;
+    ...texts.filter(({ text }) => !mayTruncate && /[^|]…$/.test(text)).map(({ text }) => `“${text}” is truncated`),
+  ];
 }
 
-/** Beside rows: each mark stands between the headings of its index and the next, and callouts keep off the ways. */
-function faultsOfRows(pen, { figure, layout, annotations, frame }) {
-  const rows = figure.tiles.filter((tile) => partOfKind(tile, "log"));
-  if (figure.arrangement !== "rows" || !layout.drawNodes || rows.length === 0) return [];
-  const found = [];
-  const [top, lower] = [rectOf(layout, rows[0].node), partOfKind(rows[0], "log").size];
-  const headings = pen.drawn.flatMap(({ text = "", attributes: { x, y } }) => {
-    const given = partOfKind(figure, "log")?.cells.find((cell) => cell.text === text || cell.note === text);
-    const [, at = given?.at, to = at] = /^(?:[a-z]+ )?(\d+)(?:–(\d+))?$/.exec(text) ?? [];
-    const isHeading = at && x > top.x && x < top.x + top.w && y < top.y && y > top.y - 1.5 * layout.em;
-    return isHeading ? { x, at: Number(at) + lower, to: Number(to) + lower } : [];
+/** A playground whose answers are translated, as on a Chinese page. */
+export async function inChinese(playground) {
+  await fetchWords("zh");
+  const read = (path) => readFile(new URL(`../../${path}`, import.meta.url), "utf8");
+  const translator = await translatorOf(read, wordingOf, playground.sheet().id);
+  const own = { translator, language: "zh" };
+  return new Proxy(playground, {
+    get: (target, name) =>
+      own[name] ?? (target[name] && ((...values) => translator.translateResult(name, target[name](...values)))),
   });
-  const lines = pen.drawn.filter(({ tag, attributes: { x1, x2, y1, y2 } }) => {
-    return tag === "line" && x1 === x2 && x1 > top.x && y1 < top.y - layout.em && y2 > top.y;
-  });
-  // Columns with headings of their own are boxed instead.
-  const marks = figure.parts.filter(({ kind }) => kind === "mark" && !partOfKind(figure, "log"));
-  marks.sort((a, b) => a.size - b.size);
-  marks.forEach(({ name, size }, place) => {
-    const line = lines[place]?.attributes.x1;
-    const isTrue = headings.every(({ x, at, to }) => (x < line ? to <= size : at > size));
-    if (!isTrue || line === undefined || headings.length === 0) found.push(`“${name}” is not at its index`);
-  });
-  const callouts = annotations.filter(({ node }) => node !== undefined);
-  if (layout.width === LAPTOP[0] && callouts.some(({ rect }) => rect.x < top.x))
-    found.push("a callout lies on the ways");
-  if (layout.height > 500 && callouts.length < calloutsOf("en", frame.note).length) found.push("a callout is missing");
-  return found;
 }
 
-export const colours = coloursOf("light");
-const t = (key, values) => translate("en", key, values);
-
-/** Draws the present step of a playground. What is `known` is not asked for again. */
-export function draw(playground, [width, height], known = {}) {
+/** Lays out the present step. `known` has fields of the moment, and `input` has further input of the layout. */
+export function draw(playground, [width, height], { input, ...known } = {}) {
   const { frame = frameOf(playground), about = playground.about(), sheet = playground.sheet() } = known;
   const nowMs = (frame.cursor.nowMs + (playground.nextMs() ?? frame.cursor.nowMs)) / 2;
-  const moment = momentOf(playground, frame, { about, sheet, nowMs, ...known });
-  const pen = new SvgPen(measure);
-  const { scene } = sceneOf(pen, moment, { width, height, colours, t, language: "en" });
-  drawScene(pen, scene);
-  return { pen, scene, texts: pen.drawn.flatMap(({ text }) => text ?? []) };
+  const language = playground.language ?? "en";
+  const t = (key, values) => translate(language, key, values);
+  const style = { width, height, measurer: estimatedText, t, language };
+  const layout = layoutMoment({ playground, frame, about, sheet, nowMs, ...known }, style, input);
+  return { ...layout, texts: textsOf(layout.scene) };
 }
 
 /** A scenario's picture at a step. */

@@ -9,7 +9,7 @@ export function frameOf(playground) {
   return {
     cursor,
     nodes: playground.nodes(),
-    figure: playground.figure(),
+    figure: playground.picture(),
     clients: playground.clients(),
     messages: playground.messages(),
     cuts: playground.cuts(),
@@ -27,9 +27,8 @@ export function frameOf(playground) {
  * what is to come, and is shown as the introduction.
  * @param {import("./types.js").Note | null} note
  * @param {{words: (words: import("./types.js").Words | null) => string, t: import("../locale/keys.js").Translate}} page
- * @param {string} [callouts] those that the figure does not draw
  */
-export function noteWords(note, page, callouts = "") {
-  const words = page.words(note) + callouts;
+export function noteWords(note, page) {
+  const words = page.words(note);
   return words && note?.isPast ? page.t(note.index ? "sentence.past" : "sentence.opening", { words }) : words;
 }

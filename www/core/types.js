@@ -58,7 +58,7 @@
 
 /**
  * The page's cache of one moment; `app.run.frame`.
- * @typedef {{cursor: Cursor, nodes: NodeState[], figure?: import("../../src/page/types.js").Figure, clients: ClientState[], messages: Int32Array,
+ * @typedef {{cursor: Cursor, nodes: NodeState[], figure: import("../../src/page/picture.js").Picture, clients: ClientState[], messages: Int32Array,
  *   cuts: number[][], last: LastAction, note: Note|null, checks: Check[], rules: RuleState[],
  *   notableRulesOff?: number, next: NextAction|null}} Frame
  */

@@ -1,6 +1,6 @@
 // The label placer: records the occupied areas of a scene, and finds free positions.
 
-import { centreOf, contains, crossesRect, gapBetween, overlaps, range, rectAround } from "./geometry.js";
+import { centreOf, contains, crossesRect, gapBetween, inflate, overlaps, range, rectAround } from "./geometry.js";
 import { LABEL } from "./sizes.js";
 
 /** @import { Point, Rect, Size } from "./geometry.js" */
@@ -83,7 +83,8 @@ export class LabelPlacer {
         let cost = gapBetween(rect, anchor) + offset;
         if (cost >= (best?.cost ?? maxCost) - 0.01) break;
         if (!this.isFree(rect, constraints)) continue;
-        if (avoid.some((path) => crossesRect(path, rect))) cost += LABEL.pathPenalty;
+        const padded = inflate(rect, gap);
+        for (const path of avoid) if (crossesRect(path, padded)) cost += LABEL.pathPenalty;
         if (cost < (best?.cost ?? maxCost)) best = { rect, cost };
       }
     }

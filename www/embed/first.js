@@ -2,7 +2,7 @@
 // be, and everything that it will need is on its way at once, where one thing would else ask for the next.
 
 /** A bundle names beside these what they are made of (xtask/bundle.mjs). */
-const AHEAD = ["frame.js", "player.js", "../stage/parts.js"];
+const AHEAD = ["frame.js", "player.js"];
 
 const { documentElement: html, head } = document;
 const query = new URLSearchParams(location.search);

@@ -3,7 +3,7 @@
 // comes there, so that watching costs nothing more. From then on those who stand still are shown what waits
 // at each node.
 
-import { StageControls } from "../stage/controls.js";
+import { StageControls } from "../stage/input/controls.js";
 import { OverlayLoader } from "../ui/overlay-loader.js";
 import { activeBeside } from "../lib/dom.js";
 
@@ -29,7 +29,7 @@ export function addInteraction(stage, app, root) {
     const sheet = await fetchSheet();
     root.adoptedStyleSheets = [...new Set([...root.adoptedStyleSheets, sheet])];
   };
-  const overlays = new OverlayLoader(app, () => import("../stage/menus-and-forms.js"), adoptStyles, root);
+  const overlays = new OverlayLoader(app, () => import("../stage/input/menus-and-forms.js"), adoptStyles, root);
   new StageControls(stage, app, overlays, () => overlays.module !== null);
 
   const load = () => {

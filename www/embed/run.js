@@ -6,7 +6,6 @@ import { nodeName } from "../run/names.js";
 import { reasonOf } from "../run/reason.js";
 import { isCoreError, isLost } from "../core/errors.js";
 import { noteWords } from "../core/frame.js";
-import { calloutWords } from "../stage/annotations.js";
 import { fill, h, icon } from "../lib/dom.js";
 import { callCoreAsync, isMoreThere } from "../core/engine.js";
 import { fetchWords, pick, attachTranslator, translate } from "../i18n/i18n.js";
@@ -119,6 +118,7 @@ export class Player {
     app.on("draw", () => this.#drawn());
     createBar(this.bar, app);
     createProgress(frame, app);
+    app.on("omitted", () => app.changed());
     app.on("open", () => this.#relabel());
     app.on("language", () => this.#relabel());
     app.on("play", () => this.#notify(true));
@@ -375,7 +375,7 @@ export class Player {
   #recolour() {
     this.frame.style.colorScheme = this.options.theme === "auto" ? undeclaredScheme(this.element) : "";
     if (this.#app.run.playground) this.#app.emit("theme");
-    else this.stage.recolour();
+    else this.stage.surface.recolour();
   }
 
   /** The names of the parts. */
@@ -423,9 +423,9 @@ export class Player {
     const { note, last, cursor, figure, checks } = app.run.frame;
     if (app.said) return app.said;
     const about = cursor.index <= app.run.about.openAt ? app.words(app.run.about.about) : "";
-    const told = app.isOwn ? "" : noteWords(note, app, calloutWords(app.run)) || about;
+    const told = app.isOwn ? "" : noteWords(note, app) || about;
     const bad = last.violated.length > 0;
-    const text = told || last.text;
+    const text = (told || last.text) + this.stage.omittedText;
     // The action's notation is for programs. A reader gets the outcome.
     if (!bad) return { text, bad, outcome: told ? "" : figure?.summary };
     const isExplained = told && note?.isPast === false;

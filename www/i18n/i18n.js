@@ -12,6 +12,8 @@ import { recall, remember } from "../lib/storage.js";
 
 /** @typedef {() => Promise<{default: Record<string, string>}>} Load */
 
+const CALLOUT_START = / @n[1-9]\d*(?:\[\d+\])?(?:: |：)/;
+
 const TABLES = {
   en: /** @type {Record<string, string>} */ (en),
   zh: /** @type {Record<string, string>} */ ({ ...zh }),
@@ -161,19 +163,6 @@ export function lookUp(language, key, parameters) {
  * @param {Partial<import("../../src/page/types.js").LanguageWords> | null | undefined} words
  */
 export function pick(language, words) {
-  return piecesOf(language, words)[0];
+  // The callouts at the end of a note, such as ` @n5: It has the newest entry.`, belong to the figure.
+  return (words?.[language] ?? words?.en ?? words?.zh ?? "").split(CALLOUT_START)[0];
 }
-
-/** A text before its callouts, such as ` @n5: It has the newest entry.`; then the node, index and text of each. @param {Language} language @param {Parameters<typeof pick>[1]} words */
-const piecesOf = (language, words) =>
-  (words?.[language] ?? words?.en ?? words?.zh ?? "").split(/ @n([1-9]\d*)(?:\[(\d+)\])?(?:: |：)/);
-
-/**
- * The callouts of a note.
- * @param {string} language
- * @param {Parameters<typeof pick>[1]} note
- */
-export const calloutsOf = (language, note) =>
-  piecesOf(/** @type {Language} */ (language), note).flatMap((piece, at, all) =>
-    at % 3 === 1 ? [{ node: Number(piece) - 1, index: Number(all[at + 1]), text: all[at + 2] }] : [],
-  );

@@ -36,7 +36,9 @@ export default {
   "stage.section": "Stage",
   "stage.label":
     "A figure of the cluster: nodes, clients and the messages between them. The buttons that follow name every node.",
-  "stage.cut": "partition · click to heal",
+  "stage.partition": "partition",
+  "stage.heal": "click to heal",
+  "stage.next": "Next: “{what}” from {from} to {to}.",
   "stage.inBoth": "in both quorums",
   "stage.of": "{count} of {of}",
   "stage.has": "{what}: {count} of {of}",

@@ -33,7 +33,9 @@ export default {
 
   "stage.section": "演示画面",
   "stage.label": "集群的图：节点、客户端和它们之间的消息。随后的按钮逐一说明每个节点。",
-  "stage.cut": "分区 · 点击恢复",
+  "stage.partition": "分区",
+  "stage.heal": "点击恢复",
+  "stage.next": "下一条消息：{from} 发给 {to} 的“{what}”。",
   "stage.inBoth": "同属两个法定人数",
   "stage.of": "{count}/{of}",
   "stage.has": "{what}：{count}/{of}",

@@ -24,7 +24,7 @@ export function nodeName(page, { frame, sheet }, node) {
   parts.push(
     status === "down"
       ? page.t("node.down")
-      : (frame.figure?.isDeclared && frame.figure.tiles[node]?.status) || view.role,
+      : (frame.figure?.isDeclared && frame.figure.tiles[node]?.status[0]) || view.role,
   );
   if (status === "paused") parts.push(page.t("node.paused"));
   if (sheet.period) parts.push(`${sheet.period} ${view.period}`);

@@ -22,7 +22,8 @@ import { keepTheme, startTheme } from "../lib/theme.js";
  * @property {void} selection
  * @property {void} language
  * @property {void} theme
- * @property {void} layout the stage has placed its nodes anew
+ * @property {void} layout the stage has a new layout
+ * @property {string} omitted the labels that do not fit on the stage, for the end of the caption
  * @property {import("../core/quorums.js").QuorumSets | null} quorums the quorums to mark on the stage
  * @property {{text: string, kind: string, button?: ToastButton}} toast
  * @property {{permille: number, stop: () => void} | null} progress of a long replay; null when it is over

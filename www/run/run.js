@@ -2,7 +2,7 @@
 
 import { fetchMore, fetchProtocol, isMoreThere, scenarioText } from "../core/engine.js";
 import { isCoreError, reasonWords, withRetry } from "../core/errors.js";
-import { attachTranslator, calloutsOf } from "../i18n/i18n.js";
+import { attachTranslator } from "../i18n/i18n.js";
 import { Simulation } from "./simulation.js";
 import { DONE, inSlices, replayed, reportCut } from "./slices.js";
 
@@ -59,10 +59,6 @@ export class Run extends Simulation {
   get note() {
     const [{ note }, { last }] = [this.frame, this.page.undo];
     return last && note && note.index < last.index ? null : note;
-  }
-
-  get callouts() {
-    return calloutsOf(this.page.language, this.note);
   }
 
   /** @param {string | null} view one that is unknown means the protocol's figure */

@@ -1,7 +1,7 @@
 // The inspector's views of a message in flight and of a client.
 
 import { KIND_REPLY, KIND_REQUEST, MESSAGE } from "../../core/types.js";
-import { messageRow } from "../../stage/menus.js";
+import { messageRow } from "../../stage/input/menus.js";
 import { endpointName } from "../../run/names.js";
 import { heading, onSubmit, quiet } from "../../ui/components.js";
 import { html } from "../../ui/html.js";

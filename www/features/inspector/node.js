@@ -45,7 +45,7 @@ export function nodeView(app, node) {
   return html`
     <div class="who">
       <h2 class="unseen">${name}</h2>
-      <span class="role shape-${now.shape}">${(frame.figure?.isDeclared && status !== "down" && frame.figure.tiles[node]?.status) || now.role}</span>
+      <span class="role shape-${now.shape}">${(frame.figure?.isDeclared && status !== "down" && frame.figure.tiles[node]?.status[0]) || now.role}</span>
       ${status === "paused" && html`<span class="role status">${app.t("node.paused")}</span>`}
       ${diskHeld && html`<span class="role status">${app.t("inspector.diskHeld")}</span>`}
       ${sheet.period && html`<span class="quiet">${sheet.period} ${period}</span>`}

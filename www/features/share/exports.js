@@ -1,15 +1,14 @@
 // Makes of the page's present run what can be saved: pictures of its moment, a film, JSON.
 
-import { h } from "../../lib/dom.js";
 import { DONE, inSlices, replayed } from "../../run/slices.js";
 import { Playground } from "../../core/playground.js";
 import { coloursOfPage } from "./colours.js";
-import { drawPicture, momentOf, momentWords, sentenceOf, titleOf } from "./picture.js";
+import { momentWords, pictureScene, sentenceOf, titleOf } from "./picture.js";
 import { film, stretch } from "./replay.js";
 import { replayPage } from "./replay-page.js";
 import { fileName, makePng } from "../../lib/save.js";
-import { writeSvg } from "./svg.js";
-import { SvgPen } from "./svg-pen.js";
+import { svgDocument } from "../../drawing/backends/svg.js";
+import { canvasText, paintScene } from "../../drawing/backends/canvas.js";
 
 /**
  * @typedef {import("../../run/app.js").App} App
@@ -20,36 +19,17 @@ const SIZE = Object.freeze({ width: 800, height: 450 });
 
 /** @param {App} app */
 export function makers(app) {
-  const context = /** @type {CanvasRenderingContext2D} */ (h("canvas").getContext("2d"));
-  const measure = (/** @type {string} */ text, /** @type {string} */ font) => {
-    context.font = font;
-    return context.measureText(text).width;
-  };
   const t = app.t.bind(app);
   const words = (/** @type {import("../../core/types.js").Words | null | undefined} */ said) => app.words(said);
-  const style = (/** @type {Theme} */ theme) => ({
-    ...SIZE,
-    colours: coloursOfPage(theme),
-    t,
-    words,
-    language: app.language,
-  });
-  const moment = () =>
-    momentOf(
-      app.run.playground,
-      { ...app.run.frame, note: app.run.note },
-      {
-        view: app.run.view,
-        about: app.run.about,
-        sheet: app.run.sheet,
-        nowMs: app.playback.viewMs,
-        selection: app.run.selection,
-      },
-    );
+  const style = () => ({ ...SIZE, measurer: canvasText(app.language), t, words, language: app.language });
+  const moment = () => {
+    const { playground, frame, note, view, about, sheet, selection } = app.run;
+    return { playground, frame: { ...frame, note }, view, about, sheet, selection, nowMs: app.playback.viewMs };
+  };
   const title = () => titleOf(app.run, words);
   const description = () => {
     const present = moment();
-    return `${sentenceOf(present, { words, t, language: app.language })} (${momentWords(present, t, app.language)})`;
+    return `${sentenceOf(present, { words, t })} (${momentWords(present, t, app.language)})`;
   };
   const language = () => (app.language === "zh" ? "zh-Hans" : "en");
 
@@ -68,13 +48,15 @@ export function makers(app) {
 
     /** @param {Theme} theme */
     svg(theme) {
-      const pen = new SvgPen(measure);
-      drawPicture(/** @type {any} */ (pen), moment(), style(theme));
-      return writeSvg(pen.drawn, { ...SIZE, title: title(), description: description(), language: language() });
+      const about = { title: title(), description: description(), language: language() };
+      return svgDocument(pictureScene(moment(), style()), coloursOfPage(theme), about);
     },
 
     /** @param {Theme} theme */
-    png: (theme) => makePng(SIZE.width, SIZE.height, (canvas) => drawPicture(canvas, moment(), style(theme))),
+    png: (theme) =>
+      makePng(SIZE.width, SIZE.height, (canvas) =>
+        paintScene(canvas, pictureScene(moment(), style()), coloursOfPage(theme)),
+      ),
 
     /** @param {string | null} link */
     async json(link) {
@@ -109,7 +91,14 @@ export function makers(app) {
       const { sheet } = app.run;
       const copy = await copyOf(app);
       try {
-        const made = await film(copy, { measure, t, words, language: app.language, view: app.run.view, onProgress });
+        const made = await film(copy, {
+          measurer: canvasText(app.language),
+          t,
+          words,
+          language: app.language,
+          view: app.run.view,
+          onProgress,
+        });
         const html = replayPage(made, {
           title: title(),
           protocol: sheet.title,

@@ -2,7 +2,7 @@
 // from a scenario escaped for the language it is pasted into.
 
 import { SITE } from "../../lib/root.js";
-import { escapeText } from "./svg.js";
+import { escapeText } from "../../drawing/backends/svg.js";
 
 /** The default height of an embedded run. */
 const HEIGHT = 440;

@@ -3,7 +3,7 @@
 
 import { callCoreAsync } from "../../core/engine.js";
 import { Playground } from "../../core/playground.js";
-import { writeSvg } from "./svg.js";
+import { writeSvg } from "../../drawing/backends/svg.js";
 
 const MARGIN = 4;
 /** The least pixels for a module, so that a phone can tell them apart. */

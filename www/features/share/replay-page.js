@@ -3,7 +3,8 @@
 
 import { SIZE } from "./replay.js";
 import { replayPlayer } from "./replay-player.js";
-import { escapeText, FAMILY } from "./svg.js";
+import { escapeText } from "../../drawing/backends/svg.js";
+import { FONT_FAMILY } from "../../drawing/text.js";
 
 /** Data in a script: no text of a scenario may end it. @param {unknown} value */
 const asData = (value) =>
@@ -25,7 +26,7 @@ const palette = (light, dark) =>
     })
     .join(";");
 
-const STYLES = `body{margin:0 auto;max-width:980px;padding:16px;background:var(--bg);color:var(--ink);font:15px/1.5 ${FAMILY}}
+const STYLES = `body{margin:0 auto;max-width:980px;padding:16px;background:var(--bg);color:var(--ink);font:15px/1.5 ${FONT_FAMILY}}
 h1{font-size:18px;margin:0}p{margin:0}.quiet{color:var(--soft);font-size:13px;font-variant-numeric:tabular-nums}
 svg{display:block;width:100%;height:auto;max-height:max(240px,100vh - 260px);margin:8px 0}#words{min-height:3em;margin:8px 0;overflow-wrap:anywhere}.bad{color:var(--bad)}
 .bar{display:flex;flex-wrap:wrap;gap:8px;align-items:center}input{flex:1 1 200px;min-width:0;height:32px;margin:0;accent-color:var(--accent)}
@@ -73,7 +74,7 @@ ${STYLES}</style>
 <main>
 <h1>${escapeText(title)}</h1>
 <p class="quiet">${escapeText(protocol)}${escapeText(cut)}${open}</p>
-<svg viewBox="0 0 ${SIZE.width} ${SIZE.height}" font-family="${escapeText(FAMILY)}" role="img"></svg>
+<svg viewBox="0 0 ${SIZE.width} ${SIZE.height}" font-family="${escapeText(FONT_FAMILY)}" role="img"></svg>
 <div class="bar">
 ${button("back", "‹", t("replay.back"))}
 ${button("play", escapeText(words.play), "")}

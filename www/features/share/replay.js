@@ -3,11 +3,8 @@
 
 import { CODE, Code, MESSAGE } from "../../core/action-rows.js";
 import { frameOf } from "../../core/frame.js";
-import { Motion } from "../../stage/motion.js";
-import { NO_LABEL } from "../../stage/place.js";
 import { COLOUR_NAMES } from "../../lib/theme.js";
-import { drawStage, momentOf, momentWords, sentenceOf } from "./picture.js";
-import { SvgPen } from "./svg-pen.js";
+import { momentWords, sentenceOf } from "./picture.js";
 
 /**
  * A part of a key picture: the place of its pattern, and the numbers that go into it.

@@ -2,7 +2,6 @@
 // long; its place stays as high as it is.
 
 import { noteWords } from "../../core/frame.js";
-import { calloutWords } from "../../stage/annotations.js";
 import { fill, h, icon } from "../../lib/dom.js";
 
 /** The number of font sizes in the sheet. */
@@ -43,6 +42,7 @@ export function createCaption(host, app, overlays) {
   };
   /** @type {Promise<void> | undefined} */
   let wanted;
+  let omitted = "";
   const update = () => {
     const { note, frame, failure } = app.run;
     const stepsLeft = failure && failure.branch === frame.cursor.branch ? failure.index - frame.cursor.index : -1;
@@ -54,8 +54,8 @@ export function createCaption(host, app, overlays) {
     const told =
       last && !note
         ? withSummary(overlays.module?.actionWords(app, last.action) ?? "")
-        : noteWords(note, app, calloutWords(app.run)) || app.words(app.run.about.about) || ending || untold();
-    const text = headline?.words ?? told;
+        : noteWords(note, app) || app.words(app.run.about.about) || ending || untold();
+    const text = (headline?.words ?? told) + omitted;
     const className = `sentence-words ${headline?.mood ?? ""}`;
     if (words.className !== className) words.className = className;
     if (said.textContent === text) return;
@@ -69,6 +69,10 @@ export function createCaption(host, app, overlays) {
   app.on(["open", "language"], relabel);
   app.on("change", update);
   app.on("headline", update);
+  app.on("omitted", (text) => {
+    omitted = text;
+    update();
+  });
   new ResizeObserver(fit).observe(host);
   // A style sheet that comes later may make the letters bold, and so wider.
   document.addEventListener("load", fit, true);

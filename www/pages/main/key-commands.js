@@ -1,6 +1,6 @@
 // The commands of keys that need a selected node or a second branch. Those take an interaction, which loads the overlays.
 
-import { inboxes, takeItem } from "../../stage/inbox.js";
+import { inboxes, takeItem } from "../../stage/input/inbox.js";
 
 /** @typedef {import("../../run/app.js").App} App */
 

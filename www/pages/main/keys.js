@@ -9,7 +9,7 @@ const INBOX_KEYS = { d: "deliver", x: "drop", u: "duplicate", l: "delay", t: "ti
 
 /**
  * @param {App} app
- * @param {import("../../stage/controls.js").StageControls} controls
+ * @param {import("../../stage/input/controls.js").StageControls} controls
  * @param {import("./overlays.js").Overlays} overlays
  * @param {HTMLElement} helpButton
  */
@@ -53,7 +53,7 @@ function ownsKeys(event) {
 
 /**
  * @param {App} app
- * @param {import("../../stage/controls.js").StageControls} controls
+ * @param {import("../../stage/input/controls.js").StageControls} controls
  * @param {import("./overlays.js").Overlays} overlays
  * @param {HTMLElement} helpButton
  * @param {KeyboardEvent} event

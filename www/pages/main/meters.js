@@ -3,7 +3,7 @@
 
 import { h } from "../../lib/dom.js";
 import { PLAYING_INTERVAL_MS, throttle } from "../../lib/throttle.js";
-import { partOfKind } from "../../stage/figure.js";
+import { partOf } from "../../drawing/layouts/context.js";
 
 /** @typedef {import("../../core/types.js").Meter} Meter */
 
@@ -50,7 +50,7 @@ export function createMeters(host, app) {
 function measured(app) {
   const { frame, view } = app.run;
   const figure = view === "figure" && frame?.figure;
-  if (figure && (partOfKind(figure, "track") || figure.tiles.some((tile) => partOfKind(tile, "tally")))) return [];
+  if (figure && (partOf(figure, "track") || figure.tiles.some((tile) => partOf(tile, "tally")))) return [];
   try {
     return app.run.playground?.meters().filter((meter) => !isGoal(meter) || !meter.value) ?? null;
   } catch {

@@ -55,11 +55,11 @@ export async function requestModule(app, missing) {
   await (await modules()).requestModule(app, missing);
 }
 
-export * from "../../stage/menus-and-forms.js";
+export * from "../../stage/input/menus-and-forms.js";
 export { openBranchMenu } from "./branch-menu.js";
 export { createRunDiagram } from "../../diagram/run-source.js";
 export { openNotesForm } from "../../features/scenarios/notes-form.js";
-export { openPartitionForm } from "../../stage/partition-form.js";
+export { openPartitionForm } from "../../stage/input/partition-form.js";
 export { anchorOf, standBelow } from "../../ui/popover.js";
 export { openCourse, openLesson } from "./course-loader.js";
 export { nextBranch, takeNext } from "./key-commands.js";

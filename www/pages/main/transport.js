@@ -17,7 +17,7 @@ const PACE_KEYS = { "by-hand": "bar.byHand", "at-random": "bar.atRandom" };
  * @param {HTMLElement} host
  * @param {App} app
  * @param {import("./overlays.js").Overlays} overlays
- * @param {import("../../stage/controls.js").StageControls} controls
+ * @param {import("../../stage/input/controls.js").StageControls} controls
  * @param {HTMLElement} timeControls
  */
 export function createTransport(host, app, overlays, controls, timeControls) {
@@ -142,7 +142,7 @@ export const SPEED_WORDS = { 0.25: "¼", 0.5: "½" };
 /**
  * Opens the form of the client that can ask: the selected one, else the first that waits for nothing.
  * @param {App} app
- * @param {import("../../stage/controls.js").StageControls} controls
+ * @param {import("../../stage/input/controls.js").StageControls} controls
  */
 export function askAsClient(app, controls) {
   const { clients } = app.run.frame;

@@ -1,0 +1,65 @@
+// Lays out one step of a run. This is the entry point for the stage and for saved pictures.
+
+import circle from "./layouts/circle.js";
+import { spaceOf } from "./layouts/context.js";
+import dots from "./layouts/dots.js";
+import { calloutCaption } from "./parts/callouts.js";
+import { addButtons, addQuorumRings } from "./parts/overlays.js";
+import { addBanner } from "./parts/track.js";
+
+/**
+ * @import { Picture } from "../../src/page/picture.js"
+ * @import { Context, Input, Layout, Moment } from "./layouts/context.js"
+ * @typedef {"figure" | "circle" | "lanes"} View
+ */
+
+/** A protocol's figure, rearranged if the reader chose another view. @param {Picture} figure @param {View} [view] @returns {Picture} */
+export function figureInView(figure, view = "figure") {
+  if (view === "figure" || view === figure.arrangement || figure.tiles.length === 0) return figure;
+  const tiles = figure.tiles
+    .filter(({ node }, index) => node === index)
+    .map((tile) => {
+      const roles = figure.tiles.filter(({ node }) => node === tile.node);
+      return { ...tile, tier: 0, isUnused: false, parts: roles.flatMap(({ parts }) => parts) };
+    });
+  const kinds = figure.kinds.map((kind) => ({ ...kind, senderTier: null, receiverTier: null, step: null }));
+  const callouts = figure.callouts.map((callout) => ({ ...callout, tile: callout.node }));
+  return { ...figure, arrangement: view, tiles, kinds, callouts, tiers: [], parts: [], hasGroups: false };
+}
+
+/**
+ * @param {Input} input
+ * @param {{width: number, height: number}} size
+ * @param {import("./text.js").TextMeasurer} measurer
+ * @param {Layout | null} [preferred] the layout of the figure's arrangement; the circle and the dots are the fallbacks
+ */
+export function layoutFigure(input, size, measurer, preferred) {
+  const space = spaceOf(input, size, measurer);
+  const arranged = preferred?.layout(space);
+  const context = arranged ?? circle.layout(space) ?? dots.layout(space);
+  addBanner(context);
+  addQuorumRings(context);
+  addButtons(context);
+  omitUnplacedCallouts(context);
+  return {
+    context,
+    /** False if the figure fell back to another arrangement, or its cards lost parts. */
+    isComplete: Boolean(arranged || !preferred) && !context.isAbridged,
+    /** @param {Moment} moment */
+    sceneAt(moment) {
+      const scene = context.scene.fork();
+      for (const add of context.moving) add(scene, moment);
+      return scene.finish();
+    },
+  };
+}
+
+/** A layout may leave callouts to the caption by not adding them. @param {Context} context */
+function omitUnplacedCallouts(context) {
+  const { scene, callouts } = context;
+  for (const callout of callouts) {
+    const key = `callout ${callout.id}`;
+    const isHandled = [...scene.finish().groups, ...scene.omitted].some((item) => item.key === key);
+    if (!isHandled) scene.omitted.push({ key, text: calloutCaption(context, callout) });
+  }
+}

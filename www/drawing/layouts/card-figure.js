@@ -1,0 +1,33 @@
+// Adds everything that a figure of cards has, once a layout has chosen the boxes.
+
+import { addCallouts } from "../parts/callouts.js";
+import { addCard } from "../parts/card.js";
+import { addClients } from "../parts/clients.js";
+import { addCuts } from "../parts/cuts.js";
+import { addGroups } from "../parts/groups.js";
+import { addMessages } from "../parts/messages.js";
+import { createNetwork } from "../parts/network.js";
+import { addTraces, visibleTraces } from "../parts/traces.js";
+import { curvedRouter } from "./routes.js";
+
+/**
+ * @param {import("./context.js").Context} context
+ * @param {{router?: import("./routes.js").Router, groups?: import("../parts/groups.js").GroupStyle}} [options]
+ */
+export function addCardFigure(context, { router = curvedRouter(context), groups } = {}) {
+  const network = createNetwork(context, router);
+  const traces = visibleTraces(context, network);
+  const usedPorts = [...network.active, ...traces].flatMap(({ ports }) => ports);
+  context.tiles.forEach((box, index) => {
+    const tile = context.figure.tiles[index];
+    if (!tile.isUnused || usedPorts.includes(index)) addCard(context, tile, box);
+  });
+  addClients(context);
+  const avoid = [...network.busyPaths, ...(context.isPlaying ? [] : traces.map(({ points }) => points))];
+  const outlines = addGroups(context, { ...groups, avoid });
+  addCallouts(context, { avoid: [...avoid, ...outlines] });
+  const barriers = addCuts(context, network);
+  addMessages(context, network, { barriers });
+  addTraces(context, traces);
+  return context;
+}

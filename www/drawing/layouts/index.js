@@ -1,0 +1,26 @@
+// The layouts that are loaded on demand, by arrangement. The circle is always loaded.
+
+// Each layout is a default export, because a namespace import would add the bundler's helpers to the first load.
+/** @type {Partial<Record<string, () => Promise<{default: import("./context.js").Layout}>>>} */
+export const LAZY_LAYOUTS = {
+  tiers: () => import("./tiers.js"),
+
+  // rows
+
+  // line, panel
+
+  // lanes
+
+  // versions
+};
+
+/** The layouts that have arrived. @type {Partial<Record<string, import("./context.js").Layout>>} */
+export const loadedLayouts = {};
+
+/** @param {string} arrangement */
+export async function loadLayout(arrangement) {
+  loadedLayouts[arrangement] ??= (await LAZY_LAYOUTS[arrangement]?.())?.default;
+}
+
+/** For code that draws any step without waiting. */
+export const loadAllLayouts = () => Promise.all(Object.keys(LAZY_LAYOUTS).map(loadLayout));

@@ -1,0 +1,117 @@
+// Cuts of the network. A partition is a dashed line between its sides; any other cut is a cross on its link.
+
+import { lengthOf, pointAlong, range, rectAround, slicePath } from "../geometry.js";
+import { LAYER } from "../scene.js";
+import { DASH, NOTE } from "../sizes.js";
+import { partitionLines } from "./partition-lines.js";
+
+/**
+ * @import { Point } from "../geometry.js"
+ * @import { Context } from "../layouts/context.js"
+ * @typedef {{from: number, to: number, isTwoWay: boolean}} CutLink
+ */
+
+const MARK_RADIUS = 10;
+
+/**
+ * Splits the cuts into a partition and further links.
+ * @param {number[][]} cuts for each node, the nodes that it cannot reach
+ * @returns {{sides: number[][], links: CutLink[]}} no sides unless all links between the sides are cut
+ */
+export function classifyCuts(cuts) {
+  if (cuts.every((row) => row.length === 0)) return { sides: [], links: [] };
+  const blocked = cuts.map((row) => new Set(row));
+  const unassigned = new Set(range(cuts.length));
+  /** @type {number[][]} */
+  const sides = [];
+  /** @type {number[]} */
+  const sideOfNode = [];
+  for (const first of unassigned) {
+    const side = [first];
+    unassigned.delete(first);
+    for (const node of side) {
+      sideOfNode[node] = sides.length;
+      for (const other of unassigned) {
+        if (blocked[node].has(other) && blocked[other].has(node)) continue;
+        unassigned.delete(other);
+        side.push(other);
+      }
+    }
+    sides.push(side.sort((a, b) => a - b));
+  }
+  const links = cuts
+    .flatMap((row, from) =>
+      row
+        .filter((to) => sideOfNode[from] === sideOfNode[to])
+        .map((to) => ({ from, to, isTwoWay: blocked[to].has(from) })),
+    )
+    .filter(({ from, to, isTwoWay }) => !isTwoWay || from < to);
+  return { sides: sides.length > 1 ? sides : [], links };
+}
+
+/**
+ * @param {Context} context
+ * @param {Pick<import("./network.js").Network, "routeOf"> & {busyPaths?: Point[][]}} network
+ * @param {{linesOf?: (sides: number[][]) => Point[][]}} [options] `linesOf` replaces the usual lines of a partition; the
+ *   label stands near the start of the first line
+ * @returns {Point[][]} the lines of the partition
+ */
+export function addCuts(context, network, { linesOf = (sides) => linesBetweenTiles(context, sides) } = {}) {
+  const { scene, frame, hover, small, t } = context;
+  const { sides, links } = classifyCuts(frame.cuts);
+  for (const link of links) {
+    const route = network.routeOf(link);
+    if (route) addCutLink(context, link, route);
+  }
+  const lines = sides.length > 0 ? linesOf(sides) : [];
+  if (lines.length === 0) return [];
+  const pairs = sides.flatMap((from) => sides.filter((to) => to !== from).map((to) => ({ type: "heal", from, to })));
+  const key = "partition";
+  const target = { type: "actions", key, actions: links.length > 0 ? pairs : [{ type: "heal-all" }] };
+  scene.group({ key, role: "partition", layer: LAYER.marks, target }, () => {
+    for (const points of lines)
+      scene.path(points, { stroke: "bad", lineWidth: hover?.key === key ? 3.5 : 2.5, dash: DASH.partition });
+  });
+  const title = t("stage.partition");
+  scene.label({
+    key: "partition label",
+    target,
+    texts: context.isInteractive ? [`${title} · ${t("stage.heal")}`, { title, text: t("stage.heal") }, title] : [title],
+    style: { size: small, colour: "bad", fill: "bg", radius: NOTE.radius, paddingX: NOTE.padding, paddingY: 2 },
+    anchor: rectAround(lines[0][0]),
+    gap: NOTE.padding,
+    avoid: network.busyPaths,
+  });
+  return lines;
+}
+
+/** @param {Context} context @param {number[][]} sides */
+function linesBetweenTiles({ figure, tiles, bounds }, sides) {
+  const boxes = tiles.flatMap(({ x, y, w, h }, tile) => {
+    const { node = tile, isUnused = false } = figure.tiles[tile] ?? {};
+    return isUnused && tiles.length === figure.tiles.length
+      ? []
+      : { x, y, w, h, side: sides.findIndex((side) => side.includes(node)) };
+  });
+  return partitionLines(boxes, bounds);
+}
+
+/** @type {(context: Context, link: CutLink, route: import("../layouts/routes.js").Route) => void} */
+function addCutLink({ scene, hover }, { from, to, isTwoWay }, { points, labelRange: [min, max] = [0, 1] }) {
+  const key = `cut ${from} ${to}`;
+  const actions = [
+    { type: "heal", from: [from], to: [to] },
+    ...(isTwoWay ? [{ type: "heal", from: [to], to: [from] }] : []),
+  ];
+  const style = { stroke: /** @type {const} */ ("bad"), lineWidth: hover?.key === key ? 2.4 : 1.4 };
+  const middle = (min + max) / 2;
+  const centre = pointAlong(points, middle);
+  scene.group({ key: `${key} route`, layer: LAYER.paths }, () => scene.path(points, { ...style, dash: DASH.dashed }));
+  scene.group({ key, role: "cut", layer: LAYER.marks, target: { type: "actions", key, actions } }, () => {
+    if (!isTwoWay)
+      scene.path(slicePath(points, middle, middle + (3 * MARK_RADIUS) / lengthOf(points)), { ...style, arrow: true });
+    scene.circle(centre, MARK_RADIUS, { ...style, fill: "bg" });
+    scene.icon("cross", centre, MARK_RADIUS + 1, { stroke: "bad", lineWidth: 1.8 });
+  });
+  scene.placer.reserve(rectAround(centre, 2 * MARK_RADIUS));
+}

@@ -1,0 +1,51 @@
+// Parts that lie over the nodes in every arrangement.
+
+import { CLIENT_BASE } from "../../core/types.js";
+import { arc, centreOf, inflate, rectAround } from "../geometry.js";
+import { LAYER } from "../scene.js";
+import { CARD, CLIENT } from "../sizes.js";
+
+/** @import { Context } from "../layouts/context.js" */
+
+/** Dashes tell the quorums apart for readers who cannot see the colours. @type {import("../scene.js").Style[]} */
+const QUORUM_STYLES = [
+  { stroke: "accent" },
+  { stroke: "vote", dash: [7, 4] },
+  { stroke: "append", dash: [1.6, 4] },
+  { stroke: "client", dash: [10, 3, 2, 3] },
+];
+
+/** Rings around the members of each quorum of a formula, and a diamond at the nodes in all quorums. @param {Context} context */
+export function addQuorumRings({ scene, tiles, quorums }) {
+  if (!quorums) return;
+  const boxesOf = (/** @type {Iterable<number>} */ nodes) => [...nodes].flatMap((node) => tiles[node] ?? []);
+  scene.group({ key: "quorums", role: "quorums", layer: LAYER.marks }, () => {
+    quorums.sets.forEach(({ members }, index) => {
+      const margin = 5 * (index + 1);
+      const style = { ...QUORUM_STYLES[index % QUORUM_STYLES.length], lineWidth: 2, radius: 2 * CARD.radius + margin };
+      for (const box of boxesOf(members)) scene.rect(inflate(box, margin), style);
+    });
+    for (const box of boxesOf(quorums.shared)) {
+      const diamond = arc(inflate(box, CARD.focusGap), Math.min(9, box.w / 3), 0, 2 * Math.PI, 4);
+      scene.path(diamond, { fill: "mark", stroke: "ink", lineWidth: 1.5 });
+    }
+  });
+}
+
+/** Puts the nodes and clients first in the tab order. @param {Context} context */
+export function addButtons({ scene, tiles, clients, count }) {
+  /** @type {(box: import("../geometry.js").Rect, min: {w: number, h: number}, endpoint: number) => Omit<import("../scene.js").Control, "target">} */
+  const control = (box, min, endpoint) => ({
+    key: `endpoint ${endpoint}`,
+    bounds: rectAround(centreOf(box), Math.max(min.w, box.w), Math.max(min.h, box.h)),
+    attributes: { "data-endpoint": String(endpoint), "aria-haspopup": "true" },
+  });
+  const minCard = { w: CARD.minButton, h: CARD.minButton };
+  scene.controls.unshift(
+    ...tiles.slice(0, count).map((box, node) => ({ ...control(box, minCard, node), target: { type: "node", node } })),
+    ...clients.map((box, client) => ({
+      ...control(box, CLIENT.minButton, CLIENT_BASE + client),
+      target: { type: "client", client },
+    })),
+  );
+}

@@ -1,0 +1,73 @@
+// Small symbols that several parts share.
+
+import { arc, clamp } from "../geometry.js";
+import { LAYER } from "../scene.js";
+
+/**
+ * @import { Point } from "../geometry.js"
+ * @import { Colour, SceneBuilder } from "../scene.js"
+ */
+
+/** The corners of a crown, in tenths of its width. */
+const CROWN = { x: [-4, -5, -2, 0, 2, 5, 4], y: [4, -3, 0, -4, 0, -3, 4] };
+/** A stopwatch moves in steps, so that a saved replay stores few distinct shapes. */
+const STOPWATCH_STEPS = 16;
+
+/** @type {(scene: SceneBuilder, centre: Point, width: number) => void} */
+export function addCrown(scene, { x, y }, width) {
+  const points = CROWN.x.map((dx, corner) => ({ x: x + (dx * width) / 10, y: y + (CROWN.y[corner] * width) / 10 }));
+  scene.group({ key: "crown", role: "crown" }, () => scene.path(points, { fill: "t1", closed: true }));
+}
+
+/** @type {(scene: SceneBuilder, centre: Point, size: number, colour: Colour) => void} */
+export function addPadlock(scene, { x, y }, size, colour) {
+  const shackle = { x: x - 0.22 * size, y: y - 0.48 * size, w: 0.44 * size, h: 0.8 * size };
+  scene.rect(shackle, { radius: size, stroke: colour, lineWidth: size / 7 });
+  scene.rect({ x: x - 0.43 * size, y: y - 0.1 * size, w: 0.86 * size, h: 0.62 * size }, { radius: 2, fill: colour });
+}
+
+/** A red cross on a disc of the background. @type {(scene: SceneBuilder, centre: Point, size: number, opacity?: number) => void} */
+export function addLossMark(scene, centre, size, opacity) {
+  scene.circle(centre, 0.6 * size, { fill: "bg", opacity });
+  scene.icon("cross", centre, size, { stroke: "bad", lineWidth: 2.2, opacity });
+}
+
+/** Strikes out a text that begins at `start`. @type {(scene: SceneBuilder, start: Point, width: number, colour: Colour) => void} */
+export function addStrikethrough(scene, { x, y }, width, colour) {
+  scene.path(
+    [-2, width + 2].map((dx) => ({ x: x + dx, y: y + 1 })),
+    { stroke: colour, lineWidth: 1.3 },
+  );
+}
+
+/** @type {(scene: SceneBuilder, centre: Point, radius: number, style: {remaining: number, colour: Colour, isBold?: boolean}) => void} */
+export function addStopwatch(scene, centre, radius, { remaining, colour, isBold }) {
+  const angle = (2 * Math.PI * Math.round(clamp(remaining, 0, 1) * STOPWATCH_STEPS)) / STOPWATCH_STEPS;
+  const line = { stroke: colour, lineWidth: (isBold ? 2.2 : 1) + radius / 25 };
+  const knob = [0, -0.3, 0.3].map((dx) => ({ x: centre.x + dx * radius, y: centre.y - 1.35 * radius }));
+  scene.circle(centre, radius, line);
+  scene.path([centre, ...arc(centre, radius, -Math.PI / 2, -Math.PI / 2 - angle, 12)], { fill: colour, opacity: 0.35 });
+  scene.path([centre, ...knob], line);
+}
+
+/** The timer that expires first. @param {import("../../core/types.js").NodeState} node */
+export const nextTimer = ({ status, timers }) =>
+  timers
+    .filter(({ dueMs }) => dueMs !== null && status !== "down")
+    .sort((a, b) => (a.dueMs ?? 0) - (b.dueMs ?? 0))
+    .at(0);
+
+/**
+ * A stopwatch that follows a node's next timer.
+ * @type {(context: import("../layouts/context.js").Context, tile: {id: string, node: number}, centre: Point,
+ *   radius: number, colour: Colour) => void}
+ */
+export function addTimer({ frame, next, moving }, { id, node }, centre, radius, colour) {
+  const timer = nextTimer(frame.nodes[node]);
+  if (!timer) return;
+  const group = { key: `timer ${id}`, role: "timer", layer: LAYER.marks };
+  moving.push((scene, { nowMs }) => {
+    const remaining = ((timer.dueMs ?? 0) - nowMs) / Math.max(1, timer.spanMs);
+    scene.group(group, () => addStopwatch(scene, centre, radius, { remaining, colour, isBold: next?.node === node }));
+  });
+}

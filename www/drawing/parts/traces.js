@@ -1,0 +1,145 @@
+// Traces: arrows for messages that have just arrived or were lost, and from clients to their nodes. A trace is left
+// out if it would clutter the messages in flight.
+
+import { CLIENT_BASE } from "../../core/types.js";
+import { angleOf, crossesRect, inflate, polar, rectAround, segmentsCross, slicePath } from "../geometry.js";
+import { LAYER } from "../scene.js";
+import { pillStyle } from "./messages.js";
+import { positionsOnRoute } from "./route-labels.js";
+
+/**
+ * @import { Trace, TraceKind } from "../../../src/page/picture.js"
+ * @import { Point } from "../geometry.js"
+ * @import { Context } from "../layouts/context.js"
+ * @import { Route } from "../layouts/routes.js"
+ *
+ * @typedef {{ports: number[], route: Route, isNews: boolean}} Line a message in flight or a loss is news
+ * @typedef {Trace & Line & {points: Point[]}} RoutedTrace
+ */
+
+/** The most messages and past traces in one picture. */
+const LINES_MAX = { wide: 6, narrow: 4 };
+const CARD_GAP = 5;
+/** A lost or blocked trace ends at this fraction of its route. */
+const SHORT_END = 0.85;
+const BARRIER_LENGTH = 28;
+
+/** @type {Record<TraceKind, {stroke: import("../scene.js").Colour, lineWidth: number}>} */
+const STYLES = {
+  delivered: { stroke: "soft", lineWidth: 1.3 },
+  waiting: { stroke: "soft", lineWidth: 1.3 },
+  current: { stroke: "append", lineWidth: 2 },
+  counted: { stroke: "ok", lineWidth: 2 },
+  blocked: { stroke: "bad", lineWidth: 2 },
+  lost: { stroke: "bad", lineWidth: 2.6 },
+};
+
+/** @param {Trace} trace */
+const isPast = ({ kind }) => kind === "delivered" || kind === "counted" || kind === "lost";
+
+/** @param {Trace} trace */
+const endsShort = ({ kind, from }) => kind === "lost" || (kind === "blocked" && from < CLIENT_BASE);
+
+/** A seated client stays connected to the node that answered. @param {Context} context @returns {Trace[]} */
+function answerTraces({ frame, figure, clients }) {
+  return frame.clients.flatMap(({ open, last, contact }, client) => {
+    if (open || !last?.outcome || !clients[client]?.isSeated || figure.clients[client]?.isBystander) return [];
+    const label = { texts: [], priority: /** @type {const} */ ("optional") };
+    return {
+      from: contact,
+      to: CLIENT_BASE + client,
+      kind: "waiting",
+      messageKind: null,
+      label,
+      step: null,
+      entry: null,
+    };
+  });
+}
+
+/** @type {(context: Context, network: import("./network.js").Network, traces?: Trace[]) => RoutedTrace[]} */
+export function visibleTraces(context, network, traces = context.figure.traces) {
+  const { tiles, figure, isNarrow } = context;
+  /** @type {Line[]} */
+  const lines = network.active.map(({ ports, route }) => ({ ports, route, isNews: true }));
+  let budget = LINES_MAX[isNarrow ? "narrow" : "wide"] - lines.length;
+  return [...traces, ...answerTraces(context)].flatMap((trace) => {
+    const link = { ...trace, kind: trace.messageKind };
+    const route = trace.from !== trace.to && (budget > 0 || !isPast(trace)) && network.routeOf(link);
+    if (!route) return [];
+    const isMereLink = trace.label.texts.length === 0 && (isNarrow || trace.to >= CLIENT_BASE);
+    if (route.isDetour && isMereLink) return [];
+    const ports = network.portsOf(link);
+    const others = tiles.filter((_, tile) => !ports.includes(tile) && !figure.tiles[tile]?.isUnused);
+    if (!route.labelRange && others.some((box) => crossesRect(route.points, inflate(box, CARD_GAP)))) return [];
+    const points = endsShort(trace) ? slicePath(route.points, 0, SHORT_END) : route.points;
+    const routed = { ...trace, ports, route, points, isNews: trace.kind === "lost" };
+    if (lines.some((line) => clashes(routed, line))) return [];
+    lines.push(routed);
+    budget -= Number(isPast(trace));
+    return routed;
+  });
+}
+
+/** @param {RoutedTrace} trace @param {Line} line */
+function clashes(trace, line) {
+  const [from, to] = trace.ports;
+  if (line.route === trace.route) return true;
+  // On a shared segment, a trace would be mistaken for the message.
+  if (trace.route.labelRange && line.route.labelRange && line.isNews) return isPast(trace) || trace.kind === "waiting";
+  if (from >= CLIENT_BASE || trace.kind === "waiting") return line.ports.includes(Math.max(from, to));
+  // A request is no longer of interest once its reply is in flight.
+  if (line.ports[0] === to && line.ports[1] === from) return isPast(trace) && !trace.isNews && line.isNews;
+  const ends = (/** @type {Point[]} */ points) => /** @type {const} */ ([points[0], points[points.length - 1]]);
+  return (
+    isPast(trace) && line.ports[0] < CLIENT_BASE && segmentsCross(...ends(trace.points), ...ends(line.route.points))
+  );
+}
+
+/** Call after `addMessages`, so that the labels of traces yield to messages. @param {Context} context @param {RoutedTrace[]} traces */
+export function addTraces(context, traces) {
+  const { scene, isNarrow } = context;
+  for (const trace of traces) {
+    const { kind, points, route } = trace;
+    const [key, style, end] = [`trace ${trace.ports}`, STYLES[kind], points[points.length - 1]];
+    scene.group({ key, role: "trace", layer: LAYER.paths }, () => {
+      if (!route.isDrawn) scene.path(points, { ...style, arrow: !endsShort(trace) });
+      if (kind === "lost") {
+        const size = isNarrow ? 22 : 32;
+        scene.icon("cross", end, size, { stroke: "bad", lineWidth: 3 });
+        scene.placer.reserve(rectAround(end, size / 2));
+      } else if (endsShort(trace)) {
+        const normal = angleOf(points[points.length - 2], end) + Math.PI / 2;
+        scene.path(
+          [-0.5, 0.5].map((side) => polar(end, normal, side * BARRIER_LENGTH)),
+          { ...style, lineWidth: 5 },
+        );
+      }
+    });
+    // A blocked client's own text already gives the reason.
+    if (kind === "blocked" && !endsShort(trace)) continue;
+    // A label on two arrows could belong to either.
+    const avoid = traces.filter((other) => other !== trace && !route.labelRange).map((other) => other.points);
+    const request = { ...labelOf(context, trace), key: `${key} label`, avoid };
+    context.moving.push((frame) => frame.label(request));
+  }
+}
+
+/** @type {(context: Context, trace: RoutedTrace) => Omit<import("../label-box.js").LabelRequest, "key">} */
+function labelOf(context, trace) {
+  const { kind, route, label } = trace;
+  const { stroke } = STYLES[kind];
+  const step = trace.step ?? context.figure.kinds[trace.messageKind ?? -1]?.step;
+  // A numbered step is the subject of its figure, so its text is not greyed.
+  const colour = step && stroke === "soft" ? "ink" : stroke;
+  const [min, max] = route.labelRange ?? [0, endsShort(trace) ? SHORT_END : 1];
+  const pill = pillStyle(context);
+  const emphasis = kind === "lost" && { weight: 600, lineWidth: 1.8 };
+  return {
+    ...label,
+    role: "trace-label",
+    gap: CARD_GAP,
+    style: { ...pill, paddingY: (pill.paddingY ?? 1) - 1, fill: "bg", stroke, colour, step, ...emphasis },
+    positions: (size) => positionsOnRoute(route, (min + max) / 2, size, [min, max]),
+  };
+}

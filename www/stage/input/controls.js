@@ -1,0 +1,137 @@
+// Lets the user act on a stage: gestures, inboxes, and the menus of nodes, clients and messages.
+
+import { SceneButtons } from "../../drawing/backends/buttons.js";
+import { groupBounds } from "../../drawing/backends/hit-test.js";
+import { centreOf, rectAround } from "../../drawing/geometry.js";
+import { discOf } from "../../drawing/layouts/clients.js";
+import { h } from "../../lib/dom.js";
+import { fetchCode } from "../lazy-code.js";
+import { nameEndpoints } from "./endpoint-names.js";
+import { Gestures } from "./gestures.js";
+
+/**
+ * @import { Target } from "../../drawing/scene.js"
+ * @typedef {import("../../ui/overlay-loader.js").OverlayLoader<typeof import("./menus-and-forms.js")>} StageOverlays
+ */
+
+/** @type {typeof import("./inbox-buttons.js").default | undefined} */
+let Inboxes;
+
+export class StageControls {
+  /** Created when the run first pauses. @type {import("./inbox-buttons.js").default | undefined} */
+  inboxes;
+  /** True once the design bar is requested, or else the run for which the request failed. @type {unknown} */
+  #designBarRequest;
+
+  /**
+   * @param {import("../stage.js").Stage} stage
+   * @param {import("../../run/run-page.js").RunPage} app
+   * @param {Pick<StageOverlays, "open" | "close" | "load">} overlays
+   * @param {() => boolean} [hasInboxes]
+   */
+  constructor(stage, app, overlays, hasInboxes = () => true) {
+    this.stage = stage;
+    this.app = app;
+    this.overlays = overlays;
+    const inboxHost = stage.area.appendChild(h("div", { class: "stage-inboxes" }));
+    this.buttons = new SceneButtons(stage.overlay.appendChild(h("div", { role: "group", class: "endpoints" })));
+    this.gestures = new Gestures(this);
+    nameEndpoints(this.buttons.host, app);
+    app.on("change", () => this.#requestDesignBar());
+    app.on("layout", () => {
+      if (!stage.layout) return;
+      const { context } = stage.layout;
+      this.buttons.update(context.scene.controls.filter(({ target }) => target.type !== "editor"));
+      const isShown = !stage.watched && hasInboxes() && !context.isPlaying;
+      if (isShown) fetchCode("inboxes", async () => (Inboxes = (await import("./inbox-buttons.js")).default));
+      if (Inboxes) (this.inboxes ??= new Inboxes(this, inboxHost)).update(context, isShown);
+    });
+  }
+
+  #requestDesignBar() {
+    const { frame, playground } = this.app.run;
+    if (!frame.figure.isDesign || this.#designBarRequest === true || this.#designBarRequest === playground) return;
+    this.#designBarRequest = true;
+    this.overlays
+      .load()
+      .then(({ addDesignBar }) => addDesignBar(this))
+      .catch((error) => {
+        this.#designBarRequest = playground;
+        this.app.reportNotFetched(error);
+      });
+  }
+
+  /** Handles a click. @param {Target | undefined} target @param {boolean} isByKeyboard */
+  activate(target, isByKeyboard) {
+    const { run, panels } = this.app;
+    if (!target) {
+      this.overlays.close();
+      if (run.selection) run.select(null);
+    } else if (target.type === "actions") {
+      for (const action of target.actions) run.act(action);
+    } else if (target.type === "state") {
+      this.stage.setFocus({ state: target.state });
+    } else if (target.type === "node" && panels && !isByKeyboard) {
+      // The first click inspects a node, and the second opens its menu.
+      const isInspected =
+        panels.current === "inspector" && run.selection?.type === "node" && run.selection.node === target.node;
+      if (isInspected) return this.openNode(target.node);
+      run.select({ type: "node", node: target.node });
+      panels.show("inspector");
+    } else this.openMenu(target);
+  }
+
+  /** @param {Target} target */
+  openMenu(target) {
+    if (target.type === "node") this.openNode(target.node);
+    else if (target.type === "client") this.openClient(target.client);
+    else if (target.type === "message") this.#openMessage(target.id);
+  }
+
+  /** The run pauses while the menu is open, or the message would be gone before the menu is read. @param {number} id */
+  #openMessage(id) {
+    const { app } = this;
+    const { run, playback } = app;
+    const wasPlaying = playback.playing;
+    const group = this.stage.surface.scene?.groups.findLast(
+      ({ target }) => target?.type === "message" && target.id === id,
+    );
+    const anchor = this.#anchor(group && rectAround(centreOf(groupBounds(group)), 12, 24));
+    playback.pause();
+    run.select({ type: "message", id });
+    const resume = () => wasPlaying && run.frame.last.violated.length === 0 && playback.play();
+    if (run.label(id)) this.overlays.open(({ openMessageMenu }) => openMessageMenu(app, id, anchor, resume), resume);
+  }
+
+  /** @param {number} node */
+  openNode(node) {
+    this.app.run.select({ type: "node", node });
+    this.overlays.open(({ openNodeMenu }) => openNodeMenu(this.app, node, this.anchorOfNode(node)));
+  }
+
+  /** @param {number} node */
+  anchorOfNode(node) {
+    return this.#anchor(this.stage.layout?.context.tiles[node]);
+  }
+
+  /** @param {number} client */
+  openClient(client) {
+    this.app.run.select({ type: "client", client });
+    this.overlays.open(({ openClientForm }) => {
+      const box = this.stage.layout?.context.clients[client];
+      const anchor = this.#anchor(box && rectAround(discOf(box), 2 * box.radius));
+      const panel = openClientForm(this.app, client, anchor);
+      // The form covers less of the picture below the client than beside it.
+      const below = anchor.bottom + 10;
+      if (below + panel.getBoundingClientRect().height > window.innerHeight - 8) return;
+      const left = Math.min(anchor.left - 40, window.innerWidth - panel.getBoundingClientRect().width - 8);
+      panel.style.left = `${Math.max(this.stage.area.getBoundingClientRect().left + 8, left)}px`;
+      panel.style.top = `${below}px`;
+    });
+  }
+
+  /** @param {import("../../drawing/geometry.js").Rect} [rect] the stage's corner while no layout exists */
+  #anchor(rect = { x: 0, y: 0, w: 0, h: 0 }) {
+    return this.stage.surface.toViewport(rect);
+  }
+}

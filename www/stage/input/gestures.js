@@ -1,0 +1,172 @@
+// Pointer gestures on the stage: hover, click, long press, and the drags that cut the network.
+
+import { hitTest } from "../../drawing/backends/hit-test.js";
+import { boundsOf, centreOf, contains, distance, inflate } from "../../drawing/geometry.js";
+import { LAYER } from "../../drawing/scene.js";
+import { DASH } from "../../drawing/sizes.js";
+
+/**
+ * @import { Point } from "../../drawing/geometry.js"
+ * @typedef {{points: Point[], node?: number, hasMoved?: boolean, longPress?: number}} Drag from a node, or else a lasso
+ */
+
+const LONG_PRESS_MS = 500;
+const DRAG_THRESHOLD = 10;
+/** A node that is dragged this far outwards is isolated. */
+const ISOLATION_DISTANCE = 24;
+const TOLERANCE = { mouse: 13, touch: 22, drop: 6 };
+const TARGETS_WITH_MENU = ["node", "client", "message"];
+
+/** @param {Event} event */
+const isTouch = (event) => event instanceof PointerEvent && event.pointerType === "touch";
+
+export class Gestures {
+  /** Set if the next drag draws a cut. @type {((points: Point[]) => void) | null} */
+  cutting = null;
+  /** @type {Drag | null} */
+  #drag = null;
+  /** The browser also reports the end of a drag or a long press as a click. */
+  #ignoresClick = false;
+
+  /** @param {import("./controls.js").StageControls} controls */
+  constructor(controls) {
+    this.controls = controls;
+    this.stage = controls.stage;
+    const { area } = this.stage;
+    /** @type {(type: string, handle: (event: PointerEvent) => void) => void} */
+    const listen = (type, handle) =>
+      area.addEventListener(type, (event) => {
+        const isInInbox = event.target instanceof Element && event.target.closest(".stage-inboxes");
+        if (!isInInbox || this.#drag) handle(/** @type {PointerEvent} */ (event));
+      });
+    listen("pointerdown", (event) => this.#down(event));
+    listen("pointermove", (event) => this.#move(event));
+    listen("pointerup", (event) => this.#up(event));
+    listen("pointercancel", () => this.#endDrag());
+    listen("pointerleave", () => this.stage.setFocus({ hover: null }));
+    listen("click", (event) => this.#click(event));
+    listen("contextmenu", (event) => this.#contextMenu(event));
+    const showIdleClients = () =>
+      this.stage.setFocus({
+        showsIdleClients: matchMedia("(hover: none)").matches || area.matches(":hover, :focus-within"),
+      });
+    for (const type of ["pointerenter", "pointerleave", "focusin", "focusout"])
+      area.addEventListener(type, showIdleClients);
+    showIdleClients();
+  }
+
+  /** @param {Gestures["cutting"]} cut */
+  setCutting(cut) {
+    this.cutting = cut;
+    this.stage.area.classList.toggle("cutting", cut !== null);
+  }
+
+  /** @param {MouseEvent} event */
+  #targetOf(event) {
+    const { surface } = this.stage;
+    const point = surface.pointOf(event);
+    const control = this.controls.buttons.controlOf(event);
+    if (control && event.type === "click" && event.detail === 0) return control.target;
+    // A button can be larger than its shapes, and messages pass over it.
+    if (control) return (hitTest(surface.scene, point, 0, ({ type }) => type === "message") ?? control).target;
+    // Only small targets need a tolerance. A click beside a card clears the selection.
+    const tolerance = isTouch(event) ? TOLERANCE.touch : TOLERANCE.mouse;
+    const isSmall = (/** @type {{type: string}} */ { type }) => type === "message" || type === "actions";
+    return (hitTest(surface.scene, point, 0) ?? hitTest(surface.scene, point, tolerance, isSmall))?.target;
+  }
+
+  /** @param {PointerEvent} event */
+  #down(event) {
+    this.#ignoresClick = false;
+    if (event.button !== 0) return;
+    const points = [this.stage.surface.pointOf(event)];
+    if (this.cutting) {
+      this.#drag = { points };
+      event.preventDefault();
+      return;
+    }
+    const target = this.#targetOf(event);
+    // A finger that moves scrolls the page.
+    if (isTouch(event) || !target || !TARGETS_WITH_MENU.includes(target.type)) return;
+    const longPress = window.setTimeout(() => {
+      this.#endDrag();
+      this.#ignoresClick = true;
+      this.controls.openMenu(target);
+    }, LONG_PRESS_MS);
+    this.#drag = { points, node: target.node, longPress };
+  }
+
+  /** @param {PointerEvent} event */
+  #move(event) {
+    const { stage } = this;
+    const drag = this.#drag;
+    if (!drag) {
+      if (event.pointerType !== "mouse") return;
+      const hover = this.#targetOf(event) ?? null;
+      stage.area.classList.toggle("over-thing", hover !== null);
+      return stage.setFocus({ hover });
+    }
+    const point = stage.surface.pointOf(event);
+    drag.hasMoved ||= distance(point, drag.points[0]) > DRAG_THRESHOLD;
+    if (!drag.hasMoved) return;
+    if (!this.cutting && drag.node === undefined) return this.#endDrag();
+    window.clearTimeout(drag.longPress);
+    stage.area.setPointerCapture(event.pointerId);
+    drag.points = this.cutting ? [...drag.points, point] : [drag.points[0], point];
+    /** @type {import("../../drawing/scene.js").Shape} */
+    const line = { type: "path", points: drag.points, stroke: "bad", lineWidth: 2.5, dash: DASH.partition };
+    stage.gesture = [{ key: "drag", layer: LAYER.overlay, shapes: [line] }];
+    stage.page.invalidate();
+  }
+
+  /** @param {PointerEvent} event */
+  #up(event) {
+    const drag = this.#drag;
+    this.#endDrag();
+    if (!drag?.hasMoved) return;
+    this.#ignoresClick = true;
+    if (drag.node === undefined) this.cutting?.(drag.points);
+    else this.#dropNode(drag.node, this.stage.surface.pointOf(event));
+  }
+
+  #endDrag() {
+    window.clearTimeout(this.#drag?.longPress);
+    this.#drag = null;
+    this.stage.gesture = [];
+    this.stage.page.invalidate();
+  }
+
+  /** Dropping a node on another cuts their link in one direction; dropping it outside isolates it. @param {number} node @param {Point} point */
+  #dropNode(node, point) {
+    const { run } = this.controls.app;
+    const { surface, layout } = this.stage;
+    const other = hitTest(surface.scene, point, TOLERANCE.drop, ({ type }) => type === "node")?.target.node;
+    if (other === node || !layout) return;
+    if (other !== undefined) return void run.act({ type: "cut", from: [node], to: [other] });
+    const [centres, middle] = [layout.context.tiles.map(centreOf), centreOf(layout.context.bounds)];
+    const isOutside =
+      !contains(inflate(boundsOf(centres), ISOLATION_DISTANCE), point) ||
+      distance(point, middle) > distance(centres[node], middle) + ISOLATION_DISTANCE;
+    if (isOutside) run.act({ type: "partition", side: [node] });
+  }
+
+  /** @param {MouseEvent} event */
+  #click(event) {
+    if (!this.#ignoresClick) return this.controls.activate(this.#targetOf(event), event.detail === 0);
+    this.#ignoresClick = false;
+    event.preventDefault();
+    event.stopPropagation();
+  }
+
+  /** @param {MouseEvent} event */
+  #contextMenu(event) {
+    const target = this.#targetOf(event);
+    if (!target || !TARGETS_WITH_MENU.includes(target.type)) return;
+    event.preventDefault();
+    this.#endDrag();
+    // A long press has already opened the menu.
+    if (this.#ignoresClick) return;
+    this.#ignoresClick = isTouch(event);
+    this.controls.openMenu(target);
+  }
+}

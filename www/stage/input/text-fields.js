@@ -1,0 +1,162 @@
+// Typing in a node's own text, which a source offers by `show(editor = …)`: an input over the result of each row, or in
+// a panel where the picture has no place for it.
+
+import { MESSAGE, MESSAGE_STRIDE } from "../../core/types.js";
+import { activeBeside, h } from "../../lib/dom.js";
+import { closePopover, openPanel, popTitle } from "../../ui/popover.js";
+
+/** @typedef {import("../../run/run-page.js").RunPage} RunPage */
+
+/** Phones zoom in on an input with smaller letters. */
+const LEAST_FONT_PX = 16;
+const LEAST_HEIGHT_PX = 26;
+/** The border and padding before the text. */
+const INDENT_PX = 7;
+
+/** For each page whose core can edit, what begins the typing at a node. @type {WeakMap<RunPage, (node: number) => void>} */
+const openers = new WeakMap();
+
+/** Undefined if it cannot be edited now. @param {RunPage} app @param {number} node */
+const textOf = (app, node) => app.run.frame.figure?.tiles[node]?.editor ?? undefined;
+
+class TextField {
+  #isComposing = false;
+
+  /** @param {RunPage} app @param {number} node @param {() => void} leave gives the focus back */
+  constructor(app, node, leave) {
+    this.app = app;
+    this.node = node;
+    this.leave = leave;
+    this.input = h("input", {
+      class: "text-field",
+      autocomplete: "off",
+      autocapitalize: "off",
+      spellcheck: "false",
+      enterkeyhint: "send",
+      // A run that plays on would change the text under the caret.
+      onfocus: () => app.playback.pause(),
+      oninput: () => this.#commit(),
+      oncompositionstart: () => (this.#isComposing = true),
+      oncompositionend: () => {
+        this.#isComposing = false;
+        this.#commit();
+      },
+    });
+    this.input.addEventListener("keydown", (event) => this.#onKey(event));
+  }
+
+  /** Shows the node's text. The caret keeps its distance from the end, which is right after an undo or a refusal. */
+  update() {
+    const { app, input, node } = this;
+    const label = app.t("typing.label", { name: app.run.frame.nodes[node]?.name ?? "" });
+    if (input.ariaLabel !== label) [input.ariaLabel, input.placeholder] = [label, app.t("typing.placeholder")];
+    const text = textOf(app, node) ?? "";
+    if (this.#isComposing || input.value === text) return;
+    const caret = Math.max(0, text.length - input.value.length + (input.selectionEnd ?? 0));
+    input.value = text;
+    if (activeBeside(input) === input) input.setSelectionRange(caret, caret);
+  }
+
+  #commit() {
+    const { app, node } = this;
+    const { value: text, selectionEnd } = this.input;
+    if (this.#isComposing || text === textOf(app, node)) return;
+    // Only the caret tells which of two equal neighbours is the new one.
+    const caret = [...text.slice(0, selectionEnd ?? undefined)].length;
+    app.run.act({ type: "edit", node, outcomes: [] }, () => app.run.playground.edit(node, text, caret));
+    this.update();
+  }
+
+  /** @param {KeyboardEvent} event */
+  #onKey(event) {
+    event.stopPropagation();
+    if (event.isComposing) return;
+    if (event.key === "Enter") this.#deliver();
+    else if (event.key === "Escape") this.leave();
+    // The browser's own undo would be one more edit.
+    else if (event.key === "z" && (event.ctrlKey || event.metaKey) && !event.shiftKey) this.#undo();
+    else return;
+    event.preventDefault();
+  }
+
+  /** Delivers what the node has sent, as far as the network allows: a word would take a click for each letter. */
+  #deliver() {
+    const { run } = this.app;
+    const { messages } = run.frame;
+    const deliveries = Array.from({ length: messages.length / MESSAGE_STRIDE }, (_, row) => row * MESSAGE_STRIDE)
+      .filter((at) => messages[at + MESSAGE.from] === this.node && !messages[at + MESSAGE.lost])
+      .map((at) => ({ type: "deliver", message: messages[at + MESSAGE.id] }))
+      .sort((a, b) => a.message - b.message);
+    if (deliveries.every((delivery) => run.playground.can(delivery))) {
+      // The refusal says why.
+      if (deliveries.length > 0) run.act(deliveries[0]);
+      return;
+    }
+    run.act({ type: "deliver-all", node: this.node, outcomes: [] }, () => {
+      for (const delivery of deliveries) if (!run.playground.can(delivery)) run.playground.act(delivery);
+    });
+  }
+
+  /** An undo may replay the run. Keys that come meanwhile would act on the one that is being replaced. */
+  #undo() {
+    if (this.input.readOnly) return;
+    this.input.readOnly = true;
+    void this.app.undo.pop().finally(() => {
+      this.input.readOnly = false;
+      this.update();
+    });
+  }
+
+  /** @param {import("./draw-row-parts.js").ResultPlace} place */
+  moveTo({ x, y, w, size }) {
+    const fontSize = Math.max(LEAST_FONT_PX, size);
+    const height = Math.max(LEAST_HEIGHT_PX, 1.2 * fontSize + 2);
+    const box = { left: x - INDENT_PX, top: y - height / 2, width: w + INDENT_PX + 2, height, "font-size": fontSize };
+    for (const [name, px] of Object.entries(box)) this.input.style.setProperty(name, `${px}px`);
+  }
+}
+
+/** Keeps inputs over a stage's texts. The core's part for designs must be there. @param {import("./controls.js").StageControls} controls */
+export function addTextFields(controls) {
+  const { app, stage } = controls;
+  const host = h("div", { class: "text-fields" });
+  // A drag selects text here, and cuts no link.
+  for (const type of ["pointerdown", "click", "contextmenu"])
+    host.addEventListener(type, (event) => event.stopPropagation());
+  stage.overlay.after(host);
+  /** By node. @type {TextField[]} */
+  const fields = [];
+  const focusNode = (/** @type {number} */ node) =>
+    /** @type {HTMLElement | null} */ (stage.overlay.querySelector(`[data-endpoint="${node}"]`))?.focus();
+
+  app.on("draw", () => {
+    const places = stage.watched ? [] : (stage.layout.results ?? []);
+    const shown = places.map((place, node) => textOf(app, node) !== undefined && place);
+    for (let node = fields.length; shown.slice(node).some(Boolean); node++) {
+      fields.push(new TextField(app, node, () => focusNode(node)));
+      host.append(fields[node].input);
+    }
+    fields.forEach((field, node) => {
+      const place = shown[node];
+      field.input.hidden = !place;
+      if (!place) return;
+      field.update();
+      field.moveTo(place);
+    });
+  });
+
+  openers.set(app, (node) => {
+    if (fields[node]?.input.hidden === false) return fields[node].input.focus();
+    const field = new TextField(app, node, closePopover);
+    field.update();
+    const title = field.input.ariaLabel ?? "";
+    openPanel(controls.anchorOfNode(node), { title, className: "pop-form" }, [popTitle(title), field.input]);
+  });
+}
+
+/** The row of a node's menu, if it has a text. @param {RunPage} app @param {number} node */
+export function typingRows(app, node) {
+  const open = openers.get(app);
+  if (!open || textOf(app, node) === undefined) return [];
+  return [{ label: app.t("typing.menu"), icon: "pen", run: () => open(node) }];
+}
