@@ -5,10 +5,16 @@ import { Playground as Core, lastPanic, panicOnPurpose } from "../../pkg/consens
 import { callCore, fetchMore, templateOf } from "./engine.js";
 import { fieldsOf } from "./fields.js";
 
+/**
+ * @typedef {object} PageMethods methods that only the page uses, and that the package does not declare
+ * @property {() => import("../../src/page/picture.js").Picture} picture
+ */
+
 /** Gives the class the types of the methods that its constructor copies. */
-const Methods = /** @type {new () => Omit<Core, "beginRewriting" | "rewrite" | "rewritten" | "free" | symbol>} */ (
-  /** @type {unknown} */ (Object)
-);
+const Methods =
+  /** @type {new () => Omit<Core, "beginRewriting" | "rewrite" | "rewritten" | "free" | symbol> & PageMethods} */ (
+    /** @type {unknown} */ (Object)
+  );
 
 export class Playground extends Methods {
   /** Null on an English page. @type {import("../i18n/messages.js").Translator | null} */

@@ -101,17 +101,17 @@ export function svgContent({ groups }, colours) {
   return `<g stroke-linecap="round" stroke-linejoin="round">\n${parts.join("\n")}\n</g>`;
 }
 
-/**
- * @param {Scene} scene
- * @param {Colours} colours
- * @param {{title: string, description: string, language: string, zoom?: number}} options
- */
-export function svgDocument(scene, colours, { title, description, language, zoom = 1 }) {
-  const { width, height } = scene;
+/** @typedef {{title: string, description: string, language: string, zoom?: number}} Metadata */
+
+/** @type {(scene: Scene, colours: Colours, metadata: Metadata) => string} */
+export const svgDocument = (scene, colours, metadata) => wrapInDocument(svgContent(scene, colours), scene, metadata);
+
+/** @type {(content: string, size: {width: number, height: number}, metadata: Metadata) => string} */
+export function wrapInDocument(content, { width, height }, { title, description, language, zoom = 1 }) {
   return (
     `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${width} ${height}" width="${width * zoom}" height="${height * zoom}"` +
     ` font-family="${escapeText(FONT_FAMILY)}" role="img" aria-labelledby="title description" lang="${language}">\n` +
     `<title id="title">${escapeText(title)}</title>\n<desc id="description">${escapeText(description)}</desc>\n` +
-    `${svgContent(scene, colours)}\n</svg>\n`
+    `${content}\n</svg>\n`
   );
 }

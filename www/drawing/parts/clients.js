@@ -55,12 +55,12 @@ function textsOf({ frame, figure, sheet, isInteractive, t }, client) {
   const { request: own = [], warning = "" } = figure.clients[client] ?? {};
   const request = [...(own.length > 0 ? own : [operation.text]), operation.brief];
   if (open) return { request, answer: [warning || t("client.open")], colour: warning ? "bad" : "soft" };
-  const outcome = operation.outcome ?? t("client.noAnswer");
+  const outcome = last?.outcome ?? t("client.noAnswer");
   const warned = warning ? [`→ ${outcome}, ${warning}`, `${outcome}, ${warning}`] : [];
   return {
     request,
     answer: [...warned, `→ ${outcome}`, outcome],
-    colour: warning || operation.outcome === null ? "bad" : "ink",
+    colour: warning || last?.outcome === null ? "bad" : "ink",
   };
 }
 

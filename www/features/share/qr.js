@@ -3,7 +3,7 @@
 
 import { callCoreAsync } from "../../core/engine.js";
 import { Playground } from "../../core/playground.js";
-import { writeSvg } from "../../drawing/backends/svg.js";
+import { wrapInDocument } from "../../drawing/backends/svg.js";
 
 const MARGIN = 4;
 /** The least pixels for a module, so that a phone can tell them apart. */
@@ -35,11 +35,7 @@ export function qrSvg({ side, modules }, words) {
     }
   }
   const width = side + 2 * MARGIN;
-  return writeSvg(
-    [
-      { tag: "rect", attributes: { width, height: width, fill: "#fff" } },
-      { tag: "path", attributes: { d: path, fill: "#000", "shape-rendering": "crispEdges" } },
-    ],
-    { width, height: width, zoom: MODULE, ...words },
-  );
+  const paper = `<rect width="${width}" height="${width}" fill="#fff"/>`;
+  const code = `<path d="${path}" fill="#000" shape-rendering="crispEdges"/>`;
+  return wrapInDocument(paper + code, { width, height: width }, { zoom: MODULE, ...words });
 }

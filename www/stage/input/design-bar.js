@@ -18,7 +18,7 @@ function plainCommands({ nodes, figure }) {
   /** @type {DesignView["actions"]} */
   const found = [];
   for (const [node, { status }] of nodes.entries())
-    if (status === "up" && !figure?.byzantine.includes(node))
+    if (status === "up" && !figure.tiles[node]?.isByzantine)
       figure?.commands.forEach((form, command) => form === "plain" && found.push([node, command]));
   return found;
 }
@@ -128,7 +128,13 @@ export async function addDesignBar(controls) {
 
   function update() {
     const { playground, frame } = run;
-    const state = [frame, stage.watched, stage.layout?.context.isNarrow, app.language];
+    const state = [
+      frame,
+      stage.watched,
+      stage.layout?.context.isNarrow,
+      stage.layout?.context.figure.arrangement,
+      app.language,
+    ];
     if (!playground || state.every((value, index) => value === shown[index])) return;
     shown = state;
     const isNew = seen.playground !== playground;
@@ -169,7 +175,8 @@ export async function addDesignBar(controls) {
   /** Lanes that run downwards get the height that a loop's labels need, and scroll with the run. @param {Lasso | null} lasso */
   function follow(lasso) {
     const { host, area, layout } = stage;
-    const steps = lasso && layout.plot?.isDown ? Math.min(lasso.end, SCROLL.steps) : 0;
+    const isVertical = layout?.context.isNarrow && layout.context.figure.arrangement === "lanes";
+    const steps = lasso && isVertical ? Math.min(lasso.end, SCROLL.steps) : 0;
     host.classList.toggle("scrolls", steps > 0);
     area.style.minHeight = steps > 0 ? `${steps * SCROLL.step}px` : "";
     if (steps === 0) return;
