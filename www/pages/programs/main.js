@@ -4,6 +4,7 @@ import { takeDrops } from "../../lib/drop.js";
 import { addWords, applyLanguage, attachTranslator, fetchWords } from "../../i18n/i18n.js";
 import english from "../../locale/en.programs.js";
 import { Diagram } from "../../diagram/diagram.js";
+import { hitTest } from "../../drawing/backends/hit-test.js";
 import { Stage } from "../../stage/stage.js";
 import { applyTheme, watchSystemTheme } from "../../lib/theme.js";
 import { button, icon } from "../../ui/components.js";
@@ -20,7 +21,8 @@ import { chooseFile, openFile } from "./recorded-files.js";
 import { OwnRun } from "./run.js";
 import { createStatus } from "./status.js";
 
-const REACH = 14;
+/** The greatest distance of a click from its target, in pixels. */
+const TOLERANCE = 14;
 
 /** @param {string} id */
 const part = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
@@ -113,25 +115,18 @@ function showTexts() {
 }
 
 /**
- * The picture itself takes no pointer: what lies under a click is found here.
+ * A click on the stage shows the details of a node, client or message.
  * @param {HTMLElement} host
  * @param {Stage} stage
  * @param {ReturnType<typeof createDetails>["choose"]} choose
  */
 function takeClicks(host, stage, choose) {
-  host.addEventListener("click", ({ clientX, clientY }) => {
+  host.addEventListener("click", (event) => {
     if (!run.frame) return;
-    const box = stage.area.getBoundingClientRect();
-    const point = { x: clientX - box.left, y: clientY - box.top };
-    const { nodes, clients } = stage.layout;
-    const node = nodes.findIndex(
-      ({ x, y, w, h: height }) => Math.abs(x - point.x) <= w / 2 && Math.abs(y - point.y) <= height / 2,
-    );
-    const client = clients.findIndex(({ x, y, r }) => Math.hypot(x - point.x, y - point.y) <= r + 6);
-    const message = stage.messageAt(point, REACH);
-    if (message) choose({ type: "message", id: message.id });
-    else if (node >= 0) choose({ type: "node", name: run.recording.nodes[node] });
-    else if (client >= 0) choose({ type: "client", name: run.frame.clients[client].name });
+    const target = hitTest(stage.surface.scene, stage.surface.pointOf(event), TOLERANCE)?.target;
+    if (target?.type === "message") choose({ type: "message", id: target.id });
+    else if (target?.type === "node") choose({ type: "node", name: run.recording.nodes[target.node] });
+    else if (target?.type === "client") choose({ type: "client", name: run.frame.clients[target.client].name });
     else choose(null);
   });
 }

@@ -3,6 +3,7 @@
 import { Page } from "../../run/page.js";
 import { prefersReducedMotion } from "../../lib/theme.js";
 import { CLIENT_BASE } from "../../core/types.js";
+import { figureOf } from "./figure.js";
 import { Flights, row } from "./flights.js";
 import { RATE } from "../../run/playback.js";
 import { RecordingPlayback } from "./playback.js";
@@ -259,11 +260,11 @@ export class OwnRun extends Page {
     const { nodes } = recording;
     const cards = nodes.map((name) => this.#card(name));
     const period = cards.some((card) => card.view.period > 0) ? this.t("programs.term") : "";
-    const isRenamed = period !== this.sheet.period;
     this.sheet = { ...this.sheet, title: recording.header.workload ?? "", period };
     this.frame = /** @type {any} */ ({
       cursor: { branch: 0, index: this.index, length: recording.events.length, nowMs: state.nowMs, branches: 1 },
       nodes: cards,
+      figure: figureOf(cards),
       clients: [...recording.now.clients.keys()].map((name) => {
         const { open, last } = state.clients.get(name) ?? { open: null, last: null };
         return {
@@ -292,8 +293,6 @@ export class OwnRun extends Page {
       rules: [],
       next: null,
     });
-    // The stage keeps what its words are until something opens.
-    if (isRenamed) this.emit("open", {});
     this.emit("refresh", { source: this, kind: "jump", former: null });
     this.changed();
   }
@@ -328,7 +327,6 @@ export class OwnRun extends Page {
     const { role = "", term, ...rest } = view ?? {};
     const facts = Object.entries(rest).map(([fact, value]) => `${fact} ${brief(value)}`);
     const activity = view ? [String(role), ...facts].filter(Boolean).join(", ") : (lines.at(-1) ?? said);
-    const shape = { leader: "double", candidate: "dashed" }[String(role)] ?? "plain";
     const period = Number.isInteger(term) ? term : 0;
     return {
       name,
@@ -337,8 +335,8 @@ export class OwnRun extends Page {
       clockMs: 0,
       clockRate: 1000,
       timers: [],
-      view: { role: String(role), shape, period, badges: [], durable: [], volatile: [], logs: [], data: [] },
-      card: { activity, tally: null, cells: [], skipped: 0 },
+      view: { role: String(role), period },
+      activity,
     };
   }
 }
