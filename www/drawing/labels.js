@@ -10,6 +10,7 @@ import { LABEL } from "./sizes.js";
  * @property {number} [gap] minimum distance from occupied areas
  * @property {boolean} [displaces] may take the area of a yielding label, which is then hidden
  * @property {Point[][]} [avoid] paths that are crossed only if no good position is clear of them
+ * @property {boolean} [isStrict] `first` never crosses the paths in `avoid`
  */
 
 /** Cost per pixel of offset from the anchor's centre. A label reads best at the same height as its anchor. */
@@ -60,7 +61,7 @@ export class LabelPlacer {
       if (!constraints.avoid?.some((path) => crossesRect(path, rect))) return rect;
       fallback ??= rect;
     }
-    return fallback;
+    return constraints.isStrict ? undefined : fallback;
   }
 
   /**

@@ -185,7 +185,8 @@ export class Stage {
     if (LAZY_LAYOUTS[arrangement] && fetchCode(`${arrangement} layout`, load) === "loading") return null;
     const preferred = loadedLayouts[arrangement];
     const isNarrow = size.width < STAGE.narrowBelow;
-    const data = playground && preferred?.query?.({ playground, frame, view, language, isNarrow, fetchCode });
+    const focus = this.focus.hover?.node ?? (selection?.type === "node" ? selection.node : undefined);
+    const data = playground && preferred?.query?.({ playground, frame, view, language, isNarrow, focus, fetchCode });
     const mode = { isManual, isPlaying: page.playback.playing && !isManual, isInteractive: !this.watched };
     const texts = { language, t: page.t.bind(page), labelOf: this.labelOf };
     const input = { frame, figure, sheet, selection, next, data, ...mode, ...texts, ...this.focus };

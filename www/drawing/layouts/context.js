@@ -18,7 +18,7 @@ import { canSeatClients, clientColumn, clientRows } from "./clients.js";
  * @typedef {object} Input one step, and the reader's focus
  * @property {Frame} frame
  * @property {Picture} figure in the chosen view
- * @property {Pick<Sheet, "title" | "period" | "letter" | "operations" | "timers">} sheet
+ * @property {Pick<Sheet, "title" | "period" | "letter" | "operations" | "timers" | "names">} sheet
  * @property {import("../../locale/keys.js").Translate} t
  * @property {string} language
  * @property {(id: number) => {short: string, period: number} | null | undefined} labelOf the default label of a message
@@ -59,6 +59,7 @@ import { canSeatClients, clientColumn, clientRows } from "./clients.js";
  * @property {import("../figure.js").View} [view]
  * @property {string} language
  * @property {boolean} isNarrow
+ * @property {number} [focus] the node that is hovered or selected
  * @property {(name: string, load: () => Promise<unknown>) => unknown} [fetchCode] loads code once, and then lays out again
  *
  * @typedef {object} Layout

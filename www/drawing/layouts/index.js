@@ -9,7 +9,7 @@ export const LAZY_LAYOUTS = {
 
   // line, panel
 
-  // lanes
+  lanes: () => import("./space-time/space-time.js"),
 
   // versions
 };

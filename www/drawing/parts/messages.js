@@ -28,7 +28,8 @@ import { addLossMark } from "./symbols.js";
  * @import { Route } from "../layouts/routes.js"
  * @import { SceneBuilder } from "../scene.js"
  *
- * @typedef {ReturnType<typeof describeMessage>} Appearance
+ * @typedef {ReturnType<typeof describeMessage> & {glides?: boolean, stroke?: import("../scene.js").Colour}} Appearance
+ *   a message glides if its route moves from step to step
  * @typedef {Appearance & {route: Route, stop: number, ranges: Map<number, [number, number]>}} RoutedMessage `stop` is
  *   the fraction of the route at which the message ends; `ranges` has the travel range for each width of label
  *
@@ -123,18 +124,18 @@ const rankOf = ({ flight, message }) =>
   [message.isNext, message.isWanted, !flight.lost && !flight.exit, true].indexOf(true);
 
 /** @param {Flight} flight @returns {import("../scene.js").GroupOptions} */
-const groupOf = ({ id, exit }) => ({
+const groupOf = ({ id, exit }, glides = false) => ({
   key: `message ${id}`,
   role: "message",
   layer: LAYER.messages,
-  motion: "none",
+  motion: glides ? undefined : "none",
   target: exit ? undefined : { type: "message", id },
 });
 
 /** @type {(flight: Flight, message: Appearance) => import("../scene.js").Style & {colour: import("../scene.js").Colour}} */
-function bodyStyle({ lost, dead, opacity }, { fill, isMuted }) {
+function bodyStyle({ lost, dead, opacity }, { fill, stroke, isMuted }) {
   const colour = dead || isMuted ? "soft" : "ink";
-  return { fill: dead ? "bg" : fill, stroke: lost ? "bad" : colour, lineWidth: 1.5, colour, opacity };
+  return { fill: dead ? "bg" : fill, stroke: lost ? "bad" : (stroke ?? colour), lineWidth: 1.5, colour, opacity };
 }
 
 /**
@@ -151,7 +152,7 @@ export function addPill(context, scene, flight, message, { point, positions }) {
   const [from, to] = [flight.from, flight.to].map((end) => (frame.nodes[end] ?? frame.clients[end - CLIENT_BASE]).name);
   /** @type {import("../label-box.js").LabelRequest} */
   const request = {
-    ...groupOf(flight),
+    ...groupOf(flight, message.glides),
     texts,
     style: { ...pillStyle(context), ...bodyStyle(flight, message), weight: isMuted ? 400 : 600, step },
     positions,
@@ -229,7 +230,7 @@ function addRoutedDot(context, scene, flight, message, avoidsLabels) {
 export function addDot(scene, flight, message, rect) {
   // Faint messages fade in, because they would otherwise pile up at their sender.
   const opacity = (flight.opacity ?? 1) * (message.isFaint ? Math.min(0.5, 2 * flight.progress) : 1);
-  scene.group(groupOf(flight), () => {
+  scene.group(groupOf(flight, message.glides), () => {
     if (hasCross(flight)) addLossMark(scene, centreOf(rect), MESSAGE_SIZE.cross, flight.opacity);
     else scene.rect(rect, { ...bodyStyle(flight, message), radius: Infinity, opacity });
     addRing(scene, rect, message);

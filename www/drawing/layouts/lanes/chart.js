@@ -20,6 +20,7 @@ import { Plot } from "./plot.js";
  * @property {"head" | "cross" | "none"} [ending] a cross marks the loss of a message
  * @property {number} [crossSize]
  * @property {Colour} [crossColour]
+ * @property {boolean} [isCircled] the cross is in a circle
  * @property {number} [crossOpacity]
  * @property {number} [progress] of a message in flight; the rest of the path is dotted
  * @property {Colour} [halo] a wide line behind the arrow
@@ -96,7 +97,10 @@ export class LaneChart extends Plot {
     if (ending === "cross") {
       const [tip, group] = [points[points.length - 1], { ...item, key: `${item.key} cross`, role: undefined }];
       const style = { stroke: crossColour, lineWidth: Math.max(2, crossSize / 8), opacity: item.crossOpacity };
-      this.group(group, "loss", LAYER.marks, () => scene.icon("cross", tip, crossSize, style));
+      this.group(group, "loss", LAYER.marks, () => {
+        if (item.isCircled) scene.circle(tip, crossSize / 2, { fill: "bg", stroke: crossColour, lineWidth: 1.5 });
+        scene.icon("cross", tip, crossSize, style);
+      });
       scene.placer.reserve(rectAround(tip, crossSize / 2), { yields: true });
     }
     if (item.label) this.#queue(item, (size) => this.onPath(points, size), this.pill());
@@ -158,8 +162,13 @@ export class LaneChart extends Plot {
   onPath(points, size, fractions = LANES.pathFractions) {
     const all = fractions.map((fraction) => pointAlong(points, fraction));
     const clear = all.filter((point) => this.lanes.every((v) => Math.abs(this.v(point) - v) > this.fontSize));
-    const offset = this.along(size) / 2 - LANES.labelGap;
-    const touching = [offset, -offset].flatMap((du) => clear.map((it) => this.point(this.u(it) + du, this.v(it))));
+    const [dx, dy] = [size.w / 2 - LANES.labelGap, size.h / 2 - LANES.labelGap];
+    const touching = [1, -1].flatMap((side) =>
+      clear.flatMap(({ x, y }) => [
+        { x, y: y + side * dy },
+        { x: x + side * dx, y },
+      ]),
+    );
     return [...clear, ...touching, ...all.filter((point) => !clear.includes(point))];
   }
 

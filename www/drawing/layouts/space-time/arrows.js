@@ -1,0 +1,177 @@
+// The messages that have arrived or were lost: arrows in the style of their roles, and labels where there is space.
+
+import { centreOf, distanceToPath, lengthOf, pointAlong, range, rectAround, slicePath } from "../../geometry.js";
+import { periodColour } from "../../scene.js";
+import { DASH, LANE_ARROW as ARROW, STAMP } from "../../sizes.js";
+import { addCoin } from "./sum.js";
+
+/**
+ * @import { Message, Role } from "../../../../src/page/space-time.js"
+ * @import { Point } from "../../geometry.js"
+ * @import { LabelStyle } from "../../label-box.js"
+ * @import { Colour, Style } from "../../scene.js"
+ * @import { Route } from "./routes.js"
+ * @import { Context } from "./space-time.js"
+ */
+
+/**
+ * The look of each role. `extraWidth` is added to the usual line width; a faint arrow has an `opacity`; the labels of
+ * key messages are placed first.
+ * @type {Record<Role, {stroke?: Colour, extraWidth?: number, opacity?: number, dash?: number[], isKey?: boolean}>}
+ */
+export const ROLES = {
+  usual: {},
+  main: { isKey: true },
+  minor: { opacity: 0.2 },
+  late: { opacity: 0.2 },
+  futile: { opacity: 0.2, stroke: "ink" },
+  background: { opacity: 0.45 },
+  marker: { dash: DASH.dashed, extraWidth: 0 },
+  refused: { stroke: "bad", extraWidth: 1, isKey: true },
+  inChannel: { stroke: "client", extraWidth: 2, isKey: true },
+  orphan: { stroke: "bad", extraWidth: 2, isKey: true },
+  reordered: { isKey: true },
+  enabling: { extraWidth: 1 },
+  uncounted: { isKey: true },
+};
+
+/** @param {Context} context */
+export const arrowWidth = ({ small }) => (small < ARROW.thickFromFontSize ? 1.5 : 2);
+
+/** The fraction of its path that a lost message travels: past all other lanes. @param {Context} context @param {Route} route */
+export function lostFraction({ lane, spacing }, { message }) {
+  const shortfall = message.meetsFault ? ARROW.dotClearance : ARROW.lostShortfall * spacing;
+  return 1 - Math.min(ARROW.lostShortfall, shortfall / Math.abs(lane(message.to) - lane(message.from)));
+}
+
+/** The part of a route that its arrow covers. @param {Context} context @param {Route} route */
+function arrowPath(context, route) {
+  const { message, points } = route;
+  if (message.isLost) return slicePath(points, 0, lostFraction(context, route));
+  if (message.role !== "uncounted") return points;
+  return slicePath(points, 0, 1 - Math.min(ARROW.lostShortfall / 2, ARROW.uncountedShortfall / lengthOf(points)));
+}
+
+/** The paths that labels should keep off; none in a crowd, where that is hopeless. @param {Route[]} routes */
+export function pathsToAvoid(routes) {
+  const visible = routes.filter(({ message }) => !ROLES[message.role].opacity);
+  return visible.length > ARROW.maxAvoided ? [] : visible.map(({ points }) => points);
+}
+
+/** @param {Context} context @param {Route} route @param {boolean} isCrowded @returns {Style} */
+function lineStyle(context, { message, colour }, isCrowded) {
+  const { role, isLost, isForged, isImplied, ended } = message;
+  const { stroke = isLost || isForged ? "bad" : colour, extraWidth, opacity, dash } = ROLES[role];
+  const isLatest = ended === context.diagram.now;
+  if (opacity) return { stroke, lineWidth: 1, opacity: isLatest || (isLost && stroke === "bad") ? 1 : opacity };
+  const extra = extraWidth ?? Number(isForged ? !context.isNarrow : isLatest && (isCrowded || !isImplied));
+  if (isCrowded && extra === 0 && !isForged) return { stroke, dash, lineWidth: 1, opacity: 0.5 };
+  return { stroke, dash, lineWidth: arrowWidth(context) + extra };
+}
+
+/**
+ * @param {Context} context
+ * @param {Route[]} routes
+ * @param {{isCrowded: boolean, avoid: Point[][], cut?: Point[]}} surroundings
+ */
+export function addArrows(context, routes, { isCrowded, avoid, cut = [] }) {
+  const { chart, diagram } = context;
+  const ended = routes.filter(({ message }) => message.ended <= diagram.now);
+  // Of many forged messages only the latest stands out: boxes and tallies show the effect of the others.
+  const hasManyLies = diagram.phases && ended.filter(({ message }) => message.isForged).length > ARROW.maxForged;
+  const isMuted = (/** @type {Message} */ it) => hasManyLies && it.isForged && it.ended < diagram.now;
+  const crossSize = chart.isVertical ? ARROW.cross.vertical : ARROW.cross.usual;
+  for (const route of ended) {
+    const { id, role, isLost, isForged, colour, column } = route.message;
+    const style = lineStyle(context, route, isCrowded);
+    chart.arrow({
+      key: `arrow ${id}`,
+      motion: "grow",
+      points: arrowPath(context, route),
+      style: isMuted(route.message) && column > 0 ? { ...style, lineWidth: 1, opacity: 0.6 } : style,
+      halo: role === "main" && colour && style.stroke !== "bad" && !isCrowded ? periodColour(colour) : undefined,
+      isZigzag: isForged,
+      ending: isLost || role === "uncounted" ? "cross" : "head",
+      crossSize: isCrowded || role === "futile" ? ARROW.cross.small : crossSize,
+      crossColour: role === "futile" ? "soft" : "bad",
+      isCircled: role === "uncounted" && !isLost,
+    });
+  }
+  const candidates = ended.filter(({ message }, index) => {
+    if (message.isForged) return !isMuted(message);
+    if (message.isImplied || (isCrowded && index < ended.length - ARROW.labelsInCrowd)) return false;
+    return !ROLES[message.role].opacity || (message.role === "minor" && message.ended === diagram.now);
+  });
+  addLabels(context, candidates, avoid, cut);
+}
+
+/**
+ * Labels arrows in two passes: first where a label hides no other arrow, and then the remaining labels that matter.
+ * @param {Context} context
+ * @param {Route[]} routes
+ * @param {Point[][]} avoid
+ * @param {Point[]} cut
+ */
+function addLabels(context, routes, avoid, cut) {
+  const { chart, diagram } = context;
+  const isKey = (/** @type {Message} */ { role, isForged }) => Boolean(ROLES[role].isKey || isForged || diagram.cycle);
+  // The label of the longest arrow hides the least.
+  const rank = (/** @type {Route} */ { message, points }) => (isKey(message) ? lengthOf(points) : 0);
+  const ranked = (chart.isVertical ? routes.toReversed() : routes).toSorted((a, b) => rank(b) - rank(a));
+  const [named, wordings] = [new Set(), new Set()];
+  for (const mayHide of [false, true]) {
+    for (const route of ranked) {
+      const { message } = route;
+      // Among many arrows, one label names a whole broadcast.
+      const isShared = diagram.messages.length > ARROW.maxUnshared && !diagram.cycle;
+      const name = isShared ? `${message.sent} ${message.from} ${message.wording}` : message.id;
+      const isRepeat = wordings.has(message.wording) && !diagram.cycle && (chart.isVertical || !isKey(message));
+      if (
+        named.has(name) ||
+        (isRepeat && (mayHide || message.role === "minor" || (chart.isVertical && !isKey(message))))
+      )
+        continue;
+      const others = avoid.filter((path) => path !== route.points);
+      if (!addLabel(context, route, { avoid: others, isStrict: !mayHide }, cut)) continue;
+      named.add(name);
+      wordings.add(message.wording);
+    }
+  }
+}
+
+/** @param {Message} message @returns {Partial<LabelStyle>} */
+function labelStyle({ role, isForged, isLost, colour }) {
+  if (isForged || role === "orphan") return { fill: "bad", stroke: "bad", colour: "bg" };
+  if (role === "inChannel") return { fill: "mark", stroke: "client", lineWidth: 2.5 };
+  const ink = isLost ? "bad" : "ink";
+  return { fill: colour ? periodColour(colour) : "bg", stroke: ink, colour: ink };
+}
+
+/** @param {Context} context @param {Route} route @param {import("../../labels.js").Constraints} constraints @param {Point[]} cut */
+function addLabel(context, route, constraints, cut) {
+  const { chart, scene, small, t, diagram } = context;
+  const { id, role, texts, isLost } = route.message;
+  const points = arrowPath(context, route);
+  const hasCoin = role === "inChannel" && context.hasCoins;
+  /** @type {Parameters<typeof chart.label>[0]} */
+  const label = {
+    ...constraints,
+    key: `arrow ${id} label`,
+    texts: diagram.cycle && !constraints.isStrict ? texts : texts.slice(0, 1),
+    priority: "optional",
+    motion: "fade",
+    style: chart.pill({ ...labelStyle(route.message), indent: hasCoin ? STAMP.coinEm * small : 0 }),
+    positions: (size) => [
+      ...chart.onPath(points, size),
+      ...(isLost ? chart.inLine(rectAround(points[points.length - 1], small), size) : []),
+    ],
+  };
+  if (role === "orphan")
+    Object.assign(label, { texts: [`${texts[0]} · ${t("lanes.orphan")}`, texts[0]], isStrict: false });
+  if (role === "inChannel") {
+    const samples = range(ARROW.cutSamples).map((index) => pointAlong(points, index / ARROW.cutSamples));
+    label.positions = samples.sort((a, b) => distanceToPath(a, cut) - distanceToPath(b, cut));
+    label.avoid = constraints.avoid?.filter((path) => path !== cut);
+  }
+  return chart.label(label, (rect) => hasCoin && addCoin(scene, { x: rect.x + small, y: centreOf(rect).y }, small));
+}

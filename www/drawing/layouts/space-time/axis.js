@@ -1,0 +1,154 @@
+// The position of each step along the lanes. The axis is to scale if everything has enough space on it. Otherwise steps
+// keep their order, each gets the space that its state needs, and the distances grow with time.
+
+import { clamp, sum } from "../../geometry.js";
+import { STAMP, STEP_AXIS as AXIS } from "../../sizes.js";
+import { firstFit } from "../../variants.js";
+import { barLength } from "./bars.js";
+import { stampSize } from "./stamps.js";
+
+/**
+ * @import { Stamp } from "../../../../src/page/space-time.js"
+ * @import { Context } from "./space-time.js"
+ *
+ * @typedef {object} Axis
+ * @property {number[]} us the position of each step
+ * @property {Map<Stamp, number>} offsets of the boxes from their steps
+ * @property {number[]} rowHalves half the length of each step's row of boxes; 0 for fewer than two boxes
+ * @property {number} tail the space after the last step
+ * @property {{fromMs: number, toMs: number, u: (ms: number) => number}} [scale] only if the axis is to scale
+ *
+ * @typedef {{from: number, min: number, preferred: number}} Gap the distance that a step needs from an earlier step
+ */
+
+/** Arranges the stamps of each event in a row. @param {Context} context @param {Stamp[]} stamps */
+function arrangeRows(context, stamps) {
+  const { chart, scene, diagram, small } = context;
+  const [halves, rowHalves] = [diagram.steps.map(() => 0), diagram.steps.map(() => 0)];
+  /** @type {Record<string, Stamp[]>} */
+  const rows = {};
+  for (const stamp of stamps.filter(({ content }) => content.kind !== "remark")) {
+    // A cut passes through the recorded state, which therefore stays at the event itself.
+    (rows[`${stamp.step} ${stamp.node} ${stamp.content.kind === "recorded"}`] ??= []).push(stamp);
+  }
+  const offsets = new Map();
+  for (const row of Object.values(rows)) {
+    const lengths = row.map((stamp) => {
+      const box = chart.along(stampSize(context, stamp));
+      const note = chart.isVertical ? 0 : scene.measurer.width(stamp.note, { size: small, weight: 600 }) + STAMP.gap;
+      return row.length === 1 ? box : Math.max(box, note) + STAMP.gap;
+    });
+    const [{ step }, half] = [row[0], sum(lengths) / 2];
+    row.forEach((stamp, index) => offsets.set(stamp, sum(lengths.slice(0, index)) + lengths[index] / 2 - half));
+    halves[step] = Math.max(halves[step], half);
+    if (row.length > 1) rowHalves[step] = half;
+  }
+  return { offsets, halves, rowHalves };
+}
+
+/** The gaps that each step needs for messages, bars and boxes. @param {Context} context @param {ReturnType<typeof arrangeRows>} rows */
+function gapsOf(context, { halves, rowHalves }) {
+  const { chart, em } = context;
+  const { steps, messages, bars, stamps, cycle, first } = context.diagram;
+  const gaps = steps.map(() => /** @type {Gap[]} */ ([]));
+  /** @type {(from: number, to: number, min: number, preferred: number) => unknown} */
+  const add = (from, to, min, preferred) => from >= 0 && from < to && gaps[to]?.push({ from, min, preferred });
+  // A steep cut leaves the space to the messages that cross or follow it.
+  const cuts = stamps.filter(({ content }) => content.kind === "recorded" && !chart.isVertical).map(({ step }) => step);
+  const clearances = halves.map((half) => half + AXIS.sameLaneEm * em);
+  for (const { sent, ended, role, isLost } of messages) {
+    const isMain = role === "main" && !chart.isVertical;
+    const usual = role === "minor" || role === "futile" || cuts.includes(ended) ? AXIS.minorFlightEm : AXIS.flightEm;
+    if (isMain) clearances[sent] = Math.max(clearances[sent], (AXIS.mainFlightEm * em) / 2);
+    if (ended >= steps.length) continue;
+    if (isMain) clearances[ended] = halves[ended] + AXIS.flightEm * em;
+    const preferred = Math.max((isMain ? AXIS.mainFlightEm : usual) * em, rowHalves[sent] + rowHalves[ended]);
+    add(sent, ended, isLost ? 0 : AXIS.minFlightEm * em, preferred);
+  }
+  for (const bar of bars) {
+    const length = barLength(context, bar);
+    add(bar.step, bar.until, length - em / 2, length + rowHalves[bar.until]);
+  }
+  const [lastEvents, lastBoxes] = [new Map(), new Map()];
+  const border = cycle ? cycle[0] - first : Infinity;
+  const stepGap = (cuts.length > 0 || (cycle && chart.isVertical) ? AXIS.wideStepEm : AXIS.stepEm) * em;
+  steps.forEach(({ lane }, step) => {
+    const [event, box] = [lastEvents.get(lane) ?? 0, lastBoxes.get(lane) ?? 0];
+    const isAtBorder = step === border || step === border + 1;
+    add(step - 1, step, 0, isAtBorder ? halves[step - 1] + halves[step] + em : stepGap);
+    add(event, step, 0, clearances[event] + halves[step]);
+    if (lane !== null) lastEvents.set(lane, step);
+    if (halves[step] === 0) return;
+    if (halves[box] > 0) add(box, step, halves[box] + halves[step] + STAMP.gap, 0);
+    lastBoxes.set(lane, step);
+  });
+  return gaps;
+}
+
+/** The times between which something happens, without a long wait at either end. @param {Context} context */
+function busyTimes({ diagram: { steps, messages } }) {
+  const losses = new Set(messages.filter(({ isLost }) => isLost).map(({ ended }) => ended));
+  const last = steps.findLast(
+    ({ lane, isPartitioned }, step) =>
+      lane !== null || losses.has(step) || isPartitioned !== steps[step - 1]?.isPartitioned,
+  );
+  const [openedMs, firstMs, lastMs] = [steps[0].ms, steps[1]?.ms ?? 0, last?.ms ?? 0];
+  const waits = firstMs - openedMs > AXIS.maxPause * (lastMs - openedMs) && firstMs < lastMs && messages[0]?.sent !== 0;
+  return [waits ? firstMs - AXIS.shownWait * (lastMs - firstMs) : openedMs, lastMs];
+}
+
+/** The space after the last step: for boxes, unfinished messages and the title of the causal future. @param {Context} context @param {number[]} halves */
+function tailOf({ chart, em, diagram: { steps, messages, stamps, cycle } }, halves) {
+  const isOpen = cycle || messages.some(({ ended }) => ended >= steps.length);
+  const isWide = !chart.isVertical && chart.end - chart.start > AXIS.futureFromEm * em;
+  const hasFuture = isWide && stamps.some(({ content }) => content.kind === "vector");
+  const boxes = Math.max(...halves.slice(-AXIS.edgeSteps)) + em / 2;
+  return Math.max(boxes, (hasFuture ? AXIS.futureEm : 1) * em, isOpen ? AXIS.openFlightEm * em : 0);
+}
+
+/**
+ * @param {Context} context
+ * @param {Stamp[]} stamps the stamps that get a box
+ * @param {number[]} [times] further times that an axis to scale must include
+ * @returns {Axis}
+ */
+export function stepAxis(context, stamps, times = []) {
+  const { chart, em } = context;
+  const { steps, cycle } = context.diagram;
+  const rows = arrangeRows(context, stamps);
+  const gaps = gapsOf(context, rows);
+  const [firstMs, lastMs] = busyTimes(context);
+  const [lead, tail] = [
+    Math.max(em / 2, ...rows.halves.slice(0, AXIS.edgeSteps)) + em / 2,
+    tailOf(context, rows.halves),
+  ];
+  const length = chart.end - chart.start;
+
+  if (lastMs > firstMs && !cycle) {
+    const fromMs = Math.min(firstMs, ...times);
+    const spanMs = Math.max(AXIS.minSpanMs, Math.max(lastMs, ...times) - fromMs);
+    const perMs = (length - lead - Math.max(tail, chart.isVertical ? 0 : AXIS.flightEm * em)) / spanMs;
+    const u = (/** @type {number} */ ms) => Math.min(chart.end, chart.start + lead + Math.max(0, ms - fromMs) * perMs);
+    const us = steps.map(({ ms }) => u(ms));
+    const scale = { fromMs: Math.max(fromMs, steps[0].ms), toMs: fromMs + (length - lead) / perMs, u };
+    const fits = gaps.every((own, step) => own.every(({ from, min }) => us[step] - us[from] >= min));
+    if (fits) return { ...rows, us, tail, scale };
+  }
+
+  const shares = steps.map(({ ms }) => clamp(ms, firstMs, lastMs) / Math.max(AXIS.minSpanMs, lastMs - firstMs));
+  const spread = (/** @type {number} */ weight) => {
+    const us = [0];
+    for (let step = 1; step < steps.length; step++) {
+      us[step] = us[step - 1] + length * Math.min(AXIS.maxPause, weight * (shares[step] - shares[step - 1]));
+      for (const { from, preferred } of gaps[step]) us[step] = Math.max(us[step], us[from] + preferred);
+    }
+    return us;
+  };
+  const weight = firstFit(AXIS.timeWeights, (it) => spread(it)[steps.length - 1] <= length && it);
+  const us = spread(weight ?? AXIS.minTimeWeight);
+  const needed = Math.max(1, us[steps.length - 1]);
+  // Unless the steps are squeezed, their gaps already keep the first boxes off the heads.
+  const offset = lead + needed + tail <= length ? rows.halves[0] + STAMP.gap : lead;
+  const stretch = clamp((length - tail - offset) / needed, 0, AXIS.maxStretch);
+  return { ...rows, us: us.map((u) => chart.start + offset + u * stretch), tail };
+}

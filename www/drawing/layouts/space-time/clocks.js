@@ -1,0 +1,124 @@
+// Physical clocks: readings on a ruler beside their lane, and intervals as brackets along the time axis.
+
+import { LAYER, periodColour } from "../../scene.js";
+import { CLOCK, DASH, LANES } from "../../sizes.js";
+import { stepAxis } from "./axis.js";
+import { barThickness } from "./bars.js";
+import { ruleExtent } from "./guides.js";
+import { stampKey } from "./stamps.js";
+
+/**
+ * @import { Stamp } from "../../../../src/page/space-time.js"
+ * @import { Axis } from "./axis.js"
+ * @import { Context } from "./space-time.js"
+ */
+
+/** @param {Stamp} stamp */
+const isReading = ({ content }) => content.kind === "reading";
+
+/** @param {Stamp} stamp */
+const endsOf = ({ content }) => (content.kind === "interval" ? [content.from, content.to] : []);
+
+/** Without a ruler, a reading becomes the note of its event's box, if the event has another box. @param {Stamp[]} stamps */
+function readingsAsNotes(stamps) {
+  if (!stamps.some(isReading)) return stamps;
+  return stamps.flatMap((stamp) => {
+    const other = stamps.find(
+      (it) => it.step === stamp.step && it.node === stamp.node && isReading(it) !== isReading(stamp),
+    );
+    if (other && isReading(stamp)) return [];
+    if (!other?.note) return stamp;
+    const note = stamp.tone === "failure" && stamp.note ? `${other.note} · ${stamp.note}` : other.note;
+    return { ...stamp, note, repeatsNote: false };
+  });
+}
+
+/** Chooses the axis, and sorts the stamps into readings on rulers, brackets and boxes. @param {Context} context */
+export function arrangeClocks(context) {
+  const { chart, spacing, em, diagram } = context;
+  const limits = chart.isVertical ? CLOCK.vertical : CLOCK.horizontal;
+  const readings = spacing >= limits.rulersFromEm * em ? diagram.stamps.filter(isReading) : [];
+  const stamps = readings.length > 0 ? diagram.stamps.filter((it) => !isReading(it)) : readingsAsNotes(diagram.stamps);
+  const intervals = stamps.filter(({ content }) => content.kind === "interval");
+  if (intervals.length > 0 && spacing >= limits.bracketsFromEm * em) {
+    const rest = stamps.filter((stamp) => !intervals.includes(stamp));
+    const axis = stepAxis(context, rest, intervals.flatMap(endsOf));
+    if (axis.scale) return { axis, stamps: rest, readings, intervals };
+  }
+  return { axis: stepAxis(context, stamps), stamps, readings, intervals: [] };
+}
+
+/** @param {Context} context @param {Axis} axis @param {Stamp[]} readings including future ones */
+export function addRulers(context, { us }, readings) {
+  const { chart, em, small, spacing, diagram } = context;
+  const thickness = (chart.isVertical ? CLOCK.vertical : CLOCK.horizontal).rulerEm * small;
+  const offset = chart.isVertical ? (spacing - thickness) / 2 : CLOCK.rulerOffsetEm * em;
+  for (const [node, name] of new Map(readings.map((it) => [it.node, it.name]))) {
+    // Messages run between the lanes, so the first ruler is on the outer side.
+    const lane = context.lane(node);
+    const v = lane + (lane === Math.min(...context.nodes) ? -offset : offset);
+    const from = (chart.isVertical ? chart.start : 0) + 2 * LANES.labelGap;
+    const ruler = { key: `ruler ${node}`, role: "ruler", layer: LAYER.background, from, to: chart.end, v, thickness };
+    chart.span({ ...ruler, style: { fill: "soft", opacity: 0.14 } });
+    for (const stamp of readings.filter((it) => it.node === node && it.step <= diagram.now)) {
+      const [key, u] = [stampKey(context, stamp), us[stamp.step]];
+      const text = chart.isVertical && "ms" in stamp.content ? String(stamp.content.ms) : stamp.text;
+      const style = chart.pill({ fill: periodColour(stamp.colour), stroke: "soft" });
+      if (!chart.label({ key, texts: [text], style, motion: "fade", positions: (size) => [chart.inside(u, v, size)] }))
+        continue;
+      chart.rule({ key: `${key} leader`, u, extent: [v, lane], style: { stroke: "soft", dash: DASH.dotted } });
+    }
+    chart.label({
+      key: `ruler ${node} name`,
+      texts: [name],
+      priority: "optional",
+      style: { weight: 600, paddingX: LANES.labelGap, fill: chart.isVertical ? "bg" : undefined },
+      positions: (size) =>
+        [from + chart.along(size) / 2, chart.end - chart.along(size) / 2].map((u) => chart.inside(u, v, size)),
+    });
+  }
+}
+
+/** An interval's bracket, and a wedge from the event at which it was read. @param {Context} context @param {Axis} axis @param {Stamp} stamp */
+export function addInterval(context, { us, scale }, stamp) {
+  const { chart, scene, small } = context;
+  const { point, isVertical } = chart;
+  const [key, lane, ends] = [stampKey(context, stamp), context.lane(stamp.node), endsOf(stamp)];
+  const [from, to] = ends.map((ms) => scale?.u(ms) ?? 0);
+  const depth = (isVertical ? CLOCK.vertical : CLOCK.horizontal).bracketEm * small;
+  const v = lane + barThickness(context) / 2 + 2 * depth;
+  const colour = stamp.tone === "success" ? "ok" : "ink";
+  const fill = stamp.colour ? periodColour(stamp.colour) : "t3";
+  scene.group({ key, role: "interval", layer: LAYER.background, motion: "fade" }, () => {
+    scene.path([point(us[stamp.step], lane), point(from, v), point(to, v)], { fill, opacity: 0.5 });
+    scene.path([point(from, v - depth), point(from, v), point(to, v), point(to, v - depth)], {
+      stroke: colour,
+      lineWidth: 2,
+    });
+  });
+  const isPicked = stamp.tone === "highlighted";
+  if (isPicked) {
+    const label = { texts: [stamp.note], style: chart.pill({ fill, stroke: "client" }) };
+    const style = /** @type {const} */ ({ stroke: "client", lineWidth: 2, dash: DASH.dashed });
+    chart.rule({ key: `${key} end`, u: to, extent: ruleExtent(context), style, label });
+    chart.placeLabels();
+  }
+  const notes = isPicked || !stamp.note ? [] : [stamp.note];
+  const bounds = isVertical ? ends.join("–") : `[${ends.join(", ")}]`;
+  const named = [stamp.name, bounds].join(isVertical ? " " : " = ");
+  const bracket = chart.area(from, to, [v - depth, v]);
+  const wrap = isVertical ? [Math.min(CLOCK.wrapEm * small, chart.maxV - v - LANES.labelGap)] : undefined;
+  const texts = [named, bounds].map((text) => [text, ...notes].join(isVertical ? " " : " · "));
+  chart.label({
+    key: `${key} label`,
+    texts: [
+      ...texts.filter((text) => isVertical || scene.measurer.width(text, { size: small, weight: 700 }) < to - from),
+      bounds,
+    ],
+    priority: "optional",
+    motion: "fade",
+    style: { colour, weight: isVertical && notes.length === 0 ? 400 : 700, fill: "bg", align: "left", wrap },
+    positions: (size) => chart.beside(bracket, size, 1).filter((it) => chart.v(it) > v),
+  });
+  scene.placer.reserve(bracket, { yields: true });
+}

@@ -1,0 +1,118 @@
+// The messages in flight. Each travels along its own arrow, as a pill with its label or as a dot.
+
+import { centreOf, pointAlong, rectAround, slicePath } from "../../geometry.js";
+import { mix } from "../../interpolation.js";
+import { addDot, addPill, describeMessage } from "../../parts/messages.js";
+import { fractionNear, positionsOnRoute } from "../../parts/route-labels.js";
+import { LAYER } from "../../scene.js";
+import { DASH, LANE_ARROW as ARROW, MESSAGE_SIZE } from "../../sizes.js";
+import { ROLES, arrowWidth, lostFraction } from "./arrows.js";
+
+/**
+ * @import { Flight } from "../../flights.js"
+ * @import { SceneBuilder } from "../../scene.js"
+ * @import { Route } from "./routes.js"
+ * @import { Context } from "./space-time.js"
+ * @typedef {ReturnType<typeof describe>} Look
+ * @typedef {{flight: Flight, route: Route, look: Look}} Traveller
+ */
+
+const FAINT_OPACITY = 0.4;
+
+/** The look of a message during a step. @param {Context} context @param {Flight} flight @param {Route} route @param {number} count of messages in flight */
+function describe(context, flight, { message, colour, destination }, count) {
+  const { diagram, isNarrow, hover } = context;
+  const look = describeMessage(context, flight);
+  const isInFocus = look.isSelected || (hover?.type === "message" && hover.id === flight.id);
+  const isFaint = look.isFaint || (message.role === "late" && !look.isWanted);
+  const hasSpace = count <= (isNarrow && message.sent < diagram.now ? ARROW.phoneFlightLabels : ARROW.flightLabels);
+  // Along phases, the column names a message.
+  const isUsual = !diagram.phases && (look.isNext || (hasSpace && !isFaint && !destination));
+  return {
+    ...look,
+    texts: message.texts,
+    isInFocus,
+    isFaint,
+    hasLabel: isInFocus || message.isForged || isUsual,
+    stroke: message.isForged ? /** @type {const} */ ("bad") : colour,
+    glides: true,
+  };
+}
+
+/** @param {Context} context @param {Route[]} routes */
+export function addFlights(context, routes) {
+  const open = new Map(
+    routes.filter(({ message }) => message.ended > context.diagram.now).map((it) => [it.message.id, it]),
+  );
+  /** @type {Record<number, Look>} */
+  const looks = {};
+  context.moving.push((scene, { flights }) => {
+    const travellers = flights.flatMap((flight) => {
+      const route = open.get(flight.id);
+      return route ? { flight, route, look: (looks[flight.id] ??= describe(context, flight, route, open.size)) } : [];
+    });
+    const rank = (/** @type {Traveller} */ { look }) => 2 * Number(look.isWanted) + Number(look.hasLabel);
+    for (const traveller of travellers.sort((a, b) => rank(b) - rank(a))) {
+      const fraction = addBody(context, scene, traveller);
+      if (traveller.route.destination) addStub(scene, traveller);
+      else addTrail(context, scene, traveller, fraction);
+    }
+  });
+}
+
+/** Adds the pill or the dot, and returns its fraction of the route. @param {Context} context @param {SceneBuilder} scene @param {Traveller} traveller */
+function addBody(context, scene, { flight, route, look }) {
+  if (route.destination && !look.isWanted && !flight.lost) return 1;
+  const hasPhases = Boolean(context.diagram.phases);
+  // The arrows of a phase cross in its middle, so messages wait beyond the middle.
+  const progress = hasPhases && context.isManual ? Math.sqrt(flight.progress) : flight.progress;
+  const stop = flight.lost ? lostFraction(context, route) : 1 - ARROW.endClearance;
+  const fraction = route.destination ? 1 : Math.min(stop, mix(ARROW.endClearance, 1 - ARROW.endClearance, progress));
+  const point = pointAlong(route.points, fraction);
+  const positions = (/** @type {import("../../geometry.js").Size} */ size) =>
+    positionsOnRoute(route, fraction, size, [ARROW.endClearance, stop]);
+  let rect = look.hasLabel && addPill(context, scene, flight, look, { point, positions });
+  if (!rect) {
+    const dot = rectAround(
+      point,
+      look.isFaint || (hasPhases && context.isNarrow) ? MESSAGE_SIZE.faintDot : MESSAGE_SIZE.dot,
+    );
+    // A waiting dot steps aside for the labels of the diagram. A moving dot passes over them, which is calmer.
+    const free = !context.isPlaying && scene.placer.first(dot, positions(dot), { gap: 0 });
+    rect = free || dot;
+    if (!context.isPlaying && !free) scene.displace(rect);
+    addDot(scene, flight, look, rect);
+  }
+  return Math.abs(centreOf(rect).x - point.x) + Math.abs(centreOf(rect).y - point.y) < 1
+    ? fraction
+    : fractionNear(route, centreOf(rect));
+}
+
+/**
+ * The path is solid behind a message and dotted ahead. The solid part has the key of the later arrow, which grows from it.
+ * @type {(context: Context, scene: SceneBuilder, traveller: Traveller, fraction: number) => void}
+ */
+function addTrail(context, scene, { flight: { id, lost }, route: { points, message }, look }, fraction) {
+  const { stroke, isInFocus } = look;
+  const isQuiet = !isInFocus && (look.isFaint || ROLES[message.role].opacity);
+  const style = isQuiet
+    ? { stroke, opacity: FAINT_OPACITY }
+    : { stroke, lineWidth: arrowWidth(context) + Number(isInFocus) };
+  const group = /** @type {const} */ ({ role: "route", layer: LAYER.paths, motion: "fade" });
+  scene.group({ ...group, key: `arrow ${id}` }, () => scene.path(slicePath(points, 0, fraction), style));
+  if (lost) return;
+  // Along phases many paths end at one point, where only arrived messages have an arrowhead.
+  const ahead = { ...style, dash: DASH.ahead, arrow: isInFocus || !context.diagram.phases };
+  scene.group({ ...group, key: `arrow ${id} ahead` }, () => scene.path(slicePath(points, fraction, 1), ahead));
+}
+
+/** A stub is the click target of its message, and shows the whole path while in focus. @param {SceneBuilder} scene @param {Traveller} traveller */
+function addStub(scene, { flight: { id }, route: { points, destination, message }, look }) {
+  scene.group({ key: `stub ${id}`, role: "stub", layer: LAYER.paths, target: { type: "message", id } }, () =>
+    scene.path(points, { stroke: "soft", dash: ARROW.stubDash, arrow: message.role !== "late" }),
+  );
+  if (!look.isWanted || !destination) return;
+  scene.group({ key: `arrow ${id} ahead`, role: "route", layer: LAYER.paths }, () =>
+    scene.path([points[1], destination], { stroke: "ink", lineWidth: 2, dash: DASH.ahead, arrow: true }),
+  );
+}

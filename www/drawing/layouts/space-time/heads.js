@@ -1,0 +1,94 @@
+// The positions of the lanes, and the nodes and clients at their heads. Clients come first, as in the papers.
+
+import { range, rectAround } from "../../geometry.js";
+import { cardHeight } from "../../parts/card-size.js";
+import { LANE_HEAD as HEAD } from "../../sizes.js";
+import { firstFit } from "../../variants.js";
+import { partOf } from "../context.js";
+
+/**
+ * @import { Space } from "../context.js"
+ * @typedef {{em: number, lines: number}} Variant a head has its status if `lines` is 0, and only its name if -1
+ */
+
+/** @param {Space} space */
+const hasStatus = ({ figure, clients }) => clients.length > 0 || figure.tiles.some(({ status }) => status[0]);
+
+/** The order of a node's lane. @param {Space} space */
+function ranksOf({ figure: { tiles }, count }) {
+  const order = range(count).sort((a, b) => tiles[a].tier - tiles[b].tier);
+  return range(count).map((node) => order.indexOf(node));
+}
+
+/** @param {Space} space @param {Variant} variant */
+function verticalLanes(space, variant) {
+  const { count, clients, width, height } = space;
+  const { em, lines } = variant;
+  const available = width - HEAD.gap;
+  const clientPitch = Math.min(HEAD.phoneClient, available / (count / HEAD.clientShare + clients.length));
+  const spacing = (available - clients.length * clientPitch) / count;
+  const w = Math.min((hasStatus(space) ? HEAD.phoneEm : HEAD.nameEm) * em, spacing - HEAD.gap);
+  const h = cardHeight(null, variant);
+  if (w < (lines < 0 ? HEAD.minNameEm : HEAD.minStatusEm) * em) return null;
+  const bounds = { x: HEAD.gap / 2, y: HEAD.margin + h, w: available, h: height - h - 2 * HEAD.margin };
+  return { w, h, bounds, spacing, clientPitch, start: bounds.x };
+}
+
+/** @param {Space} space @param {number} em */
+function headWidth(space, em) {
+  const { figure, measurer, clients, width } = space;
+  if (!hasStatus(space)) return HEAD.nameEm * em;
+  const isShort = figure.tiles.every(({ status }) =>
+    measurer.fits(status[0] ?? "", { size: em }, HEAD.slimStatusEm * em),
+  );
+  return (width < HEAD.slimBelow || (isShort && space.data?.phases) ? HEAD.slimEm : HEAD.wideEm) * em;
+}
+
+/** @param {Space} space @param {Variant} variant */
+function horizontalLanes(space, variant) {
+  const { figure, count, clients, width, height } = space;
+  const { em } = variant;
+  const [w, h] = [headWidth(space, em), cardHeight(null, variant)];
+  const bounds = { x: HEAD.margin + w, y: HEAD.margin / 2, w: width - w - 2 * HEAD.margin, h: height - HEAD.margin };
+  const titles = clients.length > 0 ? HEAD.titlesEm.clients : HEAD.titlesEm[height < HEAD.lowBelow ? "low" : "usual"];
+  const shares = count + HEAD.clientShare * clients.length;
+  const even = (bounds.h - (titles + HEAD.timesEm) * em) / shares;
+  // The outer lanes need less than half a spacing on their outer sides, and the lanes move apart to use the rest.
+  const spare = (/** @type {number} */ neededEm) => Math.max(0, even / 2 - Math.max(h / 2, neededEm * em));
+  const hasTallies = clients.length === 0 && figure.tiles.some((tile) => partOf(tile, "tally"));
+  const [above, below] = [
+    clients.length > 0 ? 0 : spare(HEAD.aboveEm),
+    spare(hasTallies ? HEAD.belowTallyEm : HEAD.belowEm),
+  ];
+  const gaps = Math.max(1, clients.length > 0 ? shares : count - 1);
+  const extra = Math.min(HEAD.maxSpread * even, (above + below) / gaps);
+  const spacing = even + extra;
+  if (spacing < h + HEAD.gap) return null;
+  const lift = clients.length > 0 ? 0 : extra / 2 + (extra * gaps * above) / (above + below || 1);
+  return { w, h, bounds, spacing, clientPitch: HEAD.clientShare * spacing, start: bounds.y + titles * em - lift };
+}
+
+/** @param {Space} space */
+export function placeHeads(space) {
+  const { isNarrow, fontSizes, width } = space;
+  const variants = (hasStatus(space) ? [0, -1] : [-1]).flatMap((lines) => fontSizes.map((em) => ({ em, lines })));
+  return firstFit(variants, (variant) => {
+    const lanes = (isNarrow ? verticalLanes : horizontalLanes)(space, variant);
+    if (!lanes || (space.clients.length > 0 && lanes.clientPitch < HEAD.minClientPitch)) return null;
+    const { w, h, bounds, spacing, clientPitch, start } = lanes;
+    /** @type {(v: number, length: number) => import("../../geometry.js").Point} */
+    const centre = (v, length) => (isNarrow ? { x: v, y: HEAD.margin + h / 2 } : { x: HEAD.margin + length / 2, y: v });
+    const clientLanes = space.clients.map((_, client) => Math.round(start + (client + 0.5) * clientPitch));
+    const nodes = ranksOf(space).map((rank) =>
+      Math.round(start + clientLanes.length * clientPitch + (rank + 0.5) * spacing),
+    );
+    const radius = Math.min(HEAD.clientRadius, clientPitch / 2 - 1);
+    const clientWidth = width < HEAD.slimBelow ? 2 * radius : w;
+    const tiles = nodes.map((v) => ({ ...rectAround(centre(v, w), w, h), lines: variant.lines }));
+    const clients = clientLanes.map((v) => ({
+      ...rectAround(centre(v, clientWidth), clientWidth, 2 * radius),
+      radius,
+    }));
+    return { em: variant.em, tiles, clients, bounds, spacing, nodes, clientLanes };
+  });
+}

@@ -1,0 +1,124 @@
+// The diagram along phases, as in the papers on Byzantine agreement: a message crosses the column of its phase,
+// whenever it was sent, and a node's quorum is at the column's end.
+
+import { rectAround, sum } from "../../geometry.js";
+import { LAYER } from "../../scene.js";
+import { DASH, LANES, LANE_ARROW, LANE_EVENT, PHASE } from "../../sizes.js";
+import { addArrows, pathsToAvoid } from "./arrows.js";
+import { addColumns } from "./columns.js";
+import { addLegend } from "./guides.js";
+import { leave } from "./routes.js";
+import { addNote, addStamp, stampSize } from "./stamps.js";
+import { addTally } from "./tallies.js";
+
+/**
+ * @import { Phases } from "../../../../src/page/space-time.js"
+ * @import { PlacedColumn } from "./columns.js"
+ * @import { Route } from "./routes.js"
+ * @import { Context, Drawn } from "./space-time.js"
+ */
+
+/** @param {Context} context @param {Phases} phases @returns {Drawn} */
+export function alongPhases(context, phases) {
+  const { chart, spacing, em, t, names, diagram } = context;
+  const { columns, outcomeAt, end } = addColumns(context, phases);
+  for (const node of context.byzantine) {
+    const band = {
+      from: chart.start,
+      to: end,
+      v: context.lane(node),
+      thickness: Math.min(PHASE.hatchEm * em, spacing / 2),
+    };
+    chart.span({
+      ...band,
+      key: `byzantine ${node}`,
+      layer: LAYER.background,
+      hatch: { stroke: "bad", lineWidth: 2, opacity: 0.3 },
+    });
+  }
+  for (const column of columns) for (const tally of column.tallies) addTally(context, column, tally);
+  addOutcomes(context, phases, outcomeAt);
+  const routes = columns.flatMap((column) => addColumn(context, column));
+  const { receiver } = phases;
+  const drawn = routes.filter(({ message: it }) => receiver === null || it.to === receiver || it.isForged || it.isLost);
+  const arrived = drawn.filter(({ message }) => message.ended <= diagram.now).length;
+  addArrows(context, drawn, {
+    isCrowded: arrived > LANE_ARROW.crowd * (chart.isVertical ? 0.5 : 2),
+    avoid: pathsToAvoid(drawn),
+  });
+  if (receiver !== null)
+    addLegend(context, "receiver", t("lanes.onlyTo", { node: names[receiver] }), [Number(chart.isVertical), 0.5]);
+  return { routes, present: end, partitionStart: chart.start };
+}
+
+/** Adds each node's outcome, or an empty box while that is to come. @param {Context} context @param {Phases} phases @param {number} u */
+function addOutcomes(context, { outcome, outcomes }, u) {
+  const { chart, scene, diagram, small } = context;
+  const sample = diagram.stamps.find(({ name }) => name);
+  const { w, h } = sample ? stampSize(context, sample) : { w: 2 * small, h: 2 * small };
+  const boxes = outcomes.map((index) => addStamp(context, diagram.stamps[index], u));
+  context.nodes.forEach((v, node) => {
+    if (!outcome || context.byzantine.includes(node) || outcomes.some((it) => diagram.stamps[it].node === node)) return;
+    const rect = rectAround(chart.point(u, v), w, h);
+    scene.placer.reserve(rect);
+    scene.group({ key: `outcome ${node}` }, () =>
+      scene.rect(rect, { radius: LANES.radius, fill: "panel", stroke: "soft", dash: DASH.dotted }),
+    );
+  });
+  boxes.forEach((box, index) => box && addNote(context, diagram.stamps[outcomes[index]], box.rect, []));
+}
+
+/** Adds the senders of a column, and returns the routes of its messages. @param {Context} context @param {PlacedColumn} column @returns {Route[]} */
+function addColumn(context, column) {
+  const { chart, lane, diagram } = context;
+  const { sendAt, receiveAt, followers, colour } = column;
+  // A follower stands between the messages that it has received and its own.
+  const uOf = (/** @type {number} */ node) =>
+    sendAt + (followers.includes(node) ? PHASE.followerAt * (receiveAt - sendAt) : 0);
+  const stamps = column.stamps.map((index) => diagram.stamps[index]);
+  const boxes = new Map(stamps.map((stamp) => [stamp.node, addStamp(context, stamp, uOf(stamp.node))?.rect]));
+  const messages = diagram.messages.filter((it) => it.column === column.index && it.sent <= diagram.now);
+  for (const [node, isForged] of new Map(messages.map((it) => [it.from, it.isForged]))) {
+    const dot = { key: `${column.key} sender ${node}`, u: uOf(node), v: lane(node), radius: LANE_EVENT.radius };
+    if (!boxes.get(node)) chart.event({ ...dot, style: { fill: isForged ? "bad" : colour } });
+  }
+  const routes = messages.map((message) => {
+    const isEnabling = message.role === "enabling";
+    const from = chart.point(uOf(message.from), lane(message.from));
+    const to = chart.point(isEnabling ? uOf(message.to) : receiveAt, lane(message.to));
+    const end = leave(to, from, isEnabling ? boxes.get(message.to) : undefined);
+    return { message, colour, points: [leave(from, to, boxes.get(message.from)), end] };
+  });
+  if (column.split.length > 0 && addSummary(context, column)) return routes;
+  for (const stamp of stamps) {
+    const box = boxes.get(stamp.node);
+    if (box) addNote(context, stamp, box, pathsToAvoid(routes));
+  }
+  return routes;
+}
+
+/** Adds the note that all stamps of a column share, and the split of their values. @param {Context} context @param {PlacedColumn} column */
+function addSummary(context, { key, from, sendAt, stamps, split }) {
+  const { chart, diagram, nodes, t } = context;
+  const stamp = diagram.stamps[stamps[0]];
+  const values =
+    split.length > 1 ? t("lanes.split", { counts: split.join(" : ") }) : t("lanes.all", { value: stamp.text });
+  const text = sum(split) < nodes.length || stamp.tone === "tentative" ? "" : values;
+  const top = Math.max(...nodes) + Math.max(...diagram.stamps.map((it) => stampSize(context, it).h)) / 2 + 1;
+  return chart.label({
+    key: `${key} summary`,
+    texts: [chart.isVertical ? text && `${stamp.note} · ${text}` : { title: stamp.note, text }, stamp.note],
+    priority: "optional",
+    gap: 0,
+    style: {
+      weight: 600,
+      colour: stamp.tone === "highlighted" ? "client" : "ink",
+      fill: chart.isVertical ? "bg" : undefined,
+    },
+    positions: ({ w, h }) => [
+      chart.isVertical
+        ? { x: (chart.minV + chart.maxV) / 2, y: from + h / 2 + 2 }
+        : { x: Math.max(sendAt, from + w / 2 + LANES.labelGap), y: top + h / 2 },
+    ],
+  });
+}

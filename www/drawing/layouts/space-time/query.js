@@ -1,0 +1,55 @@
+// Reads the diagram of the steps around the present one from the core.
+
+import { fetchPart } from "../../../core/engine.js";
+import { fetchWords } from "../../../i18n/i18n.js";
+
+/**
+ * @import { SpaceTime, Update } from "../../../../src/page/space-time.js"
+ * @import { Query } from "../context.js"
+ */
+
+/** The most steps shown together: in a protocol's own figure, the same on a phone, along phases, and in the chosen view. */
+const PAGE = { figure: 64, phone: 14, phases: 256, chosen: 512 };
+/** A phone shows a run of up to this many steps whole. */
+const PHONE_WHOLE = 24;
+/** The chosen view of a long run starts with this many steps. */
+const FIRST_PAGE = 16;
+
+/** The last answer for each playground. @type {WeakMap<object, {run: string, revision: number, diagram: SpaceTime, hasPhases: boolean}>} */
+const answers = new WeakMap();
+
+/** @param {Query} query */
+function pageSize({ playground, frame: { cursor, figure }, view, isNarrow }) {
+  if (view === "lanes") {
+    if (figure?.arrangement === "lanes" || cursor.length <= 2 * FIRST_PAGE) return PAGE.chosen;
+    // The page doubles as the run goes on, so that future steps do not squeeze the beginning into a corner.
+    return Math.min(PAGE.chosen, 2 ** Math.ceil(Math.log2(Math.max(FIRST_PAGE, cursor.index))));
+  }
+  const last = answers.get(playground);
+  if (last?.hasPhases) return PAGE.phases;
+  return isNarrow && cursor.length > PHONE_WHOLE && !last?.diagram.cycle ? PAGE.phone : PAGE.figure;
+}
+
+/** @param {Query} query @returns {SpaceTime | null} null until the core's code for lanes has arrived */
+export function querySpaceTime(query) {
+  const { playground, frame, language, focus = -1 } = query;
+  const run = `${frame.cursor.branch} ${language} ${Boolean(playground.translator)}`;
+  const [last, size] = [answers.get(playground), pageSize(query)];
+  /** @type {Update} */
+  let update;
+  try {
+    update = Object(playground).spaceTime(size, focus, last?.run === run ? last.revision : 0);
+  } catch (error) {
+    if (Object(error).kind !== "part") throw error;
+    const fetchTexts = () => fetchWords(/** @type {"en"} */ (language)).catch(() => {});
+    query.fetchCode?.("spaceTime", () => Promise.all([fetchPart("lanes"), fetchTexts()]));
+    return null;
+  }
+  const { revision, keptSteps, keptMessages, diagram } = update;
+  if (last) {
+    diagram.steps = last.diagram.steps.slice(0, keptSteps).concat(diagram.steps);
+    diagram.messages = last.diagram.messages.slice(0, keptMessages).concat(diagram.messages);
+  }
+  answers.set(playground, { run, revision, diagram, hasPhases: Boolean(last?.hasPhases || diagram.phases) });
+  return pageSize(query) > size ? querySpaceTime(query) : diagram;
+}

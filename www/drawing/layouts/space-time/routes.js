@@ -1,0 +1,123 @@
+// The paths of messages between the steps at which they are sent and received.
+
+import { between, centreOf, clamp, curve, inflate, rectAround } from "../../geometry.js";
+import { LANE_ARROW as ARROW, STEP_AXIS } from "../../sizes.js";
+import { stampSize } from "./stamps.js";
+
+/**
+ * @import { Message } from "../../../../src/page/space-time.js"
+ * @import { Point, Rect } from "../../geometry.js"
+ * @import { Colour } from "../../scene.js"
+ * @import { Axis } from "./axis.js"
+ * @import { Context } from "./space-time.js"
+ *
+ * @typedef {object} Route
+ * @property {Message} message
+ * @property {Point[]} points
+ * @property {Colour} colour
+ * @property {Point} [destination] only for a stub, which just points towards its receiver
+ *
+ * @typedef {object} Site the surroundings of an event
+ * @property {Point} point the position at which messages begin and end
+ * @property {Rect} [box] the bounds of the stamps on the lane
+ * @property {number} barThickness 0 without a bar
+ * @typedef {(step: number, endpoint: number) => Site} Sites
+ */
+
+/** The line colours that match the fills of periods. @type {Colour[]} */
+const ROUND_COLOURS = ["client", "append", "ok", "vote", "client", "append", "vote"];
+
+/** The point at which the line from `point` to `other` leaves a box, or else an event's dot. @param {Point} point @param {Point} other @param {Rect} [box] */
+export function leave(point, other, box = rectAround(point, ARROW.dotClearance)) {
+  const [{ w, h }, centre] = [inflate(box, 2), centreOf(box)];
+  /** @type {(delta: number, offset: number, size: number) => number} */
+  const exit = (delta, offset, size) => (delta === 0 ? Infinity : (offset + (Math.sign(delta) * size) / 2) / delta);
+  const fraction = Math.min(
+    exit(other.x - point.x, centre.x - point.x, w),
+    exit(other.y - point.y, centre.y - point.y, h),
+  );
+  return between(point, other, clamp(fraction, 0, ARROW.maxTrim));
+}
+
+/** An arrow's end: at the side of its event's bar, or at the edge of the box. @param {Context} context @param {Site} site @param {Point} other */
+function endAt({ chart }, { point, box, barThickness }, other) {
+  if (barThickness === 0 || (box && chart.across(box) > barThickness)) return leave(point, other, box);
+  const side = Math.sign(chart.v(other) - chart.v(point));
+  return chart.point(chart.u(point), chart.v(point) + side * (barThickness / 2 + 1));
+}
+
+/**
+ * The control point of a curved arrow. A straight arrow through a box on a third lane would seem to touch that node.
+ * @param {Context} context
+ * @param {Point[]} ends
+ * @param {Rect[]} boxes
+ */
+function bendOf({ chart, spacing, em }, ends, boxes) {
+  const [[start, end], [a, b]] = [ends.map(chart.u), ends.map(chart.v)];
+  if (a === b) return chart.point((start + end) / 2, a - Math.min(spacing - em, ARROW.archEm * em));
+  for (const box of boxes) {
+    const fraction = (chart.v(centreOf(box)) - a) / (b - a);
+    const clearance = (chart.along(box) + Math.abs((end - start) / (b - a)) * chart.across(box) + em) / 2;
+    const offset = start + (end - start) * fraction - chart.u(centreOf(box));
+    if (fraction < 0.01 || fraction > 0.99 || Math.abs(offset) > clearance) continue;
+    const shift = ((offset < 0 ? -clearance : clearance) - offset) / (2 * fraction * (1 - fraction));
+    return chart.point(clamp((start + end) / 2 + shift, start, end), (a + b) / 2);
+  }
+  return undefined;
+}
+
+/** The waiting messages that are drawn as stubs, because their whole paths would cross everything later. @param {Context} context */
+function stubsOf({ isManual, diagram: { messages, steps, now } }) {
+  const open = isManual ? messages.filter(({ ended }) => ended > now) : [];
+  const waiting = new Set(open.filter(({ ended, isDuplicated }) => ended >= steps.length && !isDuplicated));
+  return open.filter(
+    (it) => it.sent < now && (it.role === "late" || (waiting.size > ARROW.maxWaiting && waiting.has(it))),
+  );
+}
+
+/** The stubs of one event lie side by side, so that each can be clicked. @param {Context} context @param {Message} message @param {Site} site @param {Message[]} stubs */
+function stubPath({ chart, lane, em }, message, { point, box, barThickness }, stubs) {
+  const sideOf = (/** @type {Message} */ { from, to }) => Math.sign(lane(to) - lane(from)) || -1;
+  const side = sideOf(message);
+  const siblings = stubs.filter((it) => it.sent === message.sent && it.from === message.from && sideOf(it) === side);
+  const thickness = box ? chart.across(box) : barThickness;
+  const u = chart.u(point) + siblings.indexOf(message) * ARROW.stubGapEm * em;
+  const v = chart.v(point) + (side * (thickness + ARROW.dotClearance)) / 2;
+  return [chart.point(thickness > 0 ? u : chart.u(point), v), chart.point(u + em / 2, v + side * ARROW.stubEm * em)];
+}
+
+/** The routes of the messages sent so far. @param {Context} context @param {Axis} axis @param {Sites} siteOf @returns {Route[]} */
+export function routeMessages(context, { us, offsets, rowHalves }, siteOf) {
+  const { chart, lane, em, small } = context;
+  const { messages, bars, now } = context.diagram;
+  const stubs = stubsOf(context);
+  const boxes = (messages.length > ARROW.maxBent ? [] : [...offsets.keys()]).map((stamp) => {
+    const { w, h } = stampSize(context, stamp);
+    const notes = stamp.note && !chart.isVertical ? ARROW.noteClearanceEm * small : 0;
+    return rectAround(chart.point(us[stamp.step], lane(stamp.node)), w, h + notes);
+  });
+  /** In a row of boxes, a message arrives at the first box and leaves from the last. @type {(step: number, endpoint: number, side: number) => Site} */
+  const terminal = (step, endpoint, side) => {
+    const site = siteOf(step, endpoint);
+    if (!site.box || rowHalves[step] === 0) return site;
+    return { ...site, point: chart.point(us[step] + (side * (chart.along(site.box) - em)) / 2, lane(endpoint)) };
+  };
+  /** Messages without a recorded end fan out after the last step. @param {Message} message @returns {Site} */
+  const openEnd = ({ id, to }) => {
+    const u = us[us.length - 1] + STEP_AXIS.openFlightEm * em * ARROW.fan[id % ARROW.fan.length];
+    return { point: chart.point(Math.min(chart.end - ARROW.dotClearance, u), lane(to)), barThickness: 0 };
+  };
+  const sent = messages.filter((it) => it.sent <= now);
+  return sent.map((message) => {
+    const from = terminal(message.sent, message.from, 1);
+    const to = message.ended < us.length ? terminal(message.ended, message.to, -1) : openEnd(message);
+    if (stubs.includes(message)) {
+      return { message, points: stubPath(context, message, from, stubs), colour: "ink", destination: to.point };
+    }
+    const bend = bendOf(context, [from.point, to.point], boxes);
+    const [start, end] = [endAt(context, from, bend ?? to.point), endAt(context, to, bend ?? from.point)];
+    const round = message.round === null ? 0 : bars[message.round].colour;
+    const colour = message.role === "marker" ? "vote" : (ROUND_COLOURS[(round - 1) % ROUND_COLOURS.length] ?? "ink");
+    return { message, points: bend ? curve(start, bend, end) : [start, end], colour };
+  });
+}

@@ -1,0 +1,127 @@
+// The stage's arrangement in lanes: a space-time diagram with each node and client at the head of its lane. On a
+// narrow stage the lanes run downwards.
+
+import { CLIENT_BASE } from "../../../core/types.js";
+import { addWords } from "../../../i18n/i18n.js";
+import words from "../../../locale/en.lanes.js";
+import { curve } from "../../geometry.js";
+import { addCallouts } from "../../parts/callouts.js";
+import { addCard } from "../../parts/card.js";
+import { addClients } from "../../parts/clients.js";
+import { addCuts } from "../../parts/cuts.js";
+import { LAYER, periodColour } from "../../scene.js";
+import { DASH, GUIDE } from "../../sizes.js";
+import { createContext } from "../context.js";
+import { LaneChart } from "../lanes/chart.js";
+import { pathsToAvoid } from "./arrows.js";
+import { addFlights } from "./flights.js";
+import { placeHeads } from "./heads.js";
+import { alongPhases } from "./phases.js";
+import { querySpaceTime } from "./query.js";
+import { alongSteps } from "./steps.js";
+import { addSum } from "./sum.js";
+
+addWords(words, () => import("../../../locale/zh.lanes.js"));
+
+/**
+ * @typedef {object} Lanes
+ * @property {LaneChart} chart
+ * @property {import("../../../../src/page/space-time.js").SpaceTime} diagram
+ * @property {number} spacing the distance between the lanes of two nodes
+ * @property {number[]} nodes the `v` of each node's lane
+ * @property {(endpoint: number) => number} lane the `v` of a node's or a client's lane
+ * @property {string[]} names of the nodes
+ * @property {number[]} byzantine
+ * @property {boolean} [hasCoins] true if amounts are drawn as coins
+ * @typedef {import("../context.js").Context & Lanes} Context
+ *
+ * @typedef {object} Drawn
+ * @property {import("./routes.js").Route[]} routes of the messages sent so far
+ * @property {number} present the `u` that the run has reached
+ * @property {number} partitionStart the `u` at which the present partition began
+ */
+
+/** @type {import("../context.js").Layout["layout"]} */
+function layout(space) {
+  const { figure, frame, count, isNarrow, data: diagram } = space;
+  const heads = figure.tiles.length >= count && placeHeads(space);
+  if (!heads) return null;
+  const { bounds, spacing, nodes, clientLanes } = heads;
+  const base = createContext({ ...space, banner: null }, heads);
+  const lanes = [...nodes, ...clientLanes];
+  /** @type {Context} */
+  const context = {
+    ...base,
+    chart: new LaneChart(base.scene, { bounds, lanes, fontSize: base.small, isVertical: isNarrow }),
+    diagram,
+    spacing,
+    nodes,
+    lane: (endpoint) => (endpoint >= CLIENT_BASE ? clientLanes[endpoint - CLIENT_BASE] : nodes[endpoint]),
+    names: frame.nodes.map(({ name }) => name),
+    byzantine: figure.tiles.filter(({ isByzantine }) => isByzantine).map(({ node }) => node),
+  };
+  // Along phases the columns show the period, and there is no time for timers.
+  const hasPhases = Boolean(diagram?.phases);
+  context.tiles.forEach((box, node) => {
+    const tile = figure.tiles[node];
+    addCard(context, { ...tile, parts: [], chip: hasPhases ? { kind: "none" } : tile.chip }, box, {
+      hidesTimer: hasPhases,
+    });
+  });
+  addClients(context, { showsAll: true });
+  if (diagram) addDiagram(context);
+  return context;
+}
+
+/** @param {Context} context */
+function addDiagram(context) {
+  const { sum, phases } = context.diagram;
+  const isOwnFigure = context.frame.figure?.arrangement === "lanes";
+  context.hasCoins = Boolean(sum && addSum(context, sum));
+  const { routes, present, partitionStart } = phases ? alongPhases(context, phases) : alongSteps(context);
+  addLifelines(context, present, isOwnFigure);
+  const avoid = pathsToAvoid(routes);
+  // A callout that was written for cards would cover events, so it is left to the caption.
+  if (isOwnFigure) addCallouts(context, { avoid });
+  addNetworkCuts(context, partitionStart, avoid);
+  addFlights(context, routes);
+}
+
+/** Lifelines are solid up to the present. @param {Context} context @param {number} present @param {boolean} hasColours */
+function addLifelines({ chart, figure, byzantine, count, em }, present, hasColours) {
+  chart.lanes.forEach((v, index) => {
+    const key = `lane ${index}`;
+    const colour = hasColours && index < count && figure.tiles[index].colour;
+    if (colour) {
+      const band = { from: chart.start, to: chart.end, v, thickness: GUIDE.marginEm * em, layer: LAYER.background };
+      chart.span({ ...band, key: `${key} colour`, style: { fill: periodColour(colour), opacity: 0.7, radius: 0 } });
+    }
+    const stroke = byzantine.includes(index) ? "bad" : "soft";
+    chart.lane({ key, v, to: present, style: { stroke, lineWidth: index < count ? 2 : 1 } });
+    chart.lane({ key: `${key} future`, v, from: chart.end, to: present, style: { stroke: "soft", dash: DASH.dotted } });
+  });
+}
+
+/**
+ * A partition runs between the lanes from the step at which it began. A cut link crosses them next to the heads.
+ * @param {Context} context
+ * @param {number} start
+ * @param {import("../../geometry.js").Point[][]} busyPaths
+ */
+function addNetworkCuts(context, start, busyPaths) {
+  const { chart, nodes, spacing, em } = context;
+  const us = [chart.end, Math.min(start, chart.end - GUIDE.minPartitionEm * em)];
+  const order = [...nodes.keys()].sort((a, b) => nodes[a] - nodes[b]);
+  const linesOf = (/** @type {number[][]} */ sides) =>
+    order
+      .filter((node, rank) => rank > 0 && !sides.some((side) => side.includes(node) && side.includes(order[rank - 1])))
+      .map((node) => us.map((u) => chart.point(u, nodes[node] - spacing / 2)));
+  const routeOf = (/** @type {{from: number, to: number}} */ { from, to }) => {
+    const [a, b] = [nodes[from], nodes[to]];
+    const bend = chart.point(chart.start + (GUIDE.linkBendEm * em * Math.abs(b - a)) / spacing, (a + b) / 2);
+    return { points: curve(chart.point(chart.start, a), bend, chart.point(chart.start, b)) };
+  };
+  addCuts(context, { routeOf, busyPaths }, { linesOf });
+}
+
+export default { layout, query: querySpaceTime };

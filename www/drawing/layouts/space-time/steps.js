@@ -1,0 +1,151 @@
+// The diagram along the steps of a run: the state on each lane, the events, and the messages between them.
+
+import { plain } from "../../../core/names.js";
+import { boundsOf, clamp, inflate, rectAround } from "../../geometry.js";
+import { LANE_ARROW, LANE_EVENT as EVENT } from "../../sizes.js";
+import { addArrows, pathsToAvoid } from "./arrows.js";
+import { addBarLabel, addBars } from "./bars.js";
+import { addInterval, addRulers, arrangeClocks } from "./clocks.js";
+import { addFaults, addLaneNames, addLoop, addTimes } from "./guides.js";
+import { addCone, addCut } from "./regions.js";
+import { routeMessages } from "./routes.js";
+import { addNote, addStamp } from "./stamps.js";
+
+/**
+ * @import { Stamp } from "../../../../src/page/space-time.js"
+ * @import { Point, Rect } from "../../geometry.js"
+ * @import { Axis } from "./axis.js"
+ * @import { PlacedBar } from "./bars.js"
+ * @import { Site, Sites } from "./routes.js"
+ * @import { Context, Drawn } from "./space-time.js"
+ */
+
+/** Later labels yield to earlier ones, so the order here is that of importance. @param {Context} context @returns {Drawn} */
+export function alongSteps(context) {
+  const { chart, scene } = context;
+  const { steps, messages, now, cycle, cone } = context.diagram;
+  const { axis, stamps, readings, intervals } = arrangeClocks(context);
+  const isPast = (/** @type {Stamp} */ { step }) => step <= now;
+  if (cycle) addLoop(context, axis, cycle);
+  addRulers(context, axis, readings);
+  for (const stamp of intervals.filter(isPast)) addInterval(context, axis, stamp);
+  const bars = addBars(context, axis);
+  const siteOf = sitesOf(context, axis, bars);
+  const anchors = addStamps(context, axis, stamps.filter(isPast), siteOf);
+  addFaults(context, axis);
+
+  const routes = routeMessages(context, axis, siteOf);
+  const cut = addCut(context, axis);
+  const avoid = [...pathsToAvoid(routes), cut];
+  for (const bar of bars) addBarLabel(context, bar, avoid);
+  for (const { rect } of chart.isVertical ? [] : bars) scene.placer.reserve(rect, { yields: true });
+  for (const [stamp, rect] of anchors) addNote(context, stamp, rect, avoid);
+  for (const { rect } of chart.isVertical ? bars : []) scene.placer.reserve(rect, { yields: true });
+  if (cone) addCone(context, axis, cone);
+  const { lane } = steps[now];
+  if (lane !== null) scene.placer.reserve(inflate(areaOf(siteOf(now, lane)), EVENT.ring / 2), { yields: true });
+  addArrows(context, routes, { isCrowded: messages.length > LANE_ARROW.crowd, avoid, cut });
+  addEvents(context, siteOf, avoid);
+  if (cycle && chart.isVertical) addLaneNames(context);
+  // Beside the nodes' own clocks, a further scale would confuse.
+  if (readings.length === 0 && !(chart.isVertical && intervals.length > 0)) addTimes(context, axis);
+  const partitioned = steps.findLastIndex(({ isPartitioned }, step) => step <= now && !isPartitioned) + 1;
+  return { routes, present: axis.us[now], partitionStart: axis.us[partitioned] ?? chart.start };
+}
+
+/** @param {Context} context @param {Axis} axis @param {PlacedBar[]} bars @returns {Sites} */
+function sitesOf({ chart, lane, diagram: { now } }, { us, rowHalves }, bars) {
+  const sites = us.map(() => /** @type {Map<number, Site>} */ (new Map()));
+  return (step, endpoint) => {
+    let site = sites[step].get(endpoint);
+    if (site) return site;
+    // A row of boxes follows the bar that its event ends.
+    const end = rowHalves[step] > 0 ? step + 1 : step;
+    const found = bars.find(
+      ({ bar, isAside }) => bar.node === endpoint && !isAside && bar.step <= step && end <= bar.until,
+    );
+    const barThickness = found && (step <= now || found.bar.kind === "fault") ? chart.across(found.rect) : 0;
+    site = { point: chart.point(us[step], lane(endpoint)), barThickness };
+    sites[step].set(endpoint, site);
+    return site;
+  };
+}
+
+/** The area of an event's box, bar or dot. @param {Site} site */
+const areaOf = ({ point, box, barThickness }) => box ?? rectAround(point, Math.max(barThickness, 2 * EVENT.radius));
+
+/**
+ * Adds the boxes of stamps, and records them in their sites.
+ * @param {Context} context
+ * @param {Axis} axis
+ * @param {Stamp[]} stamps
+ * @param {Sites} siteOf
+ * @returns {Map<Stamp, Rect>} the area next to which each stamp's note belongs
+ */
+function addStamps(context, axis, stamps, siteOf) {
+  const { chart, diagram, em } = context;
+  const avoid = diagram.messages.length > LANE_ARROW.maxBent ? [] : pathsToAvoid(routeMessages(context, axis, siteOf));
+  const rank = (/** @type {Stamp} */ { step, content }) =>
+    Number(step === diagram.now || step === diagram.cone?.step || content.kind === "recorded");
+  const anchors = new Map();
+  for (const stamp of stamps.toSorted((a, b) => rank(b) - rank(a))) {
+    const site = siteOf(stamp.step, stamp.node);
+    const u = axis.us[stamp.step] + (axis.offsets.get(stamp) ?? 0);
+    const { rect, isOnLane } = addStamp(context, stamp, u, { barThickness: site.barThickness, avoid }) ?? {};
+    if (rect || stamp.content.kind === "remark") anchors.set(stamp, rect ?? areaOf(site));
+    if (!rect || !isOnLane) continue;
+    // A node records its state before it sends or receives the markers of that step.
+    if (stamp.content.kind === "recorded")
+      site.point = chart.point(u + chart.along(rect) / 2 + em, chart.v(site.point));
+    else site.box = boundsOf([rect, site.box ?? rect]);
+  }
+  return anchors;
+}
+
+/** Adds a dot for each event without a box or a bar, and the names of timers and commands. @param {Context} context @param {Sites} siteOf @param {Point[][]} avoid */
+function addEvents(context, siteOf, avoid) {
+  const { chart, diagram } = context;
+  const { steps, messages, now, first, cone } = diagram;
+  const radius = clamp((chart.end - chart.start) / steps.length / 2, EVENT.minRadius, EVENT.radius);
+  /** For each step with messages, whether all of them are minor. @type {Map<number, boolean>} */
+  const minor = new Map();
+  for (const { sent, ended, role } of messages) {
+    for (const step of [sent, ended]) minor.set(step, role === "minor" && minor.get(step) !== false);
+  }
+  steps.slice(0, now + 1).forEach(({ lane, cause }, step) => {
+    if (lane === null) return;
+    const site = siteOf(step, lane);
+    const key = `event ${first + step}`;
+    if (!site.box && site.barThickness === 0) {
+      const dot = { key, u: chart.u(site.point), v: chart.v(site.point), radius };
+      chart.event(minor.get(step) ? { ...dot, radius: radius / 2, style: { fill: "soft" } } : dot);
+      // Where events are compared with a chosen one, a ring would be mistaken for that choice.
+      const style = /** @type {const} */ ({ fill: undefined, stroke: "ink", lineWidth: 1.5 });
+      if (step === now && !cone) chart.event({ ...dot, key: `${key} ring`, radius: radius + EVENT.ring, style });
+    }
+    if (!cause || !needsCause(context, step, site, minor.get(step))) return;
+    chart.label({
+      key: `${key} cause`,
+      texts: [plain(cause, context.sheet)],
+      priority: "optional",
+      style: { colour: "soft", fill: cone ? undefined : "bg" },
+      positions: (size) => chart.beside(inflate(areaOf(site), EVENT.ring / 2), size, 0, [0]),
+      avoid,
+    });
+  });
+}
+
+/**
+ * A timer or command is named unless its effects explain the event, or space is short.
+ * @param {Context} context
+ * @param {number} step
+ * @param {Site} site
+ * @param {boolean} [isMinor] undefined for a step without messages
+ */
+function needsCause({ chart, diagram: { steps, now, cycle, cone } }, step, { box, barThickness }, isMinor) {
+  const isExplained = steps[step].isCommand && isMinor !== undefined;
+  if (box && (cone || isExplained)) return false;
+  if (step === now) return true;
+  if (isExplained || isMinor || steps.length > EVENT.maxNamed) return false;
+  return Boolean(cycle) || (!chart.isVertical && barThickness === 0);
+}
