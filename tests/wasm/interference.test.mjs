@@ -1,85 +1,24 @@
-// The geometry of the stage on runs that no scenario has: every subject, on one to nine nodes, with faults at random.
+// Figures of runs that no scenario has.
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { frameOf } from "../../www/core/frame.js";
-import { CLIENT_BASE, MESSAGE, MESSAGE_STRIDE } from "../../www/core/types.js";
-import { crosses, endpointBox, pathBetween } from "../../www/stage/paths.js";
 import { openText } from "../../xtask/picture.mjs";
-import { keepPrevious } from "./keep-previous.mjs";
+import { LAPTOP, PHONE, faults, draw } from "./drawn.mjs";
+import { begun, subjects } from "./subjects.mjs";
 import { LARGE } from "./tier.mjs";
-import { LAPTOP, PHONE, folder, faults, draw } from "./drawn.mjs";
 
-const { families } = JSON.parse(readFileSync(new URL("../../words/terms.json", import.meta.url), "utf8"));
-
-/** A subject on so many nodes, after the first request of each client and the commands of its pictured scenario. */
-function begun(id, nodes, clientCount) {
-  const lines = readFileSync(new URL(`${id}.txt`, folder), "utf8").split("\n");
-  const given = (word) => lines.find((line) => line.startsWith(word)) ?? "";
-  const head = [given("protocol "), clientCount ? `clients ${clientCount}` : given("clients "), `nodes ${nodes}`];
-  const clients = new Set();
-  const requests = lines
-    .filter((line) => /^command /.test(line) || (/^invoke /.test(line) && clients.size < clients.add(line[7]).size))
-    .map((line) => line.replace(/\bn(\d)\b/g, (_, number) => `n${((number - 1) % nodes) + 1}`));
-  for (let count = Math.min(4, requests.length); count >= 0; count--) {
-    try {
-      return openText([...head, ...requests.slice(0, count)].join("\n"));
-    } catch (error) {
-      // The protocol refuses this request, or this number of nodes.
-      if (error instanceof WebAssembly.RuntimeError) throw error;
-    }
-  }
-  return null;
-}
-
-test("every subject stays legible with one to nine nodes while the user interferes", LARGE, (context) => {
-  const found = new Map();
-  let [state, pictures, faultsDone] = [1, 0, 0];
-  const below = (count) => (state = (state * 48271) % 2147483647) % count;
-  for (const { picture } of families.flatMap(({ subjects }) => subjects)) {
-    for (let nodes = 1; nodes <= 9; nodes++) {
-      const playground = begun(picture.scenario, nodes);
-      if (!playground) continue;
-      const known = { about: playground.about(), sheet: playground.sheet() };
-      for (let round = 0; round < 8; round++) {
-        for (let step = below(3 * nodes); step >= 0; step--) playground.forward();
-        keepPrevious(playground);
-        known.frame = frameOf(playground);
-        const { messages } = known.frame;
-        const message = messages[below(messages.length / MESSAGE_STRIDE || 1) * MESSAGE_STRIDE + MESSAGE.id] ?? 0;
-        const node = below(nodes);
-        const actions = [
-          ...["drop", "duplicate", "deliver"].map((type) => ({ type, message })),
-          ...["crash", "restart", "pause"].map((type) => ({ type, node })),
-          { type: "partition", side: [...new Set([node, below(nodes)])] },
-        ];
-        const action = actions[below(actions.length)];
-        if (playground.can(action) === null) {
-          playground.act(action);
-          faultsDone++;
-          known.frame = frameOf(playground);
-        }
-        for (const size of [LAPTOP, PHONE]) {
-          const { pen, scene } = draw(playground, size, known);
-          pictures++;
-          for (const fault of faults(pen, scene)) {
-            const key = `${picture.scenario} at ${size.join("×")}: ${fault.replace(/\d+/g, "N")}`;
-            if (!found.has(key))
-              found.set(key, `${picture.scenario}, ${nodes} nodes, round ${round}, ${size[0]}: ${fault}`);
-          }
-        }
-      }
-      playground.free();
-    }
-  }
-  context.diagnostic(`${pictures} pictures after ${faultsDone} interventions`);
-  assert.deepEqual([...found.values()], []);
-  assert.ok(faultsDone > 1000, `${faultsDone} interventions`);
-});
+// Figures of runs that no scenario has.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { frameOf } from "../../www/core/frame.js";
+import { openText } from "../../xtask/picture.mjs";
+import { LAPTOP, PHONE, faults, draw } from "./drawn.mjs";
+import { begun, subjects } from "./subjects.mjs";
+import { LARGE } from "./tier.mjs";
 
 test("every subject keeps its own figure with two to nine nodes and up to three clients", LARGE, () => {
   const found = [];
-  for (const { picture } of families.flatMap(({ subjects }) => subjects)) {
+  for (const { picture } of subjects) {
     for (let nodes = 2; nodes <= 9; nodes++) {
       for (const clients of [1, 2, 3]) {
         const playground = begun(picture.scenario, nodes, clients);
@@ -87,10 +26,8 @@ test("every subject keeps its own figure with two to nine nodes and up to three 
         for (let step = 0; step < 3 * nodes; step++) playground.forward();
         const known = { about: playground.about(), sheet: playground.sheet(), frame: frameOf(playground) };
         for (const size of [LAPTOP, PHONE]) {
-          const { pen, scene } = draw(playground, size, known);
-          const { drawBehind, drawNodes, seatsEnd, isDots } = scene.layout;
-          const isOwn = !isDots && (scene.figure.arrangement === "circle" || drawBehind || drawNodes || seatsEnd);
-          for (const fault of isOwn ? faults(pen, scene) : ["it has fallen back"])
+          const drawn = draw(playground, size, known);
+          for (const fault of drawn.isFallback ? ["the figure has fallen back"] : faults(drawn))
             found.push(`${picture.scenario}, ${nodes} nodes, ${clients} clients, ${size[0]}: ${fault}`);
         }
         playground.free();
@@ -98,25 +35,6 @@ test("every subject keeps its own figure with two to nine nodes and up to three 
     }
   }
   assert.deepEqual(found, []);
-});
-
-test("in a chain of any length, no path goes under a card", () => {
-  for (let nodes = 3; nodes <= 9; nodes++) {
-    for (const clients of [1, 2, 3]) {
-      const playground = begun("written/chain-head-to-tail", nodes, clients);
-      playground.seek(0, playground.cursor().length);
-      const { layout } = draw(playground, LAPTOP).scene;
-      const cards = [...layout.nodes.keys()];
-      const ends = [...cards, ...layout.clients.map((_, client) => CLIENT_BASE + client)];
-      for (const pair of ends.flatMap((from) => ends.map((to) => [from, to]))) {
-        if (pair[0] === pair[1] || Math.min(...pair) >= CLIENT_BASE) continue;
-        const path = pathBetween(layout, ...pair);
-        const crossed = cards.filter((card) => !pair.includes(card) && crosses(path, endpointBox(layout, card), 0));
-        assert.deepEqual(crossed, [], `${nodes} nodes, ${clients} clients: ${pair.join(" → ")}`);
-      }
-      playground.free();
-    }
-  }
 });
 
 /** The texts at the end of a run of a written protocol. */

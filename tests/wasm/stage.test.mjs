@@ -2,12 +2,13 @@
 // nothing on the stage covers anything else, and every letter can be read.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { pictureOf } from "../../www/stage/space-time/picture.js";
 import { frameOf } from "../../www/core/frame.js";
+import { flightsAt } from "../../www/drawing/flights.js";
+import { isBackground } from "../../www/drawing/parts/network.js";
 import { MESSAGE_STRIDE } from "../../www/core/types.js";
 import { openPlayground, openText } from "../../xtask/picture.mjs";
 import { IS_ALL, sample, scaled } from "./tier.mjs";
-import { LAPTOP, PHONE, OTHER_SIZES, ids, faults, draw } from "./drawn.mjs";
+import { LAPTOP, PHONE, OTHER_SIZES, ids, faults, draw, withRole } from "./drawn.mjs";
 
 /** Of so many steps, one is seen in another size, too. */
 const OTHER_EVERY = 16;
@@ -19,7 +20,6 @@ test("nothing on the stage covers anything else, at any step of any scenario", (
   const found = new Map();
   let labelled = 0,
     bare = 0,
-    faint = 0,
     pictures = 0;
   for (const id of sample(ids)) {
     const playground = openPlayground(id);
@@ -33,26 +33,25 @@ test("nothing on the stage covers anything else, at any step of any scenario", (
       known.frame = frameOf(playground);
       const other = index % OTHER_EVERY === OTHER_EVERY / 2 ? [OTHER_SIZES[Math.floor(index / OTHER_EVERY) % 2]] : [];
       for (const size of [LAPTOP, PHONE, ...other]) {
-        const { pen, scene } = draw(playground, size, known);
+        const drawn = draw(playground, size, known);
         pictures++;
-        for (const fault of faults(pen, scene)) {
+        for (const fault of faults(drawn)) {
           const key = `${size.join("×")}: ${fault}`;
           if (!found.has(key)) found.set(key, `${id} @${index} ${key}`);
         }
-        if (size !== LAPTOP || scene.layout.count > 9 || scene.layout.isDots) continue;
-        // Along phases, the title of its column names a message.
-        if (pictureOf(scene.layout)?.ways[0]?.isNamed) continue;
-        const shared = scene.placed.reduce((sum, { text, count }) => sum + (text === "" ? 0 : count), 0);
-        labelled += shared;
-        bare += scene.placed.filter(({ isFaint }) => !isFaint).length - shared;
-        faint += scene.placed.filter(({ isFaint }) => isFaint).length;
+        // In lanes, a column's title or an arrow's position often names a message.
+        if (size !== LAPTOP || drawn.context.count > 9 || drawn.context.figure.arrangement === "lanes") continue;
+        const pills = withRole(drawn.scene, "message").flatMap(({ label, target }) => (label ? target.id : []));
+        const flights = flightsAt(known.frame.messages, null);
+        labelled += pills.length;
+        bare += flights.filter(
+          (flight) => !flight.lost && !isBackground(drawn.context, flight) && !pills.includes(flight.id),
+        ).length;
       }
     }
     playground.free();
   }
-  context.diagnostic(
-    `${pictures} pictures; on a laptop ${labelled} messages with a label, ${bare} without, ${faint} faint`,
-  );
+  context.diagnostic(`${pictures} pictures; on a laptop ${labelled} messages with a label, ${bare} without`);
   assert.deepEqual([...found.values()].slice(0, 150), [], `${found.size} faults`);
   assert.ok(labelled > scaled(1000), `${labelled} messages with a label`);
   // The bound is on all scenarios together, not on a sample.
@@ -66,12 +65,16 @@ test("any run can be drawn in lanes, with every message in flight on the stage",
     if (known.about.nodes > 9) continue;
     playground.seek(0, Math.ceil(playground.cursor().length * 0.8));
     for (const size of [LAPTOP, PHONE, OTHER_SIZES[1]]) {
-      const { pen, scene } = draw(playground, size, known);
+      const drawn = draw(playground, size, known);
       const where = `${id} at ${size.join("×")}`;
-      if (known.about.nodes + known.about.clients <= 8) assert.ok(scene.layout.plot, `${where} has no lanes`);
-      if (!scene.layout.plot) continue;
-      assert.deepEqual(faults(pen, scene), [], where);
-      assert.equal(scene.placed.length * MESSAGE_STRIDE, scene.frame.messages.length, where);
+      if (known.about.nodes + known.about.clients <= 8) assert.ok(!drawn.isFallback, `${where} has no lanes`);
+      if (drawn.isFallback) continue;
+      assert.deepEqual(faults(drawn), [], where);
+      assert.equal(
+        withRole(drawn.scene, "message").length * MESSAGE_STRIDE,
+        drawn.context.frame.messages.length,
+        where,
+      );
     }
     playground.free();
   }
@@ -101,8 +104,8 @@ test("rows, lines and rings stay legible with few and many nodes, and with long 
       for (const part of [0.3, 1]) {
         playground.seek(0, Math.floor(playground.cursor().length * part));
         for (const size of [LAPTOP, PHONE, OTHER_SIZES[1]]) {
-          const { pen, scene } = draw(playground, size);
-          assert.deepEqual(faults(pen, scene), [], `${protocol} with ${nodes} nodes at ${size}`);
+          const drawn = draw(playground, size);
+          assert.deepEqual(faults(drawn), [], `${protocol} with ${nodes} nodes at ${size}`);
         }
       }
       playground.free();

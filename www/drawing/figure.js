@@ -35,16 +35,19 @@ export function figureInView(figure, view = "figure") {
  */
 export function layoutFigure(input, size, measurer, preferred) {
   const space = spaceOf(input, size, measurer);
-  const arranged = preferred?.layout(space);
-  const context = arranged ?? circle.layout(space) ?? dots.layout(space);
+  const arranged = (preferred ?? circle).layout(space);
+  const isFallback = !arranged && input.figure.tiles.length > 0;
+  const context = arranged ?? (preferred && circle.layout(space)) ?? dots.layout(space);
   addBanner(context);
   addQuorumRings(context);
   addButtons(context);
   omitUnplacedCallouts(context);
   return {
     context,
+    /** True if the figure's own arrangement does not fit. */
+    isFallback,
     /** False if the figure fell back to another arrangement, or its cards lost parts. */
-    isComplete: Boolean(arranged || !preferred) && !context.isAbridged,
+    isComplete: !isFallback && !context.isAbridged,
     /** @param {Moment} moment */
     sceneAt(moment) {
       const scene = context.scene.fork();

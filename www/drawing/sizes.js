@@ -104,7 +104,7 @@ export const TIERS = {
   nameWidthEm: 8,
   nameHeightEm: 1.5,
   namesBesideFrom: 1000,
-  footerEm: { groups: 4, narrowGroups: 6.6, pair: 3.6, minGap: 8 },
+  footerEm: { groups: 3.6, narrowGroups: 6.6, pair: 3.6, minGap: 8 },
   padding: 8,
 };
 

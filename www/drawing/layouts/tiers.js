@@ -141,7 +141,7 @@ function inBands(space, tiers, variant) {
   const bands = tiers.map((tier) => measureBand(space, tier, grid));
   if (!variant.mayWrap && bands.some(({ rows }) => rows > 1)) return null;
   const footer = footerOf(space, bands, grid);
-  const spare = bounds.h - sum(bands.map(({ h }) => h)) - (footer ? FOOTER[footer] * em : TIERS.padding);
+  const spare = bounds.h - sum(bands.map(({ h }) => h)) - (footer ? FOOTER[footer] * em : 0) - TIERS.padding;
   // Routes between the far ends of two long bands are flat, and need a wider gap.
   const minGap = footer === "groups" && bands.every(({ tiles }) => tiles.length > 3) ? GAP.slanted : GAP.min;
   if (spare < minGap * em * (bands.length - 1)) return null;

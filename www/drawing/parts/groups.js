@@ -38,7 +38,7 @@ export function colouredGroups({ figure, tiles }) {
 
 /** @param {Context} context @param {GroupStyle} style @returns {Point[][]} the outlines */
 export function addGroups(context, style) {
-  const { scene, tiles, em, isNarrow } = context;
+  const { scene, tiles } = context;
   const groups = colouredGroups(context);
   const outlines = groups.flatMap(({ id, members, ink }, index) => {
     const polygons = outlinesOf(context, members, index, style);
@@ -52,6 +52,7 @@ export function addGroups(context, style) {
   if (groups.length === 2) addOverlap(context, groups, { ...style, avoid });
   for (const { id, name: title, note: text, members, ink } of groups) {
     const exclusive = members.find((tile) => groups.filter((group) => group.members.includes(tile)).length === 1);
+    const card = tiles[exclusive ?? members[0]];
     const kept = style.nameAnchor?.(exclusive ?? members[0]);
     scene.label({
       key: `group name ${id}`,
@@ -60,16 +61,18 @@ export function addGroups(context, style) {
         { title, text },
         { title, text: "" },
       ],
-      style: { ...centredStyle(context), colour: ink, titleSize: isNarrow ? undefined : 1.08 * em },
-      ...(kept ? { anchor: kept } : { anchor: tiles[exclusive ?? members[0]], avoid }),
+      style: { ...centredStyle(context), colour: ink },
+      // Anchored to the whole width of the card, the name could end up under a neighbour.
+      ...(kept ? { anchor: kept } : { anchor: inflate(card, -card.w / 2, 0), gap: NOTE.padding, avoid }),
     });
   }
   return outlines;
 }
 
 /** @param {Context} context @returns {import("../label-box.js").LabelStyle} */
-const centredStyle = ({ small }) => ({
+const centredStyle = ({ small, em, isNarrow }) => ({
   size: small,
+  titleSize: isNarrow ? small : 1.08 * em,
   paddingX: NOTE.padding,
   wrap: [NOTE.centredWidthEm, ...NOTE.widthsEm].map((width) => width * small),
 });

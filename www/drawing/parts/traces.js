@@ -67,7 +67,8 @@ export function visibleTraces(context, network, traces = context.figure.traces) 
     const link = { ...trace, kind: trace.messageKind };
     const route = trace.from !== trace.to && (budget > 0 || !isPast(trace)) && network.routeOf(link);
     if (!route) return [];
-    const isMereLink = trace.label.texts.length === 0 && (isNarrow || trace.to >= CLIENT_BASE);
+    const isMereLink =
+      (trace.label.texts.length === 0 || trace.kind === "blocked") && (isNarrow || trace.to >= CLIENT_BASE);
     if (route.isDetour && isMereLink) return [];
     const ports = network.portsOf(link);
     const others = tiles.filter((_, tile) => !ports.includes(tile) && !figure.tiles[tile]?.isUnused);

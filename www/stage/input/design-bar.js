@@ -200,6 +200,6 @@ export async function addDesignBar(controls) {
     if (kind !== "act" || former?.next || !next || !figure?.isDesign) return;
     if (!run.byHand && last.violated.length === 0 && !prefersReducedMotion()) playback.play();
   });
-  app.on("change", () => app.guard(update));
+  app.on(["change", "layout"], () => app.guard(update));
   app.changed();
 }

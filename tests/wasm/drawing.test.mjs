@@ -1,0 +1,116 @@
+// The shared drawing code: label placer, text, hit test and animation.
+import assert from "node:assert/strict";
+import { readdirSync, readFileSync } from "node:fs";
+import { test } from "node:test";
+import { SceneAnimation } from "../../www/drawing/backends/animation.js";
+import { hitTest } from "../../www/drawing/backends/hit-test.js";
+import { crossesRect } from "../../www/drawing/geometry.js";
+import { classifyCuts } from "../../www/drawing/parts/cuts.js";
+import { SceneBuilder } from "../../www/drawing/scene.js";
+import { TextMeasurer } from "../../www/drawing/text.js";
+import { FlightAnimation } from "../../www/stage/flight-animation.js";
+import { textsOf } from "./drawn.mjs";
+
+const measurer = new TextMeasurer((text) => 10 * Array.from(text).length);
+const builder = () => new SceneBuilder({ width: 200, height: 100 }, measurer);
+const style = { size: 12 };
+const positions = [{ x: 100, y: 50 }];
+
+test("a label takes its longest alternative that fits, and a required label without space is reported", () => {
+  const scene = builder();
+  scene.placer.reserve({ x: 0, y: 0, w: 60, h: 100 });
+  scene.labels([
+    { key: "a", texts: ["normal"], style, positions },
+    { key: "b", texts: ["much too long", "medium", "m"], priority: "required", style, positions },
+    { key: "c", texts: ["second", "2"], priority: "required", style, positions },
+  ]);
+  assert.deepEqual(textsOf(scene.finish()), ["medium"]);
+  assert.deepEqual(scene.omitted, [{ key: "c", text: "second" }]);
+});
+
+test("a message displaces an optional label for one frame, and never a normal label", () => {
+  for (const priority of ["optional", "normal"]) {
+    const scene = builder();
+    scene.label({ key: "a", texts: ["fixed"], priority, style, positions });
+    const frame = scene.fork();
+    frame.label({ key: "b", texts: ["moving"], displaces: true, style, positions });
+    assert.deepEqual(textsOf(frame.finish()), [priority === "optional" ? "moving" : "fixed"]);
+    assert.deepEqual(textsOf(scene.finish()), ["fixed"]);
+  }
+});
+
+test("a label near an anchor keeps off a path", () => {
+  const anchor = { x: 80, y: 0, w: 40, h: 100 };
+  for (const x of [60, 140]) {
+    const [scene, path] = [builder(), [0, 100].map((y) => ({ x, y }))];
+    scene.placer.reserve(anchor);
+    const rect = scene.label({ key: "a", texts: ["label"], style, anchor, avoid: [path] });
+    assert.equal(rect.x, x < 100 ? 122 : 28);
+    assert.ok(!crossesRect(path, rect));
+  }
+});
+
+test("text is cut between characters, and no line begins with closing punctuation", () => {
+  assert.equal(measurer.truncate("😀😀😀😀😀😀", style, 30), "😀😀…");
+  assert.deepEqual(measurer.wrap("一二三。四 five six", style, 30), ["一二", "三。四", "five", "six"]);
+});
+
+function boxes(xByKey, motion) {
+  const scene = builder();
+  for (const [key, x] of Object.entries(xByKey)) {
+    scene.group({ key, motion, target: { type: key } }, () => scene.rect({ x, y: 0, w: 20, h: 20 }, { fill: "ink" }));
+  }
+  return scene.finish();
+}
+
+test("a hit finds the nearest target, and the front one of two", () => {
+  const hit = (x) => hitTest(boxes({ back: 10, front: 20 }), { x, y: 5 }, 4)?.key;
+  assert.deepEqual([0, 7, 18, 25].map(hit), [undefined, "back", "back", "front"]);
+});
+
+test("groups glide by key, new groups fade in, and an unchanged scene needs no further frame", () => {
+  const animation = new SceneAnimation();
+  const [before, after] = [boxes({ old: 0 }, "fade"), boxes({ new: 50, old: 100 }, "fade")];
+  animation.frame(before, 0);
+  animation.start(after, 0);
+  const [fresh, moved] = animation.frame(after, 100).groups.map(({ shapes }) => shapes[0]);
+  assert.ok(moved.x > 0 && moved.x < 100 && fresh.x === 50 && fresh.opacity < 1);
+  assert.equal(animation.frame(after, 1000), after);
+  animation.start(after, 1000);
+  assert.equal(animation.isRunning, false);
+});
+
+test("a delivered message flies on, a dropped message fades where it is, and then both are gone", () => {
+  const [animation, playback] = [new FlightAnimation(), { isManual: true }];
+  animation.frame(
+    [1, 2].map((id) => ({ id, progress: 0.5 })),
+    0,
+    playback,
+  );
+  animation.step([], () => new Set([2]), 0);
+  const [delivered, dropped] = animation.frame([], 100, playback);
+  assert.ok(delivered.progress > 0.5 && dropped.progress === 0.5 && dropped.opacity < 1);
+  assert.deepEqual([animation.frame([], 1000, playback), animation.isRunning], [[], false]);
+});
+
+test("cuts are a partition only where no link works in either direction", () => {
+  assert.deepEqual(classifyCuts([[], [], []]), { sides: [], links: [] });
+  assert.deepEqual(classifyCuts([[1, 2], [0, 2], [0]]), {
+    sides: [[0], [1, 2]],
+    links: [{ from: 1, to: 2, isTwoWay: false }],
+  });
+  assert.deepEqual(classifyCuts([[1, 2], [0], []]).sides, []);
+});
+
+test("layouts and parts use no browser and parse no text, and only backends paint", () => {
+  const www = new URL("../../www/", import.meta.url);
+  const paths = readdirSync(www, { recursive: true }).map((path) => path.replaceAll("\\", "/"));
+  const using = (folder, pattern) =>
+    paths.filter(
+      (path) => path.endsWith(".js") && folder.test(path) && pattern.test(readFileSync(new URL(path, www), "utf8")),
+    );
+  const pure = /^drawing\/(layouts|parts)\//;
+  assert.deepEqual(using(pure, /\b(document\.\w|matchMedia|performance\.now|Math\.random)/), []);
+  assert.deepEqual(using(pure, /\.(split|match|matchAll|exec|test|startsWith|endsWith|replace|replaceAll)\(/), []);
+  assert.deepEqual(using(/./, /\.(measureText|fillText|beginPath)\(/), ["drawing/backends/canvas.js"]);
+});

@@ -1,0 +1,31 @@
+// Runs of every subject that no scenario has.
+import { readFileSync } from "node:fs";
+import { openText } from "../../xtask/picture.mjs";
+import { folder } from "./drawn.mjs";
+
+const { families } = JSON.parse(readFileSync(new URL("../../words/terms.json", import.meta.url), "utf8"));
+
+export const subjects = families.flatMap((family) => family.subjects);
+
+/** A seeded generator of integers below a bound. */
+export const randomBelow = (seed) => (bound) => (seed = (seed * 48271) % 2147483647) % bound;
+
+/** A subject on so many nodes, after the first request of each client and the commands of its pictured scenario. */
+export function begun(id, nodes, clientCount) {
+  const lines = readFileSync(new URL(`${id}.txt`, folder), "utf8").split("\n");
+  const given = (word) => lines.find((line) => line.startsWith(word)) ?? "";
+  const head = [given("protocol "), clientCount ? `clients ${clientCount}` : given("clients "), `nodes ${nodes}`];
+  const clients = new Set();
+  const requests = lines
+    .filter((line) => /^command /.test(line) || (/^invoke /.test(line) && clients.size < clients.add(line[7]).size))
+    .map((line) => line.replace(/\bn(\d)\b/g, (_, number) => `n${((number - 1) % nodes) + 1}`));
+  for (let count = Math.min(4, requests.length); count >= 0; count--) {
+    try {
+      return openText([...head, ...requests.slice(0, count)].join("\n"));
+    } catch (error) {
+      // The protocol refuses this request, or this number of nodes.
+      if (error instanceof WebAssembly.RuntimeError) throw error;
+    }
+  }
+  return null;
+}
