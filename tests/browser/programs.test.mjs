@@ -8,6 +8,7 @@ import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { test } from "node:test";
 import { BINARY, binaryEnvironment } from "./files.mjs";
+import { idle } from "./idle.mjs";
 import { browser, server, useBrowser } from "./lib.mjs";
 
 useBrowser();
@@ -283,6 +284,39 @@ test("runs leave as Mermaid, and traces of other programs are dropped onto eithe
   await button("n0").click();
   await button("One event on").click();
   await page.locator("#details").getByText("18446744073709551615").waitFor();
+  calm();
+  await page.close();
+});
+
+test("a client waits for the node that it called, and a scaled stage answers clicks", async () => {
+  const { page, calm } = await visit(`${server.address}programs.html`);
+  await page.locator("#welcome button").waitFor();
+  const events = [
+    { trace: 1, nodes: ["n0", "n1"] },
+    { at: 0, do: "start", node: "n0" },
+    { at: 0, do: "start", node: "n1" },
+    { at: 1, do: "call", node: "c1", to: "n1", of: 1, body: { type: "read" } },
+    { at: 2, do: "say", node: "n1", to: "n0", msg: 1, due: 9, body: { type: "ping" } },
+  ];
+  await drop(page, events.map((event) => JSON.stringify(event)).join("\n"));
+  await page.locator("body.ready .timeline-plot").press("End");
+  assert.deepEqual(await page.evaluate(() => probe.programs.frame.figure.traces.map(({ to }) => to)), [1]);
+  await page.evaluate(() => {
+    document.body.style.scale = 0.6;
+    globalThis.positions = {};
+    const { fillText } = CanvasRenderingContext2D.prototype;
+    CanvasRenderingContext2D.prototype.fillText = function (text, x, y, width) {
+      const { left, top } = this.canvas.getBoundingClientRect();
+      if (this.canvas.closest("#stage")) globalThis.positions[text] = [left + 0.6 * x, top + 0.6 * y];
+      fillText.call(this, text, x, y, width);
+    };
+  });
+  await page.locator(".timeline-plot").press("End");
+  for (const [text, name] of Object.entries({ n1: "n1", c1: "c1", ping: "n1 → n0" })) {
+    await idle(page);
+    await page.mouse.click(...(await page.evaluate((key) => globalThis.positions[key], text)));
+    assert.equal(await page.locator("#details h2").innerText(), name);
+  }
   calm();
   await page.close();
 });

@@ -1,18 +1,23 @@
 // The figure of a recording. This page has no core to describe one, so each node is a plain card in the circle.
 
+import { CLIENT_BASE } from "../../core/types.js";
+
 /**
- * @import { Picture, Tile } from "../../../src/page/picture.js"
- * @typedef {{status: string, activity: string, view: {role: string, period: number}}} ProgramNode
+ * @import { Picture, Tile, Trace } from "../../../src/page/picture.js"
+ * @import { Frame, NodeState } from "../../core/types.js"
  */
 
-/** @param {ProgramNode[]} nodes @returns {Picture} */
-export const figureOf = (nodes) => ({
+/** A larger cluster has no tiles, and is drawn as dots. */
+const CARDS_MAX = 24;
+
+/** @param {Frame} frame @returns {Picture} */
+export const figureOf = ({ nodes, clients }) => ({
   arrangement: "circle",
-  tiles: nodes.map(tileOf),
+  tiles: nodes.length > CARDS_MAX ? [] : nodes.map(tileOf),
+  traces: clients.flatMap(({ open, contact }, client) => (open ? waitingTrace(CLIENT_BASE + client, contact) : [])),
   tiers: [],
   parts: [],
   kinds: [],
-  traces: [],
   messages: [],
   clients: [],
   callouts: [],
@@ -23,11 +28,22 @@ export const figureOf = (nodes) => ({
   isDeclared: false,
 });
 
-/** @type {(state: ProgramNode, node: number) => Tile} */
-const tileOf = ({ status, activity, view: { role, period } }, node) => ({
+/** @type {(from: number, to: number) => Trace} */
+const waitingTrace = (from, to) => ({
+  from,
+  to,
+  kind: "waiting",
+  label: { texts: [], priority: "optional" },
+  messageKind: null,
+  step: null,
+  entry: null,
+});
+
+/** @type {(state: NodeState, node: number) => Tile} */
+const tileOf = ({ status, card, view: { role, period } }, node) => ({
   id: String(node),
   node,
-  status: [activity],
+  status: [card.activity, role].filter(Boolean),
   chip: period > 0 ? { kind: "period", period } : { kind: "none" },
   isLeader: role === "leader" && status !== "down",
   isCandidate: role === "candidate" && status !== "down",

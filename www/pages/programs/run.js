@@ -264,12 +264,11 @@ export class OwnRun extends Page {
     this.frame = /** @type {any} */ ({
       cursor: { branch: 0, index: this.index, length: recording.events.length, nowMs: state.nowMs, branches: 1 },
       nodes: cards,
-      figure: figureOf(cards),
       clients: [...recording.now.clients.keys()].map((name) => {
         const { open, last } = state.clients.get(name) ?? { open: null, last: null };
         return {
           name,
-          contact: 0,
+          contact: Math.max(0, nodes.indexOf((open ?? last)?.to ?? "")),
           open: open && { id: open.of, text: inShort(open.body), brief: inShort(open.body) },
           last: last && {
             text: inShort(last.body),
@@ -293,6 +292,7 @@ export class OwnRun extends Page {
       rules: [],
       next: null,
     });
+    this.frame.figure = figureOf(this.frame);
     this.emit("refresh", { source: this, kind: "jump", former: null });
     this.changed();
   }
@@ -336,7 +336,7 @@ export class OwnRun extends Page {
       clockRate: 1000,
       timers: [],
       view: { role: String(role), period },
-      activity,
+      card: { activity },
     };
   }
 }
