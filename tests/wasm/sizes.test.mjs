@@ -18,7 +18,7 @@ const CEILINGS = {
   "part_design.wasm": 15,
   "part_input.wasm": 72,
   "part_judge.wasm": 332,
-  "part_lanes.wasm": 12,
+  "part_lanes.wasm": 31,
   "part_explore.wasm": 192,
   "part_more.wasm": 159,
   "part_qr.wasm": 7,

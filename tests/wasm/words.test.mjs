@@ -251,6 +251,7 @@ test("every sentence of every scenario is said in Chinese, with nothing left of 
     for (const method of ["bounds", "expectations"]) hear(method, playground[method]());
     const { length } = playground.cursor();
     hear("lanes", playground.lanes(64, 0, 0));
+    hear("spaceTime", playground.spaceTime(64, -1, 0));
     hear("versions", playground.versions());
     hear("transcript", playground.transcript(0, length));
     for (const words of seen) heard.add(words);

@@ -41,7 +41,7 @@ import { LABEL, TEXT } from "./sizes.js";
  */
 
 /** @param {LabelText} style */
-const iconWidth = ({ icon, size }) => (icon ? size + LABEL.gap : 0);
+const iconWidth = ({ icon, size, indent = 0 }) => (icon ? size + LABEL.gap : indent);
 
 /**
  * @param {import("./text.js").TextMeasurer} measurer
@@ -65,7 +65,7 @@ export function textBox(measurer, wording, style, maxWidth) {
   const width = Math.max(0, ...lines.map((line) => measurer.width(line.text, line)));
   return {
     lines,
-    w: width + (style.indent ?? 0) + (step ? TEXT.stepWidthEm * size : 0) + iconWidth(style) + 2 * paddingX,
+    w: width + (step ? TEXT.stepWidthEm * size : 0) + iconWidth(style) + 2 * paddingX,
     h: sum(lines.map((line) => line.size)) * TEXT.lineHeightEm + 2 * paddingY,
   };
 }
@@ -106,7 +106,7 @@ export function fitLabel({ measurer, placer }, request) {
  * @param {Pick<LabelRequest, "style" | "anchor" | "leader">} request
  */
 export function addTextBox(scene, { lines }, rect, { style, anchor, leader }) {
-  const { colour, align = "center", step, opacity, indent = 0, paddingX = 0, paddingY = 0 } = style;
+  const { colour, align = "center", step, opacity, paddingX = 0, paddingY = 0 } = style;
   if (anchor && leader) {
     const tip = nearestPoint(anchor, centreOf(rect));
     scene.path([tip, nearestPoint(rect, tip)], leader);
@@ -116,10 +116,7 @@ export function addTextBox(scene, { lines }, rect, { style, anchor, leader }) {
     const centre = { x: rect.x + paddingX + style.size / 2, y: centreOf(rect).y };
     scene.icon(style.icon, centre, style.size, { stroke: colour, lineWidth: 2, opacity });
   }
-  const x =
-    rect.x +
-    (align === "left" ? indent : indent / 2) +
-    (align === "left" ? paddingX + iconWidth(style) : (rect.w + iconWidth(style)) / 2);
+  const x = rect.x + (align === "left" ? paddingX + iconWidth(style) : (rect.w + iconWidth(style)) / 2);
   let top = rect.y + paddingY;
   lines.forEach(({ text, size, weight }, index) => {
     const height = size * TEXT.lineHeightEm;

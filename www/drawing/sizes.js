@@ -183,10 +183,12 @@ export const STEP_AXIS = {
   maxStretch: 4,
   minSpanMs: 60,
   /** Fractions of the axis: for all time together, for one pause, and for a long wait before the first event. */
-  timeWeights: [0.9, 0.72, 0.54, 0.36],
+  timeWeights: [0.9, 0.72, 0.54, 0.36, 0.18],
   minTimeWeight: 0.18,
   maxPause: 0.3,
   shownWait: 0.05,
+  /** Factors for the preferred distances of a run that is too long for them. */
+  squeezes: [0.8, 0.6, 0.45, 0.3],
 };
 
 export const STAMP = {
@@ -260,8 +262,9 @@ export const PHASE = {
   verticalHeadingEm: 1.5,
   ellipsisEm: 1.7,
   minArrowEm: 2.4,
-  minVerticalArrowEm: 1.5,
-  maxArrowEm: 22,
+  minVerticalArrowEm: 1.7,
+  maxArrowEm: 27,
+  manyColumns: 7,
   maxOutcomeEm: 9,
   verticalOutcomeEm: 3.6,
   slotEm: 1.75,

@@ -65,7 +65,7 @@ function lineStyle(context, { message, colour }, isCrowded) {
   const isLatest = ended === context.diagram.now;
   if (opacity) return { stroke, lineWidth: 1, opacity: isLatest || (isLost && stroke === "bad") ? 1 : opacity };
   const extra = extraWidth ?? Number(isForged ? !context.isNarrow : isLatest && (isCrowded || !isImplied));
-  if (isCrowded && extra === 0 && !isForged) return { stroke, dash, lineWidth: 1, opacity: 0.5 };
+  if (isCrowded && extra === 0 && !isForged) return { stroke, dash, lineWidth: 1, opacity: isImplied ? 0.7 : 0.5 };
   return { stroke, dash, lineWidth: arrowWidth(context) + extra };
 }
 
@@ -77,18 +77,21 @@ function lineStyle(context, { message, colour }, isCrowded) {
 export function addArrows(context, routes, { isCrowded, avoid, cut = [] }) {
   const { chart, diagram } = context;
   const ended = routes.filter(({ message }) => message.ended <= diagram.now);
-  // Of many forged messages only the latest stands out: boxes and tallies show the effect of the others.
-  const hasManyLies = diagram.phases && ended.filter(({ message }) => message.isForged).length > ARROW.maxForged;
-  const isMuted = (/** @type {Message} */ it) => hasManyLies && it.isForged && it.ended < diagram.now;
+  // Of many forged messages, only the latest and those of the first phase with any stand out.
+  const lies = ended.filter(({ message }) => message.isForged).map(({ message }) => message.column);
+  const isOneOfMany = (/** @type {Message} */ it) =>
+    diagram.phases && lies.length > ARROW.maxForged && it.isForged && it.ended < diagram.now;
+  const isMuted = (/** @type {Message} */ it) => isOneOfMany(it) && it.column > Math.min(...lies);
+  const hasReceivedValues = diagram.stamps.some(({ name }) => !name);
   const crossSize = chart.isVertical ? ARROW.cross.vertical : ARROW.cross.usual;
   for (const route of ended) {
-    const { id, role, isLost, isForged, colour, column } = route.message;
+    const { id, role, isLost, isForged, colour } = route.message;
     const style = lineStyle(context, route, isCrowded);
     chart.arrow({
       key: `arrow ${id}`,
       motion: "grow",
       points: arrowPath(context, route),
-      style: isMuted(route.message) && column > 0 ? { ...style, lineWidth: 1, opacity: 0.6 } : style,
+      style: isMuted(route.message) ? { ...style, lineWidth: 1, opacity: 0.6 } : style,
       halo: role === "main" && colour && style.stroke !== "bad" && !isCrowded ? periodColour(colour) : undefined,
       isZigzag: isForged,
       ending: isLost || role === "uncounted" ? "cross" : "head",
@@ -98,7 +101,7 @@ export function addArrows(context, routes, { isCrowded, avoid, cut = [] }) {
     });
   }
   const candidates = ended.filter(({ message }, index) => {
-    if (message.isForged) return !isMuted(message);
+    if (message.isForged) return !(hasReceivedValues ? isOneOfMany : isMuted)(message);
     if (message.isImplied || (isCrowded && index < ended.length - ARROW.labelsInCrowd)) return false;
     return !ROLES[message.role].opacity || (message.role === "minor" && message.ended === diagram.now);
   });
@@ -125,7 +128,7 @@ function addLabels(context, routes, avoid, cut) {
       // Among many arrows, one label names a whole broadcast.
       const isShared = diagram.messages.length > ARROW.maxUnshared && !diagram.cycle;
       const name = isShared ? `${message.sent} ${message.from} ${message.wording}` : message.id;
-      const isRepeat = wordings.has(message.wording) && !diagram.cycle && (chart.isVertical || !isKey(message));
+      const isRepeat = isShared && wordings.has(message.wording) && (chart.isVertical || !isKey(message));
       if (
         named.has(name) ||
         (isRepeat && (mayHide || message.role === "minor" || (chart.isVertical && !isKey(message))))

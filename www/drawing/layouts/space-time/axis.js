@@ -136,16 +136,20 @@ export function stepAxis(context, stamps, times = []) {
   }
 
   const shares = steps.map(({ ms }) => clamp(ms, firstMs, lastMs) / Math.max(AXIS.minSpanMs, lastMs - firstMs));
-  const spread = (/** @type {number} */ weight) => {
+  const spread = (/** @type {number} */ weight, squeeze = 1) => {
     const us = [0];
     for (let step = 1; step < steps.length; step++) {
       us[step] = us[step - 1] + length * Math.min(AXIS.maxPause, weight * (shares[step] - shares[step - 1]));
-      for (const { from, preferred } of gaps[step]) us[step] = Math.max(us[step], us[from] + preferred);
+      for (const { from, min, preferred } of gaps[step])
+        us[step] = Math.max(us[step], us[from] + Math.max(min, squeeze * preferred));
     }
     return us;
   };
-  const weight = firstFit(AXIS.timeWeights, (it) => spread(it)[steps.length - 1] <= length && it);
-  const us = spread(weight ?? AXIS.minTimeWeight);
+  const fitting = (/** @type {number[]} */ us) => us[steps.length - 1] <= length && us;
+  const us =
+    firstFit(AXIS.timeWeights, (weight) => fitting(spread(weight))) ??
+    firstFit(AXIS.squeezes, (squeeze) => fitting(spread(squeeze * AXIS.minTimeWeight, squeeze))) ??
+    spread(AXIS.minTimeWeight);
   const needed = Math.max(1, us[steps.length - 1]);
   // Unless the steps are squeezed, their gaps already keep the first boxes off the heads.
   const offset = lead + needed + tail <= length ? rows.halves[0] + STAMP.gap : lead;

@@ -78,7 +78,7 @@ function labelVariants({ chart, spacing, small }, { bar, rect }) {
   const { inside, over, beside } = {
     inside: (size) => (chart.across(size) <= chart.across(rect) ? chart.within(rect, size) : []),
     over: (size) => (size.w <= LANE_BAR.maxPillLanes * spacing ? chart.within(rect, { ...size, h: small / 2 }) : []),
-    beside: (size) => (colour === "bad" || chart.along(rect) > small ? chart.beside(rect, size) : []),
+    beside: (size) => (colour === "bad" || (!chart.isVertical && rect.w > small) ? chart.beside(rect, size) : []),
   };
   if (!chart.isVertical)
     return [{ style, positions: inside }, ...(isThin || colour === "bad" ? [{ style, positions: beside }] : [])];
@@ -99,11 +99,17 @@ export function addBarLabel(context, placed, avoid) {
   const long = ms > 0 ? t("lanes.lasted", { what: bar.text, ms }) : bar.note && `${bar.text} · ${bar.note}`;
   const maxWidth = (chart.isVertical ? spacing - small : rect.w) - small;
   const fits = scene.measurer.width(long, { size: small, weight: 700 }) <= maxWidth;
-  const label = /** @type {const} */ ({ key: `${key} label`, priority: "optional", motion: "fade" });
+  const label = /** @type {const} */ ({ key: `${key} label`, motion: "fade" });
   const texts = fits ? [long, bar.text] : [bar.text];
   const isLabelled = labelVariants(context, placed).some((variant) =>
     chart.label({ ...label, texts, avoid, ...variant }),
   );
   if (!isLabelled || fits || chart.isVertical || rect.h < small) return;
-  chart.label({ ...label, key: `${key} note`, texts: [bar.note], positions: (size) => chart.beside(rect, size, 1) });
+  chart.label({
+    ...label,
+    key: `${key} note`,
+    texts: [bar.note],
+    priority: "optional",
+    positions: (size) => chart.beside(rect, size, 1),
+  });
 }

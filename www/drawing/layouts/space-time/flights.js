@@ -1,5 +1,6 @@
 // The messages in flight. Each travels along its own arrow, as a pill with its label or as a dot.
 
+import { flightsAt } from "../../flights.js";
 import { centreOf, pointAlong, rectAround, slicePath } from "../../geometry.js";
 import { mix } from "../../interpolation.js";
 import { addDot, addPill, describeMessage } from "../../parts/messages.js";
@@ -24,7 +25,7 @@ function describe(context, flight, { message, colour, destination }, count) {
   const { diagram, isNarrow, hover } = context;
   const look = describeMessage(context, flight);
   const isInFocus = look.isSelected || (hover?.type === "message" && hover.id === flight.id);
-  const isFaint = look.isFaint || (message.role === "late" && !look.isWanted);
+  const isFaint = look.isFaint || (["late", "background"].includes(message.role) && !look.isWanted);
   const hasSpace = count <= (isNarrow && message.sent < diagram.now ? ARROW.phoneFlightLabels : ARROW.flightLabels);
   // Along phases, the column names a message.
   const isUsual = !diagram.phases && (look.isNext || (hasSpace && !isFaint && !destination));
@@ -44,6 +45,13 @@ export function addFlights(context, routes) {
   const open = new Map(
     routes.filter(({ message }) => message.ended > context.diagram.now).map((it) => [it.message.id, it]),
   );
+  const nextId = context.next?.message ?? -1;
+  const hidden = !open.has(nextId) && flightsAt(context.frame.messages, null).find(({ id }) => id === nextId);
+  // The next message may belong to a phase that is not shown. Without positions, its label moves into the caption.
+  if (hidden) {
+    const look = { ...describeMessage(context, hidden), isWanted: false };
+    addPill(context, context.scene, hidden, look, { point: context.bounds, positions: () => [] });
+  }
   /** @type {Record<number, Look>} */
   const looks = {};
   context.moving.push((scene, { flights }) => {
@@ -65,7 +73,7 @@ function addBody(context, scene, { flight, route, look }) {
   if (route.destination && !look.isWanted && !flight.lost) return 1;
   const hasPhases = Boolean(context.diagram.phases);
   // The arrows of a phase cross in its middle, so messages wait beyond the middle.
-  const progress = hasPhases && context.isManual ? Math.sqrt(flight.progress) : flight.progress;
+  const progress = hasPhases && context.isManual ? Math.cbrt(flight.progress) : flight.progress;
   const stop = flight.lost ? lostFraction(context, route) : 1 - ARROW.endClearance;
   const fraction = route.destination ? 1 : Math.min(stop, mix(ARROW.endClearance, 1 - ARROW.endClearance, progress));
   const point = pointAlong(route.points, fraction);
@@ -80,7 +88,7 @@ function addBody(context, scene, { flight, route, look }) {
     // A waiting dot steps aside for the labels of the diagram. A moving dot passes over them, which is calmer.
     const free = !context.isPlaying && scene.placer.first(dot, positions(dot), { gap: 0 });
     rect = free || dot;
-    if (!context.isPlaying && !free) scene.displace(rect);
+    if (free) scene.placer.reserve(free, { yields: true });
     addDot(scene, flight, look, rect);
   }
   return Math.abs(centreOf(rect).x - point.x) + Math.abs(centreOf(rect).y - point.y) < 1
@@ -96,7 +104,7 @@ function addTrail(context, scene, { flight: { id, lost }, route: { points, messa
   const { stroke, isInFocus } = look;
   const isQuiet = !isInFocus && (look.isFaint || ROLES[message.role].opacity);
   const style = isQuiet
-    ? { stroke, opacity: FAINT_OPACITY }
+    ? { stroke, opacity: FAINT_OPACITY, lineWidth: 1.3 }
     : { stroke, lineWidth: arrowWidth(context) + Number(isInFocus) };
   const group = /** @type {const} */ ({ role: "route", layer: LAYER.paths, motion: "fade" });
   scene.group({ ...group, key: `arrow ${id}` }, () => scene.path(slicePath(points, 0, fraction), style));

@@ -69,7 +69,7 @@ export function addFaults(context, { us }) {
   const { steps, bars, now, first } = context.diagram;
   const style = /** @type {const} */ ({ colour: "bad", weight: 700, fill: "bg", size: chart.isVertical ? small : em });
   const extent = ruleExtent(context);
-  /** @type {(key: string, step: number, text: string, priority: "required" | "optional") => void} */
+  /** @type {(key: string, step: number, text: string, priority: "required" | "normal") => void} */
   const addAlarm = (key, step, text, priority) => {
     const anchor = priority === "required" ? rectAround(chart.point(us[step], extent[0])) : undefined;
     const label = { texts: [text], style, priority, anchor, maxDistance: GUIDE.titleDistanceEm * em };
@@ -83,7 +83,7 @@ export function addFaults(context, { us }) {
     });
   };
   for (const { alarm, step, node, slot } of bars) {
-    if (alarm && step <= now) addAlarm(`alarm ${first + step} ${node} ${slot}`, step, alarm, "optional");
+    if (alarm && step <= now) addAlarm(`alarm ${first + step} ${node} ${slot}`, step, alarm, "normal");
   }
   steps.slice(0, now + 1).forEach(({ isViolation, isPartitioned }, step, past) => {
     if (isViolation) addAlarm(`violation ${first + step}`, step, t("lanes.violation"), "required");

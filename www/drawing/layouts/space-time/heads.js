@@ -36,7 +36,7 @@ function verticalLanes(space, variant) {
 
 /** @param {Space} space @param {number} em */
 function headWidth(space, em) {
-  const { figure, measurer, clients, width } = space;
+  const { figure, measurer, width } = space;
   if (!hasStatus(space)) return HEAD.nameEm * em;
   const isShort = figure.tiles.every(({ status }) =>
     measurer.fits(status[0] ?? "", { size: em }, HEAD.slimStatusEm * em),

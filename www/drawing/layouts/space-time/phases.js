@@ -43,7 +43,7 @@ export function alongPhases(context, phases) {
   const drawn = routes.filter(({ message: it }) => receiver === null || it.to === receiver || it.isForged || it.isLost);
   const arrived = drawn.filter(({ message }) => message.ended <= diagram.now).length;
   addArrows(context, drawn, {
-    isCrowded: arrived > LANE_ARROW.crowd * (chart.isVertical ? 0.5 : 2),
+    isCrowded: arrived > LANE_ARROW.crowd * (chart.isVertical || columns.length > PHASE.manyColumns ? 0.5 : 2),
     avoid: pathsToAvoid(drawn),
   });
   if (receiver !== null)

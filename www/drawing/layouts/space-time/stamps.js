@@ -145,8 +145,10 @@ export function addNote(context, stamp, rect, avoid) {
   const { chart, diagram, small } = context;
   const { kind } = stamp.content;
   const { text, colour } = noteOf(context, stamp);
-  const isTerse = chart.isVertical && stamp.repeatsNote && ["value", "token"].includes(kind);
-  if (text === "" || (isTerse && (diagram.phases || diagram.stamps.length > STAMP.maxRepeatedNotes))) return;
+  // Where space is short, a repeated note must not hide an arrow.
+  const isCrowded = diagram.stamps.length > STAMP.maxRepeatedNotes;
+  const isRepeat = stamp.repeatsNote && !stamp.name && ["value", "token"].includes(kind);
+  if (text === "" || (isRepeat && chart.isVertical && (diagram.phases || isCrowded))) return;
   // Messages run between the lanes, so the outer side has more space.
   const side = chart.v(centreOf(rect)) >= Math.max(...chart.lanes) - 1 ? 1 : 0;
   const positions = (/** @type {Size} */ size) => {
@@ -162,12 +164,12 @@ export function addNote(context, stamp, rect, avoid) {
     chart.label({
       key: `${stampKey(context, stamp)} note`,
       texts: [text],
-      priority: "optional",
+      priority: kind === "refusal" ? "normal" : "optional",
       motion: "fade",
       style: { size, colour, weight: 600, paddingX: 2, fill: isOnRegion ? undefined : "bg" },
       positions,
       avoid,
-      isStrict: isTerse,
+      isStrict: isRepeat && (chart.isVertical || isCrowded),
     }),
   );
 }
