@@ -321,6 +321,18 @@ test("a client waits for the node that it called, and a scaled stage answers cli
   await page.close();
 });
 
+test("a cluster that is too large for cards is drawn without errors", async () => {
+  const { page, calm } = await visit(`${server.address}programs.html`);
+  await page.locator("#welcome button").waitFor();
+  const nodes = Array.from({ length: 25 }, (_, index) => `n${index}`);
+  const events = [{ trace: 1, nodes }, ...nodes.map((node) => ({ at: 0, do: "start", node }))];
+  await drop(page, events.map((event) => JSON.stringify(event)).join("\n"));
+  await page.locator("body.ready .timeline-plot").press("End");
+  await idle(page);
+  calm();
+  await page.close();
+});
+
 test("a long host name stays within the list of nodes", async () => {
   const { page, calm } = await visit(`${server.address}programs.html`);
   await page.locator("#welcome button").waitFor();

@@ -40,13 +40,13 @@ const waitingTrace = (from, to) => ({
 });
 
 /** @type {(state: NodeState, node: number) => Tile} */
-const tileOf = ({ status, card, view: { role, period } }, node) => ({
+const tileOf = ({ status, card, view: { role, shape, period } }, node) => ({
   id: String(node),
   node,
   status: [card.activity, role].filter(Boolean),
   chip: period > 0 ? { kind: "period", period } : { kind: "none" },
-  isLeader: role === "leader" && status !== "down",
-  isCandidate: role === "candidate" && status !== "down",
+  isLeader: shape === "double" && status !== "down",
+  isCandidate: shape === "dashed" && status !== "down",
   tier: 0,
   colour: 0,
   isHub: false,

@@ -327,6 +327,7 @@ export class OwnRun extends Page {
     const { role = "", term, ...rest } = view ?? {};
     const facts = Object.entries(rest).map(([fact, value]) => `${fact} ${brief(value)}`);
     const activity = view ? [String(role), ...facts].filter(Boolean).join(", ") : (lines.at(-1) ?? said);
+    const shape = { leader: "double", candidate: "dashed" }[String(role)] ?? "plain";
     const period = Number.isInteger(term) ? term : 0;
     return {
       name,
@@ -335,8 +336,8 @@ export class OwnRun extends Page {
       clockMs: 0,
       clockRate: 1000,
       timers: [],
-      view: { role: String(role), period },
-      card: { activity },
+      view: { role: String(role), shape, period, badges: [], durable: [], volatile: [], logs: [], data: [] },
+      card: { activity, tally: null, cells: [], skipped: 0 },
     };
   }
 }

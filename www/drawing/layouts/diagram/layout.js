@@ -122,7 +122,7 @@ function addOperations(layout) {
       to,
       v,
       thickness: grid.barHeight,
-      style: { fill: "panel", stroke: colour, lineWidth: 1.4, dash: state === "answered" ? undefined : DASH.dashed },
+      style: { fill: "panel", stroke: colour, ...(state === "answered" ? { lineWidth: 1.4 } : { dash: DASH.dashed }) },
       label: limit - from > DIAGRAM.icon ? { texts, positions, gap: 0, style: { colour, paddingX: 2.5 } } : undefined,
     });
     layout.bars.set(index, rect);
