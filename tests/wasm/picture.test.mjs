@@ -10,11 +10,15 @@ import { frameOf } from "../../www/core/frame.js";
 import { fileURLToPath } from "node:url";
 import { pick, translate } from "../../www/i18n/i18n.js";
 import { sentenceOf } from "../../www/features/share/picture.js";
-import { film, stretch } from "../../www/features/share/replay.js";
-import { SvgPen } from "../../www/features/share/svg-pen.js";
-import { escapeText, writeSvg } from "../../www/features/share/svg.js";
+import { KeyframeRecorder } from "../../www/features/share/keyframes.js";
+import { recordReplay, stretch } from "../../www/features/share/replay.js";
+import { markupAt } from "../../www/features/share/replay-player.js";
+import { escapeText, svgDocument } from "../../www/drawing/backends/svg.js";
+import { estimatedText } from "../../www/drawing/font-metrics.js";
+import { mix } from "../../www/drawing/interpolation.js";
+import { SceneBuilder } from "../../www/drawing/scene.js";
 import { COLOUR_NAMES } from "../../www/lib/theme.js";
-import { coloursOf, goToMoment, measure, openPlayground, openText, picture } from "../../xtask/picture.mjs";
+import { coloursOf, goToMoment, openPlayground, openText, picture } from "../../xtask/picture.mjs";
 import { IS_ALL, LARGE, sample } from "./tier.mjs";
 
 const root = new URL("../../", import.meta.url);
@@ -62,14 +66,12 @@ test("every scenario has a picture, in both themes and languages", async () => {
     const found = elements(svg);
     const { nodes } = playground.about();
     assert.deepEqual(
-      [...found.keys()].filter(
-        (name) => !["svg", "title", "desc", "rect", "circle", "path", "line", "text"].includes(name),
-      ),
+      [...found.keys()].filter((name) => !["svg", "title", "desc", "rect", "g", "path", "text"].includes(name)),
       [],
       id,
     );
     assert.ok((found.get("text") ?? 0) >= 3, id);
-    assert.ok((found.get("rect") ?? 0) + (found.get("circle") ?? 0) > nodes, `${id}: an outline for each node`);
+    assert.ok(found.get("rect") > nodes, `${id}: an outline for each node`);
     assert.match(svg, /viewBox="0 0 800 420" width="1200" height="630"/);
     assert.ok(svg.includes(coloursOf(options.theme).ink), id);
     assert.equal(await picture(playground, options), svg, `${id}: the same again`);
@@ -121,116 +123,60 @@ test("a film has a step for each moment, in order, and stays within its bounds",
     const playground = openPlayground(id);
     const { length } = playground.cursor();
     playground.seek(0, length);
-    const { patterns, parts, keys, steps, from, to } = await film(playground, { measure, t, words, language: "en" });
+    const replay = await recordReplay(playground, { measurer: estimatedText, t, words, language: "en" });
+    const { keyframes, steps, from, to } = replay;
     assert.equal(from, stretch(length, length).from, id);
     assert.deepEqual(
       steps.map(({ index }) => index),
       Array.from({ length: to - from + 1 }, (_, at) => from + at),
       id,
     );
-    let step = 0;
-    for (const [ms, of, places] of keys) {
-      assert.ok(of === step || of === step + 1, `${id}: step ${of} after ${step}`);
-      step = of;
-      assert.ok(ms >= 0 && places.length > 0 && places.every((place) => parts[place]), id);
-    }
-    for (const [pattern, ...numbers] of parts) {
-      const [, names, values] = patterns[pattern];
-      const holes = values.map((value, at) =>
-        value === null ? 1 : names[at] === "d" ? value.split("#").length - 1 : 0,
-      );
-      assert.equal(
-        numbers.length,
-        holes.reduce((sum, count) => sum + count),
-      );
-      assert.ok(numbers.every(Number.isFinite), id);
-    }
+    steps.forEach(({ keyframe }, step) => {
+      assert.equal(keyframes[keyframe][1], step, id);
+      assert.ok(elements(markupAt(replay, Math.max(0, keyframe - 1), 0.5, mix).join("")).size > 1, id);
+    });
     for (const at of [from, Math.floor((from + to) / 2), to]) {
       playground.seek(0, at);
       const said = sentenceOf({ frame: frameOf(playground), about: playground.about() }, { words, t });
-      assert.equal(steps[at - from].words, said, `${id} at ${at}`);
+      assert.ok(steps[at - from].caption.startsWith(said), `${id} at ${at}`);
     }
-    assert.ok(JSON.stringify({ patterns, parts, keys, steps }).length < 4_000_000, id);
+    assert.ok(JSON.stringify(replay).length < 4_000_000, id);
     playground.free();
   }
 });
 
-test("the pen writes what a canvas would colour", () => {
-  const pen = new SvgPen(measure);
-  pen.beginPath();
-  pen.moveTo(1, 2);
-  pen.quadraticCurveTo(3, 4.567, 5, 6);
-  pen.globalAlpha = 0.32;
-  pen.lineWidth = 1.3;
-  pen.strokeStyle = "teal";
-  pen.stroke();
-  pen.globalAlpha = 1;
-  pen.save();
-  pen.translate(10, 20);
-  pen.beginPath();
-  pen.roundRect(0, 0, 30, 10, 5);
-  pen.fillStyle = "white";
-  pen.fill();
-  pen.setLineDash([3, 4]);
-  pen.lineCap = "round";
-  pen.stroke();
-  pen.restore();
-  pen.beginPath();
-  pen.moveTo(1, 1);
-  pen.lineTo(9, 1.5);
-  pen.stroke();
-  pen.beginPath();
-  pen.rect(0, 0, 2, 3);
-  pen.rect(5, 0, 2, 3);
-  pen.fill();
-  pen.font = "600 12px sans-serif";
-  pen.textAlign = "center";
-  pen.textBaseline = "middle";
-  pen.fillText("to", 4, 8, 9);
-  const stroke = { stroke: "teal", "stroke-width": 1.3 };
-  assert.deepEqual(pen.drawn, [
-    { tag: "path", attributes: { d: "M1 2Q3 4.57 5 6", fill: "none", ...stroke, "stroke-opacity": 0.32 } },
-    {
-      tag: "rect",
-      attributes: {
-        x: 10,
-        y: 20,
-        width: 30,
-        height: 10,
-        rx: 5,
-        fill: "white",
-        ...stroke,
-        "stroke-linecap": "round",
-        "stroke-dasharray": "3 4",
-      },
-    },
-    { tag: "line", attributes: { x1: 1, y1: 1, x2: 9, y2: 1.5, fill: "none", ...stroke } },
-    // Each save has its restore.
-    { tag: "path", attributes: { d: "M0 0h2v3h-2ZM5 0h2v3h-2Z", fill: "#000" } },
-    {
-      tag: "text",
-      text: "to",
-      attributes: {
-        x: 4,
-        y: 11.6,
-        "font-size": 12,
-        "font-weight": "600",
-        "text-anchor": "middle",
-        fill: "#000",
-        textLength: 9,
-        lengthAdjust: "spacingAndGlyphs",
-      },
-    },
-  ]);
-  for (const wrong of [() => pen.arc(0, 0, 1, 0, 1), () => pen.scale(1, 2), () => pen.bezierCurveTo(1, 2, 3, 4, 5, 6)])
-    assert.throws(wrong);
+function sceneOf(add) {
+  const scene = new SceneBuilder({ width: 100, height: 100 }, estimatedText);
+  add(scene);
+  return scene.finish();
+}
+
+test("a replay moves groups by key, whatever else appears, and never changes a text", () => {
+  const recorder = new KeyframeRecorder();
+  for (const x of [10, 30]) {
+    const add = (scene) => {
+      if (x === 30) scene.group({ key: "new" }, () => scene.rect({ x: 90, y: 0, w: 5, h: 5 }, {}));
+      scene.group({ key: "moving" }, () => {
+        scene.rect({ x, y: 0, w: 5, h: 5 }, {});
+        scene.path(
+          [0, x].map((y) => ({ x: 1, y })),
+          {},
+        );
+        scene.icon("cross", { x, y: x }, 16, {});
+        scene.text(`<b x="${x}">`, { x, y: 0 }, { size: 12 });
+      });
+    };
+    recorder.add(sceneOf(add), 0, 100);
+  }
+  const [markup] = markupAt(recorder.recording, 0, 0.5, mix);
+  for (const part of ['<rect x="20"', 'd="M1,0,1,20"', "translate(12 12)", "&lt;b x=&quot;10&quot;&gt;"])
+    assert.ok(markup.includes(part), `${part} in ${markup}`);
 });
 
 test("no text ends an element, and no character breaks the document", () => {
   assert.equal(escapeText('<a b="c">&\'\u0000\ud800 é 游'), "&lt;a b=&quot;c&quot;&gt;&amp;&#39;\ufffd\ufffd é 游");
-  const svg = writeSvg([{ tag: "text", attributes: { x: 1 }, text: "</svg><script>" }], {
-    width: 1,
-    height: 1,
+  const scene = sceneOf((builder) => builder.text("</svg><script>", { x: 1, y: 1 }, { size: 12 }));
+  const svg = svgDocument(scene, coloursOf("light"), {
     title: "</title>",
     description: "\u0007",
     language: "en",
@@ -241,6 +187,7 @@ test("no text ends an element, and no character breaks the document", () => {
       ["svg", 1],
       ["title", 1],
       ["desc", 1],
+      ["g", 1],
       ["text", 1],
     ],
   );

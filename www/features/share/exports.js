@@ -4,7 +4,7 @@ import { DONE, inSlices, replayed } from "../../run/slices.js";
 import { Playground } from "../../core/playground.js";
 import { coloursOfPage } from "./colours.js";
 import { momentWords, pictureScene, sentenceOf, titleOf } from "./picture.js";
-import { film, stretch } from "./replay.js";
+import { recordReplay, stretch } from "./replay.js";
 import { replayPage } from "./replay-page.js";
 import { fileName, makePng } from "../../lib/save.js";
 import { svgDocument } from "../../drawing/backends/svg.js";
@@ -91,7 +91,7 @@ export function makers(app) {
       const { sheet } = app.run;
       const copy = await copyOf(app);
       try {
-        const made = await film(copy, {
+        const made = await recordReplay(copy, {
           measurer: canvasText(app.language),
           t,
           words,
