@@ -18,7 +18,7 @@ const picture = (page) =>
   }, ELEMENT);
 
 test("ten elements on another origin's page share one core, and load when they are seen", async () => {
-  const body = `<${ELEMENT} scenario="${SCENARIO}" autoplay></${ELEMENT}>`.repeat(10);
+  const body = `<${ELEMENT} scenario="${SCENARIO}" autoplay loading="lazy"></${ELEMENT}>`.repeat(10);
   const { page, fetched, calm } = await visit("ten", body);
   await opened(page, 1);
   assert.equal(await stateOf(page, 9), null, "the last one is far below");

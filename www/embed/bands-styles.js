@@ -3,7 +3,7 @@
 import { textOfStyles } from "./styles.js";
 
 const FILES = [
-  ...["palette", "style", "controls", "popover"].map((name) => `../ui/${name}.css`),
+  ...["palette", "print", "style", "controls", "popover"].map((name) => `../ui/${name}.css`),
   "../features/bands/bands.css",
   "host.css",
   "overlays.css",

@@ -1,5 +1,5 @@
-// <consensus-playground>: a run inside somebody else's page. This file is all that is fetched until such an
-// element comes into view; the player, the core and the protocol follow then, once for all elements.
+// <consensus-playground>: a run inside somebody else's page. This file is all that is fetched with the page.
+// The player, the core and the protocol follow when the first element starts, once for all elements.
 //
 // It may be imported where there is no document. Attributes only: what stands between the tags does not
 // survive every generator of documentation.
@@ -13,15 +13,22 @@ export const NAME = "consensus-playground";
 
 /** The distance below the window at which an element begins to load. */
 const AHEAD = "200px";
+/** Printing cannot wait for downloads, so an unseen element loads in the background after this delay. */
+const BACKGROUND_DELAY_MS = 3000;
+
+/** Elements load in the background one at a time. */
+let backgroundLoads = Promise.resolve();
 
 /** The styles needed before the player's own sheet has come: its room is kept, so that nothing jumps. */
 const FIRST = `:host { display: block; } :host([hidden]) { display: none; }
-.frame { position: relative; display: flex; box-sizing: border-box; height: ${HEIGHT.usual}px; min-width: 0;
+.frame { position: relative; display: flex; box-sizing: border-box; height: var(--grown-height, ${HEIGHT.usual}px); min-width: 0;
   border: 1px solid color-mix(in srgb, currentColor 15%, transparent); border-radius: 12px; }
 .offer { flex: 1; min-width: 0; padding: 0; overflow: hidden; border: 0; border-radius: 11px; background: none;
   color: inherit; font: 32px/1 system-ui; cursor: pointer; }
 .failed { margin: 14px 16px; font: 14px/1.45 system-ui; overflow-wrap: anywhere; }
-.offer img { width: 100%; height: 100%; object-fit: contain; }`;
+.offer img { width: 100%; height: 100%; object-fit: contain; }
+@media print { .frame { height: auto !important; break-inside: avoid; } .offer:not(:has(img)) { display: none; }
+  .frame:not(:has(div, img, p))::before { content: attr(data-unloaded); padding: 12px; } }`;
 
 const HTMLElementOrNone = /** @type {typeof HTMLElement} */ (globalThis.HTMLElement ?? class {});
 
@@ -55,6 +62,12 @@ export class ConsensusPlayground extends HTMLElementOrNone {
     this.#sight.observe(this);
     if (options.loading === "eager") this.#start();
     if (options.loading === "click" || options.poster) this.#offer(frame, options);
+    setTimeout(() => (backgroundLoads = backgroundLoads.then(() => this.#startInBackground())), BACKGROUND_DELAY_MS);
+  }
+
+  async #startInBackground() {
+    const savesData = /** @type {{connection?: {saveData: boolean}}} */ (navigator).connection?.saveData;
+    if (!this.#visible && !this.hasAttribute("loading") && !savesData) await this.#start();
   }
 
   disconnectedCallback() {
@@ -141,6 +154,10 @@ export class ConsensusPlayground extends HTMLElementOrNone {
     const frame = document.createElement("div");
     frame.part.add("frame");
     frame.className = "frame";
+    frame.dataset.unloaded =
+      options.language === "zh"
+        ? "此图尚未载入。请先在页面上查看，再打印。"
+        : "This figure has not been loaded. View it on the page, then print again.";
     root.adoptedStyleSheets = [firstSheet()];
     root.replaceChildren(frame);
     this.#frame = frame;

@@ -15,6 +15,7 @@ import { createProgress } from "../ui/progress.js";
 import { manualLink, topicOf } from "../ui/manual.js";
 import { createBar } from "./bar.js";
 import { Embedded } from "./embedded.js";
+import { Growth } from "./growth.js";
 import { undeclaredScheme, watchHostTheme } from "./host-theme.js";
 import { addInteraction } from "./interaction.js";
 import { fetchModule } from "./module.js";
@@ -114,11 +115,16 @@ export class Player {
     frame.append(...this.parts);
     this.#uncover(offer);
     this.stage = new Stage(this.picture, app, app.run, { watched: true, label: "embed.stage" });
+    this.growth = new Growth(frame, this.stage, this.saying);
+    app.on("layout", () => this.growth.fitFigure());
     addInteraction(this.stage, app, /** @type {ShadowRoot} */ (frame.getRootNode()));
     app.on("draw", () => this.#drawn());
     createBar(this.bar, app);
     createProgress(frame, app);
-    app.on("omitted", () => app.changed());
+    app.on("omitted", () => {
+      this.#showMoment();
+      app.changed();
+    });
     app.on("open", () => this.#relabel());
     app.on("language", () => this.#relabel());
     app.on("play", () => this.#notify(true));
@@ -169,6 +175,9 @@ export class Player {
     }
     await this.#showProgram();
     if (app.closed || !app.run.playground) return;
+    // An iframe outside the viewport gets no animation frames, but may be printed.
+    this.#showMoment();
+    app.guard(() => this.stage.render());
     this.whenOpen();
     if (app.closed) return;
     this.#send("consensus-ready", this.state());
@@ -282,11 +291,12 @@ export class Player {
 
   wantedHeight() {
     if (this.options.height !== null) return this.options.height;
-    const { width } = this.frame.getBoundingClientRect();
+    const width = this.frame.offsetWidth;
     const beside = this.parts
       .filter((part) => part !== this.picture && part !== this.nodes)
-      .reduce((sum, part) => sum + part.getBoundingClientRect().height, 2);
-    return Math.ceil(beside + Math.min(PICTURE.most, Math.max(PICTURE.least, width * PICTURE.perWidth)));
+      .reduce((sum, part) => sum + part.offsetHeight, 2);
+    const comfortable = Math.min(PICTURE.most, Math.max(PICTURE.least, width * PICTURE.perWidth));
+    return Math.ceil(beside + Math.max(comfortable, this.growth.figureHeight));
   }
 
   close() {
@@ -304,10 +314,12 @@ export class Player {
     let width = 0;
     const observer = new ResizeObserver(() => {
       const { frame } = this;
+      if (this.stage.surface.isPrinting) return;
       frame.classList.toggle("narrow", frame.clientWidth < NARROW);
       frame.classList.toggle("wide", frame.clientWidth >= WIDE);
       frame.classList.toggle("small", frame.clientHeight < LOW);
-      if (width !== frame.clientWidth) this.#makeRoom();
+      // Resizing the frame inside its own observer would be reported as an error.
+      if (width !== frame.clientWidth) requestAnimationFrame(() => this.#makeRoom());
       width = frame.clientWidth;
     });
     observer.observe(this.frame);
@@ -328,8 +340,7 @@ export class Player {
 
   /**
    * Keeps room for the longest sentence of the run, so that the picture stands still from one to the next. It is
-   * reckoned, not measured: a reader's font must not change what stands around it. Where a sentence needs more all
-   * the same, it covers a little of the picture.
+   * reckoned, not measured: a reader's font must not change what stands around it.
    */
   #makeRoom() {
     const width = this.frame.clientWidth - BESIDE;
@@ -343,6 +354,8 @@ export class Player {
         return Math.ceil((signs * SIGN + (text.length - signs) * LETTER) / width);
       });
     this.room.style.setProperty("--lines", String(Math.min(LINES.most, Math.max(LINES.least, ...lines))));
+    this.growth.reset();
+    this.#app.changed();
   }
 
   /** Puts on what attributes say about the looks. */
@@ -437,9 +450,11 @@ export class Player {
     const app = this.#app;
     if (!app.run.playground) return;
     const { text, bad, outcome } = this.#words();
-    if (this.sentence.textContent !== (outcome || text)) this.sentence.textContent = outcome || text;
+    const caption = outcome ? outcome + this.stage.omittedText : text;
+    if (this.sentence.textContent !== caption) this.sentence.textContent = caption;
     this.sentence.classList.toggle("bad", bad);
     this.back.hidden = !app.taken;
+    this.growth.fitCaption();
     const now = performance.now();
     if (app.playback.playing && now - this.#namedMs < NAMED_EVERY_MS) return;
     this.#namedMs = now;

@@ -1,7 +1,14 @@
 // The styles of an embedded run as text, for a sheet that a Content-Security-Policy has nothing against. A
 // bundle holds them already, and brings another one of this function (xtask/bundle.mjs).
 
-const FILES = ["../ui/palette.css", "../stage/stage.css", "../ui/scrubber.css", "host.css", "embed.css"];
+const FILES = [
+  "../ui/palette.css",
+  "../ui/print.css",
+  "../stage/stage.css",
+  "../ui/scrubber.css",
+  "host.css",
+  "embed.css",
+];
 
 export const embedStyles = () => textOfStyles(FILES);
 

@@ -65,11 +65,13 @@ export function keepTheme(theme) {
  * Every colour of the style sheet as the browser resolves it now. A custom property itself comes
  * back as it was written (`light-dark(…)`), so a probe element resolves it through `color`.
  * @param {HTMLElement} host where they are to be used
+ * @param {string} [scheme] replaces the colour scheme of `host`
  * @returns {Colours}
  */
-export function readColours(host = document.body) {
+export function readColours(host = document.body, scheme = "") {
   const probe = document.createElement("span");
   probe.hidden = true;
+  probe.style.colorScheme = scheme;
   // Forced colours give all text one colour; the palette knows better.
   probe.style.forcedColorAdjust = "none";
   host.append(probe);

@@ -65,7 +65,7 @@ export default {
   "bar.cut": "切断…",
 
   "bar.scrubber": "整个运行：当前步",
-  "bar.scrubberHint": "圆点表示注释，竖线表示故障，圆环表示不变式被违反",
+  "bar.scrubberHint": "圆点表示旁白，竖线表示故障，圆环表示不变式被违反",
   "bar.branchOf": "分支 {branch}，共 {branches} 个",
   "bar.diagram": "时空图",
   "bar.diagramHeight": "时空图的高度",

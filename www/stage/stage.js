@@ -40,6 +40,8 @@ import { codeListeners, fetchCode } from "./lazy-code.js";
 const CACHED_LABELS_MAX = 5000;
 /** `heightNeeded` tries this many heights, this far apart. */
 const GROWTH = { steps: 12, pitch: 40 };
+/** A wider figure is laid out anew for printing, because scaling would make its text too small. */
+const PRINT_SIZE_MAX = { width: 900, height: 560 };
 
 export class Stage {
   /** The layout of the present step; null until a run and its code are loaded. @type {ReturnType<typeof layoutFigure> | null} */
@@ -145,8 +147,8 @@ export class Stage {
 
   #onCode = (/** @type {unknown} */ error) => {
     if (error) this.page.reportNotFetched(error);
-    this.#transition = "jump";
-    this.page.changed();
+    // An iframe outside the viewport gets no animation frames, but must load all its code to be printable.
+    if (!this.page.isEmpty) this.page.guard(() => this.render());
   };
 
   #onResize() {
@@ -155,6 +157,17 @@ export class Stage {
     if (size.width !== this.#size.width) this.#omitted.clear();
     [this.#size, this.#isStale, this.#transition] = [size, true, "jump"];
     this.page.changed();
+    if (this.surface.isPrinting) this.#drawForPrint();
+  }
+
+  /** No animation frame comes between `beforeprint` and printing. */
+  #drawForPrint() {
+    const { width, height } = this.#size;
+    this.#size = { width: Math.min(width, PRINT_SIZE_MAX.width), height: Math.min(height, PRINT_SIZE_MAX.height) };
+    this.#size.height = this.heightNeeded();
+    this.canvas.style.setProperty("--scene-height", `${this.#size.height}px`);
+    this.#flightAnimation.jump();
+    this.#draw(performance.now());
   }
 
   /** @param {import("../run/page.js").ChangeKind} kind @param {Frame | null} former */
@@ -198,6 +211,8 @@ export class Stage {
     const { page, source } = this;
     if (this.#isStale) {
       this.#isStale = false;
+      // No event reports a new CSS transform, which needs another resolution.
+      if (!page.playback.playing) this.surface.measure();
       const previous = this.layout?.context.figure.arrangement;
       this.layout = this.#layOut(this.#size);
       if (this.layout?.context.figure.arrangement !== previous) this.#omitted.clear();

@@ -128,6 +128,8 @@ export function openPanel(anchor, { title, className = "", onclose }, content) {
   panel.addEventListener("click", submits);
   ground.append(panel);
   panel.showPopover();
+  // Positions are in viewport pixels. The top layer escapes an ancestor's transform, but not its `zoom`.
+  panel.style.zoom = String(1 / (panel.currentCSSZoom ?? 1));
   const isButton = opener instanceof HTMLElement && opener.matches("button:not([data-endpoint])");
   open = { panel, opener: isButton ? opener : null, close };
   standBeside(panel, anchor);

@@ -12,18 +12,29 @@ export class Surface {
   scene = null;
   /** @type {import("../../lib/theme.js").Colours | null} */
   #colours = null;
+  /** While a page is printed, scenes are painted in the light theme and at the highest resolution. */
+  isPrinting = false;
   #ratio = 1;
   #closing = new AbortController();
 
   /**
    * @param {HTMLCanvasElement} canvas sized by CSS
-   * @param {() => void} onResize should lay out a scene for the new size
+   * @param {() => void} onResize should lay out a scene for the new size; also called before and after printing
    */
   constructor(canvas, onResize) {
     this.canvas = canvas;
-    const observer = new ResizeObserver(onResize);
+    const observer = new ResizeObserver(() => this.isPrinting || onResize());
     observer.observe(canvas);
     this.#closing.signal.addEventListener("abort", () => observer.disconnect());
+    const onPrint = (/** @type {Event} */ { type }) => {
+      this.isPrinting = type === "beforeprint";
+      this.#colours = null;
+      this.#repaint();
+      onResize();
+    };
+    for (const type of ["beforeprint", "afterprint"]) addEventListener(type, onPrint, { signal: this.#closing.signal });
+    // A host that scales its content to the window, such as a slide show, does not resize the canvas.
+    addEventListener("resize", () => requestAnimationFrame(() => this.#repaint()), { signal: this.#closing.signal });
     this.#watchResolution();
   }
 
@@ -31,7 +42,7 @@ export class Surface {
   measure() {
     const { clientWidth: width, clientHeight: height } = this.canvas;
     const scale = width > 0 ? Math.round((20 * this.canvas.getBoundingClientRect().width) / width) / 20 : 1;
-    this.#ratio = Math.min(PIXEL_RATIO_MAX, devicePixelRatio * Math.max(1, scale));
+    this.#ratio = this.isPrinting ? PIXEL_RATIO_MAX : Math.min(PIXEL_RATIO_MAX, devicePixelRatio * Math.max(1, scale));
     return { width, height };
   }
 
@@ -45,7 +56,7 @@ export class Surface {
     const context = /** @type {CanvasRenderingContext2D} */ (canvas.getContext("2d"));
     context.setTransform(this.#ratio, 0, 0, this.#ratio, 0, 0);
     context.clearRect(0, 0, scene.width + 1, scene.height + 1);
-    this.#colours ??= readColours(canvas.parentElement ?? undefined);
+    this.#colours ??= readColours(canvas.parentElement ?? undefined, this.isPrinting ? "light" : "");
     paintScene(context, scene, this.#colours);
   }
 
@@ -71,6 +82,11 @@ export class Surface {
     this.#closing.abort();
   }
 
+  #repaint() {
+    this.measure();
+    if (this.scene) this.show(this.scene);
+  }
+
   #transform() {
     const { left, top, width, height } = this.canvas.getBoundingClientRect();
     return { left, top, scaleX: width / this.canvas.clientWidth, scaleY: height / this.canvas.clientHeight };
@@ -79,8 +95,7 @@ export class Surface {
   /** Browser zoom and printing change the resolution without resizing the element. */
   #watchResolution() {
     const onChange = () => {
-      this.measure();
-      if (this.scene) this.show(this.scene);
+      this.#repaint();
       this.#watchResolution();
     };
     const options = { once: true, signal: this.#closing.signal };

@@ -1,6 +1,7 @@
 // The figure "Strong, weak, eventual" with its headline and its bar, as its own page and an embed show it.
 
 import { fill, h } from "../../lib/dom.js";
+import { printScaled } from "../../lib/print.js";
 import { popoverIsOpen } from "../../ui/popover.js";
 import { createBar } from "./bar.js";
 import { createFigure } from "./figure.js";
@@ -19,6 +20,7 @@ export function createBands(host, page) {
   host.append(invitation, sentence, figure, bar);
   createHeadline(sentence, invitation, page);
   createFigure(figure, page);
+  printScaled(figure);
   createBar(bar, page);
   page.on(["open", "language"], () => (bar.ariaLabel = page.t("bar.label")));
   page.on("open", () => host.classList.add("has-script"));

@@ -75,7 +75,7 @@ export function elementMarkup({ scenario = "", at = null, view, consistency, mod
   const file = module ? ` module="${escapeText(module)}"` : "";
   return (
     `<script type="module" src="${escapeText(site())}pkg/embed/auto.js"></script>\n` +
-    `<div><consensus-playground ${shown}${file}${moment} height="${consistency ? BANDS_HEIGHT : HEIGHT}"></consensus-playground></div>`
+    `<div><consensus-playground ${shown}${file}${moment}></consensus-playground></div>`
   );
 }
 
@@ -96,7 +96,7 @@ export function frameMarkup({ scenario = "", at = null, view, consistency, modul
   const place = (query && `?${query}`) + (isLink ? `#${scenario}` : "");
   return (
     `<iframe src="${escapeText(`${site()}embed/${place}`)}" title="${escapeText(title)}" width="100%" height="${consistency ? BANDS_HEIGHT : HEIGHT}"` +
-    ` loading="lazy" sandbox="${sandbox}"></iframe>`
+    ` sandbox="${sandbox}"></iframe>`
   );
 }
 

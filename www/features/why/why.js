@@ -6,6 +6,7 @@ import { fetchMore } from "../../core/engine.js";
 import { canvasText } from "../../drawing/backends/canvas.js";
 import { axisLength, whyLayout } from "../../drawing/layouts/why/why.js";
 import { h } from "../../lib/dom.js";
+import { printScaled } from "../../lib/print.js";
 import { fileName, saveFile } from "../../lib/save.js";
 import { prefersReducedMotion } from "../../lib/theme.js";
 import { throttle } from "../../lib/throttle.js";
@@ -81,6 +82,7 @@ export class WhyView {
     this.#host.addEventListener("keydown", ({ key }) => key === "Escape" && !app.panels.current && this.close());
     this.#resizing.observe(this.#frame);
     document.getElementById("stage")?.after(this.#host);
+    printScaled(this.#host);
   }
 
   /** The place of the page's run in the report; -1 until it is there. */

@@ -27,6 +27,7 @@ export function createSide(host, page, side) {
   const disclosure = createDisclosure(`settings-${side}`, "side-summary", () => show(true));
   const stage = h("div", { class: "side-stage" });
   let last = "";
+  let omitted = "";
   /** @type {string[]} */
   let nodes = [];
 
@@ -79,9 +80,9 @@ export function createSide(host, page, side) {
     const violated = run.violated().join(" ");
     return html`
       <div class="side-caption">
-        <p class="side-last" ?hidden=${Boolean(violated)}>${last}</p>
+        <p class="side-last" ?hidden=${Boolean(violated)}>${last}${omitted}</p>
         <p class="side-broken" role="alert" ?hidden=${!violated}>
-          ${violated && [icon("warning", 15), page.t("compare.broken", { what: violated })]}
+          ${violated && [icon("warning", 15), page.t("compare.broken", { what: violated }), omitted]}
         </p>
       </div>`;
   }
@@ -131,8 +132,12 @@ export function createSide(host, page, side) {
   );
 
   show(false);
-  new Stage(stage, page, run, { watched: true, label: "compare.stage" });
+  const figure = new Stage(stage, page, run, { watched: true, label: "compare.stage" });
   page.on(["open", "unchanged", "language"], () => show(true));
+  page.on("omitted", () => {
+    omitted = figure.omittedText;
+    show(false);
+  });
   page.on("change", () => {
     readLast();
     readNodes();

@@ -1,6 +1,7 @@
 // The drawer between the stage and the bar that holds the space-time diagram.
 
 import { fill, h, icon } from "../../lib/dom.js";
+import { printScaled } from "../../lib/print.js";
 
 /** In px: the drawer's least height, the height left to the rest of the page, and the step of an arrow key. */
 const HEIGHT = { min: 180, rest: 330, step: 40 };
@@ -19,6 +20,7 @@ export function createDiagramDrawer(host, app, overlays) {
   const edge = createEdge(host);
   const button = h("button", { type: "button", id: "diagram-toggle", class: "edge with-icon", onclick: toggle });
   fill(host, content, edge);
+  printScaled(host);
 
   function relabel() {
     fill(button, icon(host.hidden ? "up" : "down"), app.t("bar.diagram"));

@@ -5,6 +5,7 @@ import { addWords, applyLanguage, attachTranslator, fetchWords } from "../../i18
 import english from "../../locale/en.programs.js";
 import { Diagram } from "../../diagram/diagram.js";
 import { hitTest } from "../../drawing/backends/hit-test.js";
+import { printScaled } from "../../lib/print.js";
 import { Stage } from "../../stage/stage.js";
 import { applyTheme, watchSystemTheme } from "../../lib/theme.js";
 import { button, icon } from "../../ui/components.js";
@@ -57,6 +58,7 @@ async function boot() {
     if (chosen?.type === "node") choose({ type: "node", name: run.frame.nodes[chosen.node].name });
     if (chosen?.type === "client") choose({ type: "client", name: run.frame.clients[chosen.client].name });
   });
+  printScaled(part("time"));
   createBar(part("bar"), run);
   takeClicks(part("stage"), stage, choose);
   takeDrops(run, (file) => void openFile(run, file));

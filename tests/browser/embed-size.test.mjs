@@ -1,0 +1,72 @@
+// Embedded runs in hosts that scale them, resize them, or give them little width.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { ELEMENT, framed, opened, useHost, visit } from "./host.mjs";
+import { idle } from "./idle.mjs";
+
+useHost();
+
+const PHONE = { viewport: { width: 320, height: 900 } };
+const CROWDED = "paxos/accepted-without-a-promise";
+const settled = (page, count) => opened(page, count).then(() => idle(page));
+
+for (const [name, styleOf] of Object.entries({
+  transform: (scale) => `width: 700px; transform: scale(${scale}); transform-origin: 0 0`,
+  zoom: (scale) => `width: 700px; zoom: ${scale}`,
+  width: (scale) => `width: ${700 * scale}px`,
+})) {
+  test(`clicks, menus and the picture follow a change of ${name}`, async () => {
+    const body = `<div id="slide" style="${styleOf(1.5)}"><${ELEMENT} scenario="raft/log-replication" at="35"></${ELEMENT}></div>`;
+    const { page, calm } = await visit(name, body, { viewport: { width: 1920, height: 1400 } });
+    await settled(page);
+    for (const scale of [1.5, 2, 0.7]) {
+      await page.locator("#slide").evaluate((slide, style) => (slide.style = style), styleOf(scale));
+      await page.getByRole("button", { name: "One step back" }).click();
+      await idle(page);
+      const canvas = await page.locator("canvas").boundingBox();
+      const pixels = await page.locator("canvas").evaluate(({ width, height }) => ({ width, height }));
+      assert.ok(pixels.width > canvas.width - 4, "the picture is sharp");
+      assert.ok(Math.abs(pixels.width / pixels.height - canvas.width / canvas.height) < 0.02, "and in proportion");
+      const { x, y, width, height } = await page.locator('[data-endpoint="3"]').boundingBox();
+      assert.ok(x + width <= canvas.x + canvas.width && y + height <= canvas.y + canvas.height, "and whole");
+      await page.mouse.click(x + width / 2, y + height / 2);
+      const menu = await page.getByRole("dialog", { name: /n4/ }).boundingBox();
+      assert.ok(Math.hypot(menu.x - x - width, menu.y - y) < 30, `at ${scale}, the menu is at ${menu.x}, ${menu.y}`);
+      await page.keyboard.press("Escape");
+    }
+    calm();
+    await page.close();
+  });
+}
+
+test("an element without a height grows while it is narrow, and no caption covers a figure", async () => {
+  const body = [`"${CROWDED}"`, '"written/hotstuff-pacemaker"', `"${CROWDED}" height="400"`]
+    .map((rest) => `<${ELEMENT} at="12" loading="eager" scenario=${rest}></${ELEMENT}>`)
+    .join("");
+  const { page, calm } = await visit("narrow", body, PHONE);
+  await settled(page, 3);
+  if (process.env.PDF) await page.screenshot({ path: `${process.env.PDF}/narrow.png`, fullPage: true });
+  const heights = () => page.locator(ELEMENT).evaluateAll((all) => all.map(({ offsetHeight }) => offsetHeight));
+  const [grown, , fixed] = await heights();
+  assert.ok(grown > 440 && fixed === 400, `${grown}, ${fixed}`);
+  for (const element of await page.locator(ELEMENT).all()) {
+    const caption = await element.locator(".saying").boundingBox();
+    for (const part of await element.locator("canvas, .stage-area button:visible").all()) {
+      const { y, height } = await part.boundingBox();
+      assert.ok(y + height <= caption.y + 1);
+    }
+  }
+  await page.setViewportSize({ width: 1200, height: 900 });
+  await idle(page);
+  assert.ok((await heights())[0] < grown);
+  calm();
+  await page.close();
+});
+
+test("a frame asks for the height that its figure needs", async () => {
+  const { page, calm } = await visit("narrow-frame", framed(`?scenario=${CROWDED}&at=12`), PHONE);
+  const hasGrown = (name) => document.querySelector(name)?.shadowRoot.querySelector("canvas")?.clientHeight > 300;
+  await page.frames()[1].waitForFunction(hasGrown, ELEMENT);
+  calm();
+  await page.close();
+});
