@@ -1,7 +1,7 @@
 // The messages in flight. Each travels along its own arrow, as a pill with its label or as a dot.
 
 import { flightsAt } from "../../flights.js";
-import { centreOf, pointAlong, rectAround, slicePath } from "../../geometry.js";
+import { centreOf, distance, pointAlong, rectAround, slicePath } from "../../geometry.js";
 import { mix } from "../../interpolation.js";
 import { addDot, addPill, describeMessage } from "../../parts/messages.js";
 import { fractionNear, positionsOnRoute } from "../../parts/route-labels.js";
@@ -11,11 +11,12 @@ import { ROLES, arrowWidth, lostFraction } from "./arrows.js";
 
 /**
  * @import { Flight } from "../../flights.js"
+ * @import { Size } from "../../geometry.js"
  * @import { SceneBuilder } from "../../scene.js"
  * @import { Route } from "./routes.js"
  * @import { Context } from "./space-time.js"
  * @typedef {ReturnType<typeof describe>} Look
- * @typedef {{flight: Flight, route: Route, look: Look}} Traveller
+ * @typedef {{flight: Flight, route: Route, look: Look} & ReturnType<typeof locate>} Traveller
  */
 
 const FAINT_OPACITY = 0.4;
@@ -57,43 +58,44 @@ export function addFlights(context, routes) {
   context.moving.push((scene, { flights }) => {
     const travellers = flights.flatMap((flight) => {
       const route = open.get(flight.id);
-      return route ? { flight, route, look: (looks[flight.id] ??= describe(context, flight, route, open.size)) } : [];
+      if (!route) return [];
+      looks[flight.id] ??= describe(context, flight, route, open.size);
+      return { flight, route, look: looks[flight.id], ...locate(context, flight, route) };
     });
-    const rank = (/** @type {Traveller} */ { look }) => 2 * Number(look.isWanted) + Number(look.hasLabel);
-    for (const traveller of travellers.sort((a, b) => rank(b) - rank(a))) {
-      const fraction = addBody(context, scene, traveller);
-      if (traveller.route.destination) addStub(scene, traveller);
-      else addTrail(context, scene, traveller, fraction);
-    }
+    travellers.sort((a, b) => Number(b.look.isWanted) - Number(a.look.isWanted));
+    // Pills are placed before the dots, which need less space.
+    const pills = travellers.map((it) => it.look.hasLabel && addPill(context, scene, it.flight, it.look, it));
+    travellers.forEach((traveller, index) => {
+      const { route, point, fraction } = traveller;
+      const centre = centreOf(pills[index] || placeDot(context, scene, traveller));
+      if (route.destination) addStub(scene, traveller);
+      else addTrail(context, scene, traveller, distance(centre, point) < 1 ? fraction : fractionNear(route, centre));
+    });
   });
 }
 
-/** Adds the pill or the dot, and returns its fraction of the route. @param {Context} context @param {SceneBuilder} scene @param {Traveller} traveller */
-function addBody(context, scene, { flight, route, look }) {
-  if (route.destination && !look.isWanted && !flight.lost) return 1;
-  const hasPhases = Boolean(context.diagram.phases);
+/** A message's position on its route, and the alternatives if that is occupied. @param {Context} context @param {Flight} flight @param {Route} route */
+function locate(context, flight, route) {
   // The arrows of a phase cross in its middle, so messages wait beyond the middle.
-  const progress = hasPhases && context.isManual ? Math.cbrt(flight.progress) : flight.progress;
+  const progress = context.diagram.phases && context.isManual ? Math.cbrt(flight.progress) : flight.progress;
   const stop = flight.lost ? lostFraction(context, route) : 1 - ARROW.endClearance;
   const fraction = route.destination ? 1 : Math.min(stop, mix(ARROW.endClearance, 1 - ARROW.endClearance, progress));
-  const point = pointAlong(route.points, fraction);
-  const positions = (/** @type {import("../../geometry.js").Size} */ size) =>
-    positionsOnRoute(route, fraction, size, [ARROW.endClearance, stop]);
-  let rect = look.hasLabel && addPill(context, scene, flight, look, { point, positions });
-  if (!rect) {
-    const dot = rectAround(
-      point,
-      look.isFaint || (hasPhases && context.isNarrow) ? MESSAGE_SIZE.faintDot : MESSAGE_SIZE.dot,
-    );
-    // A waiting dot steps aside for the labels of the diagram. A moving dot passes over them, which is calmer.
-    const free = !context.isPlaying && scene.placer.first(dot, positions(dot), { gap: 0 });
-    rect = free || dot;
-    if (free) scene.placer.reserve(free, { yields: true });
-    addDot(scene, flight, look, rect);
-  }
-  return Math.abs(centreOf(rect).x - point.x) + Math.abs(centreOf(rect).y - point.y) < 1
-    ? fraction
-    : fractionNear(route, centreOf(rect));
+  const positions = (/** @type {Size} */ size) => positionsOnRoute(route, fraction, size, [ARROW.endClearance, stop]);
+  return { fraction, point: pointAlong(route.points, fraction), positions };
+}
+
+/** @param {Context} context @param {SceneBuilder} scene @param {Traveller} traveller */
+function placeDot({ diagram, isNarrow, isPlaying }, scene, { flight, route, look, point, positions }) {
+  const dot = rectAround(
+    point,
+    look.isFaint || (diagram.phases && isNarrow) ? MESSAGE_SIZE.faintDot : MESSAGE_SIZE.dot,
+  );
+  if (route.destination && !look.isWanted && !flight.lost) return dot;
+  // A waiting dot steps aside for labels and other dots. A moving dot passes over them, which is calmer.
+  const free = !isPlaying && scene.placer.first(dot, positions(dot), { gap: 0 });
+  if (free) scene.placer.reserve(free);
+  addDot(scene, flight, look, free || dot);
+  return free || dot;
 }
 
 /**
