@@ -67,6 +67,21 @@ test("the pointer moves the partition and the operations, adds and removes them,
   await page.close();
 });
 
+test("a drag and a click follow the pointer in a scaled or zoomed host", async () => {
+  for (const style of [{ transform: "scale(0.6)" }, { zoom: "0.6" }]) {
+    const { page, calm } = await figure();
+    await page.locator(".bands").evaluate((host, style) => void Object.assign(host.style, style), style);
+    const rows = page.locator("[data-run=weak] [data-client]");
+    await rows.first().click();
+    await page.getByRole("menuitem", { name: "Add a write" }).click();
+    const [a, b] = await Promise.all([0, 1].map((client) => rows.nth(client).boundingBox()));
+    await drag(page, handle(page, 0), 500, b.y - a.y);
+    await hasScript(page, "cut-n3-100-500.B-write-640.B-read-300.B-read-800.A-write-500");
+    calm();
+    await page.close();
+  }
+});
+
 test("keys do the same, the focus is never lost, and a full script says so", async () => {
   const { page, calm } = await figure();
   const press = async (...keys) => {

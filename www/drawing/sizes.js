@@ -453,7 +453,7 @@ export const WHY = {
   curve: { share: 0.31, crowdedShare: 0.24, crowdedAbove: 5, minHeight: 104, above: 20, below: 28, dot: 5 },
   jumpShifts: [0, -7, 7, -13, 13, -23, 23, -30, 34, -46],
   /** Lanes are `minPitch` apart, plus their weight times a stretch that fills the height. */
-  lanes: { minPitch: 28, nodeWeight: 5, clientWeight: 2, minStretch: 3, maxStretch: 20, network: 18 },
+  lanes: { minPitch: 28, nodeWeight: 5, clientWeight: 2, minHeight: 106, minStretch: 1.8, maxStretch: 20, network: 18 },
   /** Steps that are this far apart get larger marks, and labels on their messages. */
   wideStep: 24,
   marks: { dot: 5, smallDot: 3.5, fault: 6, missingRule: 8, violation: 11, lossGap: 14 },
@@ -461,4 +461,32 @@ export const WHY = {
   labelWidthEm: 14,
   calloutDistance: 50,
   greyOpacity: 0.38,
+};
+
+export const SCHEDULE = {
+  /** The verdict stands beside the chart, or else has a share of the height below the chart. */
+  variants: [
+    { minWidth: 1200, minHeight: 372, em: 16, levelRows: 1, levelsHeight: 50, sideEm: 14, footShare: 0 },
+    { minWidth: 1000, minHeight: 372, em: 14, levelRows: 1, levelsHeight: 50, sideEm: 14, footShare: 0 },
+    { minWidth: 640, minHeight: 226, em: 13, levelRows: 1, levelsHeight: 38, sideEm: 0, footShare: 0.08 },
+    { minWidth: 0, minHeight: 326, em: 13, levelRows: 2, levelsHeight: 80, sideEm: 0, footShare: 0.125 },
+  ],
+  /** Distances along the time axis: the end of a lane's head, a row's name and start, and the first column. */
+  horizontal: { headEm: 8, rowNameEm: 2.4, rowStartEm: 4.8, startEm: 9, minPitchEm: 4.1 },
+  vertical: { headEm: 3.2, rowNameEm: 2.45, rowStartEm: 3.2, startEm: 4.8, minPitchEm: 1.45 },
+  /** The part of the chart beside the store that one transaction gets. */
+  laneShare: 0.27,
+  maxLaneEm: 6.5,
+  barEm: 3,
+  pillEm: 1.8,
+  minColumns: 8,
+  maxRows: 3,
+  margin: 4,
+  gap: 8,
+  padding: 5,
+  radius: 9,
+  titleHeight: 24,
+  dot: 4,
+  gaugeEm: 9,
+  cycle: { nodeEm: 1.25, maxRadius: 80, bow: 0.4 },
 };

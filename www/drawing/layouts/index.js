@@ -11,7 +11,7 @@ export const LAZY_LAYOUTS = {
 
   lanes: () => import("./space-time/space-time.js"),
 
-  // versions
+  versions: () => import("./schedule/schedule.js"),
 };
 
 /** The layouts that have arrived. @type {Partial<Record<string, import("./context.js").Layout>>} */

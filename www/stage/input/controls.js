@@ -69,6 +69,8 @@ export class StageControls {
       if (run.selection) run.select(null);
     } else if (target.type === "actions") {
       for (const action of target.actions) run.act(action);
+    } else if (target.type === "level") {
+      if (!target.isChosen) this.overlays.open(({ openLevel }) => openLevel(this.app, target.level));
     } else if (target.type === "state") {
       this.stage.setFocus({ state: target.state });
     } else if (target.type === "node" && panels && !isByKeyboard) {

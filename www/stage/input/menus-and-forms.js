@@ -9,3 +9,4 @@ export { closePopover, moveFocus, openPanel, popoverIsOpen, standIn } from "../.
 export { openClientForm } from "./client-form.js";
 export { openMessageMenu, openNodeMenu, openTimerMenu } from "./menus.js";
 export { addDesignBar } from "./design-bar.js";
+export { openLevel } from "./level.js";

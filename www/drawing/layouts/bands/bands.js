@@ -186,6 +186,7 @@ function addValues({ chart, figure, grid, panel, rows, nowMs, valueNames }) {
 /** A line wherever the replicas come to agree, with a flag if the agreement lasts. @param {Run} run */
 function addAgreements({ chart, grid, panel: { agreements, ending }, rows, nowMs, t }) {
   const [first, middle, last] = rows.replicas;
+  /** @type {[number, number]} */
   const extent = [first.y - 1, last.y + last.h + 1];
   agreements.forEach((ms, index) => {
     if (ms > nowMs) return;
@@ -221,7 +222,7 @@ function addAgreements({ chart, grid, panel: { agreements, ending }, rows, nowMs
           ),
       });
     }
-    chart.scene.placer.reserve(chart.area(u - 2, u + 2, extent));
+    chart.scene.placer.reserve(chart.area(u - 4, u + 4, extent));
   });
 }
 

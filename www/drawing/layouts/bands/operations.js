@@ -91,7 +91,7 @@ function addPin({ chart, figure, grid, rows }, { key, staleAtMs, client, bar }) 
   const [extent, radius] = [[bar.y + bar.h, v], BANDS.pinRadius];
   chart.rule({ key: `${key} pin`, layer: LAYER.marks, u, extent, style: { stroke: "bad", lineWidth: 2 } });
   chart.event({ key: `${key} source`, u, v, radius, style: { fill: "bad", stroke: "bad" } });
-  chart.scene.placer.reserve(chart.area(u - radius, u + radius, extent));
+  chart.scene.placer.reserve(chart.area(u - radius, u + radius, [extent[0], v]));
 }
 
 /**

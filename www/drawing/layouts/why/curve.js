@@ -45,7 +45,7 @@ function addAxes(section) {
     chart.label({
       key: `number ${step}`,
       texts: [String(step)],
-      style: { ...style, paddingX: 1, ...(isDecisive && { weight: 700, colour: "ink" }) },
+      style: { ...style, ...(isDecisive ? { weight: 700, colour: "ink" } : { paddingX: 1.5 }) },
       positions: ({ w }) => [{ x: Math.min(x(at), chart.scene.width - w / 2 - 2), y }],
     });
   }

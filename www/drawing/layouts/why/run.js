@@ -72,7 +72,7 @@ function addLane({ diagram, chart, x, margin }, index) {
       v,
       from: ends[piece],
       to,
-      style: piece % 2 ? { stroke: "client", dash: DASH.dotted } : { stroke: isNode ? "soft" : "line" },
+      style: piece % 2 ? { stroke: "client", dash: DASH.dotted } : { stroke: isNode ? "soft" : "line", opacity: 0.8 },
     }),
   );
   const head = chart.band(margin, ends[0], v, (isNode ? 2 : 1.5) * fontSize);
@@ -115,7 +115,7 @@ function addMessage(run, arrow, index) {
     layer: isRelevant ? LAYER.paths : LAYER.background,
     points: isLost ? path : slicePath(path, 0, 1 - tipGap / lengthOf(path)),
     ending: isLost ? "cross" : "head",
-    crossColour: isRelevant ? "ink" : "line",
+    crossColour: isRelevant ? "ink" : "soft",
     style:
       isLast && isRelevant
         ? { stroke: "bad", lineWidth: 3 }
@@ -123,6 +123,7 @@ function addMessage(run, arrow, index) {
     label: {
       texts: isLabelled ? [shortened(run, text, size)] : [],
       style: { size, fill: periodColour(period), paddingY: 2 },
+      gap: WHY.marks.dot,
     },
   });
 }
@@ -141,7 +142,7 @@ function addEvent(run, event, avoid) {
   const positions = (/** @type {Size} */ box) =>
     lane === null
       ? [1, -1].map((side) => chart.point(u + side * (box.w / 2 + WHY.headGap), v))
-      : (isWide ? [0, 0.4, -0.4] : [0]).flatMap((shift) =>
+      : (isWide || isDecisive || !isCrowded ? [0, 0.35, -0.35] : [0]).flatMap((shift) =>
           chart.beside(core, box, -1, [shift]).slice(0, isCrowded ? 1 : 2),
         );
   chart.scene.placer.reserve(core);
@@ -169,6 +170,7 @@ function addViolation(run) {
   const rings = missingRules.map(({ at, lane }, index) =>
     chart.event({
       key: `missing rule ${index}`,
+      layer: LAYER.overlay,
       u: x(at),
       v: y(lane),
       radius: WHY.marks.missingRule,
@@ -200,12 +202,16 @@ function addCallout(run, key, text, anchor, weight) {
     style: {
       colour: "bad",
       weight,
+      size: Math.max(TEXT.minSize, chart.fontSize - (isInMargin ? 0 : 2)),
       align: "left",
       fill: "bg",
       fillOpacity: 0.85,
       wrap: isInMargin && space > WHY.calloutDistance ? [space] : undefined,
     },
-    positions: (size) => [...(isInMargin ? inMargin(size) : []), ...chart.beside(anchor, size, 1)],
+    positions: (size) => [
+      ...(isInMargin ? inMargin(size) : []),
+      ...chart.beside(anchor, size, 1, [0, -0.25, 0.25, -0.45]),
+    ],
     anchor,
     maxDistance: WHY.calloutDistance,
   });

@@ -52,7 +52,7 @@ export function whyLayout(diagram, size, measurer) {
   addCurve(section(top, axisY, []));
 
   const noteHeights = notesOf(scene, diagram).map(
-    (note) => textBox(measurer, note.text, note, width - 2 * margin).h + WHY.noteGap,
+    (note) => textBox(measurer, note.text, { size: note.size }, width - 2 * margin).h + WHY.noteGap,
   );
   const lanes = spreadLanes(diagram, lanesTop, height - sum(noteHeights) - WHY.noteGap);
   const bottom = Math.max(lanesTop, ...lanes) + WHY.lanes.minPitch;
@@ -111,9 +111,10 @@ function addParagraphs(scene, paragraphs, top) {
 
 /** The position of each lane. Faults of the network need a line above the first. @param {WhyDiagram} diagram @param {number} top @param {number} bottom */
 function spreadLanes({ lanes, events, ticks, violation }, top, bottom) {
-  const { minPitch, nodeWeight, clientWeight, minStretch, maxStretch, network } = WHY.lanes;
+  const { minPitch, nodeWeight, clientWeight, minHeight, minStretch, maxStretch, network } = WHY.lanes;
   const first = top + minPitch + ([...events, ...ticks, violation].some(({ lane }) => lane === null) ? network : 0);
   const weights = lanes.slice(1).map(({ isNode }) => (isNode ? nodeWeight : clientWeight));
-  const stretch = clamp((bottom - first - lanes.length * minPitch) / (sum(weights) || 1), minStretch, maxStretch);
+  const height = Math.max(minHeight, bottom - first - minPitch);
+  const stretch = clamp((height - weights.length * minPitch) / (sum(weights) || 1), minStretch, maxStretch);
   return lanes.map((_, index) => first + index * minPitch + stretch * sum(weights.slice(0, index)));
 }

@@ -1,0 +1,89 @@
+// The scene of "Why did it break?".
+import assert from "node:assert/strict";
+import { readFile } from "node:fs/promises";
+import { test } from "node:test";
+import { whyAnswer } from "../../pkg/consensus_playground.js";
+import { fieldsOf } from "../../www/core/fields.js";
+import { groupBounds } from "../../www/drawing/backends/hit-test.js";
+import { estimatedText } from "../../www/drawing/font-metrics.js";
+import { centreOf } from "../../www/drawing/geometry.js";
+import { axisLength, whyLayout } from "../../www/drawing/layouts/why/why.js";
+import { tableOf } from "../../www/i18n/messages.js";
+import { openPlayground, openText } from "../../xtask/picture.mjs";
+import { inChinese, sceneFaults, textsOf, withRole } from "./drawn.mjs";
+
+const LATE_ACCEPT = "paxos/late-accept-without-the-rule";
+/** More steps than a phone has pixels, and more nodes than the figure has lanes. */
+const LONG_RUN = `protocol written
+nodes 20
+run 5000
+program
+memory(count=0)
+def on_start():
+    set_timer("tick", 100)
+def timeout_tick():
+    my.count += 1
+    on_start()
+def always_small(everyone):
+    return everyone[0].count < 20
+`;
+
+const ask = (fields, text = "") => whyAnswer(fieldsOf(fields), text);
+
+/** Analyses a run far enough for a curve, and returns the reports of its runs. */
+function analyse(playground, futures) {
+  let report = ask({ request: "start", futures }, playground.text());
+  while (["reducing", "sampling"].includes(report.phase)) report = ask({ request: "advance", work: 1e6 });
+  return report.runs;
+}
+
+function layOut(run, width, say = (text) => text, changes = {}) {
+  const request = { request: "diagram", run, width: axisLength(width) };
+  const [, english] = ask(request);
+  const [diagram] = ask({ ...request, english, translated: english.map(say) });
+  return whyLayout({ ...diagram, ...changes }, { width, height: 510 }, estimatedText);
+}
+
+const groupOf = (scene, key) => scene.groups.find((group) => group.key === key);
+
+test("texts stay inside and apart, and every jump and the violation are named", async () => {
+  const table = await tableOf("why", (path) => readFile(path, "utf8"));
+  const samples = [LATE_ACCEPT, "quorum/stale-read", "raft/two-votes-in-a-term"].map((id) => [openPlayground(id), 60]);
+  for (const [playground, futures] of [...samples, [openText(LONG_RUN), 1]]) {
+    const translator = (await inChinese(playground)).translator.with(table);
+    for (const [run, { jumps }] of analyse(playground, futures).entries())
+      for (let width = 320; width <= 1920; width += 100)
+        for (const say of [undefined, (text) => translator.say(text)]) {
+          const { scene } = layOut(run, width, say);
+          const required = ["violation label", "grid 100 label", ...jumps.map(({ step }) => `jump ${step} text`)];
+          const missing = required.filter((key) => !groupOf(scene, key));
+          assert.deepEqual([...sceneFaults(scene), ...missing], [], `${playground.sheet().id}, ${width} px`);
+        }
+  }
+});
+
+test("the curve, the lanes and the cursor share one axis, and only the causal past is in ink", () => {
+  analyse(openPlayground(LATE_ACCEPT), 100);
+  const { scene, columns } = layOut(0, 1280);
+  for (const key of ["jump 10", "step 10", "number 10"])
+    assert.ok(Math.abs(centreOf(groupBounds(groupOf(scene, key))).x - columns[9].x) < 0.01, key);
+  assert.deepEqual(
+    [12, 13].map((step) => groupOf(scene, `step ${step}`).shapes[0].fill),
+    ["ink", "soft"],
+  );
+  assert.ok(scene.height <= 510, "a short run needs no scrolling");
+});
+
+test("an upper bound is not drawn as an exact distance", () => {
+  analyse(openPlayground(LATE_ACCEPT), 1);
+  const distances = [
+    [50, { step: 1, steps: 33, isExact: false }],
+    [200, { step: 3, steps: 27, isExact: true }],
+  ];
+  const { scene } = layOut(0, 1280, undefined, { distances });
+  assert.deepEqual(
+    withRole(scene, "distance").map(({ shapes }) => shapes[0].fill),
+    ["bg", "append"],
+  );
+  assert.deepEqual(textsOf([1, 3].map((step) => groupOf(scene, `distance ${step} label`))), ["≤33", "27"]);
+});
