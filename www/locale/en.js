@@ -41,6 +41,7 @@ export default {
   "stage.next": "Next: “{what}” from {from} to {to}.",
   "stage.inBoth": "in both quorums",
   "stage.of": "{count} of {of}",
+  "stage.outside": "outside the chain",
   "stage.has": "{what}: {count} of {of}",
   "stage.nothing": "nothing yet",
 

@@ -38,6 +38,7 @@ export default {
   "stage.next": "下一条消息：{from} 发给 {to} 的“{what}”。",
   "stage.inBoth": "同属两个法定人数",
   "stage.of": "{count}/{of}",
+  "stage.outside": "链之外",
   "stage.has": "{what}：{count}/{of}",
   "stage.nothing": "尚无内容",
 

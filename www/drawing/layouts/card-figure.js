@@ -12,22 +12,25 @@ import { curvedRouter } from "./routes.js";
 
 /**
  * @param {import("./context.js").Context} context
- * @param {{router?: import("./routes.js").Router, groups?: import("../parts/groups.js").GroupStyle}} [options]
+ * @param {object} [options]
+ * @param {import("./routes.js").Router} [options.router]
+ * @param {import("../parts/groups.js").GroupStyle} [options.groups]
+ * @param {boolean} [options.hasColourKey] a colour stands for a node, on its name and on the messages to the node
  */
-export function addCardFigure(context, { router = curvedRouter(context), groups } = {}) {
+export function addCardFigure(context, { router = curvedRouter(context), groups, hasColourKey } = {}) {
   const network = createNetwork(context, router);
   const traces = visibleTraces(context, network);
   const usedPorts = [...network.active, ...traces].flatMap(({ ports }) => ports);
   context.tiles.forEach((box, index) => {
     const tile = context.figure.tiles[index];
-    if (!tile.isUnused || usedPorts.includes(index)) addCard(context, tile, box);
+    if (!tile.isUnused || usedPorts.includes(index)) addCard(context, tile, box, { hasColourKey });
   });
   addClients(context);
   const avoid = [...network.busyPaths, ...(context.isPlaying ? [] : traces.map(({ points }) => points))];
   const outlines = addGroups(context, { ...groups, avoid });
   addCallouts(context, { avoid: [...avoid, ...outlines] });
   const barriers = addCuts(context, network);
-  addMessages(context, network, { barriers });
+  addMessages(context, network, { barriers, hasColourKey });
   addTraces(context, traces);
   return context;
 }

@@ -7,7 +7,8 @@ export const LAZY_LAYOUTS = {
 
   // rows
 
-  // line, panel
+  line: () => import("./line/line.js"),
+  panel: () => import("./panel/panel.js"),
 
   lanes: () => import("./space-time/space-time.js"),
 

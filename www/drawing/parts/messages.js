@@ -35,6 +35,7 @@ import { addLossMark } from "./symbols.js";
  *
  * @typedef {object} MessageOptions
  * @property {Point[][]} [barriers] the lines of a partition, at which lost messages stop
+ * @property {boolean} [hasColourKey] a message without a colour takes the colour of its receiver
  * @property {boolean} [isCrowded] only the next message and messages in focus get a label
  * @property {(flight: Flight) => boolean} [isFaint] further messages to draw small and without a label
  * @property {(flight: Flight) => Route | null} [routeOf] in place of the network's route
@@ -91,6 +92,8 @@ export function addMessages(context, network, options = {}) {
     const route = messages.has(flight.id) ? null : routeOf(flight);
     if (route) {
       const look = describeMessage(context, flight);
+      if (options.hasColourKey && look.fill === periodColour(0))
+        look.fill = periodColour(context.figure.tiles[flight.to]?.colour ?? 0);
       const isFaint = look.isFaint || (!look.isWanted && Boolean(options.isFaint?.(flight)));
       const stop = flight.lost
         ? (firstCrossing(route.points, barriers) ?? (isUnheard(context, flight) ? 1 : LOST_STOP))

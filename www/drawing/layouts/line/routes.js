@@ -1,0 +1,161 @@
+// Routes in a line. A message to a neighbour follows the arrow between the two, and most others follow the corridor.
+
+import { CLIENT_BASE } from "../../../core/types.js";
+import { centreOf, curve, distance, nearestPoint, roundCorners } from "../../geometry.js";
+import { LINE, ROUTE } from "../../sizes.js";
+import { discOf, isStacked } from "../clients.js";
+import { partOf } from "../context.js";
+import { bent, curvedRouter } from "../routes.js";
+
+/**
+ * @import { Point, Rect } from "../../geometry.js"
+ * @import { Context } from "../context.js"
+ * @import { Line } from "./line.js"
+ * @typedef {(context: Context, line: Line, from: number, to: number) => Point[] | null} PathFinder null leaves the route
+ *   to the curved router
+ */
+
+/** The pairs of a node and its successor. @param {Context} context */
+export function linksOf({ figure }) {
+  const members = partOf(figure, "order")?.members ?? [];
+  return members.slice(1).map(({ node }, index) => ({ from: members[index].node, to: node }));
+}
+
+/** The segment between the facing edges of two adjacent cards. @type {(a: Rect, b: Rect) => Point[]} */
+export const segmentBetween = (a, b) => [nearestPoint(a, centreOf(b)), nearestPoint(b, centreOf(a))];
+
+/** @type {(context: Context, line: Line) => import("../routes.js").Router} */
+export function lineRouter(context, line) {
+  const { tiles, em } = context;
+  const curved = curvedRouter(context);
+  const findPath = { row: pathInRow, column: pathInColumn, folded: pathInFold }[line.form];
+  return (from, to) => {
+    const [start, end] = [line.chain.indexOf(from), line.chain.indexOf(to)];
+    if (start < 0 || end < 0 || Math.abs(end - start) !== 1) {
+      const points = from !== to && findPath(context, line, from, to);
+      return points ? { points, isDetour: line.form === "folded" } : curved(from, to);
+    }
+    const points = segmentBetween(tiles[from], tiles[to]);
+    const isDrawn = linksOf(context).some((link) => link.from === from && link.to === to);
+    // The links count as one shared path, so that no trace is mistaken for a message that travels along the line.
+    if (end > start) return { points, isDrawn, labelRange: [0, 1] };
+    const isVertical = Math.abs(points[0].x - points[1].x) < 1;
+    const [dx, dy] = isVertical ? [LINE.returnEm.x * em, 0] : [0, Math.min(LINE.returnEm.y * em, 0.45 * tiles[to].h)];
+    return { points: points.map(({ x, y }) => ({ x: x + dx, y: y - dy })), labelRange: [0, 1] };
+  };
+}
+
+/**
+ * Joins two endpoints through the corridor.
+ * @param {(port: number) => Point[]} exitOf the corners from an endpoint's edge to the corridor
+ * @param {number} from
+ * @param {number} to
+ */
+function joinExits(exitOf, from, to) {
+  const corners = [...exitOf(from), ...exitOf(to).reverse()];
+  const distinct = corners.filter((corner, index) => index === 0 || distance(corner, corners[index - 1]) > 0.5);
+  return roundCorners(distinct, ROUTE.cornerRadius);
+}
+
+/** The corners from a card's edge to a point beside the card. @type {(card: Rect, point: Point) => Point[]} */
+export const cardExit = (card, point) => [nearestPoint(card, point), point];
+
+/** The corners from a client, past its texts, to the height `y`. @type {(context: Context, port: number, y: number) => Point[]} */
+function clientExit({ clients, width }, port, y) {
+  const box = clients[port - CLIENT_BASE];
+  const [disc, centre] = [discOf(box), centreOf(box)];
+  const side = disc.x > width / 2 ? -1 : 1;
+  const x = centre.x + side * (box.w / 2 + (box.isSeated ? 3 : 2 + 4 * ((port - CLIENT_BASE) % 3)));
+  const start = isStacked(box) ? disc.x + side * (box.radius + 2) : box.x + box.w;
+  return [
+    { x: start, y: disc.y },
+    { x, y: disc.y },
+    { x, y },
+  ];
+}
+
+/** Each client, and each direction between nodes, has its own track in the corridor. @param {number} from @param {number} to */
+const trackOf = (from, to) =>
+  LINE.trackGap *
+  (Math.max(from, to) >= CLIENT_BASE ? ((Math.max(from, to) - CLIENT_BASE) % 3) - 1 : Math.sign(to - from) / 2);
+
+/** @type {PathFinder} */
+function pathInRow(context, { chain, corridor }, from, to) {
+  const { tiles, em, width } = context;
+  const [node, other] = chain.includes(from) ? [from, to] : [to, from];
+  if (!chain.includes(node)) return null;
+  const [card, track] = [tiles[node], trackOf(from, to)];
+  if (other >= CLIENT_BASE) {
+    const exit = clientExit(context, other, corridor + LINE.trackGap + track);
+    const { x, y } = exit[2];
+    const offset = x - centreOf(card).x;
+    const isAbove = Math.abs(offset) < card.w / 2 - ROUTE.cornerRadius;
+    const entry = cardExit(card, {
+      x: isAbove ? x : centreOf(card).x + Math.sign(offset) * (card.w / 4 + 2 * track),
+      y,
+    });
+    return joinExits((port) => (port === node ? entry : exit), from, to);
+  }
+  if (chain.includes(other)) return arch(card, tiles[other], em);
+  const [apart, { x }] = [tiles[other], centreOf(card)];
+  const above = {
+    x: centreOf(apart).x + ((x - centreOf(apart).x) / width) * apart.w + 2 * track,
+    y: apart.y + apart.h,
+  };
+  const below = { x: x + 2 * track, y: card.y };
+  return curve(...(from === node ? bent(below, above, LINE.trackGap) : bent(above, below, LINE.trackGap)));
+}
+
+/** An arch over the cards between two cards. The arch back lies inside the arch forwards. @type {(a: Rect, b: Rect, em: number) => Point[]} */
+function arch(a, b, em) {
+  const [start, end, rise] =
+    a.x < b.x ? [a.x + a.w - 1.5 * em, b.x + 1.5 * em, LINE.archEm.forwards] : [a.x, b.x + b.w, LINE.archEm.backwards];
+  return curve({ x: start, y: a.y - 3 }, { x: (start + end) / 2, y: a.y - 2 * rise * em }, { x: end, y: b.y - 3 });
+}
+
+/** Clients have the left side of the column, and nodes the right side. @type {PathFinder} */
+function pathInColumn({ tiles, em }, { chain, corridor, clients, border }, from, to) {
+  const index = Math.max(from, to) - CLIENT_BASE;
+  if (index < 0) {
+    if (!border) return null;
+    // The routes of the node apart pass outside the name of the first end.
+    const x = corridor + (chain.includes(from) && chain.includes(to) ? 0.5 : 3) * LINE.trackGap + trackOf(from, to);
+    const exitOf = (/** @type {number} */ node) => {
+      const shift = trackOf(from, to) * (node === Math.max(from, to) ? 1 : -1);
+      return cardExit(tiles[node], { x, y: chain.includes(node) ? centreOf(tiles[node]).y + shift : border });
+    };
+    return joinExits(exitOf, from, to);
+  }
+  if (!clients) return null;
+  const node = Math.min(from, to);
+  const [card, client] = [tiles[node], clients[index]];
+  const y = card.y + (chain.includes(node) ? (card.h * (index + 0.5)) / clients.length : card.h - em);
+  return joinExits((port) => cardExit(port === node ? card : client, { x: discOf(client).x, y }), from, to);
+}
+
+/** The corridor runs between the two halves of the line. @type {PathFinder} */
+function pathInFold(context, { chain, corridor }, from, to) {
+  const { tiles, clients, bounds, isNarrow } = context;
+  const track = trackOf(from, to);
+  const level = corridor + (isNarrow ? track / 2 : track);
+  /** @param {number} port */
+  const verticalExit = (port) => {
+    const card = tiles[port];
+    // The middle of a card's edge is left to the arrow at the fold.
+    if (card) return cardExit(card, { x: level, y: card.y + (chain.includes(port) ? card.h / 5 + track : card.h) });
+    const [client, y] = [clients[port - CLIENT_BASE], bounds.y + bounds.h + LINE.trackGap];
+    return [...cardExit(client, { x: discOf(client).x, y }), { x: level, y }];
+  };
+  /** @param {number} port */
+  const horizontalExit = (port) => {
+    const card = tiles[port];
+    if (!card) return clientExit(context, port, level);
+    if (chain.includes(port)) return cardExit(card, { x: card.x + card.w / 5 + track, y: level });
+    const x = tiles[chain[0]].x - LINE.trackGap + track / 2;
+    return [...cardExit(card, { x, y: centreOf(card).y + track }), { x, y: level }];
+  };
+  if (isNarrow) return joinExits(verticalExit, from, to);
+  const isApart = (/** @type {number} */ port) => port < CLIENT_BASE && !chain.includes(port);
+  const isInSecondRow = (/** @type {number} */ port) => tiles[port]?.y > corridor;
+  return [from, to].some(isApart) && ![from, to].some(isInSecondRow) ? null : joinExits(horizontalExit, from, to);
+}
