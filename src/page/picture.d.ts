@@ -1,169 +1,514 @@
-// The typed figure that `playground.picture()` answers. A `colour` is the number of a period; zero for none.
+// Written from the Rust types by their tests; do not edit.
 
+/**
+ * Arrows between the indexes of one node's log.
+ */
+export type Arcs = { id: string, name: string, node: number, links: Array<Link>,
+};
+
+/**
+ * The placement of a figure's tiles.
+ */
 export type Arrangement = "circle" | "rows" | "tiers" | "line" | "panel" | "lanes" | "versions";
+
+/**
+ * A part of a note that points at a node.
+ */
+export type Callout = { id: string, language: "en" | "zh", node: number,
+/**
+ * The index of a tile that is drawn; the node itself in a picture without tiles.
+ */
+tile: number,
+/**
+ * The index of a log entry, counted from 1.
+ */
+index: number | null,
+/**
+ * The first of several sentences, or else empty.
+ */
+title: string, text: string,
+};
+
+/**
+ * States look alike in all parts.
+ */
 export type CellState = "settled" | "open" | "missing" | "gone" | "bad" | "conflict" | "now" | "locked";
-export type Priority = "required" | "normal" | "optional";
-/** Alternatives, the longest first; none for no label. */
-export type Label = { texts: string[]; priority: Priority };
 
-export type Picture = {
-  arrangement: Arrangement;
-  tiers: string[];
-  /** One for each node in order, then the tiles of nodes that stand in a second tier. */
-  tiles: Tile[];
-  parts: Part[];
-  /** By kind of message; may be short. */
-  kinds: KindStyle[];
-  /** The most important first. */
-  traces: Trace[];
-  messages: MessageStyle[];
-  /** By client; may be short. */
-  clients: Client[];
-  callouts: Callout[];
-  hasGroups: boolean;
-  summary: string;
-  isDesign: boolean;
-  isDeclared: boolean;
-  commands: string[];
-};
-export type KindStyle = { senderTier: number | null; receiverTier: number | null; step: number | null; isBackground: boolean };
-export type MessageStyle = {
-  id: number;
-  /** Replaces the default label. */
-  label: Label | null;
-  /** Shorter forms of the default label, the longest first. */
-  shorter: string[];
-  text: string;
-  isMuted: boolean;
-  /** Between two rows: the index of the one entry that the message is about, which both logs have. */
-  entry: number | null;
-};
-export type TraceKind = "delivered" | "current" | "lost" | "blocked" | "counted" | "waiting";
-/** `step` is the number before the label; `entry` is as in a message. */
-export type Trace = { from: number; to: number; kind: TraceKind; messageKind: number | null; label: Label; step: number | null; entry: number | null };
-export type Client = { request: string[]; warning: string; isBystander: boolean; answerLines: string[] };
-/** `index` is as written in the note, which is as the headings count. */
-export type Callout = { id: string; language: "en" | "zh"; node: number; tile: number; index: number | null; title: string; text: string };
-
-export type Chip = { kind: "none" } | { kind: "period"; period: number } | { kind: "text"; texts: string[]; colour: number };
-export type Tile = {
-  id: string;
-  node: number;
-  /** In a line, tier 0 stands apart. Lanes are ordered by tier. */
-  tier: number;
-  status: string[];
-  chip: Chip;
-  colour: number;
-  isLeader: boolean;
-  isCandidate: boolean;
-  isHub: boolean;
-  isUnused: boolean;
-  isAside: boolean;
-  isByzantine: boolean;
-  editor: string | null;
-  parts: Part[];
+/**
+ * The label in the corner of a tile.
+ */
+export type Chip = { "kind": "none" } | { "kind": "period", period: number,
+} | { "kind": "text", texts: Array<string>, colour: number,
 };
 
-export type Part = { id: string } & (
-  | ({ kind: "table" } & Table)
-  | ({ kind: "log" } & Log)
-  | ({ kind: "tally" } & Tally)
-  | ({ kind: "track" } & Track)
-  | ({ kind: "group" } & Group)
-  | ({ kind: "race" } & Race)
-  | ({ kind: "headings" } & Headings)
-  | ({ kind: "arcs" } & Arcs)
-  | ({ kind: "mark" } & Mark)
-  | ({ kind: "order" } & Order)
-  | ({ kind: "tree" } & Tree)
-  | ({ kind: "ring" } & Ring)
-  | ({ kind: "nodeRing" } & NodeRing)
-  | ({ kind: "matrix" } & Matrix)
-);
-
-export type TableStyle = "remarks" | "values" | "columns";
-export type Table = { capacity: number; style: TableStyle; rows: Row[] };
-export type ShortRow = { text: string; note: string };
-export type Outcome = "success" | "failure";
-export type Row = {
-  id: string;
-  version: string;
-  text: string;
-  note: string;
-  step: number | null;
-  shorter: ShortRow[];
-  colour: number;
-  state: CellState;
-  /** Set if the row tells how a transaction ended. */
-  outcome: Outcome | null;
+/**
+ * What a figure adds to a client.
+ */
+export type Client = {
+/**
+ * Alternatives for the latest operation; empty for the default text.
+ */
+request: Array<string>,
+/**
+ * That the client is blocked, or the fault of its last answer.
+ */
+warning: string,
+/**
+ * True if the client is beside the point at this step.
+ */
+isBystander: boolean,
+/**
+ * An answer of several values in two lines; empty for other answers.
+ */
+answerLines: Array<string>,
 };
 
-/** Indexes count from 1; a heading is the index minus `offset`. `showsPeriods`: an entry without a note names its colour as a period. */
-export type Log = { name: string; summary: string; offset: number; showsPeriods: boolean; entries: Entry[] };
-/** `noteLines` are the parts of the note. `isSealed`: several indexes that cannot be unfolded, such as a snapshot. */
-export type Entry = { id: string; first: number; last: number; text: string; shorter: string[]; note: string; noteLines: string[]; isSealed: boolean; colour: number; state: CellState };
-
-/** `voters` is empty if only their count is known. */
-export type Tally = { name: string; slots: number; count: number; voters: number[]; isReached: boolean; colour: number };
-
-export type StepState = "done" | "failed" | "current" | "stuck" | "pending" | "lost";
-export type Step = { number: number | null; text: string; note: string; state: StepState };
-export type Track = { steps: Step[] };
-
-export type Overlap = { title: string; text: string };
-export type Group = {
-  /** Between rows it may be empty: a band without a label. */
-  name: string;
-  note: string;
-  /** Tiles. */
-  members: number[];
-  nodes: number[];
-  /** Between rows, the index that the group encloses; null for whole rows. */
-  index: number | null;
-  colour: number;
-  isBad: boolean;
-  /** Not a quorum yet. */
-  isOpen: boolean;
-  /** The reason why a node is shared with the first group; null for the usual "in both". */
-  overlap: Overlap | null;
+/**
+ * The node `from` has informed the node `to`. A root has informed itself.
+ */
+export type Edge = { from: number, to: number,
+/**
+ * Counted from 1. The level is also the colour.
+ */
+level: number,
 };
 
-/** A timer that does not run has both times at zero. */
-export type Timer = { armedMs: number; dueMs: number; text: string; note: string; isWinner: boolean };
-export type TimerMark = { node: number; ms: number; text: string };
-export type Race = { name: string; note: string; frozenMs: number | null; timers: Timer[]; marks: TimerMark[] };
+/**
+ * The entry at one index, or a fold of the indexes from `first` to `last`.
+ */
+export type Entry = { id: string, first: number, last: number, text: string,
+/**
+ * Shorter texts, which keep the entry's value.
+ */
+shorter: Array<string>, note: string,
+/**
+ * The parts of the note.
+ */
+noteLines: Array<string>,
+/**
+ * True for a fold that cannot be opened, such as a snapshot.
+ */
+isSealed: boolean, colour: number, state: CellState,
+};
 
-/** The headings of columns that are each decided by themselves, from index 1. */
-export type Headings = { name: string; columns: Label[] };
-export type Link = { from: number; to: number };
-/** Arrows between indexes of one node's log. A part of the picture, not of the tile. */
-export type Arcs = { name: string; node: number; links: Link[] };
+export type FormerOwner = { text: string, colour: number,
+};
+
+/**
+ * A set of nodes, such as a quorum.
+ */
+export type Group = { id: string,
+/**
+ * Between rows the name may be empty, for a band without a label.
+ */
+name: string, note: string,
+/**
+ * The indexes of the tiles of `nodes`.
+ */
+members: Array<number>, nodes: Array<number>,
+/**
+ * Between rows, the index that the group encloses; none for whole rows.
+ */
+index: number | null, colour: number, isBad: boolean,
+/**
+ * True if the group has settled nothing yet.
+ */
+isOpen: boolean,
+/**
+ * The reason why this group must share a node with the first group.
+ */
+overlap: Overlap | null,
+};
+
+/**
+ * The headings of log columns that are each decided by themselves, from index 1.
+ */
+export type Headings = { id: string, name: string, columns: Array<Label>,
+};
+
+/**
+ * The path of a node's token, `hops` nodes clockwise.
+ */
+export type Journey = { from: number, hops: number,
+/**
+ * The hops between which the token has skipped nodes.
+ */
+gaps: Array<Link>, isStopped: boolean, text: string, note: string, colour: number,
+};
+
+/**
+ * A key lies just before its tick.
+ */
+export type Key = { text: string, tick: number, colour: number, isMoved: boolean,
+};
+
+/**
+ * How the messages of one kind are drawn.
+ */
+export type KindStyle = {
+/**
+ * Chooses the tile of a sender that stands in several tiers.
+ */
+senderTier: number | null, receiverTier: number | null,
+/**
+ * The number of the step on the track that such a message belongs to.
+ */
+step: number | null,
+/**
+ * True if such messages are beside the point at this step.
+ */
+isBackground: boolean,
+};
+
+/**
+ * A text with its shorter alternatives.
+ */
+export type Label = {
+/**
+ * The longest text comes first. Empty for no label.
+ */
+texts: Array<string>, priority: Priority,
+};
+
+export type Link = { from: number, to: number,
+};
+
+/**
+ * Entries by index, counted from 1.
+ */
+export type Log = { id: string,
+/**
+ * The protocol's word for an index; empty for no headings.
+ */
+name: string, summary: string,
+/**
+ * A heading shows the index minus this offset.
+ */
+offset: number,
+/**
+ * True if the colours of entries are periods, which an entry without a note names.
+ */
+showsPeriods: boolean,
+/**
+ * An entry that is gone may share its index with the entry that replaced it.
+ */
+entries: Array<Entry>,
+};
+
+/**
+ * A line across all rows, after an index.
+ */
+export type Mark = { id: string, name: string, index: number, state: MarkState,
+/**
+ * Explains the entries before the line.
+ */
+legendBefore: string,
+/**
+ * Alternatives that explain the dashed entries, the longest first.
+ */
+legendAfter: Array<string>,
+};
+
 export type MarkState = "settled" | "open" | "bad";
-/** A line across all rows after `index`. The legends explain the entries on each side. */
-export type Mark = { name: string; index: number; state: MarkState; legendBefore: string; legendAfter: string[] };
 
-export type Member = { node: number; text: string; note: string };
-/** The nodes of a line, in order. */
-export type Order = { members: Member[] };
+/**
+ * A row for each node with its beliefs about all nodes, above the truth.
+ */
+export type Matrix = { id: string, columns: Array<MatrixCell>, rows: Array<MatrixRow>, truth: MatrixRow,
+};
 
-/** `from` has informed `to` on `level`, counted from 1, which is also the colour. A root has `from === to`. */
-export type Edge = { from: number; to: number; level: number };
-export type Tree = { rootLabel: string; levels: string[]; edges: Edge[] };
+/**
+ * Both `texts` and `notes` are alternatives, the longest first.
+ */
+export type MatrixCell = { texts: Array<string>, notes: Array<string>, colour: number, state: CellState,
+};
 
-export type FormerOwner = { text: string; colour: number };
-export type Tick = { text: string; colour: number; former: FormerOwner | null };
-export type RingMember = { node: number; tick: number; colour: number };
-/** A key lies just before its tick. */
-export type Key = { text: string; tick: number; colour: number; isMoved: boolean };
-/** A hash ring. `title` counts the keys that move. */
-export type Ring = { title: string; note: string; ticks: Tick[]; members: RingMember[]; keys: Key[] };
+export type MatrixRow = { heading: MatrixCell, cells: Array<MatrixCell>,
+};
 
-/** The path of a node's token, `hops` nodes clockwise. `gaps` are the hops between which it skipped nodes. */
-export type Journey = { from: number; hops: number; gaps: Link[]; isStopped: boolean; text: string; note: string; colour: number };
-export type NodeRing = { journeys: Journey[] };
+/**
+ * A node in a line. The ends of the line have texts.
+ */
+export type Member = { node: number, text: string, note: string,
+};
 
-/** `texts` and `notes` are alternatives, the longest first. */
-export type MatrixCell = { texts: string[]; notes: string[]; colour: number; state: CellState };
-export type MatrixRow = { heading: MatrixCell; cells: MatrixCell[] };
-/** What each node believes of each other one, above the truth. */
-export type Matrix = { columns: MatrixCell[]; rows: MatrixRow[]; truth: MatrixRow };
+/**
+ * How one message in flight is drawn.
+ */
+export type MessageStyle = { id: number,
+/**
+ * Replaces the default label.
+ */
+label: Label | null,
+/**
+ * The default label, if it has shorter forms.
+ */
+text: string, shorter: Array<string>, isMuted: boolean,
+/**
+ * Between two rows: the index of the one entry that the message is about, which both logs have.
+ */
+entry: number | null,
+};
+
+/**
+ * The ring that the nodes themselves form.
+ */
+export type NodeRing = { id: string, journeys: Array<Journey>,
+};
+
+/**
+ * The nodes of a line, in order.
+ */
+export type Order = { id: string, members: Array<Member>,
+};
+
+export type Outcome = "success" | "failure";
+
+export type Overlap = { title: string, text: string,
+};
+
+/**
+ * A part of a tile or of a picture. Its `id` is unique in the picture, and stable from step to step.
+ */
+export type Part = { "kind": "table" } & Table | { "kind": "log" } & Log | { "kind": "tally" } & Tally | { "kind": "track" } & Track | { "kind": "group" } & Group | { "kind": "race" } & Race | { "kind": "headings" } & Headings | { "kind": "arcs" } & Arcs | { "kind": "mark" } & Mark | { "kind": "order" } & Order | { "kind": "tree" } & Tree | { "kind": "ring" } & Ring | { "kind": "nodeRing" } & NodeRing | { "kind": "matrix" } & Matrix;
+
+/**
+ * The figure of a cluster at one step.
+ */
+export type Picture = { arrangement: Arrangement,
+/**
+ * The names of the tiers, from the top; a name may be empty.
+ */
+tiers: Array<string>,
+/**
+ * One tile for each node in order, then the tiles of nodes that stand in a second tier.
+ */
+tiles: Array<Tile>,
+/**
+ * The parts that belong to no single tile.
+ */
+parts: Array<Part>,
+/**
+ * By kind of message; kinds beyond the end have the default style.
+ */
+kinds: Array<KindStyle>,
+/**
+ * The most important trace comes first.
+ */
+traces: Array<Trace>,
+/**
+ * The messages in flight that differ from the default style.
+ */
+messages: Array<MessageStyle>,
+/**
+ * By client; clients beyond the end have the defaults.
+ */
+clients: Array<Client>,
+/**
+ * The callouts of the present note that still hold, in both languages.
+ */
+callouts: Array<Callout>,
+/**
+ * True if space is kept for groups, also while there are none.
+ */
+hasGroups: boolean,
+/**
+ * The present state in a sentence.
+ */
+summary: string,
+/**
+ * True if the stage needs the row of a design: for actions, choices, output or a loop.
+ */
+isDesign: boolean,
+/**
+ * True if the source has declarations, by which it can be checked without options.
+ */
+isDeclared: boolean,
+/**
+ * For each command of a source: `action`, `plain` if it takes no argument, or else `about`.
+ */
+commands: Array<string>,
+};
+
+/**
+ * The order in which labels get space. A required label without space moves into the caption.
+ */
+export type Priority = "required" | "normal" | "optional";
+
+/**
+ * One timer of each node, side by side.
+ */
+export type Race = { id: string, name: string, note: string,
+/**
+ * The time at which the timers are shown; none for the present.
+ */
+frozenMs: number | null, timers: Array<Timer>, marks: Array<TimerMark>,
+};
+
+/**
+ * A hash ring. Ticks and keys have the colour of their owner.
+ */
+export type Ring = { id: string,
+/**
+ * Counts the keys that move; empty if no tick has changed its owner.
+ */
+title: string, note: string, ticks: Array<Tick>, members: Array<RingMember>, keys: Array<Key>,
+};
+
+export type RingMember = { node: number, tick: number, colour: number,
+};
+
+export type Row = { id: string,
+/**
+ * Such as `v1`, or empty. The version stands before the text.
+ */
+version: string, text: string, note: string,
+/**
+ * The number of a step on the track, which stands before the note.
+ */
+step: number | null,
+/**
+ * The longest alternative comes first.
+ */
+shorter: Array<ShortRow>, colour: number, state: CellState,
+/**
+ * Set if the row tells how a transaction ended.
+ */
+outcome: Outcome | null,
+};
+
+export type ShortRow = { text: string, note: string,
+};
+
+export type Step = { number: number | null, text: string, note: string, state: StepState,
+};
+
+/**
+ * A `failed` step has ended in an abort or a no. A `lost` one was forgotten in a crash.
+ */
+export type StepState = "done" | "failed" | "current" | "stuck" | "pending" | "lost";
+
+export type Table = { id: string,
+/**
+ * The number of rows for which space is kept.
+ */
+capacity: number, style: TableStyle, rows: Array<Row>,
+};
+
+/**
+ * The notes of a table are `remarks` on its texts, or the `values` of the names in its texts. With
+ * `columns` the rows stand side by side, each text above its note.
+ */
+export type TableStyle = "remarks" | "values" | "columns";
+
+/**
+ * The answers that a node has counted.
+ */
+export type Tally = { id: string,
+/**
+ * Empty for a tally that is only counted in the header of its card.
+ */
+name: string,
+/**
+ * Zero while nothing is counted.
+ */
+slots: number, count: number,
+/**
+ * Empty if only the count is known.
+ */
+voters: Array<number>, isReached: boolean, colour: number,
+};
+
+export type Tick = { text: string, colour: number,
+/**
+ * Set if the last change of members gave the tick another owner.
+ */
+former: FormerOwner | null,
+};
+
+/**
+ * The card of a node in one of its roles.
+ */
+export type Tile = { id: string, node: number,
+/**
+ * In a line, tier 0 stands apart. Lanes are ordered by tier.
+ */
+tier: number,
+/**
+ * The alternatives for the text below the name, the preferred one first.
+ */
+status: Array<string>, chip: Chip,
+/**
+ * The colour of the node's lane, and the key to the colours of its entries or arcs.
+ */
+colour: number,
+/**
+ * False for a crashed node.
+ */
+isLeader: boolean, isCandidate: boolean,
+/**
+ * True for a row whose node talks to all others.
+ */
+isHub: boolean,
+/**
+ * True for a role that the node does not play. The node has another tile.
+ */
+isUnused: boolean,
+/**
+ * True for a role that never leads, such as a view service beside a primary.
+ */
+isAside: boolean, isByzantine: boolean,
+/**
+ * The text in which the user can type now.
+ */
+editor: string | null,
+/**
+ * From the top. Their kinds and capacities stay the same through a run, so that nodes do not move.
+ */
+parts: Array<Part>,
+};
+
+/**
+ * A timer that does not run has both times at zero.
+ */
+export type Timer = { armedMs: number, dueMs: number, text: string, note: string, isWinner: boolean,
+};
+
+/**
+ * An event on the timer of a node.
+ */
+export type TimerMark = { node: number, ms: number, text: string,
+};
+
+/**
+ * An arrow between two endpoints that is no message in flight.
+ */
+export type Trace = { from: number, to: number, kind: TraceKind, messageKind: number | null, label: Label,
+/**
+ * The number of a step on the track, which stands before the label.
+ */
+step: number | null,
+/**
+ * Between two rows: the index of the one entry that the message was about.
+ */
+entry: number | null,
+};
+
+/**
+ * A `current` trace is the subject of the figure, a `counted` one is an answer in a tally, and a
+ * `waiting` one leads from a client to the node that holds its request.
+ */
+export type TraceKind = "delivered" | "current" | "lost" | "blocked" | "counted" | "waiting";
+
+export type Track = { id: string, steps: Array<Step>,
+};
+
+/**
+ * The spread of a value from node to node.
+ */
+export type Tree = { id: string, rootLabel: string,
+/**
+ * The heading of each level.
+ */
+levels: Array<string>, edges: Array<Edge>,
+};

@@ -230,11 +230,14 @@ test("every sentence of every scenario is said in Chinese, with nothing left of 
     const allowed = notation(playground, text);
     const seen = new Set();
     const hear = (method, answer) => {
-      for (const words of wordsIn(method, answer)) {
+      const english = wordsIn(method, answer);
+      // A shorter form in a picture is translated together with its full text.
+      const chinese = method === "picture" ? wordsIn(method, translator.translateResult(method, answer)) : [];
+      for (const [index, words] of english.entries()) {
         if (seen.has(words)) continue;
         seen.add(words);
         if (words in tables.get(protocol).words || words in tables.get(COMMON).words) continue;
-        const rest = isCitation(words) ? [] : left(translator.say(words), allowed);
+        const rest = isCitation(words) ? [] : left(chinese[index] ?? translator.say(words), allowed);
         if (rest.length === 0 || wrong.has(`${protocol} ${words}`)) continue;
         wrong.set(
           `${protocol} ${words}`,
@@ -452,4 +455,20 @@ test("what clients wrote is left as it is, whatever word it is; what they were t
     { name: "vote", value: "no" },
     { name: "锁 a", value: "T1" },
   ]);
+});
+
+test("a shorter form is a piece of the translation, and never an English abbreviation", () => {
+  const translator = new Translator(() => [], {
+    names: {},
+    words: { promised: "已承诺", "entry 2: x=1": "条目 2：x=1" },
+  });
+  const row = { text: "promised", note: "11", shorter: [{ text: "prom.", note: "11" }] };
+  const message = { text: "entry 2: x=1", shorter: ["entry 2"] };
+  translator.translateResult("picture", {
+    tiles: [{ parts: [{ kind: "table", rows: [row] }] }],
+    parts: [],
+    traces: [],
+    messages: [message],
+  });
+  assert.deepEqual([row.shorter, message.shorter], [[{ text: "已承诺", note: "11" }], ["条目 2"]]);
 });

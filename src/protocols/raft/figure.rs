@@ -79,7 +79,7 @@ pub fn figure(seen: &Seen<'_>) -> Picture {
                 to: winner,
                 kind: VOTE,
                 text,
-                is_muted: true,
+                is_muted: false,
             });
         }
         return figure;

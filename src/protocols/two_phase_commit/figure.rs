@@ -93,15 +93,18 @@ fn coordinator(seen: &Seen<'_>) -> Tile {
         let (logged, acks) =
             if seen.node(COORDINATOR).is_some() { (Done, Current) } else { (Current, Pending) };
         steps = [("prepare", Done), ("commit logged", logged), ("acks", acks)];
-    } else if has_crashed {
+    } else {
         // Only a commit record outlives a crash, and vouches for the votes.
-        votes = parts::no_tally();
-        for (_, state) in steps.iter_mut().filter(|it| it.1 != Pending && !is_acknowledged) {
-            *state = Lost;
+        if has_crashed {
+            votes = parts::no_tally();
         }
-        status = tx.map_or(status, |tx| worded!("has no record of {0}", tx));
-    } else if is_acknowledged {
-        "log erased after all acks".clone_into(&mut status);
+        if is_acknowledged {
+            "log erased after all acks".clone_into(&mut status);
+        } else if let Some(tx) = tx.filter(|_| has_crashed) {
+            steps =
+                steps.map(|(name, state)| (name, if state == Pending { Pending } else { Lost }));
+            status = worded!("has no record of {0}", tx);
+        }
     }
     let parts = vec![votes, parts::track(&steps)];
     let mut tile = bank::tile(COORDINATOR, tx, &status, parts);

@@ -57,8 +57,8 @@ impl Session {
 }
 
 impl Snapshot {
-    /// All that a callout may speak of, as numbers: its node's role, the marks, and either the node's parts or
-    /// the copies of one entry in all logs.
+    /// All that a callout may speak of, as numbers: its node's role, the marks, and either the copies of one
+    /// entry or the node's parts. A callout may compare nodes, so the logs and tables of the others count too.
     fn target(&self, callout: &Callout) -> Vec<u64> {
         let (world, picture, id) = (&self.world, &self.picture, NodeId(callout.node));
         let mut facts = vec![Observed::node(world, id).is_some().into()];
@@ -74,8 +74,11 @@ impl Snapshot {
                 let copies =
                     tile.entries().iter().filter(|it| (it.first..=it.last).contains(&index));
                 copies.for_each(|entry| add_entry(&mut facts, entry));
-            } else if tile.node == callout.node {
-                tile.parts.iter().for_each(|part| add_part(&mut facts, part));
+            } else {
+                let counts = |part: &&Part| {
+                    tile.node == callout.node || matches!(part, Part::Log(_) | Part::Table(_))
+                };
+                tile.parts.iter().filter(counts).for_each(|part| add_part(&mut facts, part));
             }
         }
         // Lanes show clocks, and state that is on no tile. Dots have no tiles at all.

@@ -211,7 +211,7 @@ fn paxos_shows_two_quorums_that_share_an_acceptor() {
         11,
         &[
             "n1 | ballot 11 | crashed | in phase 2[n1] of 2",
-            "n2 |  (Now)[promised 13, accepted 11: tea]",
+            "n2 |  (Now)[promised 13, accepted 11: tea (Open)]",
             "ballot 11 chose “tea” quorum of phase 2[n1, n2]",
             "promised ballot 13 quorum of phase 1[n2, n3]",
         ],
@@ -425,3 +425,4 @@ fn memory_shows_half_a_write_and_a_torn_read() {
 }
 
 mod arrows;
+mod picture;

@@ -62,7 +62,9 @@ fn complete_traces(picture: &mut Picture, world: &World) {
         let Some(kind) = trace.message_kind else { continue };
         trace.step = picture.kinds.get(usize::from(kind)).and_then(|style| style.step);
         trace.entry = named_entry(trace.label.text(), &picture.tiles, trace.from, trace.to);
-        trace.label.texts.extend(shorter::of_label(trace.label.text()));
+        if picture.arrangement == Arrangement::Rows {
+            trace.label.texts.extend(shorter::of_label(trace.label.text()));
+        }
     }
 }
 

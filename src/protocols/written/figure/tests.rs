@@ -173,14 +173,14 @@ fn an_unclean_election_shows_the_truncated_record_and_the_former_watermark() {
 }
 
 #[test]
-fn a_copy_of_a_committed_record_is_solid_although_its_node_has_not_heard_so() {
+fn a_copy_of_a_committed_record_is_dashed_until_its_node_has_heard_so() {
     let figure = &shipped("lagging-replica")[44];
     let states = |node: usize| {
         figure.tiles[node].parts[0].cells.iter().map(|it| it.state).collect::<Vec<_>>()
     };
     assert_eq!(states(2), [CellState::Settled, CellState::Settled, CellState::Open]);
-    assert_eq!(states(3), [CellState::Settled]);
-    assert_eq!(texts(&figure.parts[1]), ["← committed", "not committed →"]);
+    assert_eq!(states(3), [CellState::Open]);
+    assert_eq!(texts(&figure.parts[1]), ["dashed: not known to be committed"]);
 }
 
 #[test]

@@ -1,0 +1,237 @@
+//! The typed picture: its meaning, and that it claims nothing false.
+
+use std::collections::BTreeSet;
+
+use crate::model::picture::StepState::{Done, Failed, Lost, Pending};
+use crate::model::picture::{
+    CellState, Entry, Outcome, Part, Picture, Row, StepState, Tile, TraceKind,
+};
+use crate::page::session::Session;
+use crate::page::session::figure::shorter;
+use crate::scenario::presets;
+use crate::timeline::BranchId;
+
+const END: u64 = u64::MAX;
+const PROPOSAL: &str = "paxos\nnodes 3\npace manual\ninvoke A propose tea to n1";
+
+fn seek(session: &mut Session, step: u64) -> Picture {
+    session.timeline.seek(BranchId(0), step.min(session.timeline.own_length()));
+    session.picture()
+}
+
+fn shipped(id: &str, step: u64) -> Picture {
+    seek(&mut Session::from_text(presets::find(id).unwrap().text).unwrap(), step)
+}
+
+fn after(text: &str) -> Picture {
+    seek(&mut Session::from_text(&format!("protocol {text}")).unwrap(), END)
+}
+
+fn transfer(protocol: &str, amount: u32) -> String {
+    format!(
+        "{protocol}\npace manual\ndisk n2 a=100\ndisk n3 b=50\ninvoke A transfer a b {amount} to n1\nsettle"
+    )
+}
+
+fn steps(parts: &[Part]) -> Vec<StepState> {
+    let track = parts.iter().find_map(|it| if let Part::Track(it) = it { Some(it) } else { None });
+    track.unwrap().steps.iter().map(|step| step.state).collect()
+}
+
+fn answers(tile: &Tile) -> u32 {
+    tile.parts.iter().map(|it| if let Part::Tally(tally) = it { tally.count } else { 0 }).sum()
+}
+
+#[test]
+fn a_callout_ends_when_its_target_changes() {
+    for (id, holds, has_ended) in [
+        ("written/kafka-high-watermark", 16, 18),
+        ("written/zab-broadcast", 8, 17),
+        ("written/hlc-naive-drift", 5, 6),
+        ("written/hlc-naive-drift", 5, 14),
+        ("written/rga-typing", 13, 17),
+        ("raft/figure-8", 77, 78),
+    ] {
+        assert_eq!(shipped(id, holds).callouts.len(), 2, "{id}");
+        assert_eq!(shipped(id, has_ended).callouts, [], "{id}");
+    }
+}
+
+#[test]
+fn a_callout_outlasts_heartbeats_but_not_a_crash() {
+    assert_eq!(shipped("raft/who-leads", END).callouts.len(), 4);
+    for nodes in [3, 11, 30] {
+        let run = format!("raft\nnodes {nodes}\npace manual\nnote All wait. @n1: This one too.");
+        assert_eq!(after(&format!("{run}\ncrash n2")).callouts.len(), 2, "{nodes} nodes");
+        assert_eq!(after(&format!("{run}\ncrash n1")).callouts, [], "{nodes} nodes");
+    }
+}
+
+#[test]
+fn callouts_are_read_from_the_note_in_each_language() {
+    let picture = after(
+        "raft\nnote Hi. @n2[3]: Why? Ask @n0: or a@n1: now @n99: nobody @n1: v1.2\nnote.zh 好。 @n3：甲。乙",
+    );
+    let found: Vec<_> = picture
+        .callouts
+        .iter()
+        .map(|it| (it.language, it.node, it.index, &*it.title, &*it.text))
+        .collect();
+    assert_eq!(
+        found,
+        [
+            ("en", 1, Some(3), "Why?", "Ask @n0: or a@n1: now"),
+            ("en", 0, None, "", "v1.2"),
+            ("zh", 2, None, "甲。", "乙")
+        ]
+    );
+}
+
+#[test]
+fn a_callout_points_at_a_card_that_is_drawn() {
+    let picture = after(&format!("{PROPOSAL}\ndeliver A->n1\nnote Next. @n2: An acceptor."));
+    let tile = &picture.tiles[usize::from(picture.callouts[0].tile)];
+    assert!(picture.tiles[1].is_unused);
+    assert_eq!((tile.node, tile.tier, tile.is_unused), (1, 1, false));
+}
+
+#[test]
+fn a_forgotten_decision_is_marked_as_lost() {
+    let coordinator = &shipped("two_phase_commit/forgotten-decision", 12).tiles[0];
+    assert_eq!(steps(&coordinator.parts), [Lost, Lost, Pending]);
+    assert_eq!((answers(coordinator), &*coordinator.status[0]), (0, "has no record of T1"));
+}
+
+#[test]
+fn a_restarted_node_has_forgotten_the_answers_that_it_counted() {
+    let write = |protocol| format!("{protocol}\npace manual\ninvoke A put x 1 to n1\nsettle");
+    for run in [
+        transfer("two_phase_commit", 30),
+        transfer("three_phase_commit", 30),
+        write("quorum"),
+        write("abd"),
+        format!("{PROPOSAL}\nsettle"),
+    ] {
+        assert!(answers(&after(&run).tiles[0]) > 0, "{run}");
+        assert_eq!(answers(&after(&format!("{run}\ncrash n1\nrestart n1")).tiles[0]), 0, "{run}");
+    }
+}
+
+#[test]
+fn a_cell_is_solid_only_once_its_node_knows_that_it_is_settled() {
+    for (id, step, leader, follower) in
+        [("written/kafka-kip-101", 11, 1, 2), ("written/zab-broadcast", 15, 0, 2)]
+    {
+        let picture = shipped(id, step);
+        let states = [leader, follower].map(|node: usize| picture.tiles[node].entries()[1].state);
+        assert_eq!(states, [CellState::Settled, CellState::Open], "{id}");
+    }
+    let accepted = |picture: Picture| picture.tiles[4].rows()[1].state;
+    assert_eq!(accepted(shipped("paxos/chosen-but-nobody-knows", 11)), CellState::Open);
+    assert_eq!(accepted(after(&format!("{PROPOSAL}\nsettle"))), CellState::Settled);
+}
+
+#[test]
+fn the_race_shows_the_timer_that_began_a_pre_vote() {
+    for step in [1, 10, 29] {
+        let picture = shipped("raft/leader-election", step);
+        let Part::Race(race) = &picture.parts[0] else { panic!("{picture:?}") };
+        let first = race.timers.iter().min_by_key(|timer| timer.due_ms).unwrap();
+        assert!(first.is_winner && *first == race.timers[3], "{race:?}");
+        assert_eq!(race.frozen_ms, Some(first.due_ms));
+    }
+}
+
+#[test]
+fn an_abort_differs_from_a_commit() {
+    for (amount, word, step, outcome) in
+        [(30, "committed", Done, Outcome::Success), (300, "aborted", Failed, Outcome::Failure)]
+    {
+        let two = after(&transfer("two_phase_commit", amount));
+        let [coordinator, payer] = [0, 1].map(|node| steps(&two.tiles[node].parts));
+        assert_eq!([coordinator[1], payer[0], payer[2]], [step; 3]);
+        let three = after(&transfer("three_phase_commit", amount));
+        let written = after(&format!(
+            "written\nprogram\ndisk(decision = '{word}')\nshow(track = 'steps')\ndef steps():\n    return [my.decision]\n"
+        ));
+        assert_eq!([steps(&three.parts)[2], steps(&written.parts)[0]], [step; 2]);
+        for picture in [three, written, after(&transfer("paxos_commit", amount))] {
+            assert_eq!(picture.tiles[1].rows()[0].outcome, Some(outcome), "{}", picture.summary);
+        }
+    }
+}
+
+#[test]
+fn a_candidate_has_a_tile_and_a_count_up_to_24_nodes() {
+    let election = |nodes| after(&format!("raft\nnodes {nodes}\npace manual\ntimeout n2 election"));
+    for nodes in [3, 24] {
+        let tiles = election(nodes).tiles;
+        assert_eq!((tiles.len(), answers(&tiles[1])), (nodes, 1));
+        assert!(tiles.iter().all(|tile| tile.is_candidate == (tile.node == 1)));
+    }
+    assert_eq!(election(25).tiles, []);
+}
+
+#[test]
+fn a_blocked_client_has_a_warning_and_a_crashed_sender_no_trace() {
+    let picture = shipped("two_phase_commit/coordinator-crash-blocks", 18);
+    assert!(picture.clients.iter().any(|client| client.warning == "blocked"));
+    let has_trace = |more: &str| {
+        let traces = after(&(transfer("two_phase_commit", 30) + more)).traces;
+        traces.iter().any(|it| it.from == 0 && it.kind == TraceKind::Delivered)
+    };
+    assert!(has_trace("") && !has_trace("\ncrash n1"));
+}
+
+#[test]
+fn a_message_between_two_rows_names_its_entry() {
+    let text = presets::find("written/rga-typing").unwrap().text;
+    let (mut session, mut named) = (Session::from_text(text).unwrap(), 0);
+    for step in 0..20 {
+        let picture = seek(&mut session, step);
+        for (id, index) in picture.messages.iter().filter_map(|it| Some((it.id, it.entry?))) {
+            let letter = &picture.tiles[0].entries()[index as usize - 1].text;
+            assert!(session.label(id).unwrap().short.contains(&format!("“{letter}”")));
+            named += 1;
+        }
+    }
+    assert!(named > 0);
+}
+
+#[test]
+fn shorter_texts_keep_the_value() {
+    for (text, expected) in
+        [("x=tea", &["tea"][..]), ("put · x = 5", &["x = 5", "5"]), ("x?", &[]), ("+5", &[])]
+    {
+        let mut entry = Entry::new(1, text.to_owned(), 1, CellState::Open);
+        shorter::complete_entry(&mut entry);
+        assert_eq!(entry.shorter, expected);
+    }
+    for (text, note, expected) in [
+        ("v1 · x = tea", "dirty", ("v1: x = tea", "")),
+        ("promised", "11", ("pro.", "11")),
+        ("chain", "n1 n2 n3", ("chain", "n1 +2")),
+    ] {
+        let mut row = Row { text: text.to_owned(), note: note.to_owned(), ..Row::default() };
+        shorter::complete_row(&mut row);
+        assert_eq!(row.shorter.last().map(|it| (&*it.text, &*it.note)), Some(expected));
+    }
+}
+
+#[test]
+fn ids_are_unique_and_a_picture_does_not_depend_on_earlier_ones() {
+    for preset in presets::all().into_iter().step_by(7) {
+        let mut session = Session::from_text(preset.text).unwrap();
+        for step in [20, 21, 9] {
+            let mut picture = seek(&mut session, step);
+            session.picture_cache = Default::default();
+            assert_eq!(session.picture(), picture, "{} at {step}", preset.id);
+            let mut ids: Vec<_> =
+                picture.tiles.iter().flat_map(Tile::entries).map(|it| it.id.clone()).collect();
+            let parts =
+                picture.tiles.iter_mut().flat_map(|it| &mut it.parts).chain(&mut picture.parts);
+            ids.extend(parts.map(|part| part.kind_and_id().1.clone()));
+            assert_eq!(BTreeSet::from_iter(&ids).len(), ids.len(), "{}: {ids:?}", preset.id);
+        }
+    }
+}
