@@ -10,6 +10,7 @@ import { LABEL } from "./sizes.js";
  * @property {number} [gap] minimum distance from occupied areas
  * @property {boolean} [displaces] may take the area of a yielding label, which is then hidden
  * @property {Point[][]} [avoid] paths that are crossed only if no good position is clear of them
+ * @property {Rect[]} [keepOut] further areas that count as occupied
  * @property {boolean} [isStrict] `first` never crosses the paths in `avoid`
  */
 
@@ -40,10 +41,10 @@ export class LabelPlacer {
   }
 
   /** @param {Rect} rect @param {Constraints} [constraints] */
-  isFree(rect, { gap = LABEL.gap, displaces } = {}) {
+  isFree(rect, { gap = LABEL.gap, displaces, keepOut } = {}) {
     const collides = (/** @type {Rect} */ other) => overlaps(rect, other, gap);
     // The latest areas are the most likely neighbours, so the search runs backwards.
-    if (!contains(this.bounds, rect) || this.#fixed.findLast(collides)) return false;
+    if (!contains(this.bounds, rect) || keepOut?.some(collides) || this.#fixed.findLast(collides)) return false;
     return displaces || !this.#yielding.findLast(collides);
   }
 

@@ -58,6 +58,16 @@ export class TextMeasurer {
     return length < characters.length ? prefix(length) : text;
   }
 
+  /** The text, or its longest suffix that fits after an ellipsis. @param {string} text @param {Font} font @param {number} maxWidth */
+  truncateStart(text, font, maxWidth) {
+    if (this.fits(text, font, maxWidth)) return text;
+    const characters = Array.from(text);
+    const suffix = (/** @type {number} */ length) => `…${characters.slice(-length).join("")}`;
+    let length = 1;
+    while (this.fits(suffix(length + 1), font, maxWidth)) length++;
+    return suffix(length);
+  }
+
   /** Breaks a text into lines. A single word may exceed the width. @param {string} text @param {Font} font @param {number} maxWidth */
   wrap(text, font, maxWidth) {
     const lines = [];

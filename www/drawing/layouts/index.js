@@ -5,7 +5,7 @@
 export const LAZY_LAYOUTS = {
   tiers: () => import("./tiers.js"),
 
-  // rows
+  rows: () => import("./rows/rows.js"),
 
   line: () => import("./line/line.js"),
   panel: () => import("./panel/panel.js"),

@@ -27,6 +27,19 @@ export const noteStyle = ({ small }, isHighlighted) => ({
 export const calloutCaption = ({ frame }, { node, title, text }) =>
   [`[${frame.nodes[node].name}]`, title.trim(), text].filter(Boolean).join(" ");
 
+/** A callout's label, without a position. @type {(context: Context, callout: Callout) => import("../label-box.js").LabelRequest} */
+export const calloutRequest = (context, callout) => ({
+  key: `callout ${callout.id}`,
+  role: "callout",
+  priority: "required",
+  texts: [callout],
+  caption: calloutCaption(context, callout),
+  style: noteStyle(context),
+  leader: LEADER,
+  gap: NOTE.gap,
+  displaces: true,
+});
+
 /**
  * @param {Context} context
  * @param {object} [options]
@@ -40,16 +53,10 @@ export function addCallouts(context, { anchorOf, avoid, isPlain } = {}) {
     const card = tiles[callout.tile] ?? tiles[callout.node];
     const header = isNarrow ? card : { ...card, h: Math.min(card.h, 3.7 * em) };
     scene.label({
-      key: `callout ${callout.id}`,
-      role: "callout",
-      priority: "required",
-      texts: [callout],
-      caption: calloutCaption(context, callout),
+      ...calloutRequest(context, callout),
       style: noteStyle(context, index === 0 && !isPlain),
       anchor: anchorOf?.(callout) ?? header,
-      leader: LEADER,
-      gap: NOTE.gap,
-      displaces: true,
+
       avoid,
     });
   });

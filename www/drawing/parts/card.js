@@ -60,15 +60,15 @@ function addPart(context, part, box, lines) {
  * @param {Context} context
  * @param {number} node
  * @param {Rect} box
- * @param {{radius?: number, fill?: import("../scene.js").Colour}} [style]
+ * @param {{radius?: number, fill?: import("../scene.js").Colour, dash?: number[]}} [style]
  */
-export function addOutline(context, node, box, { radius = CARD.radius, fill = "panel" } = {}) {
+export function addOutline(context, node, box, { radius = CARD.radius, fill = "panel", dash } = {}) {
   const { scene, frame } = context;
   const { isSelected, isHovered, isTouched, isBlamed } = focusOf(context, node);
   const isDown = frame.nodes[node].status === "down";
   /** @type {import("../scene.js").Style} */
-  const style = isDown ? { fill: "bg", stroke: "soft", dash: DASH.dashed } : { fill, stroke: "ink" };
-  scene.rect(box, { ...style, radius, lineWidth: isTouched ? 2.1 : 1.4 });
+  const style = isDown ? { fill: "bg", stroke: "soft", dash: DASH.dashed } : { fill, stroke: "ink", dash };
+  scene.rect(box, { ...style, radius, lineWidth: isTouched || (dash && !isDown) ? 2.1 : 1.4 });
   if (isDown && radius <= CARD.radius) scene.rect(box, { hatched: true, stroke: "line", lineWidth: 2, opacity: 0.6 });
   if (isBlamed) {
     scene.group({ key: "violation", role: "violation" }, () =>

@@ -52,11 +52,16 @@ export function classifyCuts(cuts) {
 /**
  * @param {Context} context
  * @param {Pick<import("./network.js").Network, "routeOf"> & {busyPaths?: Point[][]}} network
- * @param {{linesOf?: (sides: number[][]) => Point[][]}} [options] `linesOf` replaces the usual lines of a partition; the
+ * @param {{linesOf?: (sides: number[][]) => Point[][], constraints?: import("../labels.js").Constraints}} [options]
+ *   `linesOf` replaces the usual lines of a partition; the
  *   label stands near the start of the first line
  * @returns {Point[][]} the lines of the partition
  */
-export function addCuts(context, network, { linesOf = (sides) => linesBetweenTiles(context, sides) } = {}) {
+export function addCuts(
+  context,
+  network,
+  { linesOf = (sides) => linesBetweenTiles(context, sides), constraints } = {},
+) {
   const { scene, frame, hover, small, t } = context;
   const { sides, links } = classifyCuts(frame.cuts);
   for (const link of links) {
@@ -81,6 +86,7 @@ export function addCuts(context, network, { linesOf = (sides) => linesBetweenTil
     anchor: rectAround(lines[0][0]),
     gap: NOTE.padding,
     avoid: network.busyPaths,
+    ...constraints,
   });
   return lines;
 }

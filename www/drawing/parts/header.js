@@ -5,6 +5,7 @@ import { centreOf, rectAround } from "../geometry.js";
 import { focusOf, partOf } from "../layouts/context.js";
 import { periodColour } from "../scene.js";
 import { CARD, CELL } from "../sizes.js";
+import { addCell } from "./cell.js";
 import { addCrown, addTimer, nextTimer } from "./symbols.js";
 
 /**
@@ -17,6 +18,7 @@ import { addCrown, addTimer, nextTimer } from "./symbols.js";
  * @property {boolean} [isFlat] the status stands beside the name
  * @property {Tally} [tally] shown as a count beside the status
  * @property {boolean} [hasColourKey] the name has the tile's colour behind it, as a legend
+ * @property {import("../../../src/page/picture.js").Outcome | null} [outcome] colours the chip
  * @property {boolean} [hidesTimer] a timer shows only when it fires next
  *
  * @typedef {{left: number, right: number, y: number}} Line the free part of a line, which fills up from both ends
@@ -112,7 +114,7 @@ export const periodTexts = ({ sheet }, period) =>
   sheet.period ? [`${sheet.period} ${period}`, `${(sheet.letter ?? sheet.period[0]).toUpperCase()}${period}`] : [];
 
 /** @type {(context: Context, header: Header, line: Line, hasOwnLine: boolean) => void} */
-function addChip(context, { tile: { chip }, isFlat }, line, hasOwnLine) {
+function addChip(context, { tile: { chip }, isFlat, outcome }, line, hasOwnLine) {
   const { scene, measurer, small: size, em } = context;
   if (chip.kind === "none") return;
   const { texts, colour } =
@@ -127,8 +129,8 @@ function addChip(context, { tile: { chip }, isFlat }, line, hasOwnLine) {
   const w = widthOf(text);
   const centre = { x: hasOwnLine ? line.left + w / 2 : line.right - w / 2, y: line.y };
   scene.group({ key: "chip", role: "chip" }, () => {
-    scene.rect(rectAround(centre, w, 1.44 * size), { radius: CELL.radius, fill: periodColour(colour), stroke: "soft" });
-    scene.text(text, centre, { size, align: "center" });
+    const ink = addCell(scene, { colour, outcome, state: "settled" }, rectAround(centre, w, 1.44 * size));
+    scene.text(text, centre, { size, colour: ink, align: "center" });
   });
   line.right -= w + CARD.chipPadding;
 }

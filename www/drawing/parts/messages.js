@@ -96,7 +96,8 @@ export function addMessages(context, network, options = {}) {
         look.fill = periodColour(context.figure.tiles[flight.to]?.colour ?? 0);
       const isFaint = look.isFaint || (!look.isWanted && Boolean(options.isFaint?.(flight)));
       const stop = flight.lost
-        ? (firstCrossing(route.points, barriers) ?? (isUnheard(context, flight) ? 1 : LOST_STOP))
+        ? (firstCrossing(route.points, barriers) ??
+          (isUnheard(context, flight) ? 1 : mix(...(route.labelRange ?? [0, 1]), LOST_STOP)))
         : 1;
       messages.set(flight.id, { ...look, isFaint, route, stop, ranges: new Map() });
     }
@@ -216,14 +217,17 @@ function addRoutedDot(context, scene, flight, message, avoidsLabels) {
   const hasEnded = isFaint && flight.lost && context.isManual;
   const fraction = hasEnded ? stop : Math.min(stop, flight.progress);
   if (isFaint && flight.lost && fraction === 1) return fraction;
-  const wanted = rectAround(pointAlong(route.points, fraction), isFaint ? MESSAGE_SIZE.faintDot : MESSAGE_SIZE.dot);
+  const wanted = rectAround(
+    pointAlong(route.points, fraction),
+    isFaint && !flight.lost ? MESSAGE_SIZE.faintDot : MESSAGE_SIZE.dot,
+  );
   const free =
     avoidsLabels &&
     scene.placer.first(wanted, positionsOnRoute(route, fraction, wanted, [0, stop]), { gap: 0, displaces: true });
   const rect = free || wanted;
   if (avoidsLabels) {
     scene.displace(rect);
-    scene.placer.reserve(rect, { yields: isFaint });
+    scene.placer.reserve(rect, { yields: isFaint && !flight.lost });
   }
   addDot(scene, flight, message, rect);
   return rect.x === wanted.x && rect.y === wanted.y ? fraction : fractionNear(route, centreOf(rect));
@@ -244,10 +248,10 @@ export function addDot(scene, flight, message, rect) {
 function addRoute(scene, flight, message, fraction) {
   const { route, isHighlighted } = message;
   const isFaint = message.isFaint && !isHighlighted;
-  if (route.isDrawn || (isFaint && (flight.lost || flight.progress < 0.1))) return;
+  if (route.isDrawn || (isFaint && (flight.lost ? !route.labelRange || fraction === 1 : flight.progress < 0.1))) return;
   const { stroke } = bodyStyle(flight, message);
   scene.group({ key: `route ${flight.id}`, role: "route", layer: LAYER.paths, motion: "none" }, () => {
-    if (isFaint) return scene.path(route.points, { stroke, lineWidth: 0.4 });
+    if (isFaint && !flight.lost) return scene.path(route.points, { stroke, lineWidth: 0.4 });
     // On shared segments, a thick red line would seem to belong to the messages that do arrive.
     const style = { stroke, lineWidth: isHighlighted ? 3 : flight.lost && route.labelRange ? 0.6 : 2 };
     scene.path(slicePath(route.points, 0, fraction), style);

@@ -32,11 +32,11 @@ export function addLossMark(scene, centre, size, opacity) {
   scene.icon("cross", centre, size, { stroke: "bad", lineWidth: 2.2, opacity });
 }
 
-/** Strikes out a text that begins at `start`. @type {(scene: SceneBuilder, start: Point, width: number, colour: Colour) => void} */
-export function addStrikethrough(scene, { x, y }, width, colour) {
+/** Strikes out a text that begins at `start`. @type {(scene: SceneBuilder, start: Point, width: number, colour: Colour, fontSize?: number) => void} */
+export function addStrikethrough(scene, { x, y }, width, colour, fontSize = 0) {
   scene.path(
     [-2, width + 2].map((dx) => ({ x: x + dx, y: y + 1 })),
-    { stroke: colour, lineWidth: 1.3 },
+    { stroke: colour, lineWidth: Math.max(1.3, fontSize / 13) },
   );
 }
 

@@ -8,15 +8,15 @@ import { closePopover, openPanel, popTitle } from "../../ui/popover.js";
 /** @typedef {import("../../run/run-page.js").RunPage} RunPage */
 
 /** Phones zoom in on an input with smaller letters. */
-const LEAST_FONT_PX = 16;
-const LEAST_HEIGHT_PX = 26;
+const MIN_FONT_PX = 16;
+const MIN_HEIGHT_PX = 26;
 /** The border and padding before the text. */
 const INDENT_PX = 7;
 
-/** For each page whose core can edit, what begins the typing at a node. @type {WeakMap<RunPage, (node: number) => void>} */
+/** For each page whose core can edit, the function that opens a node's input. @type {WeakMap<RunPage, (node: number) => void>} */
 const openers = new WeakMap();
 
-/** Undefined if it cannot be edited now. @param {RunPage} app @param {number} node */
+/** Undefined if the node's text cannot be edited now. @param {RunPage} app @param {number} node */
 const textOf = (app, node) => app.run.frame.figure?.tiles[node]?.editor ?? undefined;
 
 class TextField {
@@ -62,7 +62,7 @@ class TextField {
     const { value: text, selectionEnd } = this.input;
     if (this.#isComposing || text === textOf(app, node)) return;
     // Only the caret tells which of two equal neighbours is the new one.
-    const caret = [...text.slice(0, selectionEnd ?? undefined)].length;
+    const caret = Array.from(text.slice(0, selectionEnd ?? undefined)).length;
     app.run.act({ type: "edit", node, outcomes: [] }, () => app.run.playground.edit(node, text, caret));
     this.update();
   }
@@ -107,10 +107,11 @@ class TextField {
     });
   }
 
-  /** @param {import("./draw-row-parts.js").ResultPlace} place */
-  moveTo({ x, y, w, size }) {
-    const fontSize = Math.max(LEAST_FONT_PX, size);
-    const height = Math.max(LEAST_HEIGHT_PX, 1.2 * fontSize + 2);
+  /** @param {import("../../drawing/scene.js").Control} control */
+  moveTo({ bounds, target }) {
+    const [{ x, w }, y] = [bounds, bounds.y + bounds.h / 2];
+    const fontSize = Math.max(MIN_FONT_PX, target.fontSize);
+    const height = Math.max(MIN_HEIGHT_PX, 1.2 * fontSize + 2);
     const box = { left: x - INDENT_PX, top: y - height / 2, width: w + INDENT_PX + 2, height, "font-size": fontSize };
     for (const [name, px] of Object.entries(box)) this.input.style.setProperty(name, `${px}px`);
   }
@@ -129,21 +130,23 @@ export function addTextFields(controls) {
   const focusNode = (/** @type {number} */ node) =>
     /** @type {HTMLElement | null} */ (stage.overlay.querySelector(`[data-endpoint="${node}"]`))?.focus();
 
-  app.on("draw", () => {
-    const places = stage.watched ? [] : (stage.layout.results ?? []);
-    const shown = places.map((place, node) => textOf(app, node) !== undefined && place);
-    for (let node = fields.length; shown.slice(node).some(Boolean); node++) {
+  const update = () => {
+    const all = stage.watched ? [] : (stage.layout?.context.scene.controls ?? []);
+    const editors = all.filter(({ target }) => target.type === "editor");
+    for (let node = fields.length; editors.some(({ target }) => target.node >= node); node++) {
       fields.push(new TextField(app, node, () => focusNode(node)));
       host.append(fields[node].input);
     }
-    fields.forEach((field, node) => {
-      const place = shown[node];
-      field.input.hidden = !place;
-      if (!place) return;
+    for (const field of fields) {
+      const editor = editors.find(({ target }) => target.node === field.node);
+      field.input.hidden = !editor;
+      if (!editor) continue;
       field.update();
-      field.moveTo(place);
-    });
-  });
+      field.moveTo(editor);
+    }
+  };
+  app.on("layout", update);
+  update();
 
   openers.set(app, (node) => {
     if (fields[node]?.input.hidden === false) return fields[node].input.focus();

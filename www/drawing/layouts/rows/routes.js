@@ -1,0 +1,99 @@
+// The routes of messages: along vertical trunks beside the rows, or straight across between two rows. A hub is a node
+// that talks to all others, such as a leader.
+
+import { CLIENT_BASE } from "../../../core/types.js";
+import { flightsAt } from "../../flights.js";
+import { centreOf } from "../../geometry.js";
+import { MESSAGE_SIZE, ROUTE, ROWS_ROUTE } from "../../sizes.js";
+import { discOf, isStacked } from "../clients.js";
+import { curvedRouter, orthogonalRoute } from "../routes.js";
+import { extentOf } from "./columns.js";
+
+/**
+ * @import { Point } from "../../geometry.js"
+ * @import { Router } from "../routes.js"
+ * @import { RowsContext } from "./rows.js"
+ * @typedef {{x: number, isRight: boolean, hasClient: boolean, hasController: boolean}} Trunk
+ * @typedef {1 | -1} Direction 1 at the sender and -1 at the receiver, which keeps the two directions apart
+ */
+
+/** The order of the trunks, from the outside. The other senders follow at half the pitch. */
+const TRUNKS = { client: 0, controller: 1, toHub: 2, fromHub: 3 };
+
+/** @type {(from: number, to: number, y: number) => Point[]} */
+const horizontal = (from, to, y) => [from, to].map((x) => ({ x, y }));
+
+/** A label stands in front of the receiver, or in front of the sender if the message goes to a hub. @param {RowsContext} context @returns {Router} */
+export function gutterRouter(context) {
+  const { figure, controller, variant, bounds, block, margin, count } = context;
+  const { maxPitch, trunksShare, inset } = ROWS_ROUTE;
+  const pitch = Math.min(maxPitch, ((block.x - bounds.x) * trunksShare) / (TRUNKS.fromHub + count / 2));
+  const isRow = (/** @type {number} */ end) => end < CLIENT_BASE && end !== controller?.node;
+  const isHub = (/** @type {number} */ end) => !isRow(end) || figure.tiles[end].isHub;
+  return (from, to) => {
+    const hasClient = Math.max(from, to) >= CLIENT_BASE;
+    const hasController = [from, to].includes(controller?.node ?? -1);
+    const isRight = variant === "controller" && (hasClient || hasController);
+    if (!isRow(from) && !isRow(to)) return curvedRouter(context)(from, to);
+    const isToHub = !isRow(to) || (isHub(to) && !isHub(from));
+    const kind = hasClient ? "client" : hasController ? "controller" : isToHub ? "toHub" : "fromHub";
+    const offset = inset + pitch * (TRUNKS[kind] + (isHub(from) || isToHub ? 0 : (1 + from) / 2));
+    const x = isRight ? block.x + block.w + margin - offset - ROUTE.cornerRadius : bounds.x + offset;
+    const trunk = { x, isRight, hasClient, hasController };
+    const corners = [...branch(context, from, trunk, 1), ...branch(context, to, trunk, -1).reverse()];
+    return orthogonalRoute(corners, isToHub ? 0 : corners.length - 2);
+  };
+}
+
+/** The corners from an endpoint to a trunk. @type {(context: RowsContext, end: number, trunk: Trunk, direction: Direction) => Point[]} */
+function branch(context, end, trunk, direction) {
+  if (end >= CLIENT_BASE) return clientBranch(context, end, trunk, direction);
+  const { figure, tiles, controller, variant, block, gap, small, em } = context;
+  const { x, y, w, h } = tiles[end];
+  if (end === controller?.node) return trunk.isRight ? horizontal(x, trunk.x, y + em) : [{ x: trunk.x, y: y + h }];
+  // A row is high enough for one, two or three labels. The middle of three belongs to the controller.
+  const pitch = Math.max(MESSAGE_SIZE.minHeight, MESSAGE_SIZE.heightEm * small) + ROWS_ROUTE.labelGap;
+  const capacity = Math.floor((h + gap) / pitch);
+  const hasThree = capacity > 2 && controller && variant !== "controller";
+  const isCentred = trunk.hasClient || capacity < 2 || (hasThree && trunk.hasController);
+  const offset = isCentred ? ROWS_ROUTE.offset : Math.min(hasThree ? pitch : pitch / 2, h / 2 - ROUTE.cornerRadius);
+  // Messages to a hub take the outer trunk, so they enter on the side that faces away from most rows.
+  const isFlipped = !trunk.isRight && figure.tiles[end].isHub && y + h / 2 > centreOf(block).y + 1;
+  return horizontal(trunk.isRight ? x + w : x, trunk.x, y + h / 2 + (isFlipped ? -offset : offset) * direction);
+}
+
+/** @type {typeof branch} */
+function clientBranch({ clients, block, isNarrow }, end, { x, isRight }, direction) {
+  const box = clients[end - CLIENT_BASE];
+  const disc = discOf(box);
+  const y = disc.y + direction * ROWS_ROUTE.offset;
+  if (isStacked(box) || isRight)
+    return horizontal(disc.x + Math.sign(x - disc.x) * (box.radius + ROWS_ROUTE.offset), x, y);
+  if (!isNarrow && box.x + box.w < x) return horizontal(box.x + box.w, x, y);
+  const towardsRows = Math.sign(block.y - disc.y);
+  const edge = disc.y + (towardsRows * box.h) / 2;
+  if (box.x < x) return [{ x, y: edge }];
+  return [{ x: disc.x, y: edge }, ...horizontal(disc.x, x, edge + towardsRows * ROUTE.cornerRadius)];
+}
+
+/** A route joins the entry that all its messages are about. Any other route keeps clear of the entries. @param {RowsContext} context @returns {Router} */
+export function facingRouter(context) {
+  const { frame, figure, tiles, columns, block, headerWidth, em } = context;
+  const flights = flightsAt(frame.messages, Infinity);
+  const extents = [0, 1].map((sender) => {
+    const crosses = (/** @type {{from: number, to: number}} */ { from, to }) => from === sender && to === 1 - sender;
+    const messages = flights.filter(crosses).map((flight) => figure.messages.find(({ id }) => id === flight.id));
+    const items = messages.length > 0 ? messages : figure.traces.filter(crosses);
+    const [index, ...others] = new Set(items.map((item) => item?.entry ?? null));
+    return others.length === 0 ? extentOf(columns, index) : undefined;
+  });
+  return (from, to) => {
+    if (from + to !== 1) return curvedRouter(context)(from, to);
+    const extent = extents[from];
+    const shift = extent?.x === extents[to]?.x ? (from - to) * ROWS_ROUTE.facingOffset : 0;
+    const clear = from === 0 ? headerWidth - em : block.w - ROWS_ROUTE.facingInsetEm * em;
+    const x = extent ? extent.x + extent.w / 2 + shift : block.x + clear;
+    const ends = [tiles[0].y + tiles[0].h, tiles[1].y].map((y) => ({ x, y }));
+    return { points: [ends[from], ends[to]] };
+  };
+}

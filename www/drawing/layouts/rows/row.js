@@ -1,0 +1,112 @@
+// The frame of a row: its outline, its header, and the result of its log.
+
+import { centreOf, inflate } from "../../geometry.js";
+import { addOutline, groupTile } from "../../parts/card.js";
+import { cellStyle } from "../../parts/cell.js";
+import { classifyCuts } from "../../parts/cuts.js";
+import { addHeader, periodTexts } from "../../parts/header.js";
+import { CARD, CELL, DASH, ROWS, ROWS_RESULT, TEXT } from "../../sizes.js";
+import { partOf } from "../context.js";
+
+/**
+ * @import { Row as Result, Tile } from "../../../../src/page/picture.js"
+ * @import { Rect } from "../../geometry.js"
+ * @import { Row } from "./content.js"
+ * @import { RowsContext } from "./rows.js"
+ */
+
+/**
+ * A result stands beside its log, or else below. Among instances it stays below the header, where it crosses no column.
+ * @param {RowsContext} context
+ * @param {Row} row
+ * @returns {{header: Rect, log: Rect, result?: Rect}} no box for the result in a low, narrow row
+ */
+export function areasOf({ tiles, headerWidth, resultWidth, instances, em }, { tile, result }) {
+  const box = tiles[tile.node];
+  const header = { ...box, w: headerWidth };
+  const log = { ...box, w: box.w - resultWidth };
+  if (resultWidth > 0) return { header, log, result: { ...box, x: box.x + log.w, w: resultWidth } };
+  const h = box.h - ROWS.heightEm.result * em;
+  if (!result || h < ROWS_RESULT[tile.editor === null ? "minLogEm" : "minEditorLogEm"] * em) return { header, log };
+  return {
+    header: { ...header, h },
+    log: { ...log, y: instances ? centreOf(box).y - h / 2 : box.y, h },
+    result: { ...(instances ? header : box), y: box.y + h, h: box.h - h },
+  };
+}
+
+/** @param {RowsContext} context */
+export function addRows(context) {
+  const { scene, rows, tiles, frame } = context;
+  // Straight partition lines do not show which rows belong together, so all but the largest side are dashed.
+  const [, ...cutOff] = classifyCuts(frame.cuts).sides.sort((a, b) => b.length - a.length);
+  for (const row of rows) {
+    const { tile, node, result } = row;
+    const { header, result: resultBox } = areasOf(context, row);
+    groupTile(context, tile, () => {
+      addOutline(context, node, tiles[node], { dash: cutOff.flat().includes(node) ? DASH.dashed : undefined });
+      addRowHeader(context, result && !resultBox ? withResult(context, tile, result) : tile, header);
+      if (result && resultBox)
+        scene.group({ key: "result", role: "result" }, () => addResult(context, tile, result, resultBox));
+    });
+  }
+}
+
+/** A result without a box replaces the status. An outcome replaces the chip, which a crash leaves visible. @type {(context: RowsContext, tile: Tile, result: Result) => Tile} */
+const withResult = ({ instances }, tile, { text, note }) =>
+  instances
+    ? { ...tile, chip: { kind: "text", texts: [text], colour: 0 } }
+    : { ...tile, status: [`${note} ${text}`.trim(), text] };
+
+/** A header omits a period that the controller, or the leader of many rows, already shows. @type {(context: RowsContext, tile: Tile, box: Rect) => void} */
+function addRowHeader(context, tile, box) {
+  const { frame, controller, hasManyRows, leaderPeriod, variant, isNarrow, em } = context;
+  const { period, role } = frame.nodes[tile.node].view;
+  const chip = tile.chip.kind === "period" ? /** @type {const} */ ({ kind: "none" }) : tile.chip;
+  if (variant === "panel" && box.h < CARD.twoRowHeaderEm * em) {
+    // Beside small entries, a coloured chip would look like an entry.
+    const isUnusual = period > leaderPeriod || (tile.isLeader && period < leaderPeriod);
+    const periods = isUnusual ? periodTexts(context, period) : [];
+    const status = tile.isCandidate || (tile.isLeader && !isUnusual) ? [role, ...periods] : periods;
+    return addHeader(context, { ...tile, chip, status: [...status, ""] }, box, { isFlat: true, hidesTimer: true });
+  }
+  const isRepeated = controller
+    ? period === frame.nodes[controller.node].view.period
+    : hasManyRows && period === leaderPeriod && !tile.isLeader;
+  addHeader(context, isRepeated ? { ...tile, chip } : tile, box, {
+    hasColourKey: tile.chip.kind !== "text" && tile.colour > 0,
+    tally: isNarrow ? undefined : partOf(tile, "tally"),
+    outcome: partOf(tile, "table")?.rows.at(0)?.outcome,
+  });
+}
+
+/** All results have one font size, as large as fits. A long text shows its end. @type {(context: RowsContext, tile: Tile, result: Result, box: Rect) => void} */
+function addResult(context, { node, editor }, result, box) {
+  const { scene, measurer, rows, resultWidth, instances, small, em } = context;
+  const inner = inflate(box, -CELL.radius);
+  if (result.outcome) scene.rect(inflate(box, -CELL.gap), { ...cellStyle(result), stroke: undefined });
+  else if (resultWidth > 0) scene.rect({ ...inner, x: box.x, w: 1.5 }, { fill: "line" });
+  else if (!instances) scene.rect({ ...inner, y: box.y, h: 1.5 }, { fill: "line" });
+
+  const notes = [result.note, ...result.shorter.map(({ note }) => note), ""];
+  const noteStyle = /** @type {const} */ ({ size: small, colour: result.outcome ? "ink" : "soft" });
+  const { y: middle } = centreOf(box);
+  const isInline = resultWidth === 0 && !instances;
+  let x = box.x + (resultWidth > 0 ? ROWS_RESULT.paddingEm * em : CELL.padding);
+  if (isInline)
+    x += scene.text(notes, { x, y: middle }, { ...noteStyle, maxWidth: box.w / 2 }) + ROWS_RESULT.paddingEm * em;
+  const maxWidth = inner.x + inner.w - x - 2;
+  const noteHeight =
+    result.note && !isInline && box.h >= ROWS_RESULT.noteFromEm * small ? TEXT.lineHeightEm * small : 0;
+  const fits = (/** @type {number} */ size) =>
+    TEXT.lineHeightEm * size + noteHeight <= box.h - 2 * CELL.gap &&
+    rows.every((row) => measurer.width(row.result?.text ?? "", { size, weight: 600 }) <= maxWidth);
+  const size = ROWS_RESULT.fontsEm.map((scale) => scale * em).find(fits) ?? small;
+  const [y, h] = [middle + noteHeight / 2, TEXT.lineHeightEm * size];
+  if (noteHeight) scene.text(notes, { x, y: middle - h / 2 }, { ...noteStyle, maxWidth });
+  const style = { size, weight: 600, colour: cellStyle({ ...result, state: "settled" }).colour, maxWidth };
+  scene.text(measurer.truncateStart(result.text, style, maxWidth), { x, y }, style);
+  if (editor === null) return;
+  const bounds = { x, y: y - h / 2, w: maxWidth, h };
+  scene.controls.push({ key: `editor ${node}`, bounds, target: { type: "editor", node, fontSize: size } });
+}
