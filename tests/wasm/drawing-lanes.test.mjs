@@ -144,7 +144,7 @@ test("a partition runs between the lanes to their end", () => {
     playground.act({ type: "partition", side: [2] });
     const { scene, context } = draw(playground, size);
     const [{ chart, nodes, em }, path] = [context, pathOf(scene, "partition")];
-    assert.ok(lengthOf(path) >= 5 * em && chart.u(path[0]) === chart.end);
+    assert.ok(lengthOf(path) >= 5 * em && chart.u(path[1]) === chart.end);
     assert.ok(path.every((point) => nodes[1] < chart.v(point) && chart.v(point) < nodes[2]));
   }
 });

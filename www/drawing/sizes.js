@@ -354,6 +354,8 @@ export const STEP_AXIS = {
   edgeSteps: 3,
   maxStretch: 4,
   minSpanMs: 60,
+  coarseFrom: 100,
+  coarseRatio: 1.1,
   /** Fractions of the axis: for all time together, for one pause, and for a long wait before the first event. */
   timeWeights: [0.9, 0.72, 0.54, 0.36, 0.18],
   minTimeWeight: 0.18,
@@ -390,7 +392,7 @@ export const LANE_BAR = {
   thicknessEm: 1.75,
   wideEm: 3.7,
   /** The distances between lanes from which bars hold their labels. */
-  thickFromEm: 3,
+  thickFromEm: 2.7,
   wideFromEm: 11,
   oneWideFromEm: 6.5,
   maxLengthEm: 13,
@@ -420,12 +422,14 @@ export const LANE_ARROW = {
   /** Numbers of messages, above which the level of detail drops. */
   crowd: 36,
   maxBent: 60,
+  maxArrowheads: 160,
   maxAvoided: 24,
   maxUnshared: 6,
   maxWaiting: 4,
   maxForged: 2,
   labelsInCrowd: 8,
   flightLabels: 40,
+  maxEqualLabels: 4,
   phoneFlightLabels: 2,
 };
 

@@ -83,10 +83,13 @@ export function addArrows(context, routes, { isCrowded, avoid, cut = [] }) {
     diagram.phases && lies.length > ARROW.maxForged && it.isForged && it.ended < diagram.now;
   const isMuted = (/** @type {Message} */ it) => isOneOfMany(it) && it.column > Math.min(...lies);
   const hasReceivedValues = diagram.stamps.some(({ name }) => !name);
+  const isDense = !diagram.phases && ended.length > ARROW.maxArrowheads;
   const crossSize = chart.isVertical ? ARROW.cross.vertical : ARROW.cross.usual;
   for (const route of ended) {
     const { id, role, isLost, isForged, colour } = route.message;
     const style = lineStyle(context, route, isCrowded);
+    // In a dense diagram arrowheads merge, and the direction of time is enough.
+    const ending = isDense && route.message.ended < diagram.now ? "none" : "head";
     chart.arrow({
       key: `arrow ${id}`,
       motion: "grow",
@@ -94,7 +97,7 @@ export function addArrows(context, routes, { isCrowded, avoid, cut = [] }) {
       style: isMuted(route.message) ? { ...style, lineWidth: 1, opacity: 0.6 } : style,
       halo: role === "main" && colour && style.stroke !== "bad" && !isCrowded ? periodColour(colour) : undefined,
       isZigzag: isForged,
-      ending: isLost || role === "uncounted" ? "cross" : "head",
+      ending: isLost || role === "uncounted" ? "cross" : ending,
       crossSize: isCrowded || role === "futile" ? ARROW.cross.small : crossSize,
       crossColour: role === "futile" ? "soft" : "bad",
       isCircled: role === "uncounted" && !isLost,
@@ -119,7 +122,8 @@ function addLabels(context, routes, avoid, cut) {
   const { chart, diagram } = context;
   const isKey = (/** @type {Message} */ { role, isForged }) => Boolean(ROLES[role].isKey || isForged || diagram.cycle);
   // The label of the longest arrow hides the least.
-  const rank = (/** @type {Route} */ { message, points }) => (isKey(message) ? lengthOf(points) : 0);
+  const rank = (/** @type {Route} */ { message, points }) =>
+    isKey(message) && !message.isLost ? lengthOf(points) : Number(isKey(message));
   const ranked = (chart.isVertical ? routes.toReversed() : routes).toSorted((a, b) => rank(b) - rank(a));
   const [named, wordings] = [new Set(), new Set()];
   for (const mayHide of [false, true]) {

@@ -18,7 +18,8 @@ import { stampSize } from "./stamps.js";
  * @property {number} tail the space after the last step
  * @property {{fromMs: number, toMs: number, u: (ms: number) => number}} [scale] only if the axis is to scale
  *
- * @typedef {{from: number, min: number, preferred: number}} Gap the distance that a step needs from an earlier step
+ * @typedef {{from: number, min: number, preferred: number}} Gap the distance that a step needs from an earlier step. An
+ *   axis to scale must keep `min`; a squeezed axis keeps only the gaps with no `preferred` distance
  */
 
 /** Arranges the stamps of each event in a row. @param {Context} context @param {Stamp[]} stamps */
@@ -99,7 +100,7 @@ function busyTimes({ diagram: { steps, messages } }) {
 
 /** The space after the last step: for boxes, unfinished messages and the title of the causal future. @param {Context} context @param {number[]} halves */
 function tailOf({ chart, em, diagram: { steps, messages, stamps, cycle } }, halves) {
-  const isOpen = cycle || messages.some(({ ended }) => ended >= steps.length);
+  const isOpen = cycle || steps.length > AXIS.coarseFrom || messages.some(({ ended }) => ended >= steps.length);
   const isWide = !chart.isVertical && chart.end - chart.start > AXIS.futureFromEm * em;
   const hasFuture = isWide && stamps.some(({ content }) => content.kind === "vector");
   const boxes = Math.max(...halves.slice(-AXIS.edgeSteps)) + em / 2;
@@ -123,10 +124,15 @@ export function stepAxis(context, stamps, times = []) {
     tailOf(context, rows.halves),
   ];
   const length = chart.end - chart.start;
+  // The scale of a long, growing run changes only now and then, so that most steps move nothing.
+  const coarse = (/** @type {number} */ value) =>
+    steps.length > AXIS.coarseFrom
+      ? AXIS.coarseRatio ** Math.ceil(Math.log(value) / Math.log(AXIS.coarseRatio))
+      : value;
 
   if (lastMs > firstMs && !cycle) {
     const fromMs = Math.min(firstMs, ...times);
-    const spanMs = Math.max(AXIS.minSpanMs, Math.max(lastMs, ...times) - fromMs);
+    const spanMs = coarse(Math.max(AXIS.minSpanMs, Math.max(lastMs, ...times) - fromMs));
     const perMs = (length - lead - Math.max(tail, chart.isVertical ? 0 : AXIS.flightEm * em)) / spanMs;
     const u = (/** @type {number} */ ms) => Math.min(chart.end, chart.start + lead + Math.max(0, ms - fromMs) * perMs);
     const us = steps.map(({ ms }) => u(ms));
@@ -135,13 +141,14 @@ export function stepAxis(context, stamps, times = []) {
     if (fits) return { ...rows, us, tail, scale };
   }
 
-  const shares = steps.map(({ ms }) => clamp(ms, firstMs, lastMs) / Math.max(AXIS.minSpanMs, lastMs - firstMs));
+  const busyMs = coarse(Math.max(AXIS.minSpanMs, lastMs - firstMs));
+  const shares = steps.map(({ ms }) => clamp(ms, firstMs, lastMs) / busyMs);
   const spread = (/** @type {number} */ weight, squeeze = 1) => {
     const us = [0];
     for (let step = 1; step < steps.length; step++) {
       us[step] = us[step - 1] + length * Math.min(AXIS.maxPause, weight * (shares[step] - shares[step - 1]));
       for (const { from, min, preferred } of gaps[step])
-        us[step] = Math.max(us[step], us[from] + Math.max(min, squeeze * preferred));
+        us[step] = Math.max(us[step], us[from] + (squeeze * preferred || min));
     }
     return us;
   };
@@ -150,7 +157,7 @@ export function stepAxis(context, stamps, times = []) {
     firstFit(AXIS.timeWeights, (weight) => fitting(spread(weight))) ??
     firstFit(AXIS.squeezes, (squeeze) => fitting(spread(squeeze * AXIS.minTimeWeight, squeeze))) ??
     spread(AXIS.minTimeWeight);
-  const needed = Math.max(1, us[steps.length - 1]);
+  const needed = coarse(Math.max(1, us[steps.length - 1]));
   // Unless the steps are squeezed, their gaps already keep the first boxes off the heads.
   const offset = lead + needed + tail <= length ? rows.halves[0] + STAMP.gap : lead;
   const stretch = clamp((length - tail - offset) / needed, 0, AXIS.maxStretch);

@@ -81,7 +81,12 @@ function labelVariants({ chart, spacing, small }, { bar, rect }) {
     beside: (size) => (colour === "bad" || (!chart.isVertical && rect.w > small) ? chart.beside(rect, size) : []),
   };
   if (!chart.isVertical)
-    return [{ style, positions: inside }, ...(isThin || colour === "bad" ? [{ style, positions: beside }] : [])];
+    return [
+      { style, positions: inside },
+      ...(isThin || colour === "bad"
+        ? [{ style: { ...style, fill: /** @type {const} */ ("bg") }, positions: beside }]
+        : []),
+    ];
   return [
     { style: { ...style, wrap: [rect.w] }, positions: inside },
     { style: chart.pill({ colour, stroke: colour, fill: "panel" }), positions: over },

@@ -98,7 +98,9 @@ export function addInterval(context, { us, scale }, stamp) {
   });
   const isPicked = stamp.tone === "highlighted";
   if (isPicked) {
+    /** @type {import("../lanes/chart.js").Label} */
     const label = { texts: [stamp.note], style: chart.pill({ fill, stroke: "client" }) };
+    if (isVertical) label.positions = (size) => chart.beside(chart.band(to, to, lane, 2 * (v - lane)), size);
     const style = /** @type {const} */ ({ stroke: "client", lineWidth: 2, dash: DASH.dashed });
     chart.rule({ key: `${key} end`, u: to, extent: ruleExtent(context), style, label });
     chart.placeLabels();

@@ -5,7 +5,7 @@ import { centreOf, distance, pointAlong, rectAround, slicePath } from "../../geo
 import { mix } from "../../interpolation.js";
 import { addDot, addPill, describeMessage } from "../../parts/messages.js";
 import { fractionNear, positionsOnRoute } from "../../parts/route-labels.js";
-import { LAYER } from "../../scene.js";
+import { LAYER, periodColour } from "../../scene.js";
 import { DASH, LANE_ARROW as ARROW, MESSAGE_SIZE } from "../../sizes.js";
 import { ROLES, arrowWidth, lostFraction } from "./arrows.js";
 
@@ -21,18 +21,22 @@ import { ROLES, arrowWidth, lostFraction } from "./arrows.js";
 
 const FAINT_OPACITY = 0.4;
 
-/** The look of a message during a step. @param {Context} context @param {Flight} flight @param {Route} route @param {number} count of messages in flight */
-function describe(context, flight, { message, colour, destination }, count) {
+/** The look of a message during a step. @param {Context} context @param {Flight} flight @param {Route} route @param {Route[]} open the routes of all messages in flight */
+function describe(context, flight, { message, colour, destination }, open) {
   const { diagram, isNarrow, hover } = context;
   const look = describeMessage(context, flight);
   const isInFocus = look.isSelected || (hover?.type === "message" && hover.id === flight.id);
   const isFaint = look.isFaint || (["late", "background"].includes(message.role) && !look.isWanted);
-  const hasSpace = count <= (isNarrow && message.sent < diagram.now ? ARROW.phoneFlightLabels : ARROW.flightLabels);
+  const alike = open.filter((it) => it.message.wording === message.wording);
+  const isRepeat = alike.length > ARROW.maxEqualLabels && alike[0].message !== message;
+  const hasSpace =
+    !isRepeat && open.length <= (isNarrow && message.sent < diagram.now ? ARROW.phoneFlightLabels : ARROW.flightLabels);
   // Along phases, the column names a message.
   const isUsual = !diagram.phases && (look.isNext || (hasSpace && !isFaint && !destination));
   return {
     ...look,
     texts: message.texts,
+    fill: periodColour(message.colour),
     isInFocus,
     isFaint,
     hasLabel: isInFocus || message.isForged || isUsual,
@@ -59,7 +63,7 @@ export function addFlights(context, routes) {
     const travellers = flights.flatMap((flight) => {
       const route = open.get(flight.id);
       if (!route) return [];
-      looks[flight.id] ??= describe(context, flight, route, open.size);
+      looks[flight.id] ??= describe(context, flight, route, [...open.values()]);
       return { flight, route, look: looks[flight.id], ...locate(context, flight, route) };
     });
     travellers.sort((a, b) => Number(b.look.isWanted) - Number(a.look.isWanted));
@@ -91,9 +95,9 @@ function placeDot({ diagram, isNarrow, isPlaying }, scene, { flight, route, look
     look.isFaint || (diagram.phases && isNarrow) ? MESSAGE_SIZE.faintDot : MESSAGE_SIZE.dot,
   );
   if (route.destination && !look.isWanted && !flight.lost) return dot;
-  // A waiting dot steps aside for labels and other dots. A moving dot passes over them, which is calmer.
-  const free = !isPlaying && scene.placer.first(dot, positions(dot), { gap: 0 });
-  if (free) scene.placer.reserve(free);
+  // A moving dot passes over minor labels and other dots, which is calmer than stepping aside.
+  const free = scene.placer.first(dot, positions(dot), { gap: 0, displaces: isPlaying });
+  if (free && !isPlaying) scene.placer.reserve(free);
   addDot(scene, flight, look, free || dot);
   return free || dot;
 }

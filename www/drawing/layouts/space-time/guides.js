@@ -148,7 +148,7 @@ export function addLoop({ chart, scene, diagram, t, em, small }, { us }, cycle) 
 
 /** Repeats the names along lanes whose heads scroll out of sight. @param {Context} context */
 export function addLaneNames({ chart, names, nodes }) {
-  for (const repeat of range(Math.round((chart.end - chart.start) / GUIDE.nameInterval)).slice(1)) {
+  for (const repeat of range(Math.floor((chart.end - chart.start) / GUIDE.nameInterval)).slice(1)) {
     names.forEach((name, node) => {
       const rect = rectAround(chart.point(chart.start + repeat * GUIDE.nameInterval, nodes[node]), 4 * LANES.labelGap);
       const positions = (/** @type {Size} */ size) => chart.beside(rect, size, -1, [0, 1, -1, 2, -2]);

@@ -41,7 +41,8 @@ export function leave(point, other, box = rectAround(point, ARROW.dotClearance))
 
 /** An arrow's end: at the side of its event's bar, or at the edge of the box. @param {Context} context @param {Site} site @param {Point} other */
 function endAt({ chart }, { point, box, barThickness }, other) {
-  if (barThickness === 0 || (box && chart.across(box) > barThickness)) return leave(point, other, box);
+  if (barThickness === 0 || (box && chart.across(box) > barThickness + ARROW.dotClearance))
+    return leave(point, other, box);
   const side = Math.sign(chart.v(other) - chart.v(point));
   return chart.point(chart.u(point), chart.v(point) + side * (barThickness / 2 + 1));
 }

@@ -110,7 +110,7 @@ function addLifelines({ chart, figure, byzantine, count, em }, present, hasColou
  */
 function addNetworkCuts(context, start, busyPaths) {
   const { chart, nodes, spacing, em } = context;
-  const us = [chart.end, Math.min(start, chart.end - GUIDE.minPartitionEm * em)];
+  const us = [Math.min(start, chart.end - GUIDE.minPartitionEm * em), chart.end];
   const order = [...nodes.keys()].sort((a, b) => nodes[a] - nodes[b]);
   const linesOf = (/** @type {number[][]} */ sides) =>
     order

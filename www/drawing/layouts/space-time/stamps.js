@@ -1,6 +1,6 @@
 // The state at events: values and vector clocks in boxes, and their notes.
 
-import { centreOf, inflate } from "../../geometry.js";
+import { centreOf, clamp, inflate } from "../../geometry.js";
 import { LAYER, periodColour } from "../../scene.js";
 import { DASH, LANES, STAMP } from "../../sizes.js";
 import { addCoin } from "./sum.js";
@@ -57,7 +57,9 @@ export function stampSize(context, stamp) {
   }
   const w = width(text) + font.size * (1 + coinWidthEm(context, stamp));
   const h = STAMP.heightEm * font.size;
-  return w > STAMP.maxWidthEm * context.em ? square(0) : { w: Math.max(w, h), h };
+  // Along vertical phases, the boxes of all lanes stand side by side.
+  const maxWidth = context.diagram.phases && context.isNarrow ? context.spacing - STAMP.gap : Infinity;
+  return w > STAMP.maxWidthEm * context.em ? square(0) : { w: clamp(w, h, maxWidth), h };
 }
 
 /** @param {Context} context @param {Stamp} stamp */
@@ -102,7 +104,11 @@ function addValue(context, stamp, rect) {
   if (kind === "token") scene.rect(inflate(rect, -STAMP.inset), { ...OUTLINES.token, lineWidth: 1 });
   const indent = coinWidthEm(context, stamp) * font.size;
   if (indent > 0) addCoin(scene, { x: rect.x + font.size, y }, font.size);
-  scene.text(stamp.text, { x: x + indent / 2, y }, { ...font, colour: tone.colour, align: "center" });
+  scene.text(
+    stamp.text,
+    { x: x + indent / 2, y },
+    { ...font, colour: tone.colour, align: "center", maxWidth: rect.w - 2 },
+  );
 }
 
 /**
