@@ -238,12 +238,23 @@ export const ROWS_DETAIL = {
 export const LINE = {
   minWidthEm: 11.5,
   /** Gaps between cards: side by side, one above the other, and between the line and the cards or clients above. */
-  gapEm: { minX: 4, maxX: 14, corridor: 5.5, tightY: 1.4, minY: 2.4, clientY: 3, maxY: 7, minTop: 4, maxTop: 9 },
+  gapEm: {
+    minX: 4,
+    label: 6.5,
+    maxX: 14,
+    corridor: 5.5,
+    tightY: 1.4,
+    minY: 2.4,
+    clientY: 3,
+    maxY: 7,
+    minTop: 4,
+    maxTop: 9,
+  },
   margin: 28,
   borderEm: { row: 1.4, column: 0.6 },
   ends: { heightEm: 3.4, minStageHeight: 340, titleEm: 1.3, gap: 6 },
   arrowEm: { shaft: 0.7, head: 1.5, length: 1.5 },
-  bypassEm: 1.3,
+  bypassEm: 1.7,
   /** The distance between parallel routes. */
   trackGap: 8,
   /** The offset of a route to the predecessor from the arrow between the two nodes. */

@@ -25,7 +25,7 @@ import {
 import { ROUTE } from "../sizes.js";
 import { firstFit, memoize } from "../variants.js";
 import { discOf, isStacked } from "./clients.js";
-import { boxOf } from "./context.js";
+import { boxOf, withoutTop } from "./context.js";
 
 /**
  * @import { Point, Rect } from "../geometry.js"
@@ -126,7 +126,16 @@ function findRoute(boxes, from, to) {
   const straight = hasClient && straightToClient(boxes, from, to);
   if (straight) return { points: from > to ? straight : straight.reverse() };
   const points = curve(...(from === to ? loop(boxes, endOf(boxes, from)) : freeCurve(boxes, from, to)));
-  return { points: trimToBoxes(points, endOf(boxes, from), endOf(boxes, to)), isDetour: hasClient };
+  const [start, end] = [from, to].map((port) => (crossesTexts(boxes, port, points) ? boxOf : endOf)(boxes, port));
+  return { points: trimToBoxes(points, start, end), isDetour: hasClient };
+}
+
+/** True if a path runs through the texts below a client's disc. @type {(boxes: Boxes, port: number, points: Point[]) => boolean} */
+function crossesTexts({ clients }, port, points) {
+  const box = clients[port - CLIENT_BASE];
+  return (
+    Boolean(box) && isStacked(box) && crossesRect(points, inflate(withoutTop(box, 2 * box.radius), -box.w / 4, -4))
+  );
 }
 
 /** The line from a client to the nearest point of a card, if nothing is in between. @param {Boxes} boxes @param {number} from @param {number} to */

@@ -40,7 +40,7 @@ function layout(space) {
 }
 
 /** The font shrinks before the line folds, and the line folds before cards lose parts. @param {Space} space @returns {Line | null} */
-export function placeLine(space) {
+function placeLine(space) {
   const { tiles } = space.figure;
   const chain = tiles.filter(({ tier }) => tier > 0).map(({ node }) => node);
   if (chain.length === 0) return null;
@@ -80,7 +80,8 @@ function inRow(space, { em, lines, chain, apart }) {
   const topHeight = Math.max(apart ? cardHeight(apart, size) : 0, canSeat ? CLIENT.seat.h : 0);
   const namesEnds = bounds.h >= LINE.ends.minStageHeight;
   const spare = bounds.h - topHeight - h - (namesEnds ? LINE.ends.heightEm : LINE.bypassEm) * em;
-  if (pitch < w + GAP.minX * em || spare < GAP.minTop * em) return null;
+  const minGap = em === space.fontSizes.at(-1) ? GAP.minX : GAP.label;
+  if (pitch < w + minGap * em || spare < GAP.minTop * em) return null;
 
   const gap = Math.min(spare, (topHeight > 0 ? GAP.maxTop : GAP.minTop) * em);
   const top = { x: centreOf(bounds).x, y: Math.round(bounds.y + (spare - gap + topHeight) / 2) };

@@ -1,7 +1,7 @@
 // Routes in a line. A message to a neighbour follows the arrow between the two, and most others follow the corridor.
 
 import { CLIENT_BASE } from "../../../core/types.js";
-import { centreOf, curve, distance, nearestPoint, roundCorners } from "../../geometry.js";
+import { centreOf, clamp, curve, distance, nearestPoint, roundCorners } from "../../geometry.js";
 import { LINE, ROUTE } from "../../sizes.js";
 import { discOf, isStacked } from "../clients.js";
 import { partOf } from "../context.js";
@@ -79,14 +79,22 @@ const trackOf = (from, to) =>
   LINE.trackGap *
   (Math.max(from, to) >= CLIENT_BASE ? ((Math.max(from, to) - CLIENT_BASE) % 3) - 1 : Math.sign(to - from) / 2);
 
+/** The path between a client of the left column and the node apart. @type {(context: Context, from: number, to: number) => Point[]} */
+function pathToApart(context, from, to) {
+  const card = context.tiles[Math.min(from, to)];
+  const exit = clientExit(context, Math.max(from, to), centreOf(card).y + trackOf(from, to));
+  return joinExits((port) => (port < CLIENT_BASE ? cardExit(card, exit[2]) : exit), from, to);
+}
+
 /** @type {PathFinder} */
 function pathInRow(context, { chain, corridor }, from, to) {
   const { tiles, em, width } = context;
   const [node, other] = chain.includes(from) ? [from, to] : [to, from];
-  if (!chain.includes(node)) return null;
+  if (!chain.includes(node)) return context.canSeat ? null : pathToApart(context, from, to);
   const [card, track] = [tiles[node], trackOf(from, to)];
   if (other >= CLIENT_BASE) {
-    const exit = clientExit(context, other, corridor + LINE.trackGap + track);
+    const disc = discOf(context.clients[other - CLIENT_BASE]);
+    const exit = clientExit(context, other, clamp(disc.y, corridor + LINE.trackGap + track, card.y - 2 * em + track));
     const { x, y } = exit[2];
     const offset = x - centreOf(card).x;
     const isAbove = Math.abs(offset) < card.w / 2 - ROUTE.cornerRadius;
@@ -156,6 +164,7 @@ function pathInFold(context, { chain, corridor }, from, to) {
   };
   if (isNarrow) return joinExits(verticalExit, from, to);
   const isApart = (/** @type {number} */ port) => port < CLIENT_BASE && !chain.includes(port);
-  const isInSecondRow = (/** @type {number} */ port) => tiles[port]?.y > corridor;
-  return [from, to].some(isApart) && ![from, to].some(isInSecondRow) ? null : joinExits(horizontalExit, from, to);
+  const [apart, other] = isApart(from) ? [from, to] : [to, from];
+  if (!isApart(apart) || tiles[other]?.y > corridor) return joinExits(horizontalExit, from, to);
+  return tiles[other] ? null : pathToApart(context, from, to);
 }

@@ -1,7 +1,7 @@
 // A hash ring: a band of ticks in the colours of their owners, with the members on the band and the keys inside.
 // Dashes in the former owner's colour run along the ticks that have moved.
 
-import { arc, centreOf, clamp, polar, range, rectAround } from "../../geometry.js";
+import { arc, centreOf, clamp, contains, polar, range, rectAround } from "../../geometry.js";
 import { cellStyle } from "../../parts/cell.js";
 import { LAYER, periodColour } from "../../scene.js";
 import { HASH_RING } from "../../sizes.js";
@@ -23,6 +23,7 @@ function dialOf({ small, em }, ring, box) {
   const angle = (/** @type {number} */ tick) => clockAngle(tick / ring.ticks.length);
   return {
     ...ring,
+    box,
     centre,
     radius,
     inner: radius - halfBand,
@@ -163,7 +164,13 @@ function addSummary({ scene, em, small }, dial) {
     key: "former owner",
     texts: [{ title: owner, text: isInside ? "" : title }],
     style: { size: small, weight: 700 },
-    positions: ({ w, h }) =>
-      corners.map(({ x, y }) => ({ x: x + (x < centre.x ? -w : w) / 2, y: y + (y < centre.y ? -h : h) / 2 })),
+    positions: ({ w, h }) => {
+      const all = corners.map(({ x, y }) => ({
+        x: x + (x < centre.x ? -w : w) / 2,
+        y: y + (y < centre.y ? -h : h) / 2,
+      }));
+      // Few routes pass through the corners of the ring's box.
+      return [...all.filter((point) => contains(dial.box, rectAround(point, w, h))), ...all];
+    },
   });
 }
