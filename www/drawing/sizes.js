@@ -131,7 +131,7 @@ export const ROWS = {
   headerEm: { threeLines: 6.6, narrow: 7.4, panel: 8.3, withResult: 8.4, medium: 9, wide: 10 },
   gap: { min: 7, max: 36, spread: 50, share: 0.4, controllerShare: 0.75 },
   gutter: { narrow: 92, min: 130, share: 0.24, usualEm: 13, fewRowsEm: 15.4, tightEm: 9.4 },
-  marginEm: 14.8,
+  marginEm: 14.2,
   footerEm: { usual: 3.4, narrow: 8.3 },
   /** On the right of rows with results, for short notes. */
   resultSide: 160,
@@ -147,6 +147,7 @@ export const ROWS = {
   brace: 7,
   calloutGap: 9,
   pointerGap: 5,
+  pointerLength: 18,
 };
 
 export const ROWS_COLUMN = {

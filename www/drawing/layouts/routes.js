@@ -33,6 +33,8 @@ import { boxOf, withoutTop } from "./context.js";
  * @typedef {object} Route
  * @property {Point[]} points from the sender's edge to the receiver's edge
  * @property {[number, number]} [labelRange] the fractions between which a label belongs, if routes share segments
+ * @property {boolean} [maySpill] a label without space in `labelRange` may stand anywhere on the route
+ * @property {Point[][]} [avoid] paths that a message's label keeps off if possible
  * @property {boolean} [isDrawn] the layout already shows an arrow along the route
  * @property {boolean} [isDetour] a client's route that is too winding to be shown without a message
  * @typedef {(from: number, to: number) => Route} Router the ends are tiles, or clients from `CLIENT_BASE` on

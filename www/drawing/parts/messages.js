@@ -36,6 +36,7 @@ import { addLossMark } from "./symbols.js";
  * @typedef {object} MessageOptions
  * @property {Point[][]} [barriers] the lines of a partition, at which lost messages stop
  * @property {boolean} [hasColourKey] a message without a colour takes the colour of its receiver
+ * @property {number} [maxTextWidth] a wider label gives way to its shorter alternatives
  * @property {boolean} [isCrowded] only the next message and messages in focus get a label
  * @property {(flight: Flight) => boolean} [isFaint] further messages to draw small and without a label
  * @property {(flight: Flight) => Route | null} [routeOf] in place of the network's route
@@ -99,7 +100,12 @@ export function addMessages(context, network, options = {}) {
         ? (firstCrossing(route.points, barriers) ??
           (isUnheard(context, flight) ? 1 : mix(...(route.labelRange ?? [0, 1]), LOST_STOP)))
         : 1;
-      messages.set(flight.id, { ...look, isFaint, route, stop, ranges: new Map() });
+      const texts = look.texts.filter(
+        (text, index, { length }) =>
+          index === length - 1 ||
+          context.measurer.width(text, { size: context.small, weight: 600 }) <= (options.maxTextWidth ?? Infinity),
+      );
+      messages.set(flight.id, { ...look, texts, isFaint, route, stop, ranges: new Map() });
     }
     return messages.get(flight.id);
   };
@@ -115,6 +121,10 @@ export function addMessages(context, network, options = {}) {
     const pills = shown.map(({ flight, message }) =>
       message.isWanted || (labelsAll && !message.isFaint) ? addRoutedPill(context, scene, flight, message) : undefined,
     );
+    shown.forEach(({ flight, message }, index) => {
+      if (labelsAll && !message.isFaint && message.route.maySpill)
+        pills[index] ??= addRoutedPill(context, scene, flight, message, true);
+    });
     shown.forEach(({ flight, message }, index) => {
       const fraction = pills[index] ?? addRoutedDot(context, scene, flight, message, labelsAll);
       if (!flight.exit && (flights.length <= MAX.routes || message.isHighlighted))
@@ -148,9 +158,9 @@ function bodyStyle({ lost, dead, opacity }, { fill, stroke, isMuted }) {
  * @param {SceneBuilder} scene
  * @param {Flight} flight
  * @param {Appearance} message
- * @param {{point: Point, positions: (size: Size) => Iterable<Point>}} placement
+ * @param {{point: Point, positions: (size: Size) => Iterable<Point>, avoid?: Point[][]}} placement
  */
-export function addPill(context, scene, flight, message, { point, positions }) {
+export function addPill(context, scene, flight, message, { point, positions, avoid }) {
   const { frame, em, t } = context;
   const { texts, step, isNext, isWanted, isMuted } = message;
   const [from, to] = [flight.from, flight.to].map((end) => (frame.nodes[end] ?? frame.clients[end - CLIENT_BASE]).name);
@@ -160,6 +170,7 @@ export function addPill(context, scene, flight, message, { point, positions }) {
     texts,
     style: { ...pillStyle(context), ...bodyStyle(flight, message), weight: isMuted ? 400 : 600, step },
     positions,
+    avoid,
     gap: MESSAGE_SIZE.gap,
     displaces: true,
     ...(isWanted && { anchor: rectAround(point), maxDistance: 5 * em }),
@@ -185,20 +196,20 @@ function addRing(scene, rect, { isNext, isSelected }) {
   );
 }
 
-/** Returns the fraction of the route at which the pill stands. @type {(context: Context, scene: SceneBuilder, flight: Flight, message: RoutedMessage) => number | undefined} */
-function addRoutedPill(context, scene, flight, message) {
+/** Returns the fraction of the route at which the pill stands. @type {(context: Context, scene: SceneBuilder, flight: Flight, message: RoutedMessage, spills?: boolean) => number | undefined} */
+function addRoutedPill(context, scene, flight, message, spills) {
   const { route, stop, ranges } = message;
   const point = pointAlong(route.points, Math.min(stop, mix(...(route.labelRange ?? [0, 1]), flight.progress)));
   const positions = (/** @type {Size} */ size) => {
     const range = ranges.get(size.w) ?? travelRange(context.scene.placer, route, size);
     ranges.set(size.w, range);
-    const [min, max] = route.labelRange ?? [0, 1];
+    const [min, max] = (!spills && route.labelRange) || [0, 1];
     return positionsOnRoute(route, Math.min(stop, mix(...range, flight.progress)), size, [
       stop < min ? 0 : min,
       Math.min(stop, max),
     ]);
   };
-  const rect = addPill(context, scene, flight, message, { point, positions });
+  const rect = addPill(context, scene, flight, message, { point, positions, avoid: route.avoid });
   if (!rect) return undefined;
   const fraction = fractionNear(route, centreOf(rect));
   const onRoute = pointAlong(route.points, fraction);
@@ -250,7 +261,8 @@ function addRoute(scene, flight, message, fraction) {
   const isFaint = message.isFaint && !isHighlighted;
   if (route.isDrawn || (isFaint && (flight.lost ? !route.labelRange || fraction === 1 : flight.progress < 0.1))) return;
   const { stroke } = bodyStyle(flight, message);
-  scene.group({ key: `route ${flight.id}`, role: "route", layer: LAYER.paths, motion: "none" }, () => {
+  const layer = flight.lost ? LAYER.background : LAYER.paths;
+  scene.group({ key: `route ${flight.id}`, role: "route", layer, motion: "none" }, () => {
     if (isFaint && !flight.lost) return scene.path(route.points, { stroke, lineWidth: 0.4 });
     // On shared segments, a thick red line would seem to belong to the messages that do arrive.
     const style = { stroke, lineWidth: isHighlighted ? 3 : flight.lost && route.labelRange ? 0.6 : 2 };

@@ -29,13 +29,14 @@ export function addPadlock(scene, { x, y }, size, colour) {
 /** A red cross on a disc of the background. @type {(scene: SceneBuilder, centre: Point, size: number, opacity?: number) => void} */
 export function addLossMark(scene, centre, size, opacity) {
   scene.circle(centre, 0.6 * size, { fill: "bg", opacity });
-  scene.icon("cross", centre, size, { stroke: "bad", lineWidth: 2.2, opacity });
+  scene.icon("cross", centre, 1.3 * size, { stroke: "bad", lineWidth: 2.2, opacity });
 }
 
 /** Strikes out a text that begins at `start`. @type {(scene: SceneBuilder, start: Point, width: number, colour: Colour, fontSize?: number) => void} */
 export function addStrikethrough(scene, { x, y }, width, colour, fontSize = 0) {
+  const overhang = Math.max(2, fontSize - width) / 2 + 1;
   scene.path(
-    [-2, width + 2].map((dx) => ({ x: x + dx, y: y + 1 })),
+    [-overhang, width + overhang].map((dx) => ({ x: x + dx, y: y + 1 })),
     { stroke: colour, lineWidth: Math.max(1.3, fontSize / 13) },
   );
 }

@@ -141,6 +141,7 @@ function labelOf(context, trace) {
     role: "trace-label",
     gap: CARD_GAP,
     style: { ...pill, paddingY: (pill.paddingY ?? 1) - 1, fill: "bg", stroke, colour, step, ...emphasis },
-    positions: (size) => positionsOnRoute(route, (min + max) / 2, size, [min, max]),
+    positions: (size) =>
+      positionsOnRoute(route, (min + max) / 2, size, [route.maySpill && endsShort(trace) ? 0 : min, max]),
   };
 }

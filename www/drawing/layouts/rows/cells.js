@@ -113,7 +113,8 @@ export function addFold(context, entries, box, labelling, ending) {
       if (stripes.length > 1)
         scene.rect(inflate(rect, -Math.min(1, rect.w / 4), -2), { radius: 2, fill: periodColour(colour) });
       const periods = colour > 0 && labelling !== "values" ? periodTexts(context, colour) : [];
-      const texts = [isSealed ? text : "", ...periods, labelling === "periods" ? String(colour) : "…"].filter(Boolean);
+      const names = labelling === "periods" && colour > 0 ? [periods[0], String(colour)] : periods;
+      const texts = [isSealed ? text : "", ...names, "…"].filter(Boolean);
       const maxWidth = rect.w - CELL.compactPadding;
       const fitting = measurer.firstFitting(texts, { size }, maxWidth) ?? "";
       scene.text(fitting, centreOf(rect), {

@@ -1,5 +1,7 @@
 // The parts of a figure that the rows show, independent of any size.
 
+import { flightsAt } from "../../flights.js";
+import { isBackground } from "../../parts/network.js";
 import { partOf, partsOf } from "../context.js";
 
 /**
@@ -18,7 +20,8 @@ export const isInConflict = ({ state }) => state === "bad" || state === "conflic
 export const isPresent = ({ state }) => state !== "gone" && state !== "missing";
 
 /** @param {import("../context.js").Space} space */
-export function contentOf({ figure, frame, count }) {
+export function contentOf(space) {
+  const { figure, frame, count } = space;
   const tiles = figure.tiles.slice(0, count);
   const controller = count > 1 ? tiles.find((tile) => !partOf(tile, "log")) : undefined;
   const rows = tiles
@@ -42,6 +45,8 @@ export function contentOf({ figure, frame, count }) {
     indexOffset: offset,
     /** Set if each column is a separate instance of consensus, as in Paxos Commit. */
     instances: partOf(figure, "headings"),
+    /** The messages in flight that may get a label. */
+    flights: flightsAt(frame.messages, Infinity).filter((flight) => !flight.lost && !isBackground(space, flight)),
     marks: partsOf(figure, "mark").sort((a, b) => a.index - b.index),
     groups: partsOf(figure, "group"),
     hasResults: rows.some(({ tile }) => partOf(tile, "table")),

@@ -67,6 +67,7 @@ function namePosition({ variant, block, tiles, rows, gap, headerWidth, em }, ban
   const { h } = tiles[rows[0].node];
   if (variant === "spread" && band.h > h) return { x: band.x + headerWidth / 2, y: band.y + h + gap / 2 };
   const right = band.x + band.w + 3 * ROWS.brace;
+  if (variant === "footer") return { x: right, y: block.y + block.h + em };
   if (variant !== "controller") return { x: right, y: centreOf(band).y };
   // The controller's routes take the margin. Above the first row, a name is clear only if that row is a member.
   return band.y === block.y ? { x: band.x, y: band.y - em } : { x: right, y: band.y + band.h };
@@ -85,7 +86,7 @@ export function addGroupNames(context, constraints) {
       texts: [note, ""].map((text) => ({ title, text })),
       style: {
         ...noteStyle(context),
-        paddingX: CELL.gap,
+
         paddingY: 1,
         colour: colourOf(group),
         titleSize: isNarrow ? undefined : em,

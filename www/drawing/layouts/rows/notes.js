@@ -31,10 +31,13 @@ export function addRowCallouts(context, constraints, brace) {
     else if (callout.node === controller?.node) scene.label({ ...request, anchor: tiles[callout.node] });
     else {
       const arrow = Boolean(extentOf(columns, callout.index));
-      scene.label({ ...request, anchor: anchorOf(context, callout), leader: undefined }, (label) =>
-        scene.group({ key: "pointer", role: "pointer", layer: LAYER.marks }, () =>
-          scene.path(pointerOf(context, callout, label), { ...LEADER, arrow }),
-        ),
+      const anchor = anchorOf(context, callout);
+      scene.label(
+        { ...request, anchor, positions: (size) => positionsBelow(context, anchor, size), leader: undefined },
+        (label) =>
+          scene.group({ key: "pointer", role: "pointer", layer: LAYER.marks }, () =>
+            scene.path(pointerOf(context, callout, label), { ...LEADER, arrow }),
+          ),
       );
     }
   }
@@ -49,12 +52,18 @@ function anchorOf({ variant, tiles, columns, block, margin, hasResults, em }, { 
   return hasResults || variant === "spread" ? target : { ...target, y: block.y + block.h, h: 0 };
 }
 
+/** Below a row, a callout leaves space for its pointer if possible. @type {(context: RowsContext, anchor: Rect, size: import("../../geometry.js").Size) => Point[]} */
+function positionsBelow({ block, margin }, anchor, { w, h }) {
+  const x = Math.min(centreOf(anchor).x, block.x + block.w - w / 2);
+  return margin > 0 ? [] : [{ x, y: anchor.y + anchor.h + ROWS.pointerLength + h / 2 }];
+}
+
 /** The path from a callout to its entry or row. Other rows are passed on the right. @type {(context: RowsContext, callout: Callout, label: Rect) => Point[]} */
 function pointerOf({ rows, tiles, columns, gap, hasResults }, { node, index }, label) {
   const [row, extent] = [tiles[node], extentOf(columns, index)];
   const [right, bottom] = [row.x + row.w, row.y + row.h];
   const x = extent ? extent.x + extent.w / 2 : clamp(centreOf(label).x, row.x + NOTE.gap, right - NOTE.gap);
-  if (label.x < right && gapBetween(label, row) < 2 * NOTE.gap) {
+  if (label.x < right && gapBetween(label, row) <= ROWS.pointerLength + 1) {
     const tip = nearestPoint(inflate(row, extent ? -CELL.padding : 0), { x, y: label.y });
     const start = nearestPoint(label, tip);
     return [start, { x, y: start.y }, tip];

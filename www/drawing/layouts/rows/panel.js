@@ -14,6 +14,8 @@ import { isInConflict, spanText } from "./content.js";
  * @import { RowsContext } from "./rows.js"
  */
 
+/** Between more routes than this, no label finds a free position. */
+const AVOIDED_MAX = 6;
 /** Joins the summary to its node's row and disc. @type {import("../../scene.js").Style} */
 const HIGHLIGHT = { stroke: "append", lineWidth: 3, radius: CARD.radius };
 
@@ -62,15 +64,21 @@ export function addPanel(context) {
   addCount(context, { ...footer, h: tallyHeight - padding });
   addSummary(context, summarised, { ...footer, y: footer.y + tallyHeight, h: summaryHeight });
 
-  return (from, to) => {
+  /** @param {{from: number, to: number}} link */
+  const pathOf = ({ from, to }) => {
     const [a, b] = [from, to].map((end) => centres[end < CLIENT_BASE ? end : count + end - CLIENT_BASE]);
     const angle = angleOf(a, a === b ? centreOf(ring) : b);
     const turn = ROWS_ROUTE.offset / radius;
     const start = polar(a, angle + turn, radius);
     // A node's message to itself goes towards the middle and back.
-    if (a === b) return { points: [start, polar(a, angle, 4 * radius), polar(a, angle - turn, radius)] };
-    return { points: [start, polar(b, angle - turn, -radius)] };
+    if (a === b) return [start, polar(a, angle, 4 * radius), polar(a, angle - turn, radius)];
+    return [start, polar(b, angle - turn, -radius)];
   };
+  const avoided = context.flights.length <= AVOIDED_MAX ? context.flights : [];
+  return (from, to) => ({
+    points: pathOf({ from, to }),
+    avoid: avoided.filter((other) => [other.from, other.to].some((end) => end !== from && end !== to)).map(pathOf),
+  });
 }
 
 /** The clients' indexes follow those of the nodes. @type {(context: RowsContext, index: number, centre: Point, radius: number, isHighlighted: boolean) => void} */

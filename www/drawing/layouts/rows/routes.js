@@ -19,13 +19,17 @@ import { extentOf } from "./columns.js";
 
 /** The order of the trunks, from the outside. The other senders follow at half the pitch. */
 const TRUNKS = { client: 0, controller: 1, toHub: 2, fromHub: 3 };
+/** With more messages than this, labels on the trunks would hide the routes. */
+const SPILLING_MAX = 12;
+/** @type {[number, number]} */
+const SENDER_SIDE = [0, 0.64];
 
 /** @type {(from: number, to: number, y: number) => Point[]} */
 const horizontal = (from, to, y) => [from, to].map((x) => ({ x, y }));
 
 /** A label stands in front of the receiver, or in front of the sender if the message goes to a hub. @param {RowsContext} context @returns {Router} */
 export function gutterRouter(context) {
-  const { figure, controller, variant, bounds, block, margin, count } = context;
+  const { figure, controller, variant, bounds, block, margin, count, flights } = context;
   const { maxPitch, trunksShare, inset } = ROWS_ROUTE;
   const pitch = Math.min(maxPitch, ((block.x - bounds.x) * trunksShare) / (TRUNKS.fromHub + count / 2));
   const isRow = (/** @type {number} */ end) => end < CLIENT_BASE && end !== controller?.node;
@@ -41,7 +45,8 @@ export function gutterRouter(context) {
     const x = isRight ? block.x + block.w + margin - offset - ROUTE.cornerRadius : bounds.x + offset;
     const trunk = { x, isRight, hasClient, hasController };
     const corners = [...branch(context, from, trunk, 1), ...branch(context, to, trunk, -1).reverse()];
-    return orthogonalRoute(corners, isToHub ? 0 : corners.length - 2);
+
+    return { ...orthogonalRoute(corners, isToHub ? 0 : corners.length - 2), maySpill: flights.length <= SPILLING_MAX };
   };
 }
 
@@ -80,10 +85,12 @@ function clientBranch({ clients, block, isNarrow }, end, { x, isRight }, directi
 export function facingRouter(context) {
   const { frame, figure, tiles, columns, block, headerWidth, em } = context;
   const flights = flightsAt(frame.messages, Infinity);
-  const extents = [0, 1].map((sender) => {
+  const traffic = [0, 1].map((sender) => {
     const crosses = (/** @type {{from: number, to: number}} */ { from, to }) => from === sender && to === 1 - sender;
     const messages = flights.filter(crosses).map((flight) => figure.messages.find(({ id }) => id === flight.id));
-    const items = messages.length > 0 ? messages : figure.traces.filter(crosses);
+    return messages.length > 0 ? messages : figure.traces.filter(crosses);
+  });
+  const extents = traffic.map((items) => {
     const [index, ...others] = new Set(items.map((item) => item?.entry ?? null));
     return others.length === 0 ? extentOf(columns, index) : undefined;
   });
@@ -94,6 +101,8 @@ export function facingRouter(context) {
     const clear = from === 0 ? headerWidth - em : block.w - ROWS_ROUTE.facingInsetEm * em;
     const x = extent ? extent.x + extent.w / 2 + shift : block.x + clear;
     const ends = [tiles[0].y + tiles[0].h, tiles[1].y].map((y) => ({ x, y }));
-    return { points: [ends[from], ends[to]] };
+    // With traffic in both directions, each label keeps to the side of its sender.
+    const labelRange = traffic[to].length > 0 ? SENDER_SIDE : undefined;
+    return { points: [ends[from], ends[to]], labelRange, maySpill: true };
   };
 }

@@ -45,7 +45,8 @@ export function addRows(context) {
     const { header, result: resultBox } = areasOf(context, row);
     groupTile(context, tile, () => {
       addOutline(context, node, tiles[node], { dash: cutOff.flat().includes(node) ? DASH.dashed : undefined });
-      addRowHeader(context, result && !resultBox ? withResult(context, tile, result) : tile, header);
+      const inHeader = resultBox ? undefined : result;
+      addRowHeader(context, inHeader ? withResult(context, tile, inHeader) : tile, header, inHeader?.outcome);
       if (result && resultBox)
         scene.group({ key: "result", role: "result" }, () => addResult(context, tile, result, resultBox));
     });
@@ -58,8 +59,8 @@ const withResult = ({ instances }, tile, { text, note }) =>
     ? { ...tile, chip: { kind: "text", texts: [text], colour: 0 } }
     : { ...tile, status: [`${note} ${text}`.trim(), text] };
 
-/** A header omits a period that the controller, or the leader of many rows, already shows. @type {(context: RowsContext, tile: Tile, box: Rect) => void} */
-function addRowHeader(context, tile, box) {
+/** A header omits a period that the controller, or the leader of many rows, already shows. @type {(context: RowsContext, tile: Tile, box: Rect, outcome?: Result["outcome"]) => void} */
+function addRowHeader(context, tile, box, outcome) {
   const { frame, controller, hasManyRows, leaderPeriod, variant, isNarrow, em } = context;
   const { period, role } = frame.nodes[tile.node].view;
   const chip = tile.chip.kind === "period" ? /** @type {const} */ ({ kind: "none" }) : tile.chip;
@@ -73,11 +74,14 @@ function addRowHeader(context, tile, box) {
   const isRepeated = controller
     ? period === frame.nodes[controller.node].view.period
     : hasManyRows && period === leaderPeriod && !tile.isLeader;
-  addHeader(context, isRepeated ? { ...tile, chip } : tile, box, {
-    hasColourKey: tile.chip.kind !== "text" && tile.colour > 0,
-    tally: isNarrow ? undefined : partOf(tile, "tally"),
-    outcome: partOf(tile, "table")?.rows.at(0)?.outcome,
-  });
+  const hasColourKey = tile.chip.kind !== "text" && tile.colour > 0 && !tile.isLeader && !tile.isByzantine;
+  const indent = hasColourKey ? CELL[isNarrow ? "gap" : "padding"] : 0;
+  addHeader(
+    context,
+    isRepeated ? { ...tile, chip } : tile,
+    { ...box, x: box.x + indent, w: box.w - indent },
+    { hasColourKey, tally: isNarrow ? undefined : partOf(tile, "tally"), outcome },
+  );
 }
 
 /** All results have one font size, as large as fits. A long text shows its end. @type {(context: RowsContext, tile: Tile, result: Result, box: Rect) => void} */
@@ -95,11 +99,11 @@ function addResult(context, { node, editor }, result, box) {
   let x = box.x + (resultWidth > 0 ? ROWS_RESULT.paddingEm * em : CELL.padding);
   if (isInline)
     x += scene.text(notes, { x, y: middle }, { ...noteStyle, maxWidth: box.w / 2 }) + ROWS_RESULT.paddingEm * em;
-  const maxWidth = inner.x + inner.w - x - 2;
+  const maxWidth = inner.x + inner.w - x - (resultWidth > 0 ? CELL.padding : 0);
   const noteHeight =
     result.note && !isInline && box.h >= ROWS_RESULT.noteFromEm * small ? TEXT.lineHeightEm * small : 0;
   const fits = (/** @type {number} */ size) =>
-    TEXT.lineHeightEm * size + noteHeight <= box.h - 2 * CELL.gap &&
+    TEXT.lineHeightEm * size + noteHeight <= box.h - (noteHeight ? 2 * CELL.padding : 0) &&
     rows.every((row) => measurer.width(row.result?.text ?? "", { size, weight: 600 }) <= maxWidth);
   const size = ROWS_RESULT.fontsEm.map((scale) => scale * em).find(fits) ?? small;
   const [y, h] = [middle + noteHeight / 2, TEXT.lineHeightEm * size];

@@ -2,6 +2,7 @@
 
 import { addWords } from "../../../i18n/i18n.js";
 import words from "../../../locale/en.rows.js";
+import { flightsAt } from "../../flights.js";
 import { addCard } from "../../parts/card.js";
 import { addClients } from "../../parts/clients.js";
 import { addCuts } from "../../parts/cuts.js";
@@ -39,7 +40,7 @@ function layout(space) {
   if (!geometry) return null;
   const arranged = { ...content, ...geometry, ...createContext(space, geometry) };
   const context = { ...arranged, ...columnsOf(arranged) };
-  const { variant, controller, tiles } = context;
+  const { variant, controller, tiles, block, bounds, em } = context;
 
   if (controller) addCard(context, controller, tiles[controller.node]);
   addClients(context);
@@ -52,7 +53,11 @@ function layout(space) {
   const router =
     variant === "panel" ? addPanel(context) : (variant === "facing" ? facingRouter : gutterRouter)(context);
   const network = createNetwork(context, router);
-  const traces = visibleTraces(context, network);
+  // A lost message in flight stands for earlier losses too, and hides no other trace.
+  const active = network.active.filter(({ lost }) => !lost || variant === "facing");
+  const hasLoss = flightsAt(context.frame.messages, Infinity).some(({ lost }) => lost);
+  const wanted = context.figure.traces.filter(({ kind }) => kind !== "lost" || !hasLoss);
+  const traces = visibleTraces(context, { ...network, active }, wanted);
 
   const constraints = noteConstraints(context, router);
   addRowCallouts(context, constraints, brace);
@@ -60,9 +65,10 @@ function layout(space) {
   const barriers = addCuts(context, network, { linesOf: (sides) => partitionLines(context, sides), constraints });
   addMessages(context, network, {
     barriers,
+    maxTextWidth: variant === "facing" || variant === "panel" ? Infinity : block.x - bounds.x - em,
     // Lost messages pile up in the gutter, where their labels would crowd out all others.
     isFaint: ({ lost }) => lost && variant !== "facing",
-    isCrowded: variant === "panel" && network.active.filter(({ lost }) => !lost).length > PANEL_LABELS_MAX,
+    isCrowded: variant === "panel" && context.flights.length > PANEL_LABELS_MAX,
   });
   addTraces(context, traces);
   return context;
