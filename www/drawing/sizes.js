@@ -567,7 +567,7 @@ export const RULER = {
   diamond: 6.5,
   violationOffsets: [10, -10, -25],
   labelY: 9,
-  labelGap: 8,
+  labelGap: 6,
   tick: 4,
   tickGap: 70,
   maxGap: 180,

@@ -4,9 +4,6 @@
 /** Simulated milliseconds per second at speed 1. */
 export const RATE = 40;
 
-/** @param {number} x from 0 to 1 */
-export const ease = (x) => (x < 0.5 ? 2 * x * x : 1 - 2 * (1 - x) * (1 - x));
-
 /** @template {import("./page.js").Page} [P=import("./page.js").Page] */
 export class Playback {
   playing = false;

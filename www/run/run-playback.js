@@ -4,7 +4,8 @@
 import { CODE, Code, MESSAGE } from "../core/action-rows.js";
 import { isCoreError } from "../core/errors.js";
 import { prefersReducedMotion } from "../lib/theme.js";
-import { Playback, RATE, ease } from "./playback.js";
+import { easeInOut, mix } from "../drawing/interpolation.js";
+import { Playback, RATE } from "./playback.js";
 import { DONE, inSlices, reportCut } from "./slices.js";
 
 export const SPEEDS = [0.25, 0.5, 1, 2, 4, 8];
@@ -40,7 +41,7 @@ export class RunPlayback extends Playback {
 
   get viewMs() {
     const glide = this.#glide;
-    return glide ? glide.from + (glide.to - glide.from) * ease(glide.passedMs / GLIDE_MS) : this.simMs;
+    return glide ? mix(glide.from, glide.to, easeInOut(glide.passedMs / GLIDE_MS)) : this.simMs;
   }
 
   get isInvited() {

@@ -62,7 +62,7 @@ export function layoutDiagram(scene, input) {
   chart.lanes.forEach((y, node) => chart.lane({ key: `lane ${node}`, v: Math.floor(y) + 0.5 }));
   if (grid.clients > 0)
     chart.lane({ key: "clients", v: Math.ceil(grid.nodesBottom) + 0.5, style: { dash: DASH.dotted } });
-  for (const add of [addRuler, addOperations, addIcons, addFaults, addSnapshot, addStamps, addMessages, addTimers]) {
+  for (const add of [addIcons, addRuler, addOperations, addFaults, addSnapshot, addStamps, addMessages, addTimers]) {
     add(layout);
     chart.placeLabels();
   }

@@ -41,7 +41,10 @@ export function addRuler(layout) {
       label: {
         texts: u < 0 || u > scene.width ? [] : texts,
         style: { colour: "bad" },
-        positions: ({ w }) => RULER.violationOffsets.map((dx) => chart.point(u + dx + (Math.sign(dx) * w) / 2, v)),
+        positions: ({ w, h }) =>
+          [v, DIAGRAM.ruler + 1 + h / 2].flatMap((y) =>
+            RULER.violationOffsets.map((dx) => ({ x: u + dx + (Math.sign(dx) * w) / 2, y })),
+          ),
       },
     });
     scene.placer.reserve(rect);
