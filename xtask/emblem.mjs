@@ -1,36 +1,58 @@
-// Reduces the scene of a step to an emblem for the gallery: without texts, cropped, and with thicker lines.
+// Reduces a step of a run to an emblem for the gallery. An emblem is a miniature of the step's scene. Rows and lanes are
+// a tangle at that size, so they have layouts of their own, chosen by the content of the figure and never by protocol.
 
 import { frameOf } from "../www/core/frame.js";
-import { groupBounds } from "../www/drawing/backends/hit-test.js";
+import { CLIENT_BASE } from "../www/core/types.js";
 import { CSS_COLOURS, svgContent } from "../www/drawing/backends/svg.js";
 import { estimatedText } from "../www/drawing/font-metrics.js";
+import { SceneBuilder } from "../www/drawing/scene.js";
+import { firstFit } from "../www/drawing/variants.js";
 import { EMBLEM } from "../www/features/scenarios/thumbnails.js";
 import { layoutMoment } from "../www/features/share/picture.js";
 import { translate } from "../www/i18n/i18n.js";
+import { byzantineSender, leaderWithLogs, ranks } from "./emblem/hubs.mjs";
+import { bars, cone, cut, phases, stamps } from "./emblem/lanes.mjs";
+import { miniature } from "./emblem/miniature.mjs";
+import { counters, logs, sets } from "./emblem/rows.mjs";
 import { goToMoment, openPlayground } from "./picture.mjs";
 
-const STAGE = { width: 800, height: 380, measurer: estimatedText, language: "en" };
-const MARGIN = 5;
+/**
+ * @import { SpaceTime } from "../src/page/space-time.js"
+ * @typedef {import("../www/drawing/layouts/context.js").Context & {stage: import("../www/drawing/scene.js").Scene,
+ *   past: SpaceTime}} Emblem the stage's context with an empty `scene`; only lanes have a `past`
+ * @typedef {(emblem: Emblem) => boolean} Variant adds nothing and returns false if the figure does not suit the variant
+ */
+
+const STAGE = { width: 1000, height: 480, measurer: estimatedText, language: "en" };
+
+/** @type {Record<string, Variant[]>} */
+const VARIANTS = {
+  rows: [leaderWithLogs, counters, sets, logs],
+  lanes: [byzantineSender, phases, cut, cone, leaderWithLogs, ranks, bars, stamps],
+};
+
+/** A diagram without the future, and without the messages of clients. @param {SpaceTime} diagram @returns {SpaceTime} */
+const pastOf = (diagram) => ({
+  ...diagram,
+  messages: diagram.messages.filter(
+    ({ from, to, sent }) => sent <= diagram.now && from !== to && Math.max(from, to) < CLIENT_BASE,
+  ),
+  stamps: diagram.stamps.filter(({ step }) => step <= diagram.now),
+  bars: diagram.bars.filter(({ step, kind }) => step <= diagram.now && kind !== "fault"),
+});
 
 /** The content of an SVG element. @param {{scenario: string, at?: number}} step */
 export function emblem({ scenario, at }) {
   const playground = openPlayground(scenario);
   goToMoment(playground, at);
   const moment = { playground, frame: frameOf(playground), about: playground.about(), sheet: playground.sheet() };
-  const { scene } = layoutMoment(moment, { ...STAGE, t: (key, values) => translate("en", key, values) });
-  const kept = scene.groups
-    .filter(({ role, label }) => role !== "client" && !label)
-    .flatMap(({ shapes }) => shapes.filter(({ type }) => type !== "text"));
-  const bounds = groupBounds({ shapes: kept });
-  const scale = Math.min((EMBLEM.width - 2 * MARGIN) / bounds.w, (EMBLEM.height - 2 * MARGIN) / bounds.h);
-  const move = ({ x, y }) => ({
-    x: EMBLEM.width / 2 + (x - bounds.x - bounds.w / 2) * scale,
-    y: EMBLEM.height / 2 + (y - bounds.y - bounds.h / 2) * scale,
+  const { scene: stage, context } = layoutMoment(moment, {
+    ...STAGE,
+    t: (key, values) => translate("en", key, values),
   });
-  const shapes = kept.map((shape) =>
-    shape.type === "path"
-      ? { ...shape, points: shape.points.map(move) }
-      : { ...shape, ...move(shape), w: shape.w * scale, h: shape.h * scale, radius: shape.radius * scale },
-  );
-  return svgContent({ groups: [{ shapes }] }, CSS_COLOURS);
+  const { arrangement } = context.figure;
+  const scene = new SceneBuilder(EMBLEM, estimatedText);
+  const past = arrangement === "lanes" && pastOf(context.data);
+  firstFit([...(VARIANTS[arrangement] ?? []), miniature], (variant) => variant({ ...context, scene, stage, past }));
+  return svgContent(scene.finish(), CSS_COLOURS);
 }

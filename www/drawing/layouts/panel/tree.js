@@ -42,7 +42,7 @@ export function layoutTree(space, tree) {
  * An edge and its descendants after a level, in an order in which no arrows cross.
  * @type {(edge: Edge, edges: Edge[], afterLevel?: number) => Edge[]}
  */
-export function subtree(edge, edges, afterLevel = 0) {
+function subtree(edge, edges, afterLevel = 0) {
   const others = edges.filter((other) => other !== edge);
   const children = others.filter(({ from, level }) => from === edge.to && level > afterLevel).reverse();
   return [edge, ...children.flatMap((child) => subtree(child, others))];
