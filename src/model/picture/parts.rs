@@ -109,6 +109,8 @@ picture_types! {
         pub note_lines: Vec<String>,
         /// True for a fold that cannot be opened, such as a snapshot.
         pub is_sealed: bool,
+        /// True for an entry without a value, of which only the period matters.
+        pub is_no_op: bool,
         pub colour: u64,
         pub state: CellState,
     }

@@ -86,26 +86,31 @@ impl Snapshot {
         if has_lanes || picture.tiles.is_empty() {
             let _meter = Meter::start(ACTION_WORK_MAX);
             let view = world.node_view(id);
-            facts.extend([hash_of(view.role), if has_lanes { world.now_ms() } else { 0 }]);
+            facts.extend([digest(view.role), if has_lanes { world.now_ms() } else { 0 }]);
             for field in view.durable.iter().chain(&view.volatile).chain(&view.data) {
-                facts.push(hash_of(&*field.value));
+                facts.push(digest(&field.value));
             }
         }
         facts
     }
 }
 
+#[inline(never)]
+fn digest(text: &str) -> u64 {
+    hash_of(text)
+}
+
 fn add_header(facts: &mut Vec<u64>, tile: &Tile) {
-    facts.push(tile.status.first().map_or(0, |text| hash_of(&**text)));
+    facts.push(tile.status.first().map_or(0, |text| digest(text)));
     facts.push(match &tile.chip {
         Chip::None => 0,
         Chip::Period { period } => *period,
-        Chip::Text { texts, .. } => hash_of(&*texts[0]),
+        Chip::Text { texts, .. } => digest(&texts[0]),
     });
 }
 
 fn add_entry(facts: &mut Vec<u64>, entry: &Entry) {
-    facts.extend([hash_of(&*entry.text), hash_of(&*entry.note), entry.colour, entry.state as u64]);
+    facts.extend([digest(&entry.text), digest(&entry.note), entry.colour, entry.state as u64]);
 }
 
 fn add_part(facts: &mut Vec<u64>, part: &Part) {
@@ -113,12 +118,7 @@ fn add_part(facts: &mut Vec<u64>, part: &Part) {
         Part::Log(log) => log.entries.iter().for_each(|entry| add_entry(facts, entry)),
         Part::Table(table) => {
             for row in &table.rows {
-                facts.extend([
-                    hash_of(&*row.text),
-                    hash_of(&*row.note),
-                    row.colour,
-                    row.state as u64,
-                ]);
+                facts.extend([digest(&row.text), digest(&row.note), row.colour, row.state as u64]);
             }
         }
         Part::Tally(tally) => facts.push(tally.count.into()),

@@ -20,9 +20,10 @@ fn is_number(text: &str) -> bool {
 pub(super) fn complete_entry(entry: &mut Entry) {
     entry.note_lines = pieces(&entry.note).into_iter().map(str::to_owned).collect();
     let Some(last) = pieces(&entry.text).pop() else { return };
+    entry.is_no_op = last == "no-op";
     let value = match last.split_once(['=', '+', '←', '→']) {
         Some((key, value)) if !key.is_empty() => value.trim_ascii(),
-        _ if last == "no-op" => "–",
+        _ if entry.is_no_op => "–",
         _ => "",
     };
     for text in [last, value] {
@@ -52,7 +53,7 @@ pub(super) fn complete_row(row: &mut Row) {
         add(text, piece);
     }
     if !row.version.is_empty() {
-        return add(&format!("{}: {text}", row.version), "");
+        return add(&format!("{} · {text}", row.version), "");
     }
     if text.contains(['=', ':']) {
         return add(text, "");

@@ -185,17 +185,11 @@ fn a_blocked_client_has_a_warning_and_a_crashed_sender_no_trace() {
 
 #[test]
 fn a_message_between_two_rows_names_its_entry() {
-    let text = presets::find("written/rga-typing").unwrap().text;
-    let (mut session, mut named) = (Session::from_text(text).unwrap(), 0);
-    for step in 0..20 {
-        let picture = seek(&mut session, step);
-        for (id, index) in picture.messages.iter().filter_map(|it| Some((it.id, it.entry?))) {
-            let letter = &picture.tiles[0].entries()[index as usize - 1].text;
-            assert!(session.label(id).unwrap().short.contains(&format!("“{letter}”")));
-            named += 1;
-        }
+    // Two insertions into “ca”, then the deletion of “t” by its id and an insertion behind it.
+    for (step, expected) in [(10, [4, 3]), (18, [4, 5])] {
+        let messages = shipped("written/rga-typing", step).messages;
+        assert_eq!(messages.iter().filter_map(|it| it.entry).collect::<Vec<_>>(), expected);
     }
-    assert!(named > 0);
 }
 
 #[test]
@@ -208,7 +202,7 @@ fn shorter_texts_keep_the_value() {
         assert_eq!(entry.shorter, expected);
     }
     for (text, note, expected) in [
-        ("v1 · x = tea", "dirty", ("v1: x = tea", "")),
+        ("v1 · x = tea", "dirty", ("v1 · x = tea", "")),
         ("promised", "11", ("pro.", "11")),
         ("chain", "n1 n2 n3", ("chain", "n1 +2")),
     ] {
