@@ -23,6 +23,7 @@ mod shard;
 mod view;
 
 pub use desk::{Reads, Register, place_of, reply_all};
+pub use figure::{activity, coordinator_activity};
 pub use invariants::{Ghost, INVARIANTS};
 pub use shard::{Record, Refusal, Shard, State, Vote, Write};
 pub use view::{cells, disk_view, fact, tx_list, whole_log};
