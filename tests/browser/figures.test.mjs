@@ -177,7 +177,8 @@ test("beside nine rows a message is dropped by a click, and a fold opens and clo
   await page.keyboard.press("Space");
   await written("17");
 
-  await page.locator('.row-buttons [data-endpoint="5"]').hover();
+  const disc = await page.evaluate(() => globalThis.drawn.findLast(({ text }) => text === "n6"));
+  await page.mouse.move(disc.x, disc.y);
   await written("n6 follower · term 5");
   const { x, y } = await (await written("ok 40")).jsonValue();
   await page.mouse.click(x, y);

@@ -175,7 +175,8 @@ export const ROWS_ENTRY = {
     { fromEm: 2.1, padding: 2 },
     { fromEm: 0.5, padding: 1 },
   ],
-  largeEm: 3.5,
+  largeEm: 3.4,
+  periodsBelowEm: 3.3,
   fontsEm: [2, 1.25, 1],
   valueHeightEm: 1.45,
   valuePitchEm: 1.2,
@@ -211,7 +212,7 @@ export const ROWS_ROUTE = {
 
 export const ROWS_PANEL = {
   width: 276,
-  margin: 152,
+  margin: 168,
   minHeight: 380,
   fontSize: 17,
   padding: 10,

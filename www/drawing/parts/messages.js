@@ -122,7 +122,7 @@ export function addMessages(context, network, options = {}) {
       message.isWanted || (labelsAll && !message.isFaint) ? addRoutedPill(context, scene, flight, message) : undefined,
     );
     shown.forEach(({ flight, message }, index) => {
-      if (labelsAll && !message.isFaint && message.route.maySpill)
+      if (labelsAll && !message.isFaint && !message.isWanted && message.route.maySpill)
         pills[index] ??= addRoutedPill(context, scene, flight, message, true);
     });
     shown.forEach(({ flight, message }, index) => {

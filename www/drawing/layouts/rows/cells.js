@@ -63,7 +63,8 @@ function linesOf(context, entry, box, labelling) {
 function addEntry(context, entry, box, labelling) {
   const { scene, measurer, small, em } = context;
   const { values, notes } = linesOf(context, entry, box, labelling);
-  const ink = addCell(scene, entry, box, { strikesText: values.length > 0 && labelling !== "periods" });
+  const strikesText = entry.state === "gone" && values.length > 0 && labelling !== "periods";
+  const ink = addCell(scene, entry, box, { strikesText });
   const colour = labelling === "periods" && isInConflict(entry) ? "bad" : ink;
   const [maxWidth, noteHeight] = [box.w - CELL.compactPadding, TEXT.lineHeightEm * small];
   const isMissing = entry.state === "missing";
@@ -80,8 +81,7 @@ function addEntry(context, entry, box, labelling) {
   values.forEach((value, line) => {
     const y = top + (line + 0.5) * valueHeight;
     const width = scene.text(value, { x, y }, { size, weight, colour, maxWidth, align: "center" });
-    if (entry.state === "gone" && labelling !== "periods")
-      addStrikethrough(scene, { x: x - width / 2, y }, width, colour, size);
+    if (strikesText) addStrikethrough(scene, { x: x - width / 2, y }, width, colour, size);
   });
   notes.forEach((note, line) => {
     const y = top + values.length * valueHeight + (line + 0.5) * noteHeight;

@@ -37,10 +37,9 @@ export function addLogs(context) {
 }
 
 /** Logs of no-ops differ only in their periods, as in figure 7 of the Raft paper. @param {RowsContext} context */
-function hasOnlyNarrowNoOps({ rows, columns, small, tiles }) {
-  const isLow = tiles[rows[0].node].h < ROWS_ENTRY.largeEm * small;
-  const isNarrow = columns.some(({ w }) => w < ROWS_ENTRY.largeEm * small);
-  return (isLow || isNarrow) && rows.every(({ entries }) => entries.every((entry) => entry.isNoOp || isFold(entry)));
+function hasOnlyNarrowNoOps({ rows, columns, small }) {
+  const isNarrow = columns.some(({ w }) => w < ROWS_ENTRY.periodsBelowEm * small);
+  return isNarrow && rows.every(({ entries }) => entries.every((entry) => entry.isNoOp || isFold(entry)));
 }
 
 /** @type {(context: RowsContext, column: Column, line: Rect) => Rect} */

@@ -38,7 +38,7 @@ export function gutterRouter(context) {
     const hasClient = Math.max(from, to) >= CLIENT_BASE;
     const hasController = [from, to].includes(controller?.node ?? -1);
     const isRight = variant === "controller" && (hasClient || hasController);
-    if (!isRow(from) && !isRow(to)) return curvedRouter(context)(from, to);
+    if (!isRow(from) && !isRow(to)) return directRouter(context)(from, to);
     const isToHub = !isRow(to) || (isHub(to) && !isHub(from));
     const kind = hasClient ? "client" : hasController ? "controller" : isToHub ? "toHub" : "fromHub";
     const offset = inset + pitch * (TRUNKS[kind] + (isHub(from) || isToHub ? 0 : (1 + from) / 2));
@@ -48,6 +48,12 @@ export function gutterRouter(context) {
 
     return { ...orthogonalRoute(corners, isToHub ? 0 : corners.length - 2), maySpill: flights.length <= SPILLING_MAX };
   };
+}
+
+/** Routes between clients and the controller. A client below the controller counts as seated, which makes its route straight. @param {RowsContext} context */
+function directRouter(context) {
+  const clients = context.clients.map((box) => ({ ...box, isSeated: context.variant === "controller" }));
+  return curvedRouter({ ...context, clients });
 }
 
 /** The corners from an endpoint to a trunk. @type {(context: RowsContext, end: number, trunk: Trunk, direction: Direction) => Point[]} */

@@ -103,7 +103,7 @@ function addResult(context, { node, editor }, result, box) {
   const noteHeight =
     result.note && !isInline && box.h >= ROWS_RESULT.noteFromEm * small ? TEXT.lineHeightEm * small : 0;
   const fits = (/** @type {number} */ size) =>
-    TEXT.lineHeightEm * size + noteHeight <= box.h - (noteHeight ? 2 * CELL.padding : 0) &&
+    TEXT.lineHeightEm * size + noteHeight <= box.h - (resultWidth > 0 ? 2 * CELL.padding : 0) &&
     rows.every((row) => measurer.width(row.result?.text ?? "", { size, weight: 600 }) <= maxWidth);
   const size = ROWS_RESULT.fontsEm.map((scale) => scale * em).find(fits) ?? small;
   const [y, h] = [middle + noteHeight / 2, TEXT.lineHeightEm * size];

@@ -213,9 +213,9 @@ function headerWidthEm({ isNarrow, hasResults, instances, bounds }, rowHeightEm)
 }
 
 /** The controller takes the side area, or else stands above the gutter. @type {(space: Space, spacing: Spacing, y: number, em: number) => Omit<Rect, "h">} */
-function cardPosition({ bounds, isNarrow }, { gutter, margin, side }, y, em) {
+function cardPosition({ bounds, isNarrow, clients }, { gutter, margin, side }, y, em) {
   const { maxWidthEm, gap } = ROWS.controller;
-  if (margin && side) return { x: bounds.x + bounds.w - side, y: bounds.y, w: side };
+  if (margin && side) return { x: bounds.x + bounds.w - side, y: clients.length > 1 ? bounds.y : y + em, w: side };
   return { x: bounds.x, y, w: Math.min(isNarrow ? bounds.w : gutter - gap, maxWidthEm * em) };
 }
 
