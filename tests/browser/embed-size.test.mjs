@@ -31,7 +31,10 @@ for (const [name, styleOf] of Object.entries({
       assert.ok(x + width <= canvas.x + canvas.width && y + height <= canvas.y + canvas.height, "and whole");
       await page.mouse.click(x + width / 2, y + height / 2);
       const menu = await page.getByRole("dialog", { name: /n4/ }).boundingBox();
-      assert.ok(Math.hypot(menu.x - x - width, menu.y - y) < 30, `at ${scale}, the menu is at ${menu.x}, ${menu.y}`);
+      assert.ok(
+        Math.abs(menu.x - x - width) < 12 && menu.y <= y + 2 && y < menu.y + menu.height,
+        `at ${scale}, the menu is at ${menu.x - x - width}, ${menu.y - y} from its node`,
+      );
       await page.keyboard.press("Escape");
     }
     calm();
@@ -44,14 +47,14 @@ test("an element without a height grows while it is narrow, and no caption cover
     .map((rest) => `<${ELEMENT} at="12" loading="eager" scenario=${rest}></${ELEMENT}>`)
     .join("");
   const { page, calm } = await visit("narrow", body, PHONE);
+  await page.locator(".design-actions button").first().waitFor();
   await settled(page, 3);
-  if (process.env.PDF) await page.screenshot({ path: `${process.env.PDF}/narrow.png`, fullPage: true });
   const heights = () => page.locator(ELEMENT).evaluateAll((all) => all.map(({ offsetHeight }) => offsetHeight));
   const [grown, , fixed] = await heights();
   assert.ok(grown > 440 && fixed === 400, `${grown}, ${fixed}`);
   for (const element of await page.locator(ELEMENT).all()) {
     const caption = await element.locator(".saying").boundingBox();
-    for (const part of await element.locator("canvas, .stage-area button:visible").all()) {
+    for (const part of await element.locator("canvas, .stage button:visible").all()) {
       const { y, height } = await part.boundingBox();
       assert.ok(y + height <= caption.y + 1);
     }

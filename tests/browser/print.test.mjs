@@ -14,7 +14,6 @@ const FAR_BELOW = '<div style="height: 1500px"></div>';
 /** Puts a page into the state in which a browser prints it. */
 async function startPrinting(page) {
   if (page.frames().length === 1) await idle(page);
-  if (process.env.PDF) await page.pdf({ path: `${process.env.PDF}/${Date.now()}.pdf`, format: "A4" });
   for (const frame of page.frames()) await frame.evaluate(() => dispatchEvent(new Event("beforeprint")));
   await page.emulateMedia({ media: "print" });
   await page.setViewportSize(A4);

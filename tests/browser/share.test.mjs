@@ -236,7 +236,7 @@ test("a shipped scenario is embedded by its name, at the moment that is seen", a
   const { panel, calm, context } = await share(SCENARIO, { at: 12 });
   assert.match(
     await field(panel, "HTML: the run itself, as an element").inputValue(),
-    /<div><consensus-playground scenario="raft\/figure-8" at="12" height="440">/,
+    /<div><consensus-playground scenario="raft\/figure-8" at="12">/,
   );
   assert.match(
     await field(panel, "HTML: the run itself, in a frame").inputValue(),

@@ -5,11 +5,13 @@ import { HEIGHT } from "./attributes.js";
 
 /** Finding a height takes several layouts, so a playing run searches at most this often. */
 const SEARCH_EVERY_MS = 1500;
+const FIGURE_HEIGHT_MIN = 200;
 
 export class Growth {
-  /** The greatest height that the figure has asked for, or 0. */
-  figureHeight = 0;
-  #extraFigure = 0;
+  /** The greatest height that the stage has asked for, or 0. */
+  stageHeight = 0;
+  /** @type {number} */
+  #frameHeight = HEIGHT.usual;
   #extraCaption = 0;
   /** The step and height of the last search. */
   #searched = "";
@@ -27,7 +29,8 @@ export class Growth {
   }
 
   reset() {
-    this.figureHeight = this.#extraFigure = this.#extraCaption = 0;
+    this.stageHeight = this.#extraCaption = 0;
+    this.#frameHeight = HEIGHT.usual;
     this.#searched = "";
     this.#searchedMs = -Infinity;
     this.#apply();
@@ -37,21 +40,23 @@ export class Growth {
     const overflow = -this.caption.offsetTop;
     if (overflow <= 0 || this.stage.surface.isPrinting) return;
     this.#extraCaption += overflow;
+    this.#frameHeight += overflow;
     this.#apply();
   }
 
   fitFigure() {
-    const { layout, source, page, surface, canvas } = this.stage;
-    if (!layout || layout.isComplete || surface.isPrinting) return;
+    const { layout, source, page, surface, canvas, host } = this.stage;
+    if (!layout || surface.isPrinting) return;
+    if (layout.isComplete && layout.context.scene.height >= FIGURE_HEIGHT_MIN) return;
     if (page.playback.playing && performance.now() - this.#searchedMs < SEARCH_EVERY_MS) return;
     const height = canvas.clientHeight;
     const key = [source.frame.cursor.branch, source.frame.cursor.index, height].join();
     if (key === this.#searched) return;
     [this.#searched, this.#searchedMs] = [key, performance.now()];
-    const needed = this.stage.heightNeeded(height);
-    if (needed <= Math.max(height, this.figureHeight)) return;
-    this.figureHeight = needed;
-    this.#extraFigure += needed - height;
+    const needed = this.stage.heightNeeded(Math.max(height, FIGURE_HEIGHT_MIN));
+    if (needed === height) return;
+    this.stageHeight = Math.max(this.stageHeight, host.offsetHeight + needed - height);
+    this.#frameHeight = Math.max(this.#frameHeight, this.frame.offsetHeight + needed - height);
     this.#apply();
   }
 
@@ -59,6 +64,6 @@ export class Growth {
   #apply() {
     const { style } = this.frame;
     style.setProperty("--extra-caption", `${this.#extraCaption}px`);
-    style.setProperty("--grown-height", `${HEIGHT.usual + this.#extraFigure + this.#extraCaption}px`);
+    style.setProperty("--grown-height", `${this.#frameHeight}px`);
   }
 }

@@ -296,7 +296,7 @@ export class Player {
       .filter((part) => part !== this.picture && part !== this.nodes)
       .reduce((sum, part) => sum + part.offsetHeight, 2);
     const comfortable = Math.min(PICTURE.most, Math.max(PICTURE.least, width * PICTURE.perWidth));
-    return Math.ceil(beside + Math.max(comfortable, this.growth.figureHeight));
+    return Math.ceil(beside + Math.max(comfortable, this.growth.stageHeight));
   }
 
   close() {
