@@ -318,6 +318,19 @@ test("the rows on the smaller side of a partition are dashed", () => {
   }
 });
 
+test("the label of a partition stands at its line at any width", () => {
+  for (const size of [LAPTOP, PHONE, [1024, 556], [680, 330]]) {
+    const { scene } = at("written/counter", 50, size);
+    const [{ points }] = groupOf(scene, "partition").shapes;
+    assert.ok(crossesRect(points, inflate(groupOf(scene, "partition label").label, 10)), `${size}`);
+  }
+});
+
+test("rows show a filled hole, a value that lost its slot, and the orders of arrival", () => {
+  assertShows(at("multi_paxos/holes-are-filled", 28), ["hole", "superseded"]);
+  assertShows(at("total_order/messages-overtake", 17), ["received 2, 1", "received 1, 2"]);
+});
+
 test("the name of the ISR leaves a first row that is no member", () => {
   const playground = after("written/replicas-in-sync", 8, { type: "crash", node: 1 });
   playground.setPace("by-time");

@@ -52,7 +52,8 @@ export function classifyCuts(cuts) {
 /**
  * @param {Context} context
  * @param {Pick<import("./network.js").Network, "routeOf"> & {busyPaths?: Point[][]}} network
- * @param {{linesOf?: (sides: number[][]) => Point[][], constraints?: import("../labels.js").Constraints}} [options]
+ * @param {{linesOf?: (sides: number[][]) => Point[][],
+ *   placementOf?: (line: Point[]) => Partial<import("../label-box.js").LabelRequest>}} [options]
  *   `linesOf` replaces the usual lines of a partition; the
  *   label stands near the start of the first line
  * @returns {Point[][]} the lines of the partition
@@ -60,7 +61,7 @@ export function classifyCuts(cuts) {
 export function addCuts(
   context,
   network,
-  { linesOf = (sides) => linesBetweenTiles(context, sides), constraints } = {},
+  { linesOf = (sides) => linesBetweenTiles(context, sides), placementOf } = {},
 ) {
   const { scene, frame, hover, small, t } = context;
   const { sides, links } = classifyCuts(frame.cuts);
@@ -86,7 +87,7 @@ export function addCuts(
     anchor: rectAround(lines[0][0]),
     gap: NOTE.padding,
     avoid: network.busyPaths,
-    ...constraints,
+    ...placementOf?.(lines[0]),
   });
   return lines;
 }

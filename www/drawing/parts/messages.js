@@ -240,7 +240,7 @@ function addRoutedDot(context, scene, flight, message, avoidsLabels) {
     scene.displace(rect);
     scene.placer.reserve(rect, { yields: isFaint && !flight.lost });
   }
-  addDot(scene, flight, message, rect);
+  addDot(scene, hasEnded ? { ...flight, progress: 1 } : flight, message, rect);
   return rect.x === wanted.x && rect.y === wanted.y ? fraction : fractionNear(route, centreOf(rect));
 }
 

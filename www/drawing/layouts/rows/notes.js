@@ -81,6 +81,21 @@ function pointerOf({ rows, tiles, columns, gap, hasResults }, { node, index }, l
   return [start, { x: turn.x, y: start.y }, turn, ...end];
 }
 
+/**
+ * Without space on the right or between the rows, a partition's label stands in the gutter and yields to messages.
+ * @type {(context: RowsContext, start: Point, constraints: Constraints) => Partial<import("../../label-box.js").LabelRequest>}
+ */
+export function partitionPlacement({ block, bounds, gap, em }, { y }, constraints) {
+  const hasSpace = block.x + block.w + em < bounds.x + bounds.w || gap >= ROWS.gap.spread;
+  if (hasSpace || y < block.y) return constraints;
+  return {
+    priority: "optional",
+    avoid: [],
+    gap: 0,
+    positions: ({ w }) => [{ x: block.x - ROWS.bandPadding - w / 2, y }],
+  };
+}
+
 /** Lines between neighbours on different sides. They cross the routes, so that messages are seen to stop. @type {(context: RowsContext, sides: number[][]) => Point[][]} */
 export function partitionLines({ rows, tiles, controller, variant, block, bounds, margin, gap }, sides) {
   const sideOf = (/** @type {{node: number}} */ { node }) => sides.findIndex((side) => side.includes(node));

@@ -17,7 +17,7 @@ import { contentOf, isPresent } from "./content.js";
 import { addLogs } from "./logs.js";
 import { addBands, addGroupNames, addInstanceBoxes } from "./groups.js";
 import { addHeadings } from "./headings.js";
-import { addRowCallouts, noteConstraints, partitionLines } from "./notes.js";
+import { addRowCallouts, noteConstraints, partitionLines, partitionPlacement } from "./notes.js";
 import { addPanel } from "./panel.js";
 import { facingRouter, gutterRouter } from "./routes.js";
 import { addRows } from "./row.js";
@@ -62,7 +62,10 @@ function layout(space) {
   const constraints = noteConstraints(context, router);
   addRowCallouts(context, constraints, brace);
   addGroupNames(context, constraints);
-  const barriers = addCuts(context, network, { linesOf: (sides) => partitionLines(context, sides), constraints });
+  const barriers = addCuts(context, network, {
+    linesOf: (sides) => partitionLines(context, sides),
+    placementOf: ([start]) => partitionPlacement(context, start, constraints),
+  });
   addMessages(context, network, {
     barriers,
     maxTextWidth: variant === "facing" || variant === "panel" ? Infinity : block.x - bounds.x - em,
