@@ -1,4 +1,4 @@
-// The words of the figures in rows and in a line, in English.
+// The words of the figures in rows, in English.
 
 export default {
   "rows.folded": "click a range to unfold it",
@@ -9,5 +9,4 @@ export default {
   "rows.enlarged": "{node}, enlarged",
   "rows.lags": "lags behind",
   "rows.conflict": "{range} in conflict with the leader",
-  "rows.outside": "outside the chain",
 };

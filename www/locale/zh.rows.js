@@ -1,4 +1,4 @@
-// The words of the figures in rows and in a line, in Chinese.
+// The words of the figures in rows, in Chinese.
 
 /** @satisfies {import("./keys.js").Chinese<typeof import("./en.rows.js").default>} */
 export default {
@@ -10,5 +10,4 @@ export default {
   "rows.enlarged": "{node}（放大）",
   "rows.lags": "落后",
   "rows.conflict": "{range} 与领导者冲突",
-  "rows.outside": "链之外",
 };

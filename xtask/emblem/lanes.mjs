@@ -145,7 +145,7 @@ export function cut(emblem) {
 /** The first messages that leave a stamp, or else those that overtake each other. @type {Variant} */
 export function stamps(emblem) {
   const { past } = emblem;
-  const stampAt = (node, step) => past.stamps.findLast((stamp) => stamp.node === node && stamp.step === step);
+  const stampAt = (node, step) => past.stamps.find((stamp) => stamp.node === node && stamp.step === step);
   const arrived = past.messages.filter(({ ended }) => ended <= past.now);
   const cross = (a, b) => a.from === b.from && a.to === b.to && (a.sent - b.sent) * (a.ended - b.ended) < 0;
   const crossing = arrived.filter((a) => stampAt(a.from, a.sent) && arrived.some((b) => cross(a, b)));

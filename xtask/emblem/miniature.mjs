@@ -1,11 +1,13 @@
 // A miniature of the stage's scene: only the groups of a few roles, cropped, with thicker lines. Cards become symbols.
 
 import { groupBounds } from "../../www/drawing/backends/hit-test.js";
-import { boundsOf, centreOf, clamp, gapBetween, inflate, rectAround } from "../../www/drawing/geometry.js";
+import { boundsOf, centreOf, curve, gapBetween, inflate, rectAround } from "../../www/drawing/geometry.js";
 import { partOf } from "../../www/drawing/layouts/context.js";
+import { bent, trimToBoxes } from "../../www/drawing/layouts/routes.js";
 import { addPadlock } from "../../www/drawing/parts/symbols.js";
 import { periodColour } from "../../www/drawing/scene.js";
 import {
+  ARROW,
   BADGE,
   BESIDE_BADGE,
   BOUNDS,
@@ -27,23 +29,24 @@ import {
  * @typedef {(point: Point) => Point} Projection
  */
 
+/** A symbol covers about this much of its card, so the rest of a large card is cropped. */
+const CARD_MAX = { w: 220, h: 110 };
 /** More arrows between nodes are a tangle. */
 const ARROWS_MAX = 4;
+const ARROW_LENGTH_MIN = 12;
 
-/** The roles that are kept, each with the changes to a shape's style. `diameter` makes a disc. @type {Record<string, (shape: Shape) => object | false>} */
+/** The roles that are kept, each with the changes to its shapes. `diameter` makes a disc. @type {Record<string, (shape: Shape) => object | false>} */
 const STYLES = {
   group: () => ({ fillOpacity: 0.3 }),
   link: () => ({ stroke: "append" }),
   band: ({ fill }) => ({ stroke: fill, lineWidth: 5 }),
   member: () => ({ diameter: 13 }),
   key: ({ type }) => type === "rect" && { diameter: 5 },
-  journey: ({ stroke, closed, lineWidth }) =>
-    closed ? { fill: "ink", lineWidth: 3 } : stroke === "ink" && { lineWidth: lineWidth / 7 },
   belief: ({ fill }) => ({ stroke: fill === "panel" ? "soft" : "ink" }),
   edge: () => ({ arrow: false }),
   repeat: ({ type }) => (type === "rect" ? { diameter: 11 } : {}),
   informed: () => ({ diameter: 12 }),
-  version: () => ({ stroke: "ink", lineWidth: 1.1 }),
+  version: (shape) => ({ ...inflate(shape, 0, shape.h / 2), stroke: "ink", lineWidth: 1.1 }),
   span: ({ stroke }) => ({ fill: stroke, fillOpacity: 0.6 }),
   arrow: () => ({ lineWidth: 1.2 }),
 };
@@ -58,21 +61,17 @@ export function miniature(emblem) {
     }),
   );
   const hasCards = figure.arrangement !== "versions" && !partOf(figure, "tree");
-  const shown = figure.tiles.filter(({ isUnused, isAside }) => hasCards && !isUnused && !isAside);
+  const shown = figure.tiles.filter(({ isUnused, isAside }) => hasCards && !isUnused && !(isAside && partOf(figure, "track")));
   const cards = shown.map((tile) => tiles[figure.tiles.indexOf(tile)]);
-  const bounds = groupBounds({ shapes: [...shapes, ...cards] });
+  const bounds = groupBounds({ shapes: [...shapes, ...cards.map((card) => rectAround(centreOf(card), Math.min(card.w, CARD_MAX.w), Math.min(card.h, CARD_MAX.h)))] });
   const project = projection(
     bounds,
     inflate(addBadge(emblem) ? BESIDE_BADGE : BOUNDS, -1),
     Boolean(partOf(figure, "ring")),
   );
   for (const shape of shapes) addShape(emblem, shape, project);
-  const symbols = new Map(
-    cards.map((card) => {
-      const { w, h } = projectRect(card, project);
-      return [card, rectAround(project(centreOf(card)), clamp(w, NODE.w, 1.3 * NODE.w), clamp(h, NODE.h, NODE.w))];
-    }),
-  );
+  const symbols = new Map(cards.map((card) => [card, rectAround(project(centreOf(card)), NODE.w + 2, NODE.h + 1)]));
+  if (partOf(figure, "nodeRing")) addRingArrows(emblem, [...symbols.values()]);
   addArrows(emblem, symbols);
   shown.forEach((tile, index) => {
     const colour = partOf(figure, "nodeRing") ? tile.node + 1 : tile.colour || newestColour(tile);
@@ -125,9 +124,17 @@ function addArrows({ scene, stage, figure, tiles, clients }, symbols) {
     const points = shapes.slice(0, role === "trace" ? 1 : 2).flatMap((shape) => shape.points ?? []);
     if (points.length === 0 || joined.length === ARROWS_MAX) continue;
     const [from, to] = [symbolAt(points[0]), symbolAt(points.at(-1))];
-    if (!from || !to || from === to || joined.some((pair) => pair.includes(from) && pair.includes(to))) continue;
+    if (!from || !to || gapBetween(from, to) < ARROW_LENGTH_MIN || joined.some((pair) => pair.includes(from) && pair.includes(to))) continue;
     joined.push([from, to]);
     if (figure.arrangement === "line" && from.y === to.y) addArch(scene, from, to, 14, "client");
     else addArrow(scene, from, to, shapes[0].stroke === "bad" ? "bad" : "ink");
   }
+}
+
+/** An arrow from each node to the next, in place of the journeys. @param {Emblem} emblem @param {Rect[]} boxes */
+function addRingArrows({ scene }, boxes) {
+  boxes.forEach((to, node) => {
+    const from = boxes.at(node - 1);
+    scene.path(trimToBoxes(curve(...bent(centreOf(from), centreOf(to), -NODE.h)), from, to, 2), ARROW);
+  });
 }

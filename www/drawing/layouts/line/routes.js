@@ -74,6 +74,12 @@ function clientExit({ clients, width }, port, y) {
   ];
 }
 
+/** The corners from a client at the bottom of a phone to `x`. @type {(context: Context, client: number, x: number) => Point[]} */
+function bottomExit({ clients, bounds }, client, x) {
+  const y = bounds.y + bounds.h + LINE.trackGap;
+  return [...cardExit(clients[client], { x: discOf(clients[client]).x, y }), { x, y }];
+}
+
 /** Each client, and each direction between nodes, has its own track in the corridor. @param {number} from @param {number} to */
 const trackOf = (from, to) =>
   LINE.trackGap *
@@ -122,10 +128,12 @@ function arch(a, b, em) {
 }
 
 /** Clients have the left side of the column, and nodes the right side. @type {PathFinder} */
-function pathInColumn({ tiles, em }, { chain, corridor, clients, border }, from, to) {
+function pathInColumn(context, { chain, corridor, border = 0 }, from, to) {
+  const { tiles, clients, bounds, em } = context;
   const index = Math.max(from, to) - CLIENT_BASE;
   if (index < 0) {
-    if (!border) return null;
+    // Around a single card, the two directions can curve on opposite sides.
+    if (!border && chain.length <= 3) return null;
     // The routes of the node apart pass outside the name of the first end.
     const x = corridor + (chain.includes(from) && chain.includes(to) ? 0.5 : 3) * LINE.trackGap + trackOf(from, to);
     const exitOf = (/** @type {number} */ node) => {
@@ -134,16 +142,19 @@ function pathInColumn({ tiles, em }, { chain, corridor, clients, border }, from,
     };
     return joinExits(exitOf, from, to);
   }
-  if (!clients) return null;
   const node = Math.min(from, to);
   const [card, client] = [tiles[node], clients[index]];
   const y = card.y + (chain.includes(node) ? (card.h * (index + 0.5)) / clients.length : card.h - em);
-  return joinExits((port) => cardExit(port === node ? card : client, { x: discOf(client).x, y }), from, to);
+  const isBelow = client.y > bounds.y + bounds.h;
+  if (isBelow && node === chain.at(-1)) return null;
+  const x = isBelow ? tiles[chain[0]].x / 2 + trackOf(from, to) : discOf(client).x;
+  const exit = isBelow ? bottomExit(context, index, x) : cardExit(client, { x, y });
+  return joinExits((port) => (port === node ? cardExit(card, { x, y }) : exit), from, to);
 }
 
 /** The corridor runs between the two halves of the line. @type {PathFinder} */
 function pathInFold(context, { chain, corridor }, from, to) {
-  const { tiles, clients, bounds, isNarrow } = context;
+  const { tiles, isNarrow } = context;
   const track = trackOf(from, to);
   const level = corridor + (isNarrow ? track / 2 : track);
   /** @param {number} port */
@@ -151,8 +162,7 @@ function pathInFold(context, { chain, corridor }, from, to) {
     const card = tiles[port];
     // The middle of a card's edge is left to the arrow at the fold.
     if (card) return cardExit(card, { x: level, y: card.y + (chain.includes(port) ? card.h / 5 + track : card.h) });
-    const [client, y] = [clients[port - CLIENT_BASE], bounds.y + bounds.h + LINE.trackGap];
-    return [...cardExit(client, { x: discOf(client).x, y }), { x: level, y }];
+    return bottomExit(context, port - CLIENT_BASE, level);
   };
   /** @param {number} port */
   const horizontalExit = (port) => {
