@@ -6,7 +6,7 @@ import { groupBounds } from "../../www/drawing/backends/hit-test.js";
 import { centreOf, crossesRect, distance, range, segmentsCross } from "../../www/drawing/geometry.js";
 import { lineRouter } from "../../www/drawing/layouts/line/routes.js";
 import { openPlayground } from "../../xtask/picture.mjs";
-import { LAPTOP, PHONE, at, draw, textsOf, withRole } from "./drawn.mjs";
+import { LAPTOP, PHONE, at, draw, textShapes, textsOf, withRole } from "./drawn.mjs";
 import { begun } from "./subjects.mjs";
 
 const keysOf = (scene, role) => withRole(scene, role).map(({ key }) => key);
@@ -111,4 +111,14 @@ test("a tree counts the nodes reached on each level, and its arrows do not cross
   const arrows = withRole(scene, "edge").map(({ shapes: [{ points }] }) => [points[0], points.at(-1)]);
   assert.equal(arrows.length, 7);
   assert.ok(!arrows.some((a) => arrows.some((b) => a !== b && segmentsCross(...a, ...b))));
+});
+
+test("the route of a request keeps off its client's texts", () => {
+  for (const size of [LAPTOP, PHONE]) {
+    const { scene } = at("written/lost-between-owners", 7, size);
+    const routes = withRole(scene, "route").flatMap(({ shapes }) => shapes);
+    const [, request] = textShapes(withRole(scene, "client"));
+    assert.equal(request.text, "get tea");
+    assert.ok(!routes.some(({ points }) => crossesRect(points, request)), `${size}`);
+  }
 });

@@ -279,7 +279,7 @@ export const HASH_RING = {
   keyStep: 4,
   /** From this radius on, the texts inside the ring are enlarged. */
   largeRadiusEm: 9,
-  beside: { cardEm: 14.5, minGapEm: 3, maxGapEm: 4, minRowGapEm: 3.2, maxRowGapEm: 9, minHeightShare: 0.8 },
+  beside: { cardEm: 14.5, minGapEm: 3, maxGapEm: 4, minRowGapEm: 3.2, maxRowGapEm: 11, minHeightShare: 0.8 },
   below: { cardEm: 10.4, gapEm: 1.8, minColumnGapEm: 6 },
 };
 

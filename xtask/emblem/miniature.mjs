@@ -61,9 +61,16 @@ export function miniature(emblem) {
     }),
   );
   const hasCards = figure.arrangement !== "versions" && !partOf(figure, "tree");
-  const shown = figure.tiles.filter(({ isUnused, isAside }) => hasCards && !isUnused && !(isAside && partOf(figure, "track")));
+  const shown = figure.tiles.filter(
+    ({ isUnused, isAside }) => hasCards && !isUnused && !(isAside && partOf(figure, "track")),
+  );
   const cards = shown.map((tile) => tiles[figure.tiles.indexOf(tile)]);
-  const bounds = groupBounds({ shapes: [...shapes, ...cards.map((card) => rectAround(centreOf(card), Math.min(card.w, CARD_MAX.w), Math.min(card.h, CARD_MAX.h)))] });
+  const bounds = groupBounds({
+    shapes: [
+      ...shapes,
+      ...cards.map((card) => rectAround(centreOf(card), Math.min(card.w, CARD_MAX.w), Math.min(card.h, CARD_MAX.h))),
+    ],
+  });
   const project = projection(
     bounds,
     inflate(addBadge(emblem) ? BESIDE_BADGE : BOUNDS, -1),
@@ -124,7 +131,13 @@ function addArrows({ scene, stage, figure, tiles, clients }, symbols) {
     const points = shapes.slice(0, role === "trace" ? 1 : 2).flatMap((shape) => shape.points ?? []);
     if (points.length === 0 || joined.length === ARROWS_MAX) continue;
     const [from, to] = [symbolAt(points[0]), symbolAt(points.at(-1))];
-    if (!from || !to || gapBetween(from, to) < ARROW_LENGTH_MIN || joined.some((pair) => pair.includes(from) && pair.includes(to))) continue;
+    if (
+      !from ||
+      !to ||
+      gapBetween(from, to) < ARROW_LENGTH_MIN ||
+      joined.some((pair) => pair.includes(from) && pair.includes(to))
+    )
+      continue;
     joined.push([from, to]);
     if (figure.arrangement === "line" && from.y === to.y) addArch(scene, from, to, 14, "client");
     else addArrow(scene, from, to, shapes[0].stroke === "bad" ? "bad" : "ink");

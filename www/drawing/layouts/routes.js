@@ -22,7 +22,7 @@ import {
   roundCorners,
   slicePath,
 } from "../geometry.js";
-import { ROUTE } from "../sizes.js";
+import { CLIENT, ROUTE } from "../sizes.js";
 import { firstFit, memoize } from "../variants.js";
 import { discOf, isStacked } from "./clients.js";
 import { boxOf, withoutTop } from "./context.js";
@@ -132,12 +132,12 @@ function findRoute(boxes, from, to) {
   return { points: trimToBoxes(points, start, end), isDetour: hasClient };
 }
 
-/** True if a path runs through the texts below a client's disc. @type {(boxes: Boxes, port: number, points: Point[]) => boolean} */
+/** True if a path runs through the texts of a client. @type {(boxes: Boxes, port: number, points: Point[]) => boolean} */
 function crossesTexts({ clients }, port, points) {
   const box = clients[port - CLIENT_BASE];
-  return (
-    Boolean(box) && isStacked(box) && crossesRect(points, inflate(withoutTop(box, 2 * box.radius), -box.w / 4, -4))
-  );
+  if (!box) return false;
+  const below = inflate(withoutTop(box, 2 * box.radius), -box.w / 4, -4);
+  return crossesRect(points, isStacked(box) ? below : { ...box, x: box.x + 2 * box.radius + CLIENT.margin });
 }
 
 /** The line from a client to the nearest point of a card, if nothing is in between. @param {Boxes} boxes @param {number} from @param {number} to */

@@ -56,6 +56,9 @@ function placeLine(space) {
   });
 }
 
+/** Only at the smallest font may an arrow be too short for a label. @type {(fontSizes: number[], em: number) => number} */
+const minArrowLength = (fontSizes, em) => (em === fontSizes.at(-1) ? GAP.minX : GAP.label) * em;
+
 /** Cards narrow first, so that a label fits between them. @type {(width: number, columns: number, em: number) => number} */
 function cardWidth(width, columns, em) {
   const gap = 2 * GAP.minX * em;
@@ -80,8 +83,7 @@ function inRow(space, { em, lines, chain, apart }) {
   const topHeight = Math.max(apart ? cardHeight(apart, size) : 0, canSeat ? CLIENT.seat.h : 0);
   const namesEnds = bounds.h >= LINE.ends.minStageHeight;
   const spare = bounds.h - topHeight - h - (namesEnds ? LINE.ends.heightEm : LINE.bypassEm) * em;
-  const minGap = em === space.fontSizes.at(-1) ? GAP.minX : GAP.label;
-  if (pitch < w + minGap * em || spare < GAP.minTop * em) return null;
+  if (pitch < w + minArrowLength(space.fontSizes, em) || spare < GAP.minTop * em) return null;
 
   const gap = Math.min(spare, (topHeight > 0 ? GAP.maxTop : GAP.minTop) * em);
   const top = { x: centreOf(bounds).x, y: Math.round(bounds.y + (spare - gap + topHeight) / 2) };
@@ -154,7 +156,7 @@ function folded({ figure, bounds, isNarrow, fontSizes }, { em, lines, chain, apa
   if (chain.length < 3) return null;
   const [half, topRows] = [Math.ceil(chain.length / 2), apart ? 1 : 0];
   const [columns, rows] = isNarrow ? [2, half + topRows] : [half, 2 + topRows];
-  const minGapX = (isNarrow ? GAP.tightY : GAP.minX) * em;
+  const minGapX = isNarrow ? GAP.tightY * em : minArrowLength(fontSizes, em);
   const minGapY = (isNarrow && em === fontSizes.at(-1) ? GAP.tightY : GAP.minY) * em;
   const w = isNarrow
     ? Math.max(LINE.minWidthEm * em, (bounds.w - GAP.corridor * em) / 2)

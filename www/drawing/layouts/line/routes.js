@@ -33,7 +33,9 @@ export function lineRouter(context, line) {
     const [start, end] = [line.chain.indexOf(from), line.chain.indexOf(to)];
     if (start < 0 || end < 0 || Math.abs(end - start) !== 1) {
       const points = from !== to && findPath(context, line, from, to);
-      return points ? { points, isDetour: line.form === "folded" } : curved(from, to);
+      if (!points) return curved(from, to);
+      const isShared = line.form !== "row" && Math.max(from, to) < CLIENT_BASE;
+      return { points, isDetour: line.form === "folded", labelRange: isShared ? [0, 1] : undefined };
     }
     const points = segmentBetween(tiles[from], tiles[to]);
     const isDrawn = linksOf(context).some((link) => link.from === from && link.to === to);
@@ -129,11 +131,11 @@ function arch(a, b, em) {
 
 /** Clients have the left side of the column, and nodes the right side. @type {PathFinder} */
 function pathInColumn(context, { chain, corridor, border = 0 }, from, to) {
+  // A short column leaves enough space for curves.
+  if (!border && chain.length <= 3) return null;
   const { tiles, clients, bounds, em } = context;
   const index = Math.max(from, to) - CLIENT_BASE;
   if (index < 0) {
-    // Around a single card, the two directions can curve on opposite sides.
-    if (!border && chain.length <= 3) return null;
     // The routes of the node apart pass outside the name of the first end.
     const x = corridor + (chain.includes(from) && chain.includes(to) ? 0.5 : 3) * LINE.trackGap + trackOf(from, to);
     const exitOf = (/** @type {number} */ node) => {
@@ -168,7 +170,7 @@ function pathInFold(context, { chain, corridor }, from, to) {
   const horizontalExit = (port) => {
     const card = tiles[port];
     if (!card) return clientExit(context, port, level);
-    if (chain.includes(port)) return cardExit(card, { x: card.x + card.w / 5 + track, y: level });
+    if (chain.includes(port)) return cardExit(card, { x: card.x + card.w / 3 + track, y: level });
     const x = tiles[chain[0]].x - LINE.trackGap + track / 2;
     return [...cardExit(card, { x, y: centreOf(card).y + track }), { x, y: level }];
   };

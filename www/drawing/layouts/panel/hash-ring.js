@@ -142,6 +142,7 @@ function addSummary({ scene, em, small }, dial) {
   const isInside = scene.label({
     key: "summary",
     role: "summary",
+    gap: HASH_RING.keyGap,
     texts: [note, ""].map((text) => ({ title, text })),
     style: {
       size: small,
