@@ -1,7 +1,7 @@
 // The scenes of the figure "Strong, weak, eventual".
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { bandsOf } from "../../pkg/consensus_playground.js";
+import { bandsOf } from "../../pkg/node.js";
 import { estimatedText } from "../../www/drawing/font-metrics.js";
 import { overlaps } from "../../www/drawing/geometry.js";
 import { bandsScene } from "../../www/drawing/layouts/bands/bands.js";

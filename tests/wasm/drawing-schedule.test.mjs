@@ -27,7 +27,7 @@ test("every step of a schedule is legible at any width, in both languages", asyn
         ]) {
           const drawn = draw(playground, size, { frame });
           assert.ok(drawn.isComplete);
-          const mayTruncate = ![LAPTOP, PHONE].includes(size);
+          const mayTruncate = ![LAPTOP, PHONE, ...OTHER_SIZES].includes(size);
           found.push(...faults(drawn, { mayTruncate }).map((fault) => `${id} at ${step}, ${size}: ${fault}`));
         }
       }

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
-import { whyAnswer } from "../../pkg/consensus_playground.js";
+import { whyAnswer } from "../../pkg/node.js";
 import { fieldsOf } from "../../www/core/fields.js";
 import { groupBounds } from "../../www/drawing/backends/hit-test.js";
 import { estimatedText } from "../../www/drawing/font-metrics.js";

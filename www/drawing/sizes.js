@@ -621,7 +621,10 @@ export const BANDS = {
   flagPadding: 7,
   /** The distance of a label from its own operation, and from any other mark on the lane. */
   ownGap: 5,
-  otherGap: 13,
+  otherGap: 11,
+  /** A text fills at most this part of its bar. */
+  textShare: 0.9,
+  minPadding: 4,
   arrowGap: 8,
   minArrow: 20,
 };
@@ -667,6 +670,7 @@ export const SCHEDULE = {
   laneShare: 0.27,
   maxLaneEm: 6.5,
   barEm: 3,
+  verticalBarEm: 7.7,
   pillEm: 1.8,
   minColumns: 8,
   maxRows: 3,

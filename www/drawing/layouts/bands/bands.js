@@ -173,6 +173,7 @@ function addValues({ chart, figure, grid, panel, rows, nowMs, valueNames }) {
         style: { fill: VALUE_FILLS[value], radius },
         label: {
           texts: [valueNames[value]],
+          gap: BANDS.replicaInset,
           positions: (size) => [
             ...chart.within(inflate(band, -2), size, ALONG_BAND),
             ...chart.within(inflate(band, 2), size, [0.5]),
@@ -181,6 +182,13 @@ function addValues({ chart, figure, grid, panel, rows, nowMs, valueNames }) {
       });
     });
   });
+}
+
+/** The label of a run's ending covers a line across the lanes if no position is free. @param {LaneChart} chart @param {Parameters<LaneChart["label"]>[0]} label */
+function addEnding(chart, label) {
+  if (chart.label(label)) return;
+  const style = { fill: /** @type {const} */ ("panel"), radius: BANDS.radius, ...label.style };
+  chart.label({ ...label, style, priority: "required", displaces: true });
 }
 
 /** A line wherever the replicas come to agree, with a flag if the agreement lasts. @param {Run} run */
@@ -201,9 +209,8 @@ function addAgreements({ chart, grid, panel: { agreements, ending }, rows, nowMs
     });
     if (isLasting) {
       const paddingY = (middle.h - TEXT.lineHeightEm * grid.fontSize) / 2;
-      chart.label({
+      addEnding(chart, {
         key: "converged",
-        priority: "required",
         texts: [t("bands.ending.converged")],
         style: {
           icon: "check",
@@ -222,7 +229,7 @@ function addAgreements({ chart, grid, panel: { agreements, ending }, rows, nowMs
           ),
       });
     }
-    chart.scene.placer.reserve(chart.area(u - 4, u + 4, extent));
+    chart.scene.placer.reserve(chart.area(u - 4, u + 4, extent), { yields: true });
   });
 }
 
@@ -231,10 +238,9 @@ function addDivergence({ chart, figure: { endMs }, grid, panel: { ending, oddRep
   if (oddReplica === null || ending === "converged" || ending === "unchanged") return;
   // The start of the band is left to the name of its value.
   const rest = grid.during(rows.replicas[oddReplica], endMs / 4, endMs);
-  chart.label({
+  addEnding(chart, {
     key: "ending",
     role: ending,
-    priority: "required",
     texts: [t(`bands.ending.${ending}`, { ms: endMs }), t(`bands.short.${ending}`)],
     style: {
       weight: ending === "masked" ? 400 : 700,

@@ -91,7 +91,7 @@ function addPin({ chart, figure, grid, rows }, { key, staleAtMs, client, bar }) 
   const [extent, radius] = [[bar.y + bar.h, v], BANDS.pinRadius];
   chart.rule({ key: `${key} pin`, layer: LAYER.marks, u, extent, style: { stroke: "bad", lineWidth: 2 } });
   chart.event({ key: `${key} source`, u, v, radius, style: { fill: "bad", stroke: "bad" } });
-  chart.scene.placer.reserve(chart.area(u - radius, u + radius, [extent[0], v]));
+  chart.scene.placer.reserve(chart.area(u - radius, u + radius, [extent[0], v]), { yields: true });
 }
 
 /**
@@ -99,7 +99,7 @@ function addPin({ chart, figure, grid, rows }, { key, staleAtMs, client, bar }) 
  * @param {Run} run @param {Operation} operation @param {string[]} texts @param {Colour} [colour]
  */
 function labelInside({ chart: { scene }, grid }, { key, bar }, texts, colour) {
-  const maxWidth = bar.w - BANDS.ownGap;
+  const maxWidth = Math.min(bar.w - BANDS.minPadding, BANDS.textShare * bar.w);
   const fonts = [{ size: grid.fontSize, weight: 700 }, { size: grid.minFont, weight: 700 }, { size: grid.minFont }];
   const font = fonts.find((candidate) => scene.measurer.firstFitting(texts, candidate, maxWidth));
   if (!font) return 0;

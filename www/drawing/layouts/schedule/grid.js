@@ -54,7 +54,9 @@ export function gridOf(context, bounds, store) {
     hidden,
     /** The thickness of a step, and of a version. */
     pill,
-    bar: isNarrow ? rowPitch - 2 * padding : Math.min(SCHEDULE.barEm * em, rowPitch / 2),
+    bar: isNarrow
+      ? Math.min(SCHEDULE.verticalBarEm * em, rowPitch - 2 * padding)
+      : Math.min(SCHEDULE.barEm * em, rowPitch / 2),
     rows: range(rowCount).map((row) => chart.v(store) + title + (row + 0.5) * rowPitch),
     /** @param {number} column counted from 1 */
     uOf: (column) => (column <= hidden ? chart.start + sizes.rowStartEm * em : start + (column - hidden - 0.5) * pitch),
@@ -73,7 +75,7 @@ export function addLines({ scene, small }, box, lines) {
   for (const { texts, align = "center", ...style } of shown) {
     const indent = align === "left" ? SCHEDULE.padding + 1 : 0;
     const position = { x: box.x + (indent || box.w / 2), y: top + style.size / 2 };
-    scene.text(texts, position, { maxWidth: box.w - indent - SCHEDULE.margin, ...style, align });
+    scene.text(texts, position, { maxWidth: box.w - Math.max(indent + 1, SCHEDULE.margin), ...style, align });
     top += style.size + gap;
   }
 }

@@ -58,10 +58,11 @@ function addVersion(grid, { transaction, key: row, text, from, to, state }, key)
 
   // The text ends before the next column, where a line may cross the row.
   const box = chart.band(span.from, Math.min(span.to, uOf(Math.max(from, grid.hidden) + 1)), span.v, grid.bar);
-  const [align, size] = isNarrow ? /** @type {const} */ (["center", small]) : /** @type {const} */ (["left", em]);
+  const maxWidth = box.w - (isNarrow ? SCHEDULE.margin : SCHEDULE.gap);
+  const size = !isNarrow && grid.measurer.fits(text, { size: em, weight: 700 }, maxWidth) ? em : small;
+  const align = isNarrow ? "center" : "left";
   const note = t(state === "gone" ? "versions.rolledBack" : "versions.uncommitted");
-  const fitsNote =
-    box.h > size + small + SCHEDULE.padding && grid.measurer.fits(note, { size: small }, box.w - 2 * SCHEDULE.padding);
+  const fitsNote = box.h > size + small + SCHEDULE.padding && grid.measurer.fits(note, { size: small }, maxWidth);
   /** @type {Line[]} */
   const lines = [{ texts: [text], size, weight: 700, align }];
   if (!isCommitted && fitsNote) lines.push({ texts: [note], colour, align });

@@ -13,8 +13,8 @@ import { addLines, colourOf, fillOf, sideOf } from "./grid.js";
 
 /** The signs distinguish the outcomes without colour. @type {Partial<Record<StepKind, Style & {colour: Colour, sign?: string}>>} */
 const STEP_STYLES = {
-  commit: { fill: "ok", stroke: "ok", colour: "bg", sign: "✓" },
-  abort: { fill: "bad", stroke: "bad", colour: "bg", sign: "✗" },
+  commit: { fill: "ok", stroke: "ok", colour: "bg", sign: "✓ " },
+  abort: { fill: "bad", stroke: "bad", colour: "bg", sign: "✗ " },
   wait: { stroke: "client", colour: "client", dash: DASH.dashed },
   skip: { stroke: "soft", colour: "soft", dash: DASH.dashed },
 };
@@ -149,8 +149,9 @@ function textsOf({ view, isNarrow, t }, step) {
   const verb = t(`versions.${kind === "lock" || (kind === "snapshot" && !isNarrow) ? "begin" : kind}`);
   const row = key === null ? "" : view.keys[key];
   if (isAccess(step)) return { inside: [text], caption: [`${verb} ${row}`, verb], joined: [`${verb} ${text}`, text] };
-  const signed = [STEP_STYLES[kind]?.sign, verb].filter(Boolean).join(" ");
-  const detailed = text ? [`${signed} ${text}`, `${verb} ${text}`] : [];
+  const sign = STEP_STYLES[kind]?.sign ?? "";
+  const signed = sign + verb;
+  const detailed = text ? [`${signed} ${text}`, sign + text] : [];
   return { inside: [signed, verb], caption: [row || text, ""], joined: [...detailed, signed, verb] };
 }
 

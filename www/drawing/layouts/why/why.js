@@ -3,7 +3,7 @@
 
 import { clamp, sum } from "../../geometry.js";
 import { textBox } from "../../label-box.js";
-import { SceneBuilder } from "../../scene.js";
+import { LAYER, SceneBuilder } from "../../scene.js";
 import { TEXT, WHY } from "../../sizes.js";
 import { LaneChart } from "../lanes/chart.js";
 import { addCurve } from "./curve.js";
@@ -98,7 +98,7 @@ function addParagraphs(scene, paragraphs, top) {
   const maxWidth = scene.width - 2 * margin;
   for (const { key, text, ...style } of paragraphs.filter((paragraph) => paragraph.text)) {
     const [x, lineHeight] = [style.align === "right" ? margin + maxWidth : margin, TEXT.lineHeightEm * style.size];
-    scene.group({ key, role: "paragraph" }, () => {
+    scene.group({ key, role: "paragraph", layer: LAYER.labels }, () => {
       for (const line of scene.measurer.wrap(text, style, maxWidth)) {
         scene.text(line, { x, y: top + lineHeight / 2 }, { ...style, maxWidth });
         top += lineHeight;
