@@ -102,7 +102,7 @@ test("a message that flies is stopped by a click, and dropped; a cut is healed b
     for (let y = area.y + 10; y < area.y + area.height; y += 14) {
       for (let x = area.x + 10; x < area.x + area.width; x += 22) {
         await page.mouse.move(x, y);
-        if ((await run.locator(".stage-area.over-thing").count()) > 0) return { x, y };
+        if ((await run.locator(".stage-area.over-thing:not(:has(button:hover))").count()) > 0) return { x, y };
       }
     }
     return assert.fail("nothing on the picture takes a click");

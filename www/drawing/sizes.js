@@ -3,6 +3,8 @@
 export const TEXT = {
   minSize: 12,
   lineHeightEm: 1.25,
+  /** From the top of a text shape to its baseline. */
+  baselineEm: 0.84,
   /** A text is condensed to this fraction of its width before it is truncated. */
   minScale: 0.87,
   /** The disc with a step's number, and the gap after the disc. */

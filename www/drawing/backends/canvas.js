@@ -1,7 +1,7 @@
 // Paints a scene on a canvas.
 
 import { ICON_PATHS } from "../../lib/dom.js";
-import { SHAPE } from "../sizes.js";
+import { SHAPE, TEXT } from "../sizes.js";
 import { FONT_FAMILY, TextMeasurer } from "../text.js";
 import { arrowhead, hatchLines } from "./decorations.js";
 
@@ -59,7 +59,6 @@ class Painter {
     this.context = context;
     this.colours = colours;
     context.lineCap = context.lineJoin = "round";
-    context.textBaseline = "middle";
     context.textAlign = "left";
   }
 
@@ -97,7 +96,7 @@ class Painter {
       this.context.font = cssFont((state.size = size), (state.weight = weight));
     }
     this.#setFill(fill, opacity);
-    this.context.fillText(text, x, y + h / 2 + 0.5, w + 0.01);
+    this.context.fillText(text, x, y + TEXT.baselineEm * h, w + 0.01);
   }
 
   /** @param {IconShape} shape */

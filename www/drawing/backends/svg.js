@@ -2,7 +2,7 @@
 
 import { ICON_PATHS } from "../../lib/dom.js";
 import { COLOUR_NAMES } from "../../lib/theme.js";
-import { SHAPE } from "../sizes.js";
+import { SHAPE, TEXT } from "../sizes.js";
 import { FONT_FAMILY } from "../text.js";
 import { arrowhead, hatchLines } from "./decorations.js";
 
@@ -16,8 +16,6 @@ import { arrowhead, hatchLines } from "./decorations.js";
 const FORBIDDEN = /[^\t\n\r\u0020-\ud7ff\ue000-\ufffd\u{10000}-\u{10ffff}]/gu;
 /** @type {Record<string, string>} */
 const ENTITIES = { "&": "&amp;", "<": "&lt;", ">": "&gt;", '"': "&quot;", "'": "&#39;" };
-/** The distance from the top of a text shape to its baseline, in font sizes. */
-const BASELINE_EM = 0.84;
 
 /** Colours for SVG inside a page, whose style sheet resolves them in each theme. */
 export const CSS_COLOURS = /** @type {Colours} */ (
@@ -50,7 +48,7 @@ function paintOf({ fill, stroke, lineWidth = 1, dash, opacity = 1, fillOpacity =
 function textAttributes({ x, y, w, size, weight, align }) {
   return {
     x: round(x + { left: 0, center: w / 2, right: w }[align]),
-    y: round(y + BASELINE_EM * size),
+    y: round(y + TEXT.baselineEm * size),
     "font-size": size,
     "font-weight": weight === 400 ? undefined : String(weight),
     "text-anchor": { left: undefined, center: "middle", right: "end" }[align],

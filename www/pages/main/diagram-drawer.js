@@ -1,6 +1,7 @@
 // The drawer between the stage and the bar that holds the space-time diagram.
 
-import { fill, h, icon } from "../../lib/dom.js";
+import { createRunDiagram } from "../../diagram/run-source.js";
+import { fill, h } from "../../lib/dom.js";
 import { printScaled } from "../../lib/print.js";
 
 /** In px: the drawer's least height, the height left to the rest of the page, and the step of an arrow key. */
@@ -9,52 +10,30 @@ const HEIGHT = { min: 180, rest: 330, step: 40 };
 /**
  * @param {HTMLElement} host
  * @param {import("../../run/app.js").App} app
- * @param {import("./overlays.js").Overlays} overlays
- * @returns {HTMLElement} the button that opens and closes the drawer
+ * @returns {() => void} opens or closes the drawer
  */
-export function createDiagramDrawer(host, app, overlays) {
+export function createDiagramDrawer(host, app) {
   /** @type {{update(): void} | null} */
   let diagram = null;
-  let isOpenedByPanel = false;
   const content = h("div", { class: "diagram" });
   const edge = createEdge(host);
-  const button = h("button", { type: "button", id: "diagram-toggle", class: "edge with-icon", onclick: toggle });
   fill(host, content, edge);
   printScaled(host);
 
-  function relabel() {
-    fill(button, icon(host.hidden ? "up" : "down"), app.t("bar.diagram"));
-    button.ariaExpanded = String(!host.hidden);
-    edge.ariaLabel = app.t("bar.diagramHeight");
-    if (!host.hidden) edge.ariaValueNow = String(host.offsetHeight);
-  }
-
-  function toggle() {
-    isOpenedByPanel = false;
-    overlays.open(({ createRunDiagram }) => {
-      host.hidden = !host.hidden;
-      relabel();
-      diagram ??= createRunDiagram(content, app);
-      update();
-    });
-  }
-
   function update() {
-    if (!host.hidden) diagram?.update();
+    if (host.hidden) return;
+    edge.ariaLabel = app.t("bar.diagramHeight");
+    diagram ??= createRunDiagram(content, app);
+    diagram.update();
   }
 
-  app.on(["open", "language"], relabel);
   app.on(["open", "change", "theme"], update);
   app.on("tick", () => app.playback.playing && update());
-  // The consistency panel draws its verdict in the diagram.
-  app.on("panel", (id) => {
-    const isNeeded = id === "consistency" && app.run.about.clients > 0;
-    const mustToggle = isNeeded ? host.hidden : isOpenedByPanel;
-    if (!mustToggle || !matchMedia("(min-width: 861px)").matches) return;
-    toggle();
-    isOpenedByPanel = isNeeded;
-  });
-  return button;
+  return () => {
+    host.hidden = !host.hidden;
+    edge.ariaValueNow = String(host.offsetHeight);
+    update();
+  };
 }
 
 /** The upper edge, which resizes the drawer. @param {HTMLElement} host */

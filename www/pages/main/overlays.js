@@ -57,7 +57,7 @@ export async function requestModule(app, missing) {
 
 export * from "../../stage/input/menus-and-forms.js";
 export { openBranchMenu } from "./branch-menu.js";
-export { createRunDiagram } from "../../diagram/run-source.js";
+export { createDiagramDrawer } from "./diagram-drawer.js";
 export { openNotesForm } from "../../features/scenarios/notes-form.js";
 export { openPartitionForm } from "../../stage/input/partition-form.js";
 export { anchorOf, standBelow } from "../../ui/popover.js";

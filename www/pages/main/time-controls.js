@@ -1,8 +1,7 @@
 // The part of the bar that moves through the whole run: the scrubber, the choice of branch and the diagram's button.
 
-import { h, icon } from "../../lib/dom.js";
+import { fill, h, icon } from "../../lib/dom.js";
 import { createRunScrubber } from "../../ui/run-scrubber.js";
-import { createDiagramDrawer } from "./diagram-drawer.js";
 
 /**
  * @param {HTMLElement} drawer the diagram's host
@@ -39,6 +38,39 @@ export function createTimeControls(drawer, app, overlays) {
     { class: "bar-group time-controls" },
     scrubber,
     branchButton,
-    createDiagramDrawer(drawer, app, overlays),
+    createDiagramButton(drawer, app, overlays),
   );
+}
+
+/** @param {HTMLElement} drawer @param {import("../../run/app.js").App} app @param {import("./overlays.js").Overlays} overlays */
+function createDiagramButton(drawer, app, overlays) {
+  /** @type {(() => void) | undefined} */
+  let toggleDrawer;
+  let isOpenedByPanel = false;
+  const button = h("button", { type: "button", id: "diagram-toggle", class: "edge with-icon", onclick: toggle });
+
+  function relabel() {
+    fill(button, icon(drawer.hidden ? "up" : "down"), app.t("bar.diagram"));
+    button.ariaExpanded = String(!drawer.hidden);
+  }
+
+  function toggle() {
+    isOpenedByPanel = false;
+    overlays.open(({ createDiagramDrawer }) => {
+      toggleDrawer ??= createDiagramDrawer(drawer, app);
+      toggleDrawer();
+      relabel();
+    });
+  }
+
+  app.on(["open", "language"], relabel);
+  // The consistency panel draws its verdict in the diagram.
+  app.on("panel", (id) => {
+    const isNeeded = id === "consistency" && app.run.about.clients > 0;
+    const mustToggle = isNeeded ? drawer.hidden : isOpenedByPanel;
+    if (!mustToggle || !matchMedia("(min-width: 861px)").matches) return;
+    toggle();
+    isOpenedByPanel = isNeeded;
+  });
+  return button;
 }
