@@ -377,7 +377,7 @@ export const STEP_AXIS = {
   maxPause: 0.3,
   shownWait: 0.05,
   /** Factors for the preferred distances of a run that is too long for them. */
-  squeezes: [0.8, 0.6, 0.45, 0.3],
+  squeezes: [0.8, 0.6, 0.45, 0.3, 0.2],
 };
 
 export const STAMP = {
@@ -452,6 +452,7 @@ export const PHASE = {
   headingEm: 1.9,
   verticalHeadingEm: 1.5,
   ellipsisEm: 1.7,
+  legendEm: 3.35,
   minArrowEm: 2.4,
   minVerticalArrowEm: 1.7,
   maxArrowEm: 27,

@@ -21,7 +21,8 @@ pub(super) fn alternatives(text: &str, separator: &str) -> Vec<String> {
     texts
 }
 
-pub(super) fn follow(events: &[LaneEvent]) -> Vec<Message> {
+/// In a counterexample every message needs a label, so its kind alone is an alternative.
+pub(super) fn follow(events: &[LaneEvent], is_counterexample: bool) -> Vec<Message> {
     let (mut messages, mut wordings) = (Vec::<Message>::new(), Vec::new());
     for (step, event) in events.iter().enumerate() {
         if event.starts_anew {
@@ -43,7 +44,11 @@ pub(super) fn follow(events: &[LaneEvent]) -> Vec<Message> {
             to: arrow.to,
             sent,
             ended: NEVER,
-            texts: alternatives(&arrow.text, ":"),
+            texts: if is_counterexample {
+                alternatives(&arrow.text, ":")
+            } else {
+                vec![arrow.text.clone()]
+            },
             wording: intern(&mut wordings, &*arrow.text),
             colour: arrow.period,
             role: arrow.is_main.map_or(Role::Usual, |it| if it { Role::Main } else { Role::Minor }),

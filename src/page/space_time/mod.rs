@@ -82,7 +82,7 @@ impl Session {
             first: page.first,
             now,
             steps: events.iter().map(step).collect(),
-            messages: messages::follow(events),
+            messages: messages::follow(events, page.cycle.is_some()),
             bars: marks::bars(&log),
             stamps: marks::stamps(&log),
             sum: marks::sum(&log),

@@ -156,7 +156,7 @@ function labelStyle({ role, isForged, isLost, colour }) {
 
 /** @param {Context} context @param {Route} route @param {import("../../labels.js").Constraints} constraints @param {Point[]} cut */
 function addLabel(context, route, constraints, cut) {
-  const { chart, scene, small, t, diagram } = context;
+  const { chart, scene, small, t } = context;
   const { id, role, texts, isLost } = route.message;
   const points = arrowPath(context, route);
   const hasCoin = role === "inChannel" && context.hasCoins;
@@ -164,7 +164,7 @@ function addLabel(context, route, constraints, cut) {
   const label = {
     ...constraints,
     key: `arrow ${id} label`,
-    texts: diagram.cycle && !constraints.isStrict ? texts : texts.slice(0, 1),
+    texts: constraints.isStrict ? texts.slice(0, 1) : texts,
     priority: "optional",
     motion: "fade",
     style: chart.pill({ ...labelStyle(route.message), indent: hasCoin ? STAMP.coinEm * small : 0 }),

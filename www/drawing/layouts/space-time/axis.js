@@ -124,11 +124,10 @@ export function stepAxis(context, stamps, times = []) {
     tailOf(context, rows.halves),
   ];
   const length = chart.end - chart.start;
+  const isLong = steps.length > AXIS.coarseFrom;
   // The scale of a long, growing run changes only now and then, so that most steps move nothing.
   const coarse = (/** @type {number} */ value) =>
-    steps.length > AXIS.coarseFrom
-      ? AXIS.coarseRatio ** Math.ceil(Math.log(value) / Math.log(AXIS.coarseRatio))
-      : value;
+    isLong ? AXIS.coarseRatio ** Math.ceil(Math.log(value) / Math.log(AXIS.coarseRatio)) : value;
 
   if (lastMs > firstMs && !cycle) {
     const fromMs = Math.min(firstMs, ...times);
@@ -152,10 +151,12 @@ export function stepAxis(context, stamps, times = []) {
     }
     return us;
   };
-  const fitting = (/** @type {number[]} */ us) => us[steps.length - 1] <= length && us;
+  const fitting = (/** @type {number[]} */ us, limit = length) => us[steps.length - 1] <= limit && us;
   const us =
-    firstFit(AXIS.timeWeights, (weight) => fitting(spread(weight))) ??
-    firstFit(AXIS.squeezes, (squeeze) => fitting(spread(squeeze * AXIS.minTimeWeight, squeeze))) ??
+    firstFit(isLong ? [] : AXIS.timeWeights, (weight) => fitting(spread(weight))) ??
+    firstFit(isLong ? [] : AXIS.squeezes, (squeeze) =>
+      fitting(spread(squeeze * AXIS.minTimeWeight, squeeze), length - lead - tail),
+    ) ??
     spread(AXIS.minTimeWeight);
   const needed = coarse(Math.max(1, us[steps.length - 1]));
   // Unless the steps are squeezed, their gaps already keep the first boxes off the heads.

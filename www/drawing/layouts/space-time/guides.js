@@ -46,12 +46,18 @@ export function addTimes(context, { us, scale }) {
   });
 }
 
-/** A remark at the bottom of the figure. @param {Context} context @param {string} key @param {string} text @param {number[]} fractions of the width, to try */
-export function addLegend({ chart, scene, diagram }, key, text, fractions) {
+/** A remark, by default at the bottom of the figure. @param {Context} context @param {string} key @param {string} text @param {number[]} fractions of the width, to try */
+export function addLegend(
+  { chart, scene, diagram },
+  key,
+  text,
+  fractions,
+  bottom = chart.isVertical ? chart.end : chart.maxV,
+) {
   const positions = (/** @type {Size} */ { w, h }) =>
     fractions.map((fraction) => ({
       x: GUIDE.inset + w / 2 + fraction * (scene.width - w - 2 * GUIDE.inset),
-      y: (chart.isVertical ? chart.end : chart.maxV) - h / 2,
+      y: bottom - h / 2,
     }));
   chart.label({
     key,

@@ -46,8 +46,9 @@ export function alongPhases(context, phases) {
     isCrowded: arrived > LANE_ARROW.crowd * (chart.isVertical || columns.length > PHASE.manyColumns ? 0.5 : 2),
     avoid: pathsToAvoid(drawn),
   });
+  const bottom = chart.isVertical ? chart.end : chart.minV + PHASE.legendEm * context.small;
   if (receiver !== null)
-    addLegend(context, "receiver", t("lanes.onlyTo", { node: names[receiver] }), [Number(chart.isVertical), 0.5]);
+    addLegend(context, "receiver", t("lanes.onlyTo", { node: names[receiver] }), [Number(chart.isVertical)], bottom);
   return { routes, present: end, partitionStart: chart.start };
 }
 

@@ -8,14 +8,16 @@ import { fetchWords } from "../../../i18n/i18n.js";
  * @import { Query } from "../context.js"
  */
 
-/** The most steps shown together: in a protocol's own figure, the same on a phone, along phases, and in the chosen view. */
-const PAGE = { figure: 64, phone: 14, phases: 256, chosen: 512 };
+/** The most steps shown together. `chosen` is for a reader who switches to this view. */
+const PAGE = { figure: 64, crowded: 24, phone: 14, phases: 256, chosen: 512 };
+/** A page with more stamps than this is crowded. */
+const STAMPS_MAX = 36;
 /** A phone shows a run of up to this many steps whole. */
 const PHONE_WHOLE = 24;
 /** The chosen view of a long run starts with this many steps. */
 const FIRST_PAGE = 16;
 
-/** The last answer for each playground. @type {WeakMap<object, {run: string, revision: number, diagram: SpaceTime, hasPhases: boolean}>} */
+/** The last answer for each playground. @type {WeakMap<object, {run: string, revision: number, diagram: SpaceTime, hasPhases: boolean, isCrowded: boolean}>} */
 const answers = new WeakMap();
 
 /** @param {Query} query */
@@ -27,7 +29,9 @@ function pageSize({ playground, frame: { cursor, figure }, view, isNarrow }) {
   }
   const last = answers.get(playground);
   if (last?.hasPhases) return PAGE.phases;
-  return isNarrow && cursor.length > PHONE_WHOLE && !last?.diagram.cycle ? PAGE.phone : PAGE.figure;
+  if (cursor.length <= PHONE_WHOLE || last?.diagram.cycle) return PAGE.figure;
+  if (isNarrow) return PAGE.phone;
+  return last?.isCrowded ? PAGE.crowded : PAGE.figure;
 }
 
 /** @param {Query} query @returns {SpaceTime | null} null until the core's code for lanes has arrived */
@@ -50,6 +54,7 @@ export function querySpaceTime(query) {
     diagram.steps = last.diagram.steps.slice(0, keptSteps).concat(diagram.steps);
     diagram.messages = last.diagram.messages.slice(0, keptMessages).concat(diagram.messages);
   }
-  answers.set(playground, { run, revision, diagram, hasPhases: Boolean(last?.hasPhases || diagram.phases) });
-  return pageSize(query) > size ? querySpaceTime(query) : diagram;
+  const isCrowded = last?.isCrowded || (size === PAGE.figure && diagram.stamps.length > STAMPS_MAX);
+  answers.set(playground, { run, revision, diagram, isCrowded, hasPhases: Boolean(last?.hasPhases || diagram.phases) });
+  return pageSize(query) === size ? diagram : querySpaceTime(query);
 }

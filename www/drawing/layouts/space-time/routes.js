@@ -61,7 +61,10 @@ function bendOf({ chart, spacing, em }, ends, boxes) {
     const clearance = (chart.along(box) + Math.abs((end - start) / (b - a)) * chart.across(box) + em) / 2;
     const offset = start + (end - start) * fraction - chart.u(centreOf(box));
     if (fraction < 0.01 || fraction > 0.99 || Math.abs(offset) > clearance) continue;
-    const shift = ((offset < 0 ? -clearance : clearance) - offset) / (2 * fraction * (1 - fraction));
+    // The space after a box is usually emptier, because its causes arrive before it.
+    const shift =
+      ((offset < (chart.isVertical ? 0 : -clearance / 2) ? -clearance : clearance) - offset) /
+      (2 * fraction * (1 - fraction));
     return chart.point(clamp((start + end) / 2 + shift, start, end), (a + b) / 2);
   }
   return undefined;
