@@ -20,6 +20,7 @@ import { Plot } from "./plot.js";
  * @property {"head" | "cross" | "none"} [ending] a cross marks the loss of a message
  * @property {number} [crossSize]
  * @property {Colour} [crossColour]
+ * @property {number} [crossOpacity]
  * @property {boolean} [isCircled] the cross is in a circle
  * @property {number} [crossOpacity]
  * @property {number} [progress] of a message in flight; the rest of the path is dotted
@@ -96,9 +97,9 @@ export class LaneChart extends Plot {
     });
     if (ending === "cross") {
       const [tip, group] = [points[points.length - 1], { ...item, key: `${item.key} cross`, role: undefined }];
-      const style = { stroke: crossColour, lineWidth: Math.max(2, crossSize / 8), opacity: item.crossOpacity };
+      const style = { stroke: crossColour, opacity: item.crossOpacity, lineWidth: Math.max(2, crossSize / 8), opacity: item.crossOpacity };
       this.group(group, "loss", LAYER.marks, () => {
-        if (item.isCircled) scene.circle(tip, crossSize / 2, { fill: "bg", stroke: crossColour, lineWidth: 1.5 });
+        if (item.isCircled) scene.circle(tip, crossSize / 2, { fill: "bg", stroke: crossColour, opacity: item.crossOpacity, lineWidth: 1.5 });
         scene.icon("cross", tip, crossSize, style);
       });
       scene.placer.reserve(rectAround(tip, crossSize / 2), { yields: true });

@@ -87,7 +87,8 @@ function addDistances(section) {
   const { diagram, chart } = section;
   const largest = Math.max(1, ...diagram.distances.map(([, { steps }]) => steps));
   const radius = Math.max(2, Math.min(WHY.curve.dot - 1, chart.scene.width / 4 / diagram.steps));
-  for (const [at, { step, steps, isExact }] of diagram.distances) {
+  for (const [index, [at, { step, steps, isExact }]] of diagram.distances.entries()) {
+ const isChange = steps !== diagram.distances[index - 1]?.[1].steps;
     const { x: u, y: v } = pointOf(section, at, (94 * steps) / largest);
     chart.scene.placer.reserve(rectAround({ x: u, y: v }, radius));
     chart.event({
@@ -98,7 +99,7 @@ function addDistances(section) {
       radius,
       style: { fill: isExact ? "append" : "bg", stroke: "append" },
       label: {
-        texts: steps > 0 ? [isExact ? String(steps) : `≤${steps}`] : [],
+        texts: isChange && steps > 0 ? [isExact ? String(steps) : `≤${steps}`] : [],
         style: { size: TEXT.minSize, weight: 700, colour: "append", paddingX: radius },
         positions: ({ w, h }) => [{ x: u + w / 2 - 2 * radius, y: v - h }],
       },
@@ -123,16 +124,20 @@ function labelNoEscape({ chart, x }, { at, text, caption }) {
 function labelJump(section, { step, at, percent, text, caption }) {
   const { chart } = section;
   const dot = pointOf(section, at, percent);
+  const textWidth = chart.scene.measurer.width(text, { size: chart.fontSize }) + WHY.headGap;
+  /** Positions with space for the description on their left come first. @param {Size} size */
+  const sharePositions = ({ w, h }) => {
+    const [left, right] = [-1, 1].map((side) => WHY.jumpShifts.map((dy) => ({ x: dot.x + side * (w / 2 + WHY.headGap), y: dot.y + dy })));
+    const spacious = left.filter(({ x, y }) => chart.scene.placer.isFree(rectAround({ x: x - textWidth / 2, y }, w + textWidth, h), { gap: 0 }));
+    return [...spacious, ...left, ...right];
+  };
   const share = chart.label(
     {
       key: `jump ${step} share`,
       texts: [`${percent}%`],
       style: { weight: 700, colour: "bad" },
       gap: 0,
-      positions: ({ w }) =>
-        [-1, 1].flatMap((side) =>
-          WHY.jumpShifts.map((dy) => ({ x: dot.x + side * (w / 2 + WHY.headGap), y: dot.y + dy })),
-        ),
+      positions: sharePositions,
     },
     (rect) => {
       const { x, y } = centreOf(rect);

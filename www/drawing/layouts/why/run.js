@@ -115,7 +115,8 @@ function addMessage(run, arrow, index) {
     layer: isRelevant ? LAYER.paths : LAYER.background,
     points: isLost ? path : slicePath(path, 0, 1 - tipGap / lengthOf(path)),
     ending: isLost ? "cross" : "head",
-    crossColour: isRelevant ? "ink" : "soft",
+    crossColour: colour,
+ crossOpacity: opacity,
     style:
       isLast && isRelevant
         ? { stroke: "bad", lineWidth: 3 }
@@ -158,6 +159,7 @@ function addEvent(run, event, avoid) {
       style: { size, colour, weight: isRelevant ? 700 : 400, fill: "bg", fillOpacity: 0.85, paddingX: 1, paddingY: -1 },
       positions,
       avoid,
+ displaces: true,
     },
   });
 }
