@@ -88,7 +88,11 @@ noteLines: Array<string>,
 /**
  * True for a fold that cannot be opened, such as a snapshot.
  */
-isSealed: boolean, colour: number, state: CellState,
+isSealed: boolean,
+/**
+ * True for an entry without a value, of which only the period matters.
+ */
+isNoOp: boolean, colour: number, state: CellState,
 };
 
 export type FormerOwner = { text: string, colour: number,
