@@ -75,6 +75,7 @@ export const FOR_PEOPLE = {
     "tiles.chip.texts",
     "traces.label.texts",
     "messages.label.texts",
+    "clients.warning",
     ...within("tiles.parts", PART),
     ...within("parts", PART),
   ],
