@@ -9,7 +9,7 @@ import { estimatedText } from "../../www/drawing/font-metrics.js";
 import { centreOf, lengthOf, pointAlong, range, sum } from "../../www/drawing/geometry.js";
 import { laneGrid, layoutDiagram } from "../../www/drawing/layouts/diagram/layout.js";
 import { SceneBuilder } from "../../www/drawing/scene.js";
-import { DIAGRAM, VIEWPORT } from "../../www/drawing/sizes.js";
+import { DIAGRAM, VIEWPORT } from "../../www/drawing/sizes/diagram.js";
 import { Overlay } from "../../www/features/history/overlay.js";
 
 const SIZE = { width: 1200, height: 300 };

@@ -7,7 +7,7 @@ import { Surface } from "../drawing/backends/surface.js";
 import { clamp } from "../drawing/geometry.js";
 import { addHover, laneGrid, layoutDiagram } from "../drawing/layouts/diagram/layout.js";
 import { SceneBuilder } from "../drawing/scene.js";
-import { DIAGRAM } from "../drawing/sizes.js";
+import { DIAGRAM } from "../drawing/sizes/diagram.js";
 import { addWords } from "../i18n/i18n.js";
 import { h } from "../lib/dom.js";
 import { formatMs } from "../lib/duration.js";

@@ -1,7 +1,7 @@
 // Input on the diagram. A mouse scrubs; a finger scrubs at the playhead, and pans elsewhere. Wheel and pinch scroll and zoom.
 
 import { clamp, distance } from "../drawing/geometry.js";
-import { VIEWPORT } from "../drawing/sizes.js";
+import { VIEWPORT } from "../drawing/sizes/diagram.js";
 
 /** @import { Diagram } from "./diagram.js" */
 

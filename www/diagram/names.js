@@ -1,7 +1,7 @@
 // The names of the lanes, as buttons that select a node or client.
 
 import { CLIENT_BASE } from "../core/types.js";
-import { DIAGRAM } from "../drawing/sizes.js";
+import { DIAGRAM } from "../drawing/sizes/diagram.js";
 import { html } from "../ui/html.js";
 
 /**

@@ -3,7 +3,7 @@
 
 import { clamp } from "../drawing/geometry.js";
 import { mix } from "../drawing/interpolation.js";
-import { VIEWPORT } from "../drawing/sizes.js";
+import { VIEWPORT } from "../drawing/sizes/diagram.js";
 
 /** @typedef {{length: number, isManual: boolean, msOf: (step: number) => number}} Timing step n follows n actions */
 

@@ -14,7 +14,7 @@ import {
   rectAround,
 } from "../../drawing/geometry.js";
 import { LabelPlacer } from "../../drawing/labels.js";
-import { CYCLE } from "../../drawing/sizes.js";
+import { CYCLE } from "../../drawing/sizes/diagram.js";
 
 /**
  * @import { Point, Rect, Size } from "../../drawing/geometry.js"

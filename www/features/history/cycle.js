@@ -2,7 +2,7 @@
 
 import { arrowhead } from "../../drawing/backends/decorations.js";
 import { distance } from "../../drawing/geometry.js";
-import { CYCLE } from "../../drawing/sizes.js";
+import { CYCLE } from "../../drawing/sizes/diagram.js";
 import { h } from "../../lib/dom.js";
 import { guard } from "../../ui/html.js";
 import { ringOf } from "./cycle-ring.js";

@@ -4,7 +4,8 @@
 import { CLIENT_BASE } from "../../core/types.js";
 import { range, rectAround } from "../../drawing/geometry.js";
 import { LAYER } from "../../drawing/scene.js";
-import { DASH, DIAGRAM } from "../../drawing/sizes.js";
+import { DASH } from "../../drawing/sizes.js";
+import { DIAGRAM } from "../../drawing/sizes/diagram.js";
 
 /**
  * @import { Operation } from "../../diagram/types.js"

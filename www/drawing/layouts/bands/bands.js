@@ -2,7 +2,8 @@
 
 import { centreOf, inflate, range } from "../../geometry.js";
 import { LAYER, SceneBuilder } from "../../scene.js";
-import { BANDS, TEXT } from "../../sizes.js";
+import { TEXT } from "../../sizes.js";
+import { BANDS } from "../../sizes/bands.js";
 import { LaneChart } from "../lanes/chart.js";
 import { roundTicks } from "../lanes/plot.js";
 import { PLANNED, VALUE_FILLS, spanOf } from "./grid.js";

@@ -2,7 +2,7 @@
 // nothing moves under the pointer during an edit.
 
 import { clamp } from "../../geometry.js";
-import { BANDS } from "../../sizes.js";
+import { BANDS } from "../../sizes/bands.js";
 
 /**
  * @import { Rect } from "../../geometry.js"

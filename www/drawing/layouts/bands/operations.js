@@ -2,7 +2,8 @@
 
 import { centreOf, clamp, contains, rectAround } from "../../geometry.js";
 import { LAYER } from "../../scene.js";
-import { BANDS, DASH } from "../../sizes.js";
+import { DASH } from "../../sizes.js";
+import { BANDS } from "../../sizes/bands.js";
 import { PLANNED, VALUE_FILLS, spanOf } from "./grid.js";
 
 /**

@@ -2,7 +2,8 @@
 
 import { boundsOf, inflate, roundCorners } from "../../geometry.js";
 import { LAYER } from "../../scene.js";
-import { BRANCHES, TEXT } from "../../sizes.js";
+import { TEXT } from "../../sizes.js";
+import { BRANCHES } from "../../sizes/diagram.js";
 import { LaneChart } from "../lanes/chart.js";
 
 /**

@@ -5,7 +5,8 @@ import { CLIENT_BASE } from "../../../core/types.js";
 import { between, centreOf, clamp, inflate, lengthOf, pointAlong, slicePath, sum } from "../../geometry.js";
 import { mix } from "../../interpolation.js";
 import { LAYER, periodColour } from "../../scene.js";
-import { DASH, DIAGRAM } from "../../sizes.js";
+import { DASH } from "../../sizes.js";
+import { DIAGRAM } from "../../sizes/diagram.js";
 
 /**
  * @import { Message } from "../../../diagram/types.js"

@@ -3,7 +3,7 @@
 import { formatMs } from "../../../lib/duration.js";
 import { centreOf, range, rectAround } from "../../geometry.js";
 import { LAYER } from "../../scene.js";
-import { DIAGRAM, RULER } from "../../sizes.js";
+import { DIAGRAM, RULER } from "../../sizes/diagram.js";
 import { roundInterval } from "../lanes/plot.js";
 
 /** @import { DiagramLayout } from "./layout.js" */

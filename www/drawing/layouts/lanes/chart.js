@@ -3,7 +3,8 @@
 
 import { between, curve, distance, pointAlong, range, rectAround, slicePath } from "../../geometry.js";
 import { LAYER } from "../../scene.js";
-import { DASH, LANES } from "../../sizes.js";
+import { DASH } from "../../sizes.js";
+import { LANES } from "../../sizes/lanes.js";
 import { Plot } from "./plot.js";
 
 /**
@@ -97,9 +98,20 @@ export class LaneChart extends Plot {
     });
     if (ending === "cross") {
       const [tip, group] = [points[points.length - 1], { ...item, key: `${item.key} cross`, role: undefined }];
-      const style = { stroke: crossColour, opacity: item.crossOpacity, lineWidth: Math.max(2, crossSize / 8), opacity: item.crossOpacity };
+      const style = {
+        stroke: crossColour,
+        opacity: item.crossOpacity,
+        lineWidth: Math.max(2, crossSize / 8),
+        opacity: item.crossOpacity,
+      };
       this.group(group, "loss", LAYER.marks, () => {
-        if (item.isCircled) scene.circle(tip, crossSize / 2, { fill: "bg", stroke: crossColour, opacity: item.crossOpacity, lineWidth: 1.5 });
+        if (item.isCircled)
+          scene.circle(tip, crossSize / 2, {
+            fill: "bg",
+            stroke: crossColour,
+            opacity: item.crossOpacity,
+            lineWidth: 1.5,
+          });
         scene.icon("cross", tip, crossSize, style);
       });
       scene.placer.reserve(rectAround(tip, crossSize / 2), { yields: true });

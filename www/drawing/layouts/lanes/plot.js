@@ -2,7 +2,7 @@
 // these coordinates works for horizontal and vertical lanes alike.
 
 import { clamp, range } from "../../geometry.js";
-import { LANES } from "../../sizes.js";
+import { LANES } from "../../sizes/lanes.js";
 
 /**
  * @import { Point, Rect, Size } from "../../geometry.js"

@@ -3,7 +3,8 @@
 
 import { centreOf, clamp, range, rectAround } from "../../geometry.js";
 import { cardHeight, linesNeeded } from "../../parts/card-size.js";
-import { CARD, CLIENT, LINE, STAGE } from "../../sizes.js";
+import { CARD, CLIENT, STAGE } from "../../sizes.js";
+import { LINE } from "../../sizes/panel.js";
 import { firstFit } from "../../variants.js";
 import { addCardFigure } from "../card-figure.js";
 import { seatClients } from "../clients.js";

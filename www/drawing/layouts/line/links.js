@@ -2,7 +2,8 @@
 
 import { angleOf, centreOf, distance, inflate, nearestPoint, polar } from "../../geometry.js";
 import { LAYER } from "../../scene.js";
-import { CARD, DASH, LINE } from "../../sizes.js";
+import { CARD, DASH } from "../../sizes.js";
+import { LINE } from "../../sizes/panel.js";
 import { partOf } from "../context.js";
 import { cardExit, linksOf, segmentBetween } from "./routes.js";
 

@@ -2,7 +2,8 @@
 
 import { CLIENT_BASE } from "../../../core/types.js";
 import { centreOf, clamp, curve, distance, nearestPoint, roundCorners } from "../../geometry.js";
-import { LINE, ROUTE } from "../../sizes.js";
+import { ROUTE } from "../../sizes.js";
+import { LINE } from "../../sizes/panel.js";
 import { discOf, isStacked } from "../clients.js";
 import { partOf } from "../context.js";
 import { bent, curvedRouter } from "../routes.js";

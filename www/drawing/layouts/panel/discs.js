@@ -9,7 +9,8 @@ import { statusTexts } from "../../parts/header.js";
 import { addMessages } from "../../parts/messages.js";
 import { createNetwork } from "../../parts/network.js";
 import { periodColour } from "../../scene.js";
-import { DISC, ROUTE } from "../../sizes.js";
+import { ROUTE } from "../../sizes.js";
+import { DISC } from "../../sizes/panel.js";
 import { bent, curvedRouter } from "../routes.js";
 
 /**

@@ -4,7 +4,7 @@
 import { arc, centreOf, clamp, contains, polar, range, rectAround } from "../../geometry.js";
 import { cellStyle } from "../../parts/cell.js";
 import { LAYER, periodColour } from "../../scene.js";
-import { HASH_RING } from "../../sizes.js";
+import { HASH_RING } from "../../sizes/panel.js";
 import { clockAngle } from "./discs.js";
 
 /**

@@ -2,7 +2,7 @@
 
 import { centreOf, clamp, inflate } from "../../geometry.js";
 import { cellStyle } from "../../parts/cell.js";
-import { MATRIX } from "../../sizes.js";
+import { MATRIX } from "../../sizes/panel.js";
 
 /**
  * @import { Matrix, MatrixCell } from "../../../../src/page/picture.js"

@@ -3,7 +3,8 @@
 
 import { arc, centreOf, clamp, polar, range } from "../../geometry.js";
 import { LAYER, periodColour } from "../../scene.js";
-import { DISC, NODE_RING, NOTE } from "../../sizes.js";
+import { NOTE } from "../../sizes.js";
+import { DISC, NODE_RING } from "../../sizes/panel.js";
 import { createContext } from "../context.js";
 import { addDiscFigure, clockAngle, discsOn } from "./discs.js";
 

@@ -2,7 +2,8 @@
 
 import { centreOf, clamp, overlaps, range, rectAround, sum } from "../../geometry.js";
 import { cardHeight, linesNeeded } from "../../parts/card-size.js";
-import { HASH_RING, MATRIX, PANEL, STAGE } from "../../sizes.js";
+import { STAGE } from "../../sizes.js";
+import { HASH_RING, MATRIX, PANEL } from "../../sizes/panel.js";
 import { firstFit } from "../../variants.js";
 import { addCardFigure } from "../card-figure.js";
 import { placeOnCircle } from "../circle.js";

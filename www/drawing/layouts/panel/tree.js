@@ -3,7 +3,8 @@
 
 import { centreOf, clamp, inflate, range, sum } from "../../geometry.js";
 import { LAYER, periodColour } from "../../scene.js";
-import { CARD, DASH, DISC, PANEL, TREE } from "../../sizes.js";
+import { CARD, DASH } from "../../sizes.js";
+import { DISC, PANEL, TREE } from "../../sizes/panel.js";
 import { createContext, withoutTop } from "../context.js";
 import { addDiscFigure, curveBetweenDiscs, discsOn } from "./discs.js";
 

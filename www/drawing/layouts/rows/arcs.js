@@ -3,7 +3,8 @@
 import { boundsOf, centreOf, curve, inflate, range } from "../../geometry.js";
 import { LabelPlacer } from "../../labels.js";
 import { LEADER } from "../../parts/callouts.js";
-import { CELL, ROWS, ROWS_DETAIL, TEXT } from "../../sizes.js";
+import { CELL, TEXT } from "../../sizes.js";
+import { ROWS, ROWS_DETAIL } from "../../sizes/rows.js";
 import { addSingle } from "./cells.js";
 import { intersects } from "./columns.js";
 import { spanText } from "./content.js";

@@ -5,7 +5,8 @@ import { addCell } from "../../parts/cell.js";
 import { periodTexts } from "../../parts/header.js";
 import { addPadlock, addStrikethrough } from "../../parts/symbols.js";
 import { periodColour } from "../../scene.js";
-import { CELL, ROWS_ENTRY, TEXT } from "../../sizes.js";
+import { CELL, TEXT } from "../../sizes.js";
+import { ROWS_ENTRY } from "../../sizes/rows.js";
 import { extentIn } from "./columns.js";
 import { isInConflict, runsOf } from "./content.js";
 

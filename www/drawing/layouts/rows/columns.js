@@ -2,7 +2,7 @@
 // in which no log changes its period or state, and then into fewer. A fold never crosses a mark.
 
 import { range, sum } from "../../geometry.js";
-import { ROWS_COLUMN } from "../../sizes.js";
+import { ROWS_COLUMN } from "../../sizes/rows.js";
 
 /**
  * @import { Entry } from "../../../../src/page/picture.js"

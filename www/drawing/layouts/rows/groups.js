@@ -3,7 +3,8 @@
 import { boundsOf, centreOf, inflate, rectAround, roundCorners } from "../../geometry.js";
 import { noteStyle } from "../../parts/callouts.js";
 import { LAYER } from "../../scene.js";
-import { CARD, CELL, DASH, ROWS } from "../../sizes.js";
+import { CARD, CELL, DASH } from "../../sizes.js";
+import { ROWS } from "../../sizes/rows.js";
 import { extentOf } from "./columns.js";
 import { runsOf } from "./content.js";
 

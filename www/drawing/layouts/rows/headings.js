@@ -3,7 +3,8 @@
 
 import { boundsOf, range } from "../../geometry.js";
 import { LAYER } from "../../scene.js";
-import { CARD, CELL, DASH, NOTE, ROWS } from "../../sizes.js";
+import { CARD, CELL, DASH, NOTE } from "../../sizes.js";
+import { ROWS } from "../../sizes/rows.js";
 import { extentOf, intersects, isFold } from "./columns.js";
 import { spanText } from "./content.js";
 

@@ -2,7 +2,8 @@
 
 import { centreOf, clamp, inflate } from "../../geometry.js";
 import { addCell } from "../../parts/cell.js";
-import { CELL, ROWS_ENTRY } from "../../sizes.js";
+import { CELL } from "../../sizes.js";
+import { ROWS_ENTRY } from "../../sizes/rows.js";
 import { addArcs } from "./arcs.js";
 import { addFold, addSingle } from "./cells.js";
 import { intersects, isFold } from "./columns.js";

@@ -3,7 +3,8 @@
 import { boundsOf, centreOf, clamp, gapBetween, inflate, nearestPoint, rectAround } from "../../geometry.js";
 import { calloutRequest, LEADER } from "../../parts/callouts.js";
 import { LAYER } from "../../scene.js";
-import { CELL, NOTE, ROWS, ROWS_PANEL } from "../../sizes.js";
+import { CELL, NOTE } from "../../sizes.js";
+import { ROWS, ROWS_PANEL } from "../../sizes/rows.js";
 import { extentOf } from "./columns.js";
 import { runsOf } from "./content.js";
 

@@ -4,7 +4,8 @@ import { CLIENT_BASE } from "../../../core/types.js";
 import { angleOf, centreOf, inflate, polar, range, rectAround } from "../../geometry.js";
 import { periodTexts } from "../../parts/header.js";
 import { LAYER, periodColour } from "../../scene.js";
-import { CARD, CELL, DASH, ROWS_PANEL, ROWS_ROUTE } from "../../sizes.js";
+import { CARD, CELL, DASH } from "../../sizes.js";
+import { ROWS_PANEL, ROWS_ROUTE } from "../../sizes/rows.js";
 import { focusOf, partOf } from "../context.js";
 import { isInConflict, spanText } from "./content.js";
 

@@ -4,7 +4,8 @@
 import { CLIENT_BASE } from "../../../core/types.js";
 import { flightsAt } from "../../flights.js";
 import { centreOf } from "../../geometry.js";
-import { MESSAGE_SIZE, ROUTE, ROWS_ROUTE } from "../../sizes.js";
+import { MESSAGE_SIZE, ROUTE } from "../../sizes.js";
+import { ROWS_ROUTE } from "../../sizes/rows.js";
 import { discOf, isStacked } from "../clients.js";
 import { curvedRouter, orthogonalRoute } from "../routes.js";
 import { extentOf } from "./columns.js";

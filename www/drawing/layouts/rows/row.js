@@ -5,7 +5,8 @@ import { addOutline, groupTile } from "../../parts/card.js";
 import { cellStyle } from "../../parts/cell.js";
 import { classifyCuts } from "../../parts/cuts.js";
 import { addHeader, periodTexts } from "../../parts/header.js";
-import { CARD, CELL, DASH, ROWS, ROWS_RESULT, TEXT } from "../../sizes.js";
+import { CARD, CELL, DASH, TEXT } from "../../sizes.js";
+import { ROWS, ROWS_RESULT } from "../../sizes/rows.js";
 import { partOf } from "../context.js";
 
 /**

@@ -3,7 +3,8 @@
 
 import { clamp, range } from "../../geometry.js";
 import { cardHeight, linesNeeded } from "../../parts/card-size.js";
-import { CARD, ROWS, ROWS_DETAIL, ROWS_PANEL, STAGE } from "../../sizes.js";
+import { CARD, STAGE } from "../../sizes.js";
+import { ROWS, ROWS_DETAIL, ROWS_PANEL } from "../../sizes/rows.js";
 import { firstFit } from "../../variants.js";
 
 /**

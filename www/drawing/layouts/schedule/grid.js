@@ -1,7 +1,7 @@
 // The lane chart of a schedule: a column for each step, and a lane for each transaction and each row of the store.
 
 import { clamp, range, sum } from "../../geometry.js";
-import { SCHEDULE } from "../../sizes.js";
+import { SCHEDULE } from "../../sizes/bands.js";
 import { LaneChart } from "../lanes/chart.js";
 
 /**

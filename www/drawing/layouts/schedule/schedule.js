@@ -8,7 +8,7 @@ import { inflate } from "../../geometry.js";
 import { addClients } from "../../parts/clients.js";
 import { addMessages } from "../../parts/messages.js";
 import { createNetwork } from "../../parts/network.js";
-import { SCHEDULE } from "../../sizes.js";
+import { SCHEDULE } from "../../sizes/bands.js";
 import { createContext } from "../context.js";
 import { curvedRouter } from "../routes.js";
 import { gridOf } from "./grid.js";

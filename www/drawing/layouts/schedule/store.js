@@ -1,7 +1,8 @@
 // The store of a schedule: the versions and locks of each row.
 
 import { LAYER } from "../../scene.js";
-import { DASH, SCHEDULE } from "../../sizes.js";
+import { DASH } from "../../sizes.js";
+import { SCHEDULE } from "../../sizes/bands.js";
 import { focusOf } from "../context.js";
 import { addLines, colourOf, fillOf, sideOf } from "./grid.js";
 

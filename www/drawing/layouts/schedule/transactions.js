@@ -1,7 +1,8 @@
 // The lanes of T1 and T2: their steps, and the lines from the steps to the rows of the store.
 
 import { LAYER } from "../../scene.js";
-import { DASH, SCHEDULE } from "../../sizes.js";
+import { DASH } from "../../sizes.js";
+import { SCHEDULE } from "../../sizes/bands.js";
 import { addLines, colourOf, fillOf, sideOf } from "./grid.js";
 
 /**

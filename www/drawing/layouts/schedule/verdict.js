@@ -2,7 +2,8 @@
 // application's gauge and the dependency cycle.
 
 import { centreOf, curve, inflate, rectAround } from "../../geometry.js";
-import { SCHEDULE, TEXT } from "../../sizes.js";
+import { TEXT } from "../../sizes.js";
+import { SCHEDULE } from "../../sizes/bands.js";
 import { withoutTop } from "../context.js";
 import { addLines, colourOf } from "./grid.js";
 

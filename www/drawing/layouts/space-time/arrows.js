@@ -2,7 +2,8 @@
 
 import { centreOf, distanceToPath, lengthOf, pointAlong, range, rectAround, slicePath } from "../../geometry.js";
 import { periodColour } from "../../scene.js";
-import { DASH, LANE_ARROW as ARROW, STAMP } from "../../sizes.js";
+import { DASH } from "../../sizes.js";
+import { LANE_ARROW as ARROW, STAMP } from "../../sizes/lanes.js";
 import { addCoin } from "./sum.js";
 
 /**

@@ -2,7 +2,7 @@
 // keep their order, each gets the space that its state needs, and the distances grow with time.
 
 import { clamp, sum } from "../../geometry.js";
-import { STAMP, STEP_AXIS as AXIS } from "../../sizes.js";
+import { STAMP, STEP_AXIS as AXIS } from "../../sizes/lanes.js";
 import { firstFit } from "../../variants.js";
 import { barLength } from "./bars.js";
 import { stampSize } from "./stamps.js";

@@ -1,7 +1,8 @@
 // The bars of states that last: roles, leases, rounds and faults.
 
 import { periodColour } from "../../scene.js";
-import { DASH, LANES, LANE_BAR } from "../../sizes.js";
+import { DASH } from "../../sizes.js";
+import { LANES, LANE_BAR } from "../../sizes/lanes.js";
 import { TONES } from "./stamps.js";
 
 /**

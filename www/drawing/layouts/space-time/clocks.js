@@ -1,7 +1,8 @@
 // Physical clocks: readings on a ruler beside their lane, and intervals as brackets along the time axis.
 
 import { LAYER, periodColour } from "../../scene.js";
-import { CLOCK, DASH, LANES } from "../../sizes.js";
+import { DASH } from "../../sizes.js";
+import { CLOCK, LANES } from "../../sizes/lanes.js";
 import { stepAxis } from "./axis.js";
 import { barThickness } from "./bars.js";
 import { ruleExtent } from "./guides.js";

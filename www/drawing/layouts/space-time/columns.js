@@ -2,7 +2,7 @@
 
 import { centreOf, range, sum } from "../../geometry.js";
 import { LAYER } from "../../scene.js";
-import { LANES, PHASE } from "../../sizes.js";
+import { LANES, PHASE } from "../../sizes/lanes.js";
 import { firstFit } from "../../variants.js";
 import { stampSize } from "./stamps.js";
 import { tallyLength } from "./tallies.js";

@@ -6,7 +6,8 @@ import { mix } from "../../interpolation.js";
 import { addDot, addPill, describeMessage } from "../../parts/messages.js";
 import { fractionNear, positionsOnRoute } from "../../parts/route-labels.js";
 import { LAYER, periodColour } from "../../scene.js";
-import { DASH, LANE_ARROW as ARROW, MESSAGE_SIZE } from "../../sizes.js";
+import { DASH, MESSAGE_SIZE } from "../../sizes.js";
+import { LANE_ARROW as ARROW } from "../../sizes/lanes.js";
 import { ROLES, arrowWidth, lostFraction } from "./arrows.js";
 
 /**

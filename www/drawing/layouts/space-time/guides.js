@@ -2,7 +2,8 @@
 
 import { range, rectAround } from "../../geometry.js";
 import { LAYER } from "../../scene.js";
-import { DASH, GUIDE, LANES } from "../../sizes.js";
+import { DASH } from "../../sizes.js";
+import { GUIDE, LANES } from "../../sizes/lanes.js";
 import { roundInterval, roundTicks } from "../lanes/plot.js";
 
 /**

@@ -2,7 +2,7 @@
 
 import { range, rectAround } from "../../geometry.js";
 import { cardHeight } from "../../parts/card-size.js";
-import { LANE_HEAD as HEAD } from "../../sizes.js";
+import { LANE_HEAD as HEAD } from "../../sizes/lanes.js";
 import { firstFit } from "../../variants.js";
 import { partOf } from "../context.js";
 

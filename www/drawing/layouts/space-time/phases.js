@@ -3,7 +3,8 @@
 
 import { rectAround, sum } from "../../geometry.js";
 import { LAYER } from "../../scene.js";
-import { DASH, LANES, LANE_ARROW, LANE_EVENT, PHASE } from "../../sizes.js";
+import { DASH } from "../../sizes.js";
+import { LANES, LANE_ARROW, LANE_EVENT, PHASE } from "../../sizes/lanes.js";
 import { addArrows, pathsToAvoid } from "./arrows.js";
 import { addColumns } from "./columns.js";
 import { addLegend } from "./guides.js";

@@ -1,7 +1,8 @@
 // The regions behind the lanes: the causal past and future of an event, and the two sides of a snapshot's cut.
 
 import { LAYER } from "../../scene.js";
-import { DASH, GUIDE } from "../../sizes.js";
+import { DASH } from "../../sizes.js";
+import { GUIDE } from "../../sizes/lanes.js";
 import { addLegend } from "./guides.js";
 import { RELATION_FILLS } from "./stamps.js";
 

@@ -1,7 +1,7 @@
 // The paths of messages between the steps at which they are sent and received.
 
 import { between, centreOf, clamp, curve, inflate, rectAround } from "../../geometry.js";
-import { LANE_ARROW as ARROW, STEP_AXIS } from "../../sizes.js";
+import { LANE_ARROW as ARROW, STEP_AXIS } from "../../sizes/lanes.js";
 import { stampSize } from "./stamps.js";
 
 /**

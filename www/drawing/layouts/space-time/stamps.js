@@ -2,7 +2,8 @@
 
 import { centreOf, clamp, inflate } from "../../geometry.js";
 import { LAYER, periodColour } from "../../scene.js";
-import { DASH, LANES, STAMP } from "../../sizes.js";
+import { DASH } from "../../sizes.js";
+import { LANES, STAMP } from "../../sizes/lanes.js";
 import { addCoin } from "./sum.js";
 
 /**

@@ -2,7 +2,7 @@
 
 import { plain } from "../../../core/names.js";
 import { boundsOf, clamp, inflate, rectAround } from "../../geometry.js";
-import { LANE_ARROW, LANE_EVENT as EVENT } from "../../sizes.js";
+import { LANE_ARROW, LANE_EVENT as EVENT } from "../../sizes/lanes.js";
 import { addArrows, pathsToAvoid } from "./arrows.js";
 import { addBarLabel, addBars } from "./bars.js";
 import { addInterval, addRulers, arrangeClocks } from "./clocks.js";

@@ -1,7 +1,7 @@
 // A snapshot's sum beside the lanes: heaps of coins, and whether they add up to the expected amount.
 
 import { inflate, range } from "../../geometry.js";
-import { SUM } from "../../sizes.js";
+import { SUM } from "../../sizes/lanes.js";
 
 /**
  * @import { Sum } from "../../../../src/page/space-time.js"

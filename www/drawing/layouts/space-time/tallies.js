@@ -2,7 +2,8 @@
 
 import { range } from "../../geometry.js";
 import { LAYER } from "../../scene.js";
-import { DASH, LANES, PHASE } from "../../sizes.js";
+import { DASH } from "../../sizes.js";
+import { LANES, PHASE } from "../../sizes/lanes.js";
 
 /**
  * @import { Tally } from "../../../../src/page/space-time.js"

@@ -2,7 +2,8 @@
 
 import { boundsOf, centreOf, inflate, rectAround } from "../../geometry.js";
 import { LAYER } from "../../scene.js";
-import { TEXT, WHY } from "../../sizes.js";
+import { TEXT } from "../../sizes.js";
+import { WHY } from "../../sizes/bands.js";
 
 /**
  * @import { CurveLabel } from "../../../../src/page/why.js"
@@ -88,7 +89,7 @@ function addDistances(section) {
   const largest = Math.max(1, ...diagram.distances.map(([, { steps }]) => steps));
   const radius = Math.max(2, Math.min(WHY.curve.dot - 1, chart.scene.width / 4 / diagram.steps));
   for (const [index, [at, { step, steps, isExact }]] of diagram.distances.entries()) {
- const isChange = steps !== diagram.distances[index - 1]?.[1].steps;
+    const isChange = steps !== diagram.distances[index - 1]?.[1].steps;
     const { x: u, y: v } = pointOf(section, at, (94 * steps) / largest);
     chart.scene.placer.reserve(rectAround({ x: u, y: v }, radius));
     chart.event({
@@ -127,8 +128,12 @@ function labelJump(section, { step, at, percent, text, caption }) {
   const textWidth = chart.scene.measurer.width(text, { size: chart.fontSize }) + WHY.headGap;
   /** Positions with space for the description on their left come first. @param {Size} size */
   const sharePositions = ({ w, h }) => {
-    const [left, right] = [-1, 1].map((side) => WHY.jumpShifts.map((dy) => ({ x: dot.x + side * (w / 2 + WHY.headGap), y: dot.y + dy })));
-    const spacious = left.filter(({ x, y }) => chart.scene.placer.isFree(rectAround({ x: x - textWidth / 2, y }, w + textWidth, h), { gap: 0 }));
+    const [left, right] = [-1, 1].map((side) =>
+      WHY.jumpShifts.map((dy) => ({ x: dot.x + side * (w / 2 + WHY.headGap), y: dot.y + dy })),
+    );
+    const spacious = left.filter(({ x, y }) =>
+      chart.scene.placer.isFree(rectAround({ x: x - textWidth / 2, y }, w + textWidth, h), { gap: 0 }),
+    );
     return [...spacious, ...left, ...right];
   };
   const share = chart.label(

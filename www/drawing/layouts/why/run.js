@@ -2,7 +2,8 @@
 
 import { between, centreOf, curve, lengthOf, rectAround, slicePath } from "../../geometry.js";
 import { LAYER, periodColour } from "../../scene.js";
-import { DASH, TEXT, WHY } from "../../sizes.js";
+import { DASH, TEXT } from "../../sizes.js";
+import { WHY } from "../../sizes/bands.js";
 
 /**
  * @import { Arrow, Event, Tick } from "../../../../src/page/why.js"
@@ -116,7 +117,7 @@ function addMessage(run, arrow, index) {
     points: isLost ? path : slicePath(path, 0, 1 - tipGap / lengthOf(path)),
     ending: isLost ? "cross" : "head",
     crossColour: colour,
- crossOpacity: opacity,
+    crossOpacity: opacity,
     style:
       isLast && isRelevant
         ? { stroke: "bad", lineWidth: 3 }
@@ -159,7 +160,7 @@ function addEvent(run, event, avoid) {
       style: { size, colour, weight: isRelevant ? 700 : 400, fill: "bg", fillOpacity: 0.85, paddingX: 1, paddingY: -1 },
       positions,
       avoid,
- displaces: true,
+      displaces: true,
     },
   });
 }

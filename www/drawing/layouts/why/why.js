@@ -4,7 +4,8 @@
 import { clamp, sum } from "../../geometry.js";
 import { textBox } from "../../label-box.js";
 import { LAYER, SceneBuilder } from "../../scene.js";
-import { TEXT, WHY } from "../../sizes.js";
+import { TEXT } from "../../sizes.js";
+import { WHY } from "../../sizes/bands.js";
 import { LaneChart } from "../lanes/chart.js";
 import { addCurve } from "./curve.js";
 import { addRun } from "./run.js";

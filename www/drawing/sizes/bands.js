@@ -1,0 +1,90 @@
+// The sizes of bands, schedules and Why, in the units of ../sizes.js.
+
+export const BANDS = {
+  /** A wide figure has the name of a run beside its lanes, and the others above. */
+  variants: [
+    { minWidth: 860, isWide: true, minFont: 14, maxFont: 19, heading: 0, leftEm: 20, right: 14 },
+    { minWidth: 560, isWide: false, minFont: 14, maxFont: 14, heading: 26, leftEm: 2.3, right: 8 },
+    { minWidth: 0, isWide: false, minFont: 13, maxFont: 13, heading: 26, leftEm: 2.45, right: 8 },
+  ],
+  minPitchEm: 1.92,
+  minWidthEm: 80,
+  stripHeight: 28,
+  axisHeight: 46,
+  panelGap: 6,
+  panelPadding: 5,
+  panelRadius: 10,
+  clientInset: 2,
+  replicaInset: 3,
+  radius: 3,
+  readRadius: 7,
+  tickLength: 5,
+  tickSpacing: 64,
+  gripInset: 5,
+  tooth: { w: 7, h: 2.2 },
+  pinRadius: 5,
+  flagPadding: 7,
+  /** The distance of a label from its own operation, and from any other mark on the lane. */
+  ownGap: 5,
+  otherGap: 11,
+  /** A text fills at most this part of its bar. */
+  textShare: 0.9,
+  minPadding: 4,
+  arrowGap: 8,
+  minArrow: 20,
+};
+
+export const WHY = {
+  /** The right margin of the widest variant holds the label of the violation. */
+  variants: [
+    { minWidth: 1000, fontSize: 15, margin: 18, right: 150 },
+    { minWidth: 600, fontSize: 14, margin: 18, right: 30 },
+    { minWidth: 0, fontSize: 12, margin: 10, right: 20 },
+  ],
+  maxHeight: 1100,
+  noteSize: 13,
+  noteGap: 2,
+  headWidthEm: 2.8,
+  headGap: 10,
+  /** The curve's part of the height is smaller above many lanes. */
+  curve: { share: 0.31, crowdedShare: 0.24, crowdedAbove: 5, minHeight: 104, above: 20, below: 28, dot: 5 },
+  jumpShifts: [0, -7, 7, -13, 13, -23, 23, -30, 34, -46],
+  /** Lanes are `minPitch` apart, plus their weight times a stretch that fills the height. */
+  lanes: { minPitch: 28, nodeWeight: 5, clientWeight: 2, minHeight: 106, minStretch: 1.8, maxStretch: 20, network: 18 },
+  /** Steps that are this far apart get larger marks, and labels on their messages. */
+  wideStep: 24,
+  marks: { dot: 5, smallDot: 3.5, fault: 6, missingRule: 8, violation: 11, lossGap: 14 },
+  lateMessage: { length: 260, steps: 4 },
+  labelWidthEm: 14,
+  calloutDistance: 50,
+  greyOpacity: 0.38,
+};
+
+export const SCHEDULE = {
+  /** The verdict stands beside the chart, or else has a share of the height below the chart. */
+  variants: [
+    { minWidth: 1200, minHeight: 372, em: 16, levelRows: 1, levelsHeight: 50, sideEm: 14, footShare: 0 },
+    { minWidth: 1000, minHeight: 372, em: 14, levelRows: 1, levelsHeight: 50, sideEm: 14, footShare: 0 },
+    { minWidth: 640, minHeight: 226, em: 13, levelRows: 1, levelsHeight: 38, sideEm: 0, footShare: 0.08 },
+    { minWidth: 0, minHeight: 326, em: 13, levelRows: 2, levelsHeight: 80, sideEm: 0, footShare: 0.125 },
+  ],
+  /** Distances along the time axis: the end of a lane's head, a row's name and start, and the first column. */
+  horizontal: { headEm: 8, rowNameEm: 2.4, rowStartEm: 4.8, startEm: 9, minPitchEm: 4.1 },
+  vertical: { headEm: 3.2, rowNameEm: 2.45, rowStartEm: 3.2, startEm: 4.8, minPitchEm: 1.45 },
+  /** The part of the chart beside the store that one transaction gets. */
+  laneShare: 0.27,
+  maxLaneEm: 6.5,
+  barEm: 3,
+  verticalBarEm: 7.7,
+  pillEm: 1.8,
+  minColumns: 8,
+  maxRows: 3,
+  margin: 4,
+  gap: 8,
+  padding: 5,
+  radius: 9,
+  titleHeight: 24,
+  dot: 4,
+  gaugeEm: 9,
+  cycle: { nodeEm: 1.25, maxRadius: 80, bow: 0.4 },
+};
