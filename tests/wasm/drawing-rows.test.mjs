@@ -331,6 +331,23 @@ test("rows show a filled hole, a value that lost its slot, and the orders of arr
   assertShows(at("total_order/messages-overtake", 17), ["received 2, 1", "received 1, 2"]);
 });
 
+test("in the enlarged log, a brace spans the chain that a callout names", () => {
+  const playground = openPlayground("written/hotstuff-three-chain");
+  const spans = new Set();
+  for (let index = 0; index <= playground.cursor().length; index++) {
+    playground.seek(0, index);
+    if (playground.note()?.index !== index) continue;
+    const { scene } = draw(playground, LAPTOP);
+    for (const brace of withRole(scene, "brace"))
+      spans.add(
+        entriesOf(scene, undefined).filter((entry) =>
+          overlaps(groupBounds(entry), inflate(groupBounds(brace), -1, 100)),
+        ).length,
+      );
+  }
+  assert.deepEqual([...spans], [2, 3, 4]);
+});
+
 test("the name of the ISR leaves a first row that is no member", () => {
   const playground = after("written/replicas-in-sync", 8, { type: "crash", node: 1 });
   playground.setPace("by-time");

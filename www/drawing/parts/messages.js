@@ -225,7 +225,8 @@ function addRoutedPill(context, scene, flight, message, spills) {
 /** Returns the fraction of the route at which the dot stands. @type {(context: Context, scene: SceneBuilder, flight: Flight, message: RoutedMessage, avoidsLabels: boolean) => number} */
 function addRoutedDot(context, scene, flight, message, avoidsLabels) {
   const { route, stop, isFaint } = message;
-  const hasEnded = isFaint && flight.lost && context.isManual;
+  // A cross that travelled along a shared segment would seem to belong to another message.
+  const hasEnded = isFaint && flight.lost && (context.isManual || Boolean(route.labelRange));
   const fraction = hasEnded ? stop : Math.min(stop, flight.progress);
   if (isFaint && flight.lost && fraction === 1) return fraction;
   const wanted = rectAround(

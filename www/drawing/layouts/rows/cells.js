@@ -53,8 +53,10 @@ function linesOf(context, entry, box, labelling) {
   const values = lines.length <= capacity && lines.every((line) => measurer.fits(line, font, maxWidth)) ? lines : [];
   const fits = (/** @type {string} */ text) => measurer.fits(text, { size }, maxWidth - 2);
   const own = entry.noteLines.filter(fits);
-  const periods = labelling === "both" && entry.colour > 0 ? periodTexts(context, entry.colour) : [];
-  const notes = own.length > 0 ? own : periods.filter(fits).slice(0, 1);
+  // In many rows of small cells, the colour alone shows the period.
+  const isCrowded = context.hasManyRows && values.length > 0 && box.w < ROWS_ENTRY.largeEm * size - CELL.padding;
+  const periods = labelling === "both" && entry.colour > 0 && !isCrowded ? periodTexts(context, entry.colour) : [];
+  const notes = own.length > 0 ? own : periods.filter((text) => measurer.width(text, { size }) <= maxWidth).slice(0, 1);
   // An empty line keeps the space for the padlock.
   if (entry.state === "locked" && notes.length === 0) notes.push("");
   return { values, notes: notes.slice(0, capacity - values.length) };

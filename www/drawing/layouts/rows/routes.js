@@ -6,8 +6,9 @@ import { flightsAt } from "../../flights.js";
 import { centreOf } from "../../geometry.js";
 import { MESSAGE_SIZE, ROUTE } from "../../sizes.js";
 import { ROWS_ROUTE } from "../../sizes/rows.js";
+import { memoize } from "../../variants.js";
 import { discOf, isStacked } from "../clients.js";
-import { curvedRouter, orthogonalRoute } from "../routes.js";
+import { cachedRouter, curvedRouter, orthogonalRoute } from "../routes.js";
 import { extentOf } from "./columns.js";
 
 /**
@@ -15,6 +16,7 @@ import { extentOf } from "./columns.js";
  * @import { Router } from "../routes.js"
  * @import { RowsContext } from "./rows.js"
  * @typedef {{x: number, isRight: boolean, hasClient: boolean, hasController: boolean}} Trunk
+ * @typedef {ReturnType<typeof planOf>} Plan
  * @typedef {1 | -1} Direction 1 at the sender and -1 at the receiver, which keeps the two directions apart
  */
 
@@ -30,24 +32,44 @@ const horizontal = (from, to, y) => [from, to].map((x) => ({ x, y }));
 
 /** A label stands in front of the receiver, or in front of the sender if the message goes to a hub. @param {RowsContext} context @returns {Router} */
 export function gutterRouter(context) {
-  const { figure, controller, variant, bounds, block, margin, count, flights } = context;
+  const plan = planOf(context);
+  const alongTrunks = trunkRouterFor(plan);
+  return (from, to) => (isRow(plan, from) || isRow(plan, to) ? alongTrunks : directRouter(context))(from, to);
+}
+
+/** The inputs of the routes, which most steps leave unchanged. @param {RowsContext} context */
+function planOf(context) {
+  const { variant, bounds, block, margin, gap, tiles, clients, small, em, isNarrow } = context;
+  const hubs = context.figure.tiles.map(({ isHub }) => isHub);
+  const controller = context.controller?.node ?? -1;
+  const maySpill = !context.hasManyRows && context.flights.length <= SPILLING_MAX;
+  return { variant, bounds, block, margin, gap, tiles, clients, small, em, isNarrow, hubs, controller, maySpill };
+}
+
+/** @type {(plan: Plan, end: number) => boolean} */
+const isRow = ({ controller }, end) => end < CLIENT_BASE && end !== controller;
+
+const trunkRouterFor = memoize((/** @type {Plan} */ plan) => cachedRouter(trunkRouter(plan)));
+
+/** @param {Plan} plan @returns {Router} */
+function trunkRouter(plan) {
+  const { hubs, controller, variant, bounds, block, margin, tiles, maySpill } = plan;
   const { maxPitch, trunksShare, inset } = ROWS_ROUTE;
-  const pitch = Math.min(maxPitch, ((block.x - bounds.x) * trunksShare) / (TRUNKS.fromHub + count / 2));
-  const isRow = (/** @type {number} */ end) => end < CLIENT_BASE && end !== controller?.node;
-  const isHub = (/** @type {number} */ end) => !isRow(end) || figure.tiles[end].isHub;
+  const pitch = Math.min(maxPitch, ((block.x - bounds.x) * trunksShare) / (TRUNKS.fromHub + tiles.length / 2));
+
+  const isHub = (/** @type {number} */ end) => !isRow(plan, end) || hubs[end];
   return (from, to) => {
     const hasClient = Math.max(from, to) >= CLIENT_BASE;
-    const hasController = [from, to].includes(controller?.node ?? -1);
+    const hasController = [from, to].includes(controller);
     const isRight = variant === "controller" && (hasClient || hasController);
-    if (!isRow(from) && !isRow(to)) return directRouter(context)(from, to);
-    const isToHub = !isRow(to) || (isHub(to) && !isHub(from));
+    const isToHub = !isRow(plan, to) || (isHub(to) && !isHub(from));
     const kind = hasClient ? "client" : hasController ? "controller" : isToHub ? "toHub" : "fromHub";
     const offset = inset + pitch * (TRUNKS[kind] + (isHub(from) || isToHub ? 0 : (1 + from) / 2));
     const x = isRight ? block.x + block.w + margin - offset - ROUTE.cornerRadius : bounds.x + offset;
     const trunk = { x, isRight, hasClient, hasController };
-    const corners = [...branch(context, from, trunk, 1), ...branch(context, to, trunk, -1).reverse()];
+    const corners = [...branch(plan, from, trunk, 1), ...branch(plan, to, trunk, -1).reverse()];
 
-    return { ...orthogonalRoute(corners, isToHub ? 0 : corners.length - 2), maySpill: flights.length <= SPILLING_MAX };
+    return { ...orthogonalRoute(corners, isToHub ? 0 : corners.length - 2), maySpill };
   };
 }
 
@@ -57,20 +79,20 @@ function directRouter(context) {
   return curvedRouter({ ...context, clients });
 }
 
-/** The corners from an endpoint to a trunk. @type {(context: RowsContext, end: number, trunk: Trunk, direction: Direction) => Point[]} */
-function branch(context, end, trunk, direction) {
-  if (end >= CLIENT_BASE) return clientBranch(context, end, trunk, direction);
-  const { figure, tiles, controller, variant, block, gap, small, em } = context;
+/** The corners from an endpoint to a trunk. @type {(plan: Plan, end: number, trunk: Trunk, direction: Direction) => Point[]} */
+function branch(plan, end, trunk, direction) {
+  if (end >= CLIENT_BASE) return clientBranch(plan, end, trunk, direction);
+  const { hubs, tiles, controller, variant, block, gap, small, em } = plan;
   const { x, y, w, h } = tiles[end];
-  if (end === controller?.node) return trunk.isRight ? horizontal(x, trunk.x, y + em) : [{ x: trunk.x, y: y + h }];
+  if (end === controller) return trunk.isRight ? horizontal(x, trunk.x, y + em) : [{ x: trunk.x, y: y + h }];
   // A row is high enough for one, two or three labels. The middle of three belongs to the controller.
   const pitch = Math.max(MESSAGE_SIZE.minHeight, MESSAGE_SIZE.heightEm * small) + ROWS_ROUTE.labelGap;
   const capacity = Math.floor((h + gap) / pitch);
-  const hasThree = capacity > 2 && controller && variant !== "controller";
+  const hasThree = capacity > 2 && controller >= 0 && variant !== "controller";
   const isCentred = trunk.hasClient || capacity < 2 || (hasThree && trunk.hasController);
   const offset = isCentred ? ROWS_ROUTE.offset : Math.min(hasThree ? pitch : pitch / 2, h / 2 - ROUTE.cornerRadius);
   // Messages to a hub take the outer trunk, so they enter on the side that faces away from most rows.
-  const isFlipped = !trunk.isRight && figure.tiles[end].isHub && y + h / 2 > centreOf(block).y + 1;
+  const isFlipped = !trunk.isRight && hubs[end] && y + h / 2 > centreOf(block).y + 1;
   return horizontal(trunk.isRight ? x + w : x, trunk.x, y + h / 2 + (isFlipped ? -offset : offset) * direction);
 }
 

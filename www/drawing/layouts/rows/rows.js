@@ -58,7 +58,7 @@ function layout(space) {
   const active = network.active.filter(({ lost }) => !lost || variant === "facing");
   const hasLoss = flightsAt(context.frame.messages, Infinity).some(({ lost }) => lost);
   const wanted = context.figure.traces.filter(({ kind }) => kind !== "lost" || !hasLoss);
-  const traces = visibleTraces(context, { ...network, active }, wanted);
+  const traces = variant === "panel" && active.length > 0 ? [] : visibleTraces(context, { ...network, active }, wanted);
 
   const constraints = noteConstraints(context, router);
   addRowCallouts(context, constraints, brace);
@@ -101,7 +101,7 @@ function columnsOf(context) {
     x: block.x + headerWidth + padding,
     w: block.w - headerWidth - 2 * padding - resultWidth,
     min: { single, fold },
-    good: { single: Math.max(goodEm * size, single), fold: goodFoldScale * fold },
+    good: { single: Math.max(goodEm * size, single + padding), fold: goodFoldScale * fold },
     max: maxEm * em,
   };
   const boundaries = [
