@@ -22,7 +22,6 @@ import { Plot } from "./plot.js";
  * @property {number} [crossSize]
  * @property {Colour} [crossColour]
  * @property {number} [crossOpacity]
- * @property {boolean} [isCircled] the cross is in a circle
  * @property {number} [crossOpacity]
  * @property {number} [progress] of a message in flight; the rest of the path is dotted
  * @property {Colour} [halo] a wide line behind the arrow

@@ -106,7 +106,7 @@ export function addArrows(context, routes, { isCrowded, avoid, cut = [] }) {
   }
   const candidates = ended.filter(({ message }, index) => {
     if (message.isForged) return !(hasReceivedValues ? isOneOfMany : isMuted)(message);
-    if (message.isImplied || (isCrowded && index < ended.length - ARROW.labelsInCrowd)) return false;
+    if (message.isImplied || (isCrowded && index < ended.length - (isDense ? 1 : ARROW.labelsInCrowd))) return false;
     return !ROLES[message.role].opacity || (message.role === "minor" && message.ended === diagram.now);
   });
   addLabels(context, candidates, avoid, cut);
