@@ -154,9 +154,9 @@ test("the control of a fold opens and closes the fold, and entries keep their ke
 });
 
 test("logs are aligned by index and have most of the width, and the circle can be chosen instead", () => {
-  const { scene, context } = at("raft/figure-8", 86);
+  const { scene, context } = at("raft/figure-8", 86, [1280, 508]);
   assert.equal(new Set(centresOf(scene, "x=1").map(({ x }) => x)).size, 1);
-  assert.ok(context.block.w > 0.55 * LAPTOP[0]);
+  assert.ok(context.block.w > 0.55 * scene.width);
   assert.ok(context.clients.every(({ y, h }) => y + h < context.block.y));
   assert.ok(context.columns[1].w > 1.5 * context.columns[0].w, "the overwritten entry has the widest column");
   const { tiles } = at("raft/figure-8", 86, LAPTOP, { view: "circle" }).context;

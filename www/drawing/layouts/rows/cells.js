@@ -54,7 +54,8 @@ function linesOf(context, entry, box, labelling) {
   const fits = (/** @type {string} */ text) => measurer.fits(text, { size }, maxWidth - 2);
   const own = entry.noteLines.filter(fits);
   // In many rows of small cells, the colour alone shows the period.
-  const isCrowded = context.hasManyRows && values.length > 0 && box.w < ROWS_ENTRY.largeEm * size - CELL.padding;
+  const isCrowded =
+    context.hasManyRows && !entry.isNoOp && values.length > 0 && box.w < ROWS_ENTRY.largeEm * size - CELL.padding;
   const periods = labelling === "both" && entry.colour > 0 && !isCrowded ? periodTexts(context, entry.colour) : [];
   const notes = own.length > 0 ? own : periods.filter((text) => measurer.width(text, { size }) <= maxWidth).slice(0, 1);
   // An empty line keeps the space for the padlock.
