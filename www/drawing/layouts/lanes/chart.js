@@ -22,7 +22,7 @@ import { Plot } from "./plot.js";
  * @property {number} [crossSize]
  * @property {Colour} [crossColour]
  * @property {number} [crossOpacity]
- * @property {number} [crossOpacity]
+ * @property {boolean} [isCircled] the cross is in a circle
  * @property {number} [progress] of a message in flight; the rest of the path is dotted
  * @property {Colour} [halo] a wide line behind the arrow
  * @property {boolean} [isZigzag]
@@ -97,12 +97,7 @@ export class LaneChart extends Plot {
     });
     if (ending === "cross") {
       const [tip, group] = [points[points.length - 1], { ...item, key: `${item.key} cross`, role: undefined }];
-      const style = {
-        stroke: crossColour,
-        opacity: item.crossOpacity,
-        lineWidth: Math.max(2, crossSize / 8),
-        opacity: item.crossOpacity,
-      };
+      const style = { stroke: crossColour, opacity: item.crossOpacity, lineWidth: Math.max(2, crossSize / 8) };
       this.group(group, "loss", LAYER.marks, () => {
         if (item.isCircled)
           scene.circle(tip, crossSize / 2, {
