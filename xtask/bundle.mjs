@@ -46,6 +46,7 @@ const LATER = [
   "pages/main/open-by-kind",
   "stage/input/inbox-buttons",
   "features/why/why",
+  "features/why/words",
 ].map((name) => join(root, `www/${name}.js`));
 const later = {
   name: "later",

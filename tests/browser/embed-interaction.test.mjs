@@ -2,6 +2,7 @@
 // wished, and the way back to what was shown.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { contains, inflate } from "../../www/drawing/geometry.js";
 import { ask, breakCore, ELEMENT, framed, frameOpened, opened, SCENARIO, stateOf, useHost, visit } from "./host.mjs";
 import { idle } from "./idle.mjs";
 import { ready } from "./internals.mjs";
@@ -97,12 +98,14 @@ test("a message that flies is stopped by a click, and dropped; a cut is healed b
   await idle(page);
   const run = page.locator(ELEMENT);
   const area = await run.locator(".stage-area").boundingBox();
+  const buttons = await Promise.all((await run.locator(".scene-button").all()).map((button) => button.boundingBox()));
   /** Moves the pointer over the picture until it is over something that is none of the buttons. */
   const overThing = async () => {
     for (let y = area.y + 10; y < area.y + area.height; y += 14) {
       for (let x = area.x + 10; x < area.x + area.width; x += 22) {
+        if (buttons.some((box) => contains(inflate({ ...box, w: box.width, h: box.height }, 8), { x, y }))) continue;
         await page.mouse.move(x, y);
-        if ((await run.locator(".stage-area.over-thing:not(:has(button:hover))").count()) > 0) return { x, y };
+        if ((await run.locator(".stage-area.over-thing").count()) > 0) return { x, y };
       }
     }
     return assert.fail("nothing on the picture takes a click");
