@@ -53,7 +53,8 @@ impl Card {
         self
     }
 
-    /// With the end of the log that the node's tile shows. `entry` gives the entry at an index, if it is kept.
+    /// With the end of the log that the node's tile shows. `entry` gives the entry at an index, if it is
+    /// kept.
     pub(crate) fn with_entries(self, length: u64, entry: &dyn Fn(u64) -> Option<Entry>) -> Self {
         let cell = |index| {
             let Entry { text, colour, state, .. } = entry(index)?;

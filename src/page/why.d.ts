@@ -34,7 +34,7 @@ export type Tick = { at: number, lane: number | null, isFault: boolean, isReleva
 };
 
 /**
- * The share of failing futures and the lanes of a run, on one axis. All texts are translated, except in `columns`.
+ * The share of failing futures and the lanes of a run, on one axis. Only `columns` is not translated.
  */
 export type WhyDiagram = { title: string, sample: string, rarity: string | null, axisName: string, axisLength: number, steps: number,
 /**

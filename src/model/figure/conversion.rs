@@ -25,7 +25,10 @@ impl Figure {
                 figure.byzantine.push(own.node);
             }
         }
-        let has_numbers = |part: &typed::Part| matches!(part, typed::Part::Track(track) if track.steps.iter().any(|it| it.number.is_some()));
+        let has_numbers = |part: &typed::Part| match part {
+            typed::Part::Track(track) => track.steps.iter().any(|it| it.number.is_some()),
+            _ => false,
+        };
         for (kind, style) in (0..).zip(&picture.kinds) {
             if let Some((sender, receiver)) = style.sender_tier.zip(style.receiver_tier) {
                 figure.routes.push(vec![sender, receiver]);

@@ -1,9 +1,9 @@
 //! The typed figure of a cluster at one step: meaning without pixels. A `colour` is the number of a period,
 //! or zero for none.
 //!
-//! A protocol describes a [`Picture`]. The session completes it for the page with ids, shorter texts, callouts
-//! and the defaults of tiles. Fields that are not serialised are read by that completion, or by the conversion
-//! to the released [`Figure`](super::figure::Figure).
+//! A protocol describes a [`Picture`]. The session completes it for the page with ids, shorter texts,
+//! callouts and the defaults of tiles. Fields that are not serialised are read by that completion, or by
+//! the conversion to the released [`Figure`](super::figure::Figure).
 
 /// Derives what all types of a picture need.
 macro_rules! picture_types {

@@ -54,11 +54,11 @@ pub(super) fn arrange(log: &Log<'_>, diagram: &mut SpaceTime) -> Option<Phases> 
     Some(Phases { columns, outcome: outcome.cloned().unwrap_or_default(), outcomes, receiver })
 }
 
-/// Puts each message into the first column of its phase that does not precede its cause, and returns the phase
-/// of each column. The cause of an answer is the message that it answers; that of a timer's or a command's
-/// message is everything that its node has seen. A new column follows everything that its sender has seen.
-/// Beyond that, the numbers of the phases decide. Forged messages have no cause, and constrain nothing.
-/// A timer's retransmission shares the column of the original.
+/// Puts each message into the first column of its phase that does not precede its cause, and returns the
+/// phase of each column. The cause of an answer is the message that it answers; that of a timer's or a
+/// command's message is everything that its node has seen. A new column follows everything that its sender
+/// has seen. Beyond that, the numbers of the phases decide. Forged messages have no cause, and constrain
+/// nothing. A timer's retransmission shares the column of the original.
 fn assign_columns<'a>(
     steps: &[Step],
     messages: &mut [Message],

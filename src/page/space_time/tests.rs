@@ -1,3 +1,5 @@
+//! The space-time diagram at chosen steps of scenarios.
+
 use super::model::{Content, Relation, Role};
 use super::*;
 use crate::timeline::BranchId;

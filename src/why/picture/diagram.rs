@@ -12,7 +12,7 @@ use super::canvas::RED;
 use super::lanes::visible_lanes;
 use crate::why::report::{Distance, Events, Jump, Message, RunReport};
 
-/// The share of failing futures and the lanes of a run, on one axis. All texts are translated, except in `columns`.
+/// The share of failing futures and the lanes of a run, on one axis. Only `columns` is not translated.
 #[derive(Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]

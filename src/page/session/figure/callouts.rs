@@ -1,5 +1,5 @@
-//! The callouts of a note, such as ` @n5[2]: It is the newest entry.` A callout is shown only while its target
-//! is as it was at the note's step.
+//! The callouts of a note, such as ` @n5[2]: It is the newest entry.` A callout is shown only while its
+//! target is as it was at the note's step.
 
 use super::tiles::{self, TileDefaults};
 use crate::model::ids::NodeId;
@@ -57,8 +57,9 @@ impl Session {
 }
 
 impl Snapshot {
-    /// All that a callout may speak of, as numbers: its node's role, the marks, and either the copies of one
-    /// entry or the node's parts. A callout may compare nodes, so the logs and tables of the others count too.
+    /// All that a callout may speak of, as numbers: its node's role, the marks, and either the copies of
+    /// one entry or the node's parts. A callout may compare nodes, so the logs and tables of the others
+    /// count too.
     fn target(&self, callout: &Callout) -> Vec<u64> {
         let (world, picture, id) = (&self.world, &self.picture, NodeId(callout.node));
         let mut facts = vec![Observed::node(world, id).is_some().into()];

@@ -100,8 +100,9 @@ fn complete_clients(picture: &mut Picture, world: &World) {
     }
 }
 
-/// Between two nodes, the index of the one entry that a label names by its text, or else by an id in its note.
-/// Of several such entries it is the one that is news to the receiver, or else the one that is not gone.
+/// Between two nodes, the index of the one entry that a label names by its text, or else by an id in its
+/// note. Of several such entries it is the one that is news to the receiver, or else the one that is not
+/// gone.
 fn named_entry(label: &str, tiles: &[Tile], from: u16, to: u16) -> Option<u64> {
     if tiles.len() != 2 || from + to != 1 {
         return None;

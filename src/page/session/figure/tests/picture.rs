@@ -152,7 +152,8 @@ fn an_abort_differs_from_a_commit() {
         assert_eq!([coordinator[1], payer[0], payer[2]], [step; 3]);
         let three = after(&transfer("three_phase_commit", amount));
         let written = after(&format!(
-            "written\nprogram\ndisk(decision = '{word}')\nshow(track = 'steps')\ndef steps():\n    return [my.decision]\n"
+            "written\nprogram\ndisk(decision = '{word}')\nshow(track = 'steps')\n\
+             def steps():\n    return [my.decision]\n"
         ));
         assert_eq!([steps(&three.parts)[2], steps(&written.parts)[0]], [step; 2]);
         for picture in [three, written, after(&transfer("paxos_commit", amount))] {
