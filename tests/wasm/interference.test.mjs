@@ -7,15 +7,6 @@ import { LAPTOP, PHONE, faults, draw } from "./drawn.mjs";
 import { begun, subjects } from "./subjects.mjs";
 import { LARGE } from "./tier.mjs";
 
-// Figures of runs that no scenario has.
-import assert from "node:assert/strict";
-import { test } from "node:test";
-import { frameOf } from "../../www/core/frame.js";
-import { openText } from "../../xtask/picture.mjs";
-import { LAPTOP, PHONE, faults, draw } from "./drawn.mjs";
-import { begun, subjects } from "./subjects.mjs";
-import { LARGE } from "./tier.mjs";
-
 test("every subject keeps its own figure with two to nine nodes and up to three clients", LARGE, () => {
   const found = [];
   for (const { picture } of subjects) {
