@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Code, FLAG_CUT, FLAG_VIOLATED } from "../../www/core/action-rows.js";
 import { ContentReader } from "../../www/diagram/content.js";
-import { Viewport } from "../../www/diagram/viewport.js";
+import { Viewport } from "../../www/drawing/layouts/diagram/viewport.js";
 import { groupBounds, hitTest } from "../../www/drawing/backends/hit-test.js";
 import { estimatedText } from "../../www/drawing/font-metrics.js";
 import { centreOf, lengthOf, pointAlong, range, sum } from "../../www/drawing/geometry.js";

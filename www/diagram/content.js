@@ -2,11 +2,12 @@
 
 import { A, B, CODE, Code, KIND, MESSAGE, SENT, VIOLATED } from "../core/action-rows.js";
 import { MESSAGE as FLYING, MESSAGE_STRIDE } from "../core/types.js";
-import { Rows } from "./rows.js";
+import { ActionCache } from "../core/action-cache.js";
 
 /**
- * @import { Content, DiagramSource, Interval, Message, Operation } from "./types.js"
- * @import { Fault } from "./rows.js"
+ * @import { Content, Interval, Message, Operation } from "../drawing/layouts/diagram/types.js"
+ * @import { DiagramSource } from "./types.js"
+ * @import { Fault } from "../core/action-cache.js"
  * @typedef {{first: number, last: number}} Steps
  */
 
@@ -43,7 +44,7 @@ export class ContentReader {
   constructor(page, source) {
     this.page = page;
     this.source = source;
-    this.rows = new Rows(source.records());
+    this.rows = new ActionCache(source.records());
   }
 
   /** The cursor, with the run cut off where a lesson's reader has yet to guess the outcome. */
@@ -52,7 +53,7 @@ export class ContentReader {
     return { ...cursor, length: Math.min(cursor.length, this.source.revealedUntil?.() ?? Infinity) };
   }
 
-  /** @returns {import("./viewport.js").Timing} */
+  /** @returns {import("../drawing/layouts/diagram/viewport.js").Timing} */
   get timing() {
     const { branch, length } = this.cursor;
     return { length, isManual: this.source.run.byHand, msOf: (step) => this.rows.atMs(branch, step - 1, length) };

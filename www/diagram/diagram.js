@@ -19,7 +19,7 @@ import { ContentReader } from "./content.js";
 import { listen } from "./input.js";
 import { laneNames } from "./names.js";
 import { Overview } from "./overview.js";
-import { Viewport } from "./viewport.js";
+import { Viewport } from "../drawing/layouts/diagram/viewport.js";
 
 /** @import { Scene, Target } from "../drawing/scene.js" */
 

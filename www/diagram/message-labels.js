@@ -51,7 +51,7 @@ export class MessageLabels {
 
   /**
    * Undefined while the label is being read.
-   * @param {import("./types.js").Message} message
+   * @param {import("../drawing/layouts/diagram/types.js").Message} message
    * @returns {Label | null | undefined}
    */
   of({ id: message, sent, action }) {

@@ -2,7 +2,7 @@
 
 import { callCoreAsync } from "../core/engine.js";
 
-/** @import { Stamp } from "./types.js" */
+/** @import { Stamp } from "../drawing/layouts/diagram/types.js" */
 
 /** The steps around the present one whose stamps are shown. */
 const STEPS = 512;

@@ -10,7 +10,7 @@
  * @property {import("../core/search/search.js").Search} [search] protocol: mark what this search has reached
  */
 
-/** @import { DiagramOverlay } from "../diagram/types.js" */
+/** @import { DiagramOverlay } from "../drawing/layouts/diagram/types.js" */
 /**
  * A run as its address names it; `work` is its name among the saved runs.
  * @typedef {Pick<import("./run.js").Run, "frame" | "about" | "scenarioId" | "isModified" | "recoveryLink">

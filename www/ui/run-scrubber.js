@@ -1,7 +1,7 @@
 // The scrubber of a simulated run, with marks for the notes, faults and violations of the current branch.
 
 import { Code } from "../core/action-rows.js";
-import { Rows } from "../diagram/rows.js";
+import { ActionCache } from "../core/action-cache.js";
 import { Scrubber } from "./scrubber.js";
 
 /** The least interval between two updates of the marks while a run plays. */
@@ -19,12 +19,12 @@ export function createRunScrubber(page) {
     (index) => run.playground && playback.seek(run.frame.cursor.branch, index),
     (direction) => run.playground && playback.step(direction),
   );
-  let rows = new Rows(run.playground);
+  let rows = new ActionCache(run.playground);
   let markedMs = -Infinity;
 
   /** @param {number} branch @param {number} length */
   function showMarks(branch, length) {
-    if (rows.playground !== run.playground) rows = new Rows(run.playground);
+    if (rows.playground !== run.playground) rows = new ActionCache(run.playground);
     const { faults, violations, complete } = rows.eventful(branch, length);
     scrubber.setMarks({
       note: lesson.revealedUntil === Infinity ? run.playground.notes().map(({ index }) => index) : [],

@@ -2,10 +2,10 @@
 
 import { arrowhead } from "../../drawing/backends/decorations.js";
 import { distance } from "../../drawing/geometry.js";
+import { ringOf } from "../../drawing/layouts/cycle.js";
 import { CYCLE } from "../../drawing/sizes/diagram.js";
 import { h } from "../../lib/dom.js";
 import { guard } from "../../ui/html.js";
-import { ringOf } from "./cycle-ring.js";
 
 /** @import { Point, Size } from "../../drawing/geometry.js" */
 

@@ -8,7 +8,7 @@ import { DASH } from "../../drawing/sizes.js";
 import { DIAGRAM } from "../../drawing/sizes/diagram.js";
 
 /**
- * @import { Operation } from "../../diagram/types.js"
+ * @import { Operation } from "../../drawing/layouts/diagram/types.js"
  * @import { DiagramLayout } from "../../drawing/layouts/diagram/layout.js"
  * @import { Order, Verdict } from "./checker.js"
  */

@@ -12,19 +12,19 @@ import { addMessages } from "./messages.js";
 import { addRuler } from "./ruler.js";
 
 /**
- * @import { Content, DiagramSource, Interval } from "../../../diagram/types.js"
+ * @import { Content, Interval, LabelOf } from "./types.js"
  * @import { Rect, Size } from "../../geometry.js"
  * @import { Colour, SceneBuilder } from "../../scene.js"
  *
  * @typedef {ReturnType<typeof laneGrid>} LaneGrid
  * @typedef {object} DiagramInput
- * @property {import("../../../diagram/viewport.js").Viewport} viewport
+ * @property {import("./viewport.js").Viewport} viewport
  * @property {LaneGrid} grid
  * @property {Content} content
  * @property {{index: number, length: number}} cursor
  * @property {number} playheadX
- * @property {DiagramSource["label"]} labelOf
- * @property {import("../../../run/page.js").Page["t"]} t
+ * @property {LabelOf} labelOf
+ * @property {import("../../../locale/keys.js").Translate} t
  * @typedef {DiagramInput & {scene: SceneBuilder, chart: LaneChart, bars: Map<number, Rect>}} DiagramLayout `bars` are
  *   the visible operations, by index
  */

@@ -9,7 +9,7 @@ import { DASH } from "../../sizes.js";
 import { DIAGRAM } from "../../sizes/diagram.js";
 
 /**
- * @import { Message } from "../../../diagram/types.js"
+ * @import { Message } from "./types.js"
  * @import { Point, Rect } from "../../geometry.js"
  * @import { Style, Target } from "../../scene.js"
  * @import { DiagramLayout } from "./layout.js"

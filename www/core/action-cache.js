@@ -1,6 +1,6 @@
 // A cache of a run's action rows, fetched in chunks as they are shown, and an index of its faults and violations.
 
-import { AT_MS, CODE, Code, FLAGS, FLAG_CUT, FLAG_VIOLATED, ROW } from "../core/action-rows.js";
+import { AT_MS, CODE, Code, FLAGS, FLAG_CUT, FLAG_VIOLATED, ROW } from "./action-rows.js";
 
 const CHUNK = 512;
 const CHUNKS_KEPT = 96;
@@ -10,7 +10,7 @@ const SCAN_ROWS = 8192;
 /** @typedef {{ data: Int32Array, filled: number }} Chunk */
 /** A fault or its end: the action's index and code, and whether some link is cut afterwards. @typedef {{ index: number, code: number, cut: boolean }} Fault */
 
-export class Rows {
+export class ActionCache {
   /** @param {{ diagram(branch: number, from: number, to: number): Int32Array }} playground */
   constructor(playground) {
     this.playground = playground;

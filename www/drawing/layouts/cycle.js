@@ -12,12 +12,12 @@ import {
   polar,
   range,
   rectAround,
-} from "../../drawing/geometry.js";
-import { LabelPlacer } from "../../drawing/labels.js";
-import { CYCLE } from "../../drawing/sizes/diagram.js";
+} from "../geometry.js";
+import { LabelPlacer } from "../labels.js";
+import { CYCLE } from "../sizes/diagram.js";
 
 /**
- * @import { Point, Rect, Size } from "../../drawing/geometry.js"
+ * @import { Point, Rect, Size } from "../geometry.js"
  * @typedef {{cards: Size[], signs: Size[], labels: Size[], name: Size}} Sizes of the HTML elements
  * @typedef {{cards: Rect[], signs: Rect[], labels: Rect[], name: Rect, arrows: Point[][]}} Ring
  */

@@ -1,9 +1,9 @@
 // The visible window of a run, and its time axis. A step is as wide as the time that it took, within limits. Positions
 // are computed outwards from an anchor, so the cost does not depend on the length of the run.
 
-import { clamp } from "../drawing/geometry.js";
-import { mix } from "../drawing/interpolation.js";
-import { VIEWPORT } from "../drawing/sizes/diagram.js";
+import { clamp } from "../../geometry.js";
+import { mix } from "../../interpolation.js";
+import { VIEWPORT } from "../../sizes/diagram.js";
 
 /** @typedef {{length: number, isManual: boolean, msOf: (step: number) => number}} Timing step n follows n actions */
 
