@@ -73,3 +73,36 @@ test("a frame asks for the height that its figure needs", async () => {
   calm();
   await page.close();
 });
+
+test("elements that load in the background do not play, work or move the page until they are seen", async () => {
+  const elements = [`scenario="${CROWDED}" at="12"`, 'scenario="raft/leader-election" autoplay', "consistency autoplay"]
+    .map((attributes) => `<${ELEMENT} ${attributes}></${ELEMENT}>`)
+    .join("");
+  const { page, calm } = await visit("background", `<div style="height: 1500px"></div>${elements}`, PHONE);
+  const pageHeight = () => page.evaluate(() => document.body.offsetHeight);
+  const before = await pageHeight();
+  await settled(page, 3);
+  assert.equal(await page.evaluate(() => probe.isAnyPlaying), false);
+  assert.equal(await pageHeight(), before);
+  await page.locator(ELEMENT).first().scrollIntoViewIfNeeded();
+  await page.waitForFunction((height) => document.body.offsetHeight > height, before);
+  await page.locator(ELEMENT).nth(1).scrollIntoViewIfNeeded();
+  await page.waitForFunction(() => probe.isAnyPlaying);
+  calm();
+  await page.close();
+});
+
+test("a grown element does not collapse for a frame when its width changes", async () => {
+  const { page, calm } = await visit("steady", `<${ELEMENT} scenario="${CROWDED}" at="12"></${ELEMENT}>`, PHONE);
+  await settled(page);
+  const heights = await page.locator(ELEMENT).evaluate(async (element) => {
+    const seen = [];
+    new ResizeObserver(() => seen.push(element.offsetHeight)).observe(element);
+    element.style.width = "300px";
+    for (let frame = 0; frame < 6; frame++) await new Promise(requestAnimationFrame);
+    return seen;
+  });
+  assert.ok(heights.length > 0 && heights.every((height) => height > 440), heights.join());
+  calm();
+  await page.close();
+});

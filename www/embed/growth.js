@@ -10,6 +10,8 @@ const FIGURE_HEIGHT_MIN = 200;
 export class Growth {
   /** The greatest height that the stage has asked for, or 0. */
   stageHeight = 0;
+  /** Growing out of sight would move the text that is being read, in browsers without scroll anchoring. */
+  isVisible = false;
   /** @type {number} */
   #frameHeight = HEIGHT.usual;
   #extraCaption = 0;
@@ -28,17 +30,21 @@ export class Growth {
     this.caption = caption;
   }
 
+  /** Shrinks and grows again within one frame. A smaller frame in between could toggle the page's scrollbar for ever. */
   reset() {
+    const hasGrown = this.#frameHeight > HEIGHT.usual;
     this.stageHeight = this.#extraCaption = 0;
     this.#frameHeight = HEIGHT.usual;
     this.#searched = "";
     this.#searchedMs = -Infinity;
     this.#apply();
+    this.fitCaption();
+    if (hasGrown) this.#repaint();
   }
 
   fitCaption() {
     const overflow = -this.caption.offsetTop;
-    if (overflow <= 0 || this.stage.surface.isPrinting) return;
+    if (overflow <= 0 || !this.isVisible || this.stage.surface.isPrinting) return;
     this.#extraCaption += overflow;
     this.#frameHeight += overflow;
     this.#apply();
@@ -46,7 +52,7 @@ export class Growth {
 
   fitFigure() {
     const { layout, source, page, surface, canvas, host } = this.stage;
-    if (!layout || surface.isPrinting) return;
+    if (!layout || !this.isVisible || surface.isPrinting) return;
     if (layout.isComplete && layout.context.scene.height >= FIGURE_HEIGHT_MIN) return;
     if (page.playback.playing && performance.now() - this.#searchedMs < SEARCH_EVERY_MS) return;
     const height = canvas.clientHeight;
@@ -58,6 +64,13 @@ export class Growth {
     this.stageHeight = Math.max(this.stageHeight, host.offsetHeight + needed - height);
     this.#frameHeight = Math.max(this.#frameHeight, this.frame.offsetHeight + needed - height);
     this.#apply();
+    this.#repaint();
+  }
+
+  /** Draws before the browser shows the old picture stretched, but after the drawing that is under way. */
+  #repaint() {
+    const { page } = this.stage;
+    queueMicrotask(() => page.isEmpty || page.guard(() => this.stage.render()));
   }
 
   /** A `height` attribute or a rule for the part `frame` takes precedence over these properties. */

@@ -277,9 +277,11 @@ export class Player {
 
   /** While it is out of sight it stands still. @param {boolean} visible */
   seen(visible) {
+    const app = this.#app;
+    this.growth.isVisible = visible;
+    if (visible) app.changed();
     if (visible === this.#visible) return;
     this.#visible = visible;
-    const app = this.#app;
     if (!visible && app.playback.playing) {
       this.#waits = true;
       app.playback.pause();
