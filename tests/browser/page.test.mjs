@@ -218,7 +218,7 @@ test("what a node does is written whole at 390 px, however long it is", async ()
     for (let index = 0; index <= probe.frame.cursor.length; index++) {
       probe.seek(index);
       for (const { node, status } of probe.frame.figure.tiles)
-        activities.add(status || probe.frame.nodes[node].view.role);
+        activities.add(status[0] || probe.frame.nodes[node].view.role);
       await pendingWork.idle();
     }
     return { texts: [...texts], activities: [...activities] };

@@ -1,11 +1,12 @@
-// The scrubber, the branch menu and the diagram's drawer on the main page.
+// The scrubber, the branch menu and the diagram's drawer.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { ELEMENT, SCENARIO, opened, useHost, visit } from "./host.mjs";
 import { idle } from "./idle.mjs";
 import { act, openText } from "./internals.mjs";
-import { STILL, browser, open, plays, server, useBrowser } from "./lib.mjs";
+import { STILL, browser, open, plays, server } from "./lib.mjs";
 
-useBrowser();
+useHost();
 
 const FIGURE_8 = "?scenario=raft/figure-8&at=20";
 const scrubberOf = (page) => page.getByRole("toolbar").getByRole("slider");
@@ -102,4 +103,28 @@ test("the diagram opens by its button and grows by its upper edge, with the poin
   await page.getByRole("button", { name: "Diagram", expanded: true }).click();
   assert.equal(await bounds(), null);
   calm();
+});
+
+test("on a laptop the scrubber is wide, and a toast covers neither the stage nor a control", async () => {
+  const { page } = await open(browser, server.address, FIGURE_8, { viewport: { width: 1280, height: 720 } });
+  assert.ok((await scrubberOf(page).boundingBox()).width >= 240);
+  await page.evaluate(() => probe.toast("A long sentence. ".repeat(7)));
+  const toast = await page.locator(".toast").boundingBox();
+  for (const part of await page.locator("#main, #header button:visible").all()) {
+    const { x, y } = await part.boundingBox();
+    assert.ok(toast.x + toast.width <= x || toast.y + toast.height <= y);
+  }
+  await page.close();
+});
+
+test("an embed's slider has the accent-color that the host page gives its part", async () => {
+  const head = "<style>::part(slider) { accent-color: rgb(1, 2, 3) }</style>";
+  const { page } = await visit("accent", `<${ELEMENT} scenario="${SCENARIO}"></${ELEMENT}>`, { head });
+  await opened(page);
+  const slider = await page.getByRole("slider").elementHandle();
+  const isPainted = ([input, colour]) => getComputedStyle(input).backgroundImage.includes(colour);
+  await page.waitForFunction(isPainted, [slider, "rgb(1, 2, 3)"]);
+  await page.addStyleTag({ content: "::part(slider) { accent-color: rgb(4, 5, 6) }" });
+  await page.waitForFunction(isPainted, [slider, "rgb(4, 5, 6)"]);
+  await page.close();
 });

@@ -21,6 +21,13 @@ export function createBar(host, app) {
   const scrub = createRunScrubber(app);
   scrub.part.add("slider");
   scrub.disabled = true;
+  // A host page colours the slider with `accent-color`, which browsers apply only to their own track and thumb.
+  const copyAccent = () => {
+    const { accentColor } = getComputedStyle(scrub);
+    scrub.style.setProperty("--slider", accentColor === "auto" ? "" : accentColor);
+  };
+  scrub.addEventListener("transitionend", copyAccent);
+  app.on(["open", "theme"], copyAccent);
   const position = h("span", { class: "position", part: "position" });
   const speed = h("select", { part: "speed", onchange: () => app.playback.setSpeed(Number(speed.value)) });
   fill(host, start, back, play, forward, scrub, position, speed);

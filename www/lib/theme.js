@@ -30,19 +30,6 @@ export const COLOUR_NAMES = /** @type {const} */ ([
 
 /** @typedef {Record<typeof COLOUR_NAMES[number], string>} Colours */
 
-/** The number of periods with a colour of their own before the first one comes again. */
-const PERIOD_COLOURS = 7;
-
-/**
- * The colour of a term, ballot, view or version; where it is none, that of a card.
- * @param {Colours} colours
- * @param {number} period
- */
-export function colourOfPeriod(colours, period) {
-  if (!period) return colours.panel;
-  return colours[/** @type {"t1"} */ (`t${((period - 1) % PERIOD_COLOURS) + 1}`)];
-}
-
 /** @returns {Theme} */
 export function startTheme() {
   const asked = new URLSearchParams(location.search).get("theme") ?? recall("theme");

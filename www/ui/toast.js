@@ -47,6 +47,8 @@ export function createToasts(host, page) {
     });
     fill(dismiss, icon("cross", 12));
     toast.append(dismiss);
+    // A page may have a slot for one toast, where it covers nothing. Errors are too long for the slot.
+    toast.classList.toggle("in-slot", kind !== "bad" && !host.querySelector(".in-slot"));
     host.append(toast);
     if (host.childElementCount > SHOWN_MAX) host.querySelector(".info,.bad")?.remove();
     if (kind !== "offer")

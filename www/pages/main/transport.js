@@ -33,7 +33,7 @@ export function createTransport(host, app, overlays, controls, timeControls) {
     playIcon,
     playWords,
   );
-  const pace = h("button", { type: "button", class: "plain with-icon wide-only", "aria-haspopup": "dialog" });
+  const pace = h("button", { type: "button", class: "pace plain with-icon wide-only", "aria-haspopup": "dialog" });
   pace.addEventListener("click", () => overlays.open(({ openSpeedMenu }) => openSpeedMenu(app, pace)));
   const moment = h("span", { class: "position" });
   const next = h("span");
@@ -91,7 +91,8 @@ export function createTransport(host, app, overlays, controls, timeControls) {
     play.title = app.t("bar.playHint");
     const key = PACE_KEYS[app.run.about?.pace];
     const speed = app.t("bar.times", { speed: SPEED_WORDS[app.playback.speed] ?? app.playback.speed });
-    fill(pace, key ? `${app.t(key)} · ${speed}` : speed, icon("down", 14));
+    // The line break shows only where the bar is crowded.
+    fill(pace, key ? `${app.t(key)} ·\n${speed}` : speed, icon("down", 14));
     pace.title = app.t("bar.speed");
   };
   let told = "";
