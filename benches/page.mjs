@@ -299,6 +299,8 @@ function showCrowd({ nodes, messages, fresh }) {
     }
     return {
       ...real,
+      // The core gives a large cluster no cards.
+      figure: { ...real.figure, arrangement: "circle", tiles: [], parts: [], callouts: [] },
       nodes: Array.from({ length: nodes }, (_, node) => ({
         ...real.nodes[node % real.nodes.length],
         name: `n${node + 1}`,

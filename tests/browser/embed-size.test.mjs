@@ -1,7 +1,7 @@
 // Embedded runs in hosts that scale them, resize them, or give them little width.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { ELEMENT, framed, opened, useHost, visit } from "./host.mjs";
+import { ELEMENT, framed, opened, stateOf, useHost, visit } from "./host.mjs";
 import { idle } from "./idle.mjs";
 
 useHost();
@@ -104,5 +104,16 @@ test("a grown element does not collapse for a frame when its width changes", asy
   });
   assert.ok(heights.length > 0 && heights.every((height) => height > 440), heights.join());
   calm();
+  await page.close();
+});
+
+test("a callout that does not fit joins the caption, and the state is the same at any size", async () => {
+  const body = ['height="250" style="width: 320px"', 'height="700"']
+    .map((size) => `<${ELEMENT} scenario="raft/figure-8" at="73" ${size}></${ELEMENT}>`)
+    .join("");
+  const { page } = await visit("omitted", body);
+  await settled(page, 2);
+  await page.locator(ELEMENT).first().getByText("Why n5 can win").waitFor();
+  assert.deepEqual(await stateOf(page, 0), await stateOf(page, 1));
   await page.close();
 });

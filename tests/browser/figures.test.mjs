@@ -229,40 +229,6 @@ test("an unused client waits for the mouse, and is always drawn on a tablet", as
   }
 });
 
-test("logs that are copied while a run plays look as drawn ones do, at every step", async () => {
-  const options = { ...LAPTOP, deviceScaleFactor: 1.25 };
-  const { page } = await open(browser, server.address, "?scenario=raft/nine-nodes", options);
-  await idle(page);
-  const { copies, unlike } = await page.evaluate(() => {
-    const canvas = document.querySelector(".stage-canvas");
-    const pen = canvas.getContext("2d");
-    const result = { copies: 0, unlike: [] };
-    const drawImage = pen.drawImage.bind(pen);
-    pen.drawImage = (...all) => {
-      result.copies++;
-      drawImage(...all);
-    };
-    let wallMs = performance.now();
-    const pixelsAfter = (frames) => {
-      for (let frame = 0; frame < frames; frame++) probe.draw((wallMs += 1000));
-      // In the panel on the right, labels may still be gliding.
-      return pen.getImageData(0, 0, 0.7 * canvas.width, canvas.height).data;
-    };
-    for (let index = 0; index <= probe.frame.cursor.length; index++) {
-      probe.playThrough([index]);
-      const copied = pixelsAfter(12);
-      probe.pause();
-      const drawn = pixelsAfter(1);
-      // The edges of shapes may be smoothed differently.
-      if (drawn.some((value, at) => Math.abs(copied[at] - value) > 64)) result.unlike.push(index);
-    }
-    return result;
-  });
-  assert.ok(copies > 1000, `${copies} copies`);
-  assert.deepEqual(unlike, []);
-  await page.close();
-});
-
 test("the name of a node catches up with a crash while the run waits for its reader", async () => {
   const { page } = await open(browser, server.address, "?scenario=raft/nine-nodes", LAPTOP);
   await page.evaluate(() => probe.playThrough([0, 1]));

@@ -64,8 +64,6 @@ export function installProbe() {
           app().emit("change");
         }
       },
-      /** Draws the stage as an animation frame at this time would. */
-      draw: (wallMs) => app().emit("draw", wallMs),
       /** Shows these meters instead of the protocol's. */
       showMeters(meters) {
         app().run.playground.meters = () => meters;

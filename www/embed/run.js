@@ -440,7 +440,7 @@ export class Player {
     const about = cursor.index <= app.run.about.openAt ? app.words(app.run.about.about) : "";
     const told = app.isOwn ? "" : noteWords(note, app) || about;
     const bad = last.violated.length > 0;
-    const text = (told || last.text) + this.stage.omittedText;
+    const text = told || last.text;
     // The action's notation is for programs. A reader gets the outcome.
     if (!bad) return { text, bad, outcome: told ? "" : figure?.summary };
     const isExplained = told && note?.isPast === false;
@@ -452,7 +452,7 @@ export class Player {
     const app = this.#app;
     if (!app.run.playground) return;
     const { text, bad, outcome } = this.#words();
-    const caption = outcome ? outcome + this.stage.omittedText : text;
+    const caption = (outcome || text) + this.stage.omittedText;
     if (this.sentence.textContent !== caption) this.sentence.textContent = caption;
     this.sentence.classList.toggle("bad", bad);
     this.back.hidden = !app.taken;
