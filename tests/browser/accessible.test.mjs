@@ -147,6 +147,7 @@ test("at the width of a phone axe finds nothing, and a finger hits what it aims 
 
 test("in forced colours the drawings are made of the person's own colours, more than one", async () => {
   const { page } = await still(SCENARIO, { forcedColors: "active" });
+  await page.getByRole("button", { name: "Diagram", exact: true }).click();
   await idle(page);
   const used = await page.evaluate(() =>
     [...document.querySelectorAll("canvas")]

@@ -33,7 +33,7 @@ export class Simulation {
 
   /** The next action, which the stage marks. */
   get next() {
-    return this.frame.next;
+    return this.frame?.next ?? null;
   }
 
   /** The label of a message in flight. @param {number} id */
