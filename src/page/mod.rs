@@ -8,6 +8,8 @@ mod fields;
 mod history;
 #[cfg(any(test, target_arch = "wasm32"))]
 mod input;
+#[cfg(any(test, target_arch = "wasm32"))]
+mod json;
 pub mod qr;
 #[cfg(any(test, target_arch = "wasm32"))]
 mod search;
