@@ -3,7 +3,7 @@
 
 use serde::Serialize;
 
-use crate::model::picture::{CellState, Entry};
+use crate::model::picture::{self, CellState, Entry};
 use crate::model::view::LogCell;
 
 /// The most cells of a card.
@@ -43,6 +43,11 @@ impl Card {
     /// The card of a node that counts answers.
     pub fn counting(activity: impl Into<String>, count: u32, needed: u32) -> Self {
         Card { tally: Some(Tally { count, needed }), ..Card::of(activity) }
+    }
+
+    /// With the count that the node's tile shows.
+    pub(crate) fn with_tally(self, tally: Option<picture::Tally>) -> Self {
+        Card { tally: tally.map(|it| Tally { count: it.count, needed: it.slots }), ..self }
     }
 
     /// With the end of a log that has `length` entries, of which `cells` are the last ones at least.

@@ -33,6 +33,9 @@ pub(crate) struct LaneEvent {
     pub at: Option<u16>,
     /// The name of its timer or command.
     pub cause: String,
+    /// True if the cause is a command.
+    #[serde(skip)]
+    pub is_command: bool,
     /// The message that ends here.
     pub taken: Option<u32>,
     /// True if that message is lost.

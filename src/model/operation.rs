@@ -216,6 +216,18 @@ impl Operation {
         }
     }
 
+    /// The value in [`Self::brief`], if the operation writes one to a key or a queue.
+    pub(crate) fn brief_value(&self) -> Option<&str> {
+        match self {
+            Operation::Put { value, .. }
+            | Operation::Append { value, .. }
+            | Operation::Cas { value, .. }
+            | Operation::Enqueue { value, .. } => Some(value),
+            Operation::Delete { .. } => Some("∅"),
+            _ => None,
+        }
+    }
+
     /// Reads an operation from its words, such as `put x 5`.
     ///
     /// # Errors

@@ -49,7 +49,7 @@ pub fn with_all<P: Protocol>(figure: Picture, seen: &Observation<'_, P>) -> Pict
     with(figure, seen, |_| true)
 }
 
-/// The same, where only some messages matter.
+/// Like [`with_all`], where only some messages matter.
 pub fn with<P: Protocol>(
     figure: Picture,
     seen: &Observation<'_, P>,
@@ -58,23 +58,33 @@ pub fn with<P: Protocol>(
     with_chosen(figure, seen, |_, message, _| matters(message))
 }
 
-/// The same, where that also depends on the way and on whether the message has arrived. The latest is
-/// asked about first.
+/// Like [`with`], where `matters` also gets the link and whether the message has arrived. It is called for
+/// the latest message first.
 pub fn with_chosen<P: Protocol>(
-    mut figure: Picture,
+    figure: Picture,
     seen: &Observation<'_, P>,
     mut matters: impl FnMut((NodeId, NodeId), &P::Message, bool) -> bool,
+) -> Picture {
+    with_labelled(figure, seen, |link, message, has_arrived| {
+        matters(link, message, has_arrived).then(|| P::default().label(message).short)
+    })
+}
+
+/// Like [`with_chosen`], where `label` gives the text of each trace, or `None` for no trace.
+pub fn with_labelled<P: Protocol>(
+    mut figure: Picture,
+    seen: &Observation<'_, P>,
+    mut label: impl FnMut((NodeId, NodeId), &P::Message, bool) -> Option<String>,
 ) -> Picture {
     let protocol = P::default();
     let mut gone = Vec::new();
     for (age, step) in seen.backwards().take(COMPARED_STEPS).enumerate() {
         if let Some((from, to, message, has_arrived)) = step.departed()
             && from != to
-            && matters((from, to), message, has_arrived)
+            && let Some(text) = label((from, to), message, has_arrived)
         {
             let fate = if has_arrived { TraceKind::Delivered } else { TraceKind::Lost };
-            let (kind, label) = (protocol.message_kind(message), protocol.label(message));
-            gone.push((age, trace(from, to, kind, &label.short, fate)));
+            gone.push((age, trace(from, to, protocol.message_kind(message), &text, fate)));
         }
     }
     add_traces(&mut figure, &gone);
@@ -83,7 +93,7 @@ pub fn with_chosen<P: Protocol>(
     figure
 }
 
-/// The latest operation of each client, where its arguments in a row would be a riddle.
+/// The latest operation of each client, where a bare list of its arguments would be unclear.
 fn add_requests(figure: &mut Picture, history: &History, keys: u64) {
     for (_, record) in history.latest_records() {
         let client = figure.client(record.client.0);
@@ -99,7 +109,7 @@ fn add_requests(figure: &mut Picture, history: &History, keys: u64) {
     }
 }
 
-/// Adds the last message of each way while it is news, the lost ones first. `gone` has the latest first.
+/// Adds the last message of each link while it is recent, the lost ones first. `gone` has the latest first.
 fn add_traces(figure: &mut Picture, gone: &[(usize, Trace)]) {
     let shares_link = |one: &Trace, other: &Trace| (one.from, one.to) == (other.from, other.to);
     let arrows = &mut figure.traces;

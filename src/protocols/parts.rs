@@ -3,7 +3,7 @@
 use crate::model::ids::{NodeId, NodeSet};
 use crate::model::picture::{
     Arrangement, CellState, Chip, Group, KindStyle, Part, Picture, Row, Step, StepState, Table,
-    TableStyle, Tally, Tile, Track,
+    TableStyle, Tally, Tile, Track, shorter,
 };
 
 /// The most cells of a log.
@@ -45,7 +45,8 @@ pub fn fields(rows: Vec<Row>) -> Part {
 }
 
 /// A table in any style.
-pub fn styled_table(style: TableStyle, capacity: u64, rows: Vec<Row>) -> Part {
+pub fn styled_table(style: TableStyle, capacity: u64, mut rows: Vec<Row>) -> Part {
+    rows.iter_mut().for_each(shorter::shorten_row);
     Table { capacity, style, rows, ..Table::default() }.into()
 }
 

@@ -141,6 +141,11 @@ impl World {
         self.nodes[node.index()].status()
     }
 
+    /// The number of times that a node has started.
+    pub(crate) fn boots(&self, node: NodeId) -> u32 {
+        self.nodes[node.index()].boots
+    }
+
     /// True if a node's writes are held back.
     pub fn is_disk_held(&self, node: NodeId) -> bool {
         self.nodes[node.index()].is_disk_held()

@@ -204,7 +204,13 @@ fn table(parts: &mut Vec<Part>, table: &typed::Table) {
     for row in &table.rows {
         let separator = if row.version.is_empty() { "" } else { ": " };
         let text = format!("{}{separator}{}", row.version, row.text);
-        put(cells, [0; 2], [&text, &numbered(row.step, &row.note)], row.colour, row.state);
+        put(
+            cells,
+            [0; 2],
+            [row.given.as_ref().unwrap_or(&text), &numbered(row.step, &row.note)],
+            row.colour,
+            row.state,
+        );
     }
 }
 

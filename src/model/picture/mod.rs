@@ -17,6 +17,7 @@ macro_rules! picture_types {
 
 mod panels;
 mod parts;
+pub(crate) mod shorter;
 
 pub(crate) use super::figure::{Arrangement, CellState};
 use super::ids::{Endpoint, NodeId};
@@ -49,7 +50,7 @@ picture_types! {
         pub(crate) has_groups: bool,
         /// The present state in a sentence.
         pub(crate) summary: String,
-        /// True if the stage needs the row of a design: for actions, choices, output or a loop.
+        /// True if the run has actions, choices, output or a loop, whose controls need a row below the stage.
         pub(crate) is_design: bool,
         /// True if the source has declarations, by which it can be checked without options.
         pub(crate) is_declared: bool,

@@ -2,6 +2,7 @@
 
 use super::{CellState, Label, Matrix, NodeRing, Race, Ring, Tree};
 use crate::model::ids::NodeSet;
+use crate::model::operation::Operation;
 
 macro_rules! parts {
     ($($kind:ident),*) => {
@@ -59,6 +60,9 @@ picture_types! {
         /// Such as `v1`, or empty. The version stands before the text.
         pub version: String,
         pub text: String,
+        /// The text with its version as `show(…)` gave it, which the released figure passes on.
+        #[serde(skip)]
+        pub given: Option<String>,
         pub note: String,
         /// The number of a step on the track, which stands before the note.
         pub step: Option<u16>,
@@ -252,6 +256,23 @@ impl Log {
 impl Entry {
     pub fn new(index: u64, text: String, colour: u64, state: CellState) -> Self {
         Entry { first: index, last: index, text, colour, state, ..Entry::default() }
+    }
+
+    pub fn of_operation(index: u64, operation: &Operation, colour: u64, state: CellState) -> Self {
+        Entry::new(index, operation.brief(), colour, state).with_value(operation.brief_value())
+    }
+
+    pub fn no_op(index: u64, colour: u64, state: CellState) -> Self {
+        let entry = Entry::new(index, "no-op".to_owned(), colour, state).with_value(Some("–"));
+        Entry { is_no_op: true, ..entry }
+    }
+
+    /// With the value that a narrow cell shows in place of the text.
+    pub fn with_value(mut self, value: Option<&str>) -> Self {
+        if let Some(value) = value {
+            self.shorter = vec![value.to_owned()];
+        }
+        self
     }
 
     /// The fold of all entries up to an index, which are not known one by one.

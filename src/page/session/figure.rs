@@ -1,7 +1,6 @@
 //! The protocol's figure at the present step, and the recent worlds that it is made from.
 
 mod callouts;
-mod shorter;
 mod tiles;
 mod traffic;
 
@@ -36,7 +35,7 @@ pub(super) struct RecentWorlds {
 #[derive(Default)]
 pub(super) struct PictureCache {
     defaults: Vec<tiles::TileDefaults>,
-    at_note: Option<callouts::Snapshot>,
+    at_note: Option<Box<callouts::Snapshot>>,
 }
 
 impl Session {

@@ -137,7 +137,10 @@ fn describe(event: &mut LaneEvent, before: &World, action: &ActionKind, world: &
             event.cause = sheet.timers[usize::from(timer.0)].name.to_owned();
         }
         ActionKind::Command { .. } => match Command::of(action).and_then(Command::place) {
-            Some(place) => event.cause = sheet.commands[usize::from(place)].name.to_owned(),
+            Some(place) => {
+                event.cause = sheet.commands[usize::from(place)].name.to_owned();
+                event.is_command = true;
+            }
             // A choice shows in the step that meets it.
             None => event.at = None,
         },

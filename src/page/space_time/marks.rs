@@ -1,7 +1,5 @@
 //! The state on the lanes: bars, stamps and a snapshot's sum.
 
-use stdx::separator::split_once;
-
 use super::model::{Bar, BarKind, Content, Heap, Relation, Stamp, Sum, Tone};
 use super::{Lasting, Log};
 use crate::model::figure::CellState;
@@ -83,7 +81,7 @@ fn content(LaneMark { cell, name, .. }: &LaneMark) -> Content {
 fn clock(text: &str) -> Option<Content> {
     let number = |text: &str| text.parse::<i32>().ok().map(i64::from);
     let value = text.strip_suffix(" ms")?;
-    let Some((from, to)) = split_once(value, ", ") else {
+    let Some((from, to)) = value.split_once(", ") else {
         return Some(Content::Reading { ms: number(value)? });
     };
     let (from, to) = (number(from.strip_prefix('[')?)?, number(to.strip_suffix(']')?)?);

@@ -1,6 +1,5 @@
 //! Follows each message from its sending to its end, and decides which part it plays.
 
-use stdx::separator::split_once;
 use stdx::wording;
 
 use super::intern;
@@ -11,9 +10,9 @@ use crate::model::lanes::LaneEvent;
 /// A text, and its beginning up to a separator. The template is cut too, so that both can be translated.
 pub(super) fn alternatives(text: &str, separator: &str) -> Vec<String> {
     let mut texts = vec![text.to_owned()];
-    if let Some((head, _)) = split_once(text, separator) {
+    if let Some((head, _)) = text.split_once(separator) {
         let parts = wording::of(text);
-        texts.push(match parts.first().and_then(|it| split_once(it, separator)) {
+        texts.push(match parts.first().and_then(|it| it.split_once(separator)) {
             Some((template, _)) => wording::filled(template, parts[1..].to_vec()),
             None => head.to_owned(),
         });

@@ -74,7 +74,7 @@ impl Session {
             ms: event.ms,
             lane: event.at,
             cause: cause(event),
-            is_command: world.sheet().commands.iter().any(|it| it.name == event.cause),
+            is_command: event.is_command,
             is_violation: event.is_violation,
             is_partitioned: event.is_cut,
         };

@@ -1,7 +1,5 @@
 //! Sorts messages into columns by phase, as the papers on Byzantine agreement do.
 
-use stdx::separator::joined;
-
 use super::messages::{alternatives, trigger};
 use super::model::{Column, Content, Message, Phases, Role, SpaceTime, Stamp, Step, Tally};
 use super::{Log, intern};
@@ -29,7 +27,7 @@ pub(super) fn arrange(log: &Log<'_>, diagram: &mut SpaceTime) -> Option<Phases> 
         }
         let remarks = match notes[..] {
             [note] => alternatives(note, ", "),
-            _ => vec![joined(&notes, " · ")],
+            _ => vec![notes.join(" · ")],
         };
         let group = intern(&mut names, &*phase.text);
         columns.push(Column { name: phase.text.clone(), group, remarks, ..Column::default() });

@@ -5,7 +5,7 @@ use super::state::{Disk, Node};
 use super::{Abd, Phase};
 use crate::model::card::Card;
 use crate::model::figure::{Cell, CellState};
-use crate::model::ids::{NodeId, NodeSet};
+use crate::model::ids::{NodeId, NodeSet, RuleSet};
 use crate::model::initial_data::Owner;
 use crate::model::lanes::{LaneAdditions, LaneMark, LaneMarkKind};
 use crate::model::operation::Text;
@@ -108,8 +108,12 @@ fn copy(seen: &Seen<'_>, id: NodeId, key: &Text, latest: NodeSet) -> Row {
 
 /// The answers that a node needs in a query, or in a store.
 fn needed(seen: &Seen<'_>, id: NodeId, reads: bool) -> u32 {
-    let (query, store) = Quorum::of(seen.node_count(), seen.settings());
-    if reads { query } else { store }.size(seen.rules(id))
+    quorum(seen.node_count(), seen.settings(), reads).size(seen.rules(id))
+}
+
+fn quorum(nodes: u16, settings: &[u32], reads: bool) -> Quorum {
+    let (query, store) = Quorum::of(nodes, settings);
+    if reads { query } else { store }
 }
 
 fn open<'a>(seen: &Seen<'a>, id: NodeId) -> Vec<Round<'a>> {
@@ -192,7 +196,10 @@ pub fn card(owner: &Owner<'_>, disk: &Disk, node: Option<&Node>) -> Card {
         Some(Some(open)) => {
             let verb = if open.request.operation.is_read() { "reads" } else { "writes" };
             let activity = worded!("{0} {1}", verb, open.request.operation.key());
-            Card::counting(activity, open.heard.len(), u32::from(owner.nodes) / 2 + 1)
+            let reads = matches!(open.phase, Phase::Query { .. });
+            // A card is not told which rules are off.
+            let needed = quorum(owner.nodes, owner.settings, reads).size(RuleSet(!0));
+            Card::counting(activity, open.heard.len(), needed)
         }
     };
     card.with_data(registers.collect())

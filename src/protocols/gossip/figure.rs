@@ -32,10 +32,15 @@ pub fn figure(seen: &Seen<'_>) -> Picture {
     let keys = copies::shown_keys(seen.history(), &mut stored_keys(seen), size);
     for id in seen.ids() {
         let standing = if current.contains(id) { "up to date" } else { "behind" };
-        let (status, told) = news(seen, id, &keys).unwrap_or_else(|| (standing.to_owned(), None));
+        let (status, told) = news(seen, id, &keys).unwrap_or_default();
         figure.traces.extend(told);
         let rows = keys.iter().map(|key| copy(seen, id, key)).collect();
-        let mut tile = parts::tile(id, 0, &status, vec![parts::table(size, rows)]);
+        let mut tile = parts::tile(
+            id,
+            0,
+            status.as_deref().unwrap_or(standing),
+            vec![parts::table(size, rows)],
+        );
         if let Some(rumor) = seen.node(id).and_then(|node| node.hot.values().next()) {
             tile.set_chip("infective".to_owned(), rumor.stamp.time);
         }
@@ -150,15 +155,16 @@ fn copy(seen: &Seen<'_>, id: NodeId, key: &Text) -> Row {
     copies::copy(key, value, &version, own.stamp.time, is_stale)
 }
 
-/// Where the copy came from that a node took last; and the trace of its message, while it is the newest.
-fn news(seen: &Seen<'_>, id: NodeId, keys: &[&Text]) -> Option<(String, Option<Trace>)> {
+/// The origin of a node's latest copy, unless the node has crashed since; and the trace of the message that
+/// brought the copy, while no newer version exists.
+fn news(seen: &Seen<'_>, id: NodeId, keys: &[&Text]) -> Option<(Option<String>, Option<Trace>)> {
     seen.changes().filter(|(.., changed)| *changed == id).find_map(|(before, after, _)| {
         let (key, version) = keys.iter().find_map(|key| {
             let own = seen.disk(id).items.get(*key)?;
             let has = |step: &Seen<'_>| step.disk(id).items.get(*key) == Some(own);
             (has(&after) && !has(&before)).then_some((key, own))
         })?;
-        match (after.received(id), version.value()) {
+        let (status, trace) = match (after.received(id), version.value()) {
             (Some((from, message)), value) => {
                 let text = match round(&after) {
                     Some(number) => worded!("round {0}", number),
@@ -173,7 +179,8 @@ fn news(seen: &Seen<'_>, id: NodeId, keys: &[&Text]) -> Option<(String, Option<T
             _ if version.stamp.node != id => None,
             (None, Some(_)) => Some((worded!("wrote {0}", key), None)),
             (None, None) => Some((worded!("deleted {0}", key), None)),
-        }
+        }?;
+        Some(((!seen.has_crashed_since(id, &after)).then_some(status), trace))
     })
 }
 

@@ -26,14 +26,12 @@ pub fn figure(seen: &Seen<'_>) -> Picture {
             cells.push(cell(seen, id, slot));
         }
         let log = Log::new("slot", cells).into();
-        let (status, promises) = match node.map(|node| (node, &node.role)) {
-            Some((node, Role::Candidate(own))) => (
-                "phase 1: prepare",
-                Tally::new("promises", node.quorums.phase_1, own.promised).into(),
-            ),
-            Some((_, Role::Leader(_))) => ("leader, in phase 2", parts::no_tally()),
-            _ => ("acceptor", parts::no_tally()),
+        let status = match node.map(|node| &node.role) {
+            Some(Role::Candidate(_)) => "phase 1: prepare",
+            Some(Role::Leader(_)) => "leader, in phase 2",
+            _ => "acceptor",
         };
+        let promises = node.and_then(promises).unwrap_or_default().into();
         let is_hub = node.and_then(Node::own_ballot).is_some();
         let activity = Some(status.to_owned());
         figure.tiles.push(Tile { is_hub, activity, ..Tile::of(id, vec![promises, log]) });
@@ -55,6 +53,11 @@ pub fn figure(seen: &Seen<'_>) -> Picture {
     figure.parts.extend(highest.and_then(|(_, node, _)| acceptors(seen, node)));
     figure.add_bystanders(seen.quiet_clients(|record| !record.operation.is_read()));
     figure
+}
+
+fn promises(node: &Node) -> Option<Tally> {
+    let Role::Candidate(own) = &node.role else { return None };
+    Some(Tally::new("promises", node.quorums.phase_1, own.promised))
 }
 
 /// True if a no-op stands where the node has lately had a hole.
@@ -82,12 +85,11 @@ fn known_entry<'a>(
     let Some(command) = decided.or(accepted.map(|own| &own.command)) else {
         return (Entry::new(slot, "hole".to_owned(), 0, CellState::Missing), None);
     };
-    let text = match &**command {
-        Command::Request(request) => request.operation.brief(),
-        Command::NoOp => command.to_string(),
-    };
     let state = if decided.is_some() { CellState::Settled } else { CellState::Open };
-    let mut entry = Entry::new(slot, text, 0, state);
+    let mut entry = match &**command {
+        Command::Request(request) => Entry::of_operation(slot, &request.operation, 0, state),
+        Command::NoOp => Entry::no_op(slot, 0, state),
+    };
     match accepted.filter(|own| own.command == *command) {
         Some(own) => entry.colour = own.ballot.number(),
         // A decision carries no ballot.
@@ -135,9 +137,7 @@ fn activity(node: &Node) -> Card {
             Some(leader) => Card::of(worded!("follows {0}", leader)),
             None => Card::of("waits for a leader"),
         },
-        Role::Candidate(candidate) => {
-            Card::counting("wants to lead", candidate.promised.len(), node.quorums.phase_1)
-        }
+        Role::Candidate(_) => Card::of("wants to lead").with_tally(promises(node)),
         Role::Leader(_) => Card::of("leads"),
     }
 }

@@ -5,7 +5,7 @@ use super::{Attempt, Ballot, Message, Node, Paxos, Proposal, Sizes};
 use crate::model::card::Card;
 use crate::model::ids::{NodeId, NodeSet};
 use crate::model::initial_data::Owner;
-use crate::model::picture::{CellState, Group, Part, Picture, Tally, Tile};
+use crate::model::picture::{CellState, Chip, Group, Part, Picture, Tally, Tile};
 use crate::model::view::LogCell;
 use crate::protocol::observation::Observation;
 use crate::protocols::parts::{self, row};
@@ -66,42 +66,45 @@ fn proposer(seen: &Seen<'_>, id: NodeId, sizes: Sizes) -> Tile {
     if ballot != Ballot::NONE {
         tile.set_chip(worded!("ballot {0}", ballot), ballot.number());
     }
+    // "Crashed" takes the place of the status.
+    if let (Chip::Text { texts, .. }, Some(phase)) = (&mut tile.chip, interrupted_phase(seen, id)) {
+        texts.insert(0, worded!("{0}, {1}", texts[0], worded!("in phase {0}", phase)));
+    }
     tile
 }
 
-/// A proposer's counts of both phases; of a crashed one, the phase in which it stopped.
-fn tallies(seen: &Seen<'_>, id: NodeId, sizes: Sizes) -> [Tally; 2] {
-    let (node, ballot) = (seen.node(id), seen.disk(id).attempted);
-    let has_attempted = |past: Seen<'_>| past.node(id).and_then(Node::ballot) == Some(ballot);
-    // A proposer that has restarted since its attempt knows nothing of the answers.
-    let is_over = |node: &Node| node.learned.is_none() || !seen.since_start(id).any(has_attempted);
-    if node.is_some_and(|node| node.ballot().is_none() && is_over(node)) {
-        return Default::default();
+/// The phase in which a proposer that is down now has crashed.
+fn interrupted_phase(seen: &Seen<'_>, id: NodeId) -> Option<u8> {
+    match seen.latest(|past| Some(&past.node(id)?.attempt))? {
+        (Attempt::Preparing { .. }, Some(_)) => Some(1),
+        (Attempt::Accepting { .. }, Some(_)) => Some(2),
+        _ => None,
     }
+}
+
+/// A proposer's counts of both phases. They are lost in a crash.
+fn tallies(seen: &Seen<'_>, id: NodeId, sizes: Sizes) -> [Tally; 2] {
+    let Some(node) = seen.node(id).filter(|it| it.ballot().is_some() || it.learned.is_some())
+    else {
+        return Default::default();
+    };
+    let ballot = node.disk.attempted;
     let tally = |name, needed, nodes: Option<NodeSet>| {
         nodes.map_or_else(Tally::default, |nodes| Tally {
             colour: ballot.number(),
             ..Tally::new(name, needed, nodes)
         })
     };
-    let is_preparing = node.is_some_and(|node| matches!(node.attempt, Attempt::Preparing { .. }));
-    let first = tally("promises", sizes.phase_1, promises(seen, id, ballot));
-    let second =
-        tally("accepted", sizes.phase_2, acceptances(seen, id, ballot).filter(|_| !is_preparing));
-    if node.is_some() {
-        return [first, second];
-    }
-    let (phase, mut last) = if second.slots > 0 { (2, second) } else { (1, first) };
-    // A proposer that had its quorum was done with that phase.
-    if last.count < last.slots {
-        last.name = worded!("in phase {0}", phase);
-    }
-    [last, Tally::default()]
+    let is_preparing = matches!(node.attempt, Attempt::Preparing { .. });
+    [
+        tally("promises", sizes.phase_1, promises(seen, id, ballot)),
+        tally("accepted", sizes.phase_2, acceptances(seen, id, ballot).filter(|_| !is_preparing)),
+    ]
 }
 
 /// The promises that a proposer has counted. It forgets them with the one that completes the quorum.
 fn promises(seen: &Seen<'_>, id: NodeId, of: Ballot) -> Option<NodeSet> {
-    let (mut nodes, after) = seen.latest(|past| match past.node(id)?.attempt {
+    let (mut nodes, after) = seen.remembered(id, |past| match past.node(id)?.attempt {
         Attempt::Preparing { ballot, promised, .. } if ballot == of => Some(promised),
         _ => None,
     })?;
@@ -113,7 +116,7 @@ fn promises(seen: &Seen<'_>, id: NodeId, of: Ballot) -> Option<NodeSet> {
 
 /// The acceptances of its own proposal that a proposer has counted.
 fn acceptances(seen: &Seen<'_>, id: NodeId, of: Ballot) -> Option<NodeSet> {
-    let ((node, own), after) = seen.latest(|past| {
+    let ((node, own), after) = seen.remembered(id, |past| {
         let node = past.node(id)?;
         let Attempt::Accepting { proposal } = &node.attempt else { return None };
         (proposal.ballot == of).then_some((node, proposal))

@@ -127,7 +127,8 @@ fn verdict(instances: &[Instance], acceptors: NodeSet) -> Option<Part> {
     } else {
         ("every yes is chosen: commit", MarkState::Settled)
     };
-    let mark = Mark::new(name.to_owned(), instances.len() as u64, &["dashed: not chosen"]);
+    let mark =
+        Mark::new(name.to_owned(), instances.len() as u64, &["dashed: not known to be chosen"]);
     (!instances.is_empty()).then_some(Mark { state, ..mark }.into())
 }
 
@@ -151,21 +152,27 @@ fn head(
 ) -> Tile {
     let node = seen.node(id);
     let ballot = || Some(node?.leading.get(&tx?)?.ballot).filter(|it| *it != Ballot::ZERO);
-    let role = match successor {
-        Some(new) if new == id => "new leader",
-        Some(_) if id == COORDINATOR => "old leader",
-        None if id == COORDINATOR => "leader",
+    let has_led = || seen.remembered(id, |past| past.node(id)?.leading.get(&tx?)).is_some();
+    let promised = tx.and_then(|tx| Some(seen.disk(id).acceptors.get(&tx)?.promised));
+    // A running coordinator learns of a successor only from that node's ballot.
+    let is_replaced =
+        promised.is_some_and(|it| it.leader() != id) || (node.is_none() && successor.is_some());
+    let leads = if id == COORDINATOR { !is_replaced } else { successor == Some(id) && has_led() };
+    let role = match (id == COORDINATOR, leads) {
+        (true, true) => "leader",
+        (true, false) => "old leader",
+        (false, true) => "new leader",
         _ if only_accepts => "acceptor",
         _ => bank::status(node.map(|node| &node.reads)),
     };
     let status = ballot().map_or_else(|| role.to_owned(), |it| worded!("leads ballot {0}", it));
-    let leads = successor.unwrap_or(COORDINATOR) == id;
+    let is_hub = successor.unwrap_or(COORDINATOR) == id;
     let mut tile = parts::tile(id, 0, &status, Vec::new());
     // "Crashed" takes the place of the status.
     if id == COORDINATOR && node.is_none() {
         tile.set_chip(role.to_owned(), 0);
     }
-    Tile { leads: Some(leads), is_hub: leads, ..tile }
+    Tile { leads: Some(leads || ballot().is_some()), is_hub, ..tile }
 }
 
 /// The state of the transaction at a node, below its name and the node's latest account.
@@ -198,15 +205,27 @@ fn accepted(seen: &Seen<'_>, id: NodeId, instance: &Instance, index: u64) -> Ent
         || no_vote(index),
         |(_, vote)| {
             let state = match instance.chosen {
-                None => CellState::Open,
-                Some(chosen) if chosen == vote => CellState::Settled,
-                Some(_) => CellState::Conflict,
+                Some(chosen) if chosen != vote => CellState::Conflict,
+                Some(_) if knows_choice(seen, id, instance, vote) => CellState::Settled,
+                _ => CellState::Open,
             };
             let text = if vote.is_ok() { "yes" } else { "no" };
             Entry::new(index, text.to_owned(), instance.tx.0.into(), state)
         },
     );
     Entry { note: notes.join(" · "), ..cell }
+}
+
+/// True if a node knows that a vote is chosen: from the outcome, or as a leader that has counted a majority.
+fn knows_choice(seen: &Seen<'_>, id: NodeId, instance: &Instance, vote: Vote) -> bool {
+    let outcome = if vote.is_ok() { State::Committed } else { State::Aborted };
+    let count = seen.remembered(id, |past| {
+        past.node(id)?.leading.get(&instance.tx)?.accepted.get(&instance.participant)
+    });
+    seen.disk(id).shard.state(instance.tx) == Some(outcome)
+        || count.is_some_and(|((counted, nodes), _)| {
+            *counted == vote && nodes.len() > acceptor_count(seen.settings()) / 2
+        })
 }
 
 /// The card of a running node, or of the disk that a crashed one has left.

@@ -96,14 +96,9 @@ fn server(seen: &Seen<'_>, id: NodeId, latest: Option<NodeId>) -> Tile {
     if disk.view.primary == Some(id) {
         let is_deposed = seen.disk(VIEW_SERVICE).view.primary.is_some_and(|other| other != id)
             && seen.disk(VIEW_SERVICE).view.number > disk.view.number;
-        let status = if is_deposed { "deposed primary" } else { "primary" };
-        return tile(
-            id,
-            disk,
-            0,
-            status,
-            vec![table, acks(seen, id).unwrap_or_else(parts::no_tally)],
-        );
+        let status = if is_deposed { "thinks it is primary" } else { "primary" };
+        let tally = seen.node(id).and_then(|node| acks(node, seen.settings()));
+        return tile(id, disk, 0, status, vec![table, tally.unwrap_or_default().into()]);
     }
     let status = match (disk.view.backups.contains(id), disk.is_acknowledged()) {
         (true, true) => "backup",
@@ -121,25 +116,36 @@ fn updates(seen: &Seen<'_>, id: NodeId, latest: Option<NodeId>) -> Vec<Row> {
     } else {
         0
     });
-    let waiting =
-        latest.and_then(|id| primary_of(seen.node(id)?)).map_or(&[][..], |it| &it.waiting);
+    let (own, primary) = (seen.disk(id).view, seen.node(id).and_then(primary_of));
     let cell = |place: u64| {
         let version = format!("v{place}");
         let Some(update) = history.after(place - 1, 1).pop() else {
             return row(&version, "not here yet", 0, CellState::Missing);
         };
-        let is_awaited =
-            waiting.iter().any(|it| it.place == place && !it.request.operation.is_read());
+        let is_of_view = update.view == own.number;
+        // Only the primary counts acknowledgements, and a crash erases its count.
+        let is_unconfirmed = own.primary == Some(id)
+            && primary.map_or(is_of_view, |primary| {
+                let is_awaited = primary
+                    .waiting
+                    .iter()
+                    .any(|it| it.place == place && !it.request.operation.is_read());
+                let is_everywhere =
+                    primary.holders(own.backups, place, Round::default()) == own.backups;
+                is_awaited || (is_of_view && place > primary.stable && !is_everywhere)
+            });
         let is_diverged = history.chain_at(place) != theirs.history.chain_at(place);
-        let is_transferred = update.view < theirs.view.number
-            && theirs.view.backups.contains(id)
-            && seen.disk(id).acknowledged == theirs.view.number;
-        let (step, note, state) = match (is_diverged, is_awaited) {
-            (true, _) => (None, "diverged", CellState::Bad),
-            (_, true) if latest == Some(id) => (Some(3), "executed", CellState::Open),
-            (_, true) => (Some(4), "applied", CellState::Open),
-            _ if is_transferred => (Some(1), "copied", CellState::Settled),
-            _ => (None, "", CellState::Settled),
+        let is_backup = own.backups.contains(id) && seen.disk(id).is_acknowledged();
+        let (step, note, state) = if is_diverged {
+            (None, "diverged", CellState::Bad)
+        } else if is_unconfirmed {
+            (Some(3), "executed", CellState::Open)
+        } else if is_backup && !is_of_view {
+            (Some(1), "copied", CellState::Settled)
+        } else if is_backup && place == history.last() {
+            (Some(4), "applied", CellState::Settled)
+        } else {
+            (None, "", CellState::Settled)
         };
         Row { version, step, ..row(&update.change.brief(), note, update.view, state) }
     };
@@ -147,14 +153,14 @@ fn updates(seen: &Seen<'_>, id: NodeId, latest: Option<NodeId>) -> Vec<Row> {
 }
 
 /// The backups that have acknowledged what the first client waits for, or else the last update.
-fn acks(seen: &Seen<'_>, id: NodeId) -> Option<Part> {
-    let (disk, primary) = (seen.disk(id), primary_of(seen.node(id)?)?);
+fn acks(node: &Node, settings: &[u32]) -> Option<Tally> {
+    let (disk, primary) = (&node.disk, primary_of(node)?);
     let awaited = primary.waiting.first().map(|waiting| (waiting.place, waiting.round));
     let (place, round) = awaited.unwrap_or((disk.history.last(), Round::default()));
-    let needed = rules::needed(seen.settings(), disk.view.backups.len(), primary.is_alone.0);
+    let needed = rules::needed(settings, disk.view.backups.len(), primary.is_alone.0);
     let holders = primary.holders(disk.view.backups, place, round);
     (needed > 0 && primary.detected.is_some())
-        .then(|| Tally { colour: disk.view.number, ..Tally::new("acks", needed, holders) }.into())
+        .then(|| Tally { colour: disk.view.number, ..Tally::new("acks", needed, holders) })
 }
 
 /// The step that the latest primary is at.
@@ -199,22 +205,20 @@ fn steps(seen: &Seen<'_>, node: Option<&Node>) -> Vec<Step> {
 }
 
 /// The card of a running node, or of the disk that a crashed one has left.
-pub fn card(disk: &Disk, node: Option<&Node>) -> Card {
+pub fn card(settings: &[u32], disk: &Disk, node: Option<&Node>) -> Card {
     let stable = node.map_or(0, |node| view::stable(&node.role));
     let cells = view::last_cells(&disk.history, stable, CARD_CELLS_MAX, |it| it.change.brief());
-    node.map_or_else(Card::default, activity).with_log(disk.history.last(), cells)
+    node.map_or_else(Card::default, |node| activity(node, settings))
+        .with_log(disk.history.last(), cells)
 }
 
-fn activity(node: &Node) -> Card {
+fn activity(node: &Node, settings: &[u32]) -> Card {
     let (disk, view) = (&node.disk, node.disk.view);
     match (&node.role, view.primary) {
         (Role::Service(_), Some(primary)) => Card::of(worded!("lets {0} lead", primary)),
         (Role::Service(_), None) => Card::of("picks a leader"),
         (Role::Primary(primary), _) if !primary.waiting.is_empty() => {
-            let last = disk.history.last();
-            let has_all = |place: &&u64| **place >= last;
-            let count = primary.acknowledged.values().filter(has_all).count();
-            Card::counting("leads", count as u32, view.backups.len())
+            Card::of("leads").with_tally(acks(node, settings))
         }
         (Role::Primary(_), _) => Card::of("leads"),
         (Role::Backup, Some(primary)) if disk.is_acknowledged() => {

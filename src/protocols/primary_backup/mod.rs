@@ -322,8 +322,8 @@ impl Protocol for PrimaryBackup {
         matches!(node.role, Role::Primary(_) | Role::Backup)
     }
 
-    fn card(&self, _owner: &Owner<'_>, disk: &Disk, node: Option<&Node>) -> Card {
-        figure::card(disk, node)
+    fn card(&self, owner: &Owner<'_>, disk: &Disk, node: Option<&Node>) -> Card {
+        figure::card(owner.settings, disk, node)
     }
 
     fn figure(&self, seen: &Observation<'_, Self>) -> Picture {

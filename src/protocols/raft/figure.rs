@@ -210,7 +210,7 @@ fn log(seen: &Seen<'_>, id: NodeId, leader: Option<NodeId>) -> Vec<Entry> {
         if is_folded {
             let floor = if index > commit { commit } else { log.base() };
             cell.first = log.first_index_of_run(index).max(floor + 1);
-            cell.text.clear();
+            (cell.text, cell.shorter, cell.is_no_op) = Default::default();
         }
         index = cell.first - 1;
         cells.push(cell);
@@ -223,7 +223,7 @@ fn log(seen: &Seen<'_>, id: NodeId, leader: Option<NodeId>) -> Vec<Entry> {
     {
         for (index, entry) in earlier.iter().rev().take(ENTRIES_MAX as usize) {
             if index > log.base() && log.term_at(index) != Some(entry.term) {
-                cells.push(Entry::new(index, entry_text(entry), entry.term, CellState::Gone));
+                cells.push(cell_of(index, entry, CellState::Gone));
             }
         }
     }
@@ -265,7 +265,7 @@ fn former_majority(seen: &Seen<'_>, leader: &Node) -> Option<Group> {
         former.id,
         former.disk.term
     );
-    group.name = worded!("a majority had {0}", entry_text(entry));
+    group.name = worded!("a majority had {0}", cell_of(index, entry, CellState::Open).text);
     group.is_open = true;
     Some(group)
 }
@@ -309,15 +309,14 @@ fn known_entry(disk: &Disk, node: Option<&Node>, index: u64) -> Option<Entry> {
     let entry = disk.log.get(index)?;
     let is_committed = node.is_some_and(|node| index <= node.commit);
     let state = if is_committed { CellState::Settled } else { CellState::Open };
-    Some(Entry::new(index, entry_text(entry), entry.term, state))
+    Some(cell_of(index, entry, state))
 }
 
-/// An entry in a few characters.
-fn entry_text(entry: &super::Entry) -> String {
+fn cell_of(index: u64, entry: &super::Entry, state: CellState) -> Entry {
     match &entry.command {
-        Command::Blank => "no-op".to_owned(),
-        Command::Request(request) => request.operation.brief(),
-        Command::Configuration(configuration) => configuration.to_string(),
+        Command::Blank => Entry::no_op(index, entry.term, state),
+        Command::Request(it) => Entry::of_operation(index, &it.operation, entry.term, state),
+        Command::Configuration(it) => Entry::new(index, it.to_string(), entry.term, state),
     }
 }
 

@@ -109,7 +109,11 @@ fn votes(seen: &Seen<'_>, tx: Tx, record: &Record) -> Option<Tally> {
     {
         yes.insert(from);
     }
-    Some(Tally::new("yes votes", record.participants.len(), yes))
+    Some(yes_votes(record, yes))
+}
+
+fn yes_votes(record: &Record, yes: NodeSet) -> Tally {
+    Tally::new("yes votes", record.participants.len(), yes)
 }
 
 /// The sites that this one knows to be on its side; before it has one, those that have told their state.
@@ -145,9 +149,8 @@ pub fn card(disk: &Disk, node: Option<&Node>) -> Card {
 fn activity(node: &Node) -> Card {
     let shard = &node.disk.shard;
     if let Some((tx, voting)) = node.voting.iter().next() {
-        let participants = shard.records.get(tx).map(|record| record.participants);
-        let all = sites(participants.unwrap_or_default()).len();
-        return Card::counting("asks for votes", voting.yes.len(), all);
+        let votes = shard.records.get(tx).map(|record| yes_votes(record, voting.yes));
+        return Card::of("asks for votes").with_tally(votes);
     }
     if let Some(tx) = node.heard.keys().next() {
         return Card::of(worded!("wants to end {0}", tx));

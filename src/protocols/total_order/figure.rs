@@ -21,25 +21,23 @@ const ARRIVALS_MAX: u64 = 3;
 pub fn figure(seen: &Seen<'_>) -> Picture {
     let arrangement = if seen.is_manual() { Arrangement::Lanes } else { Arrangement::Rows };
     let mut figure = Picture::new(arrangement);
-    let (stable_quorum, collect_quorum) = rules::quorums(seen.node_count(), seen.settings());
+    let (stable_quorum, _) = rules::quorums(seen.node_count(), seen.settings());
     let running = || seen.ids().filter_map(|id| Some((id, seen.node(id)?)));
     let sequencer =
         running().filter(|(_, node)| node.is_sequencer()).max_by_key(|(_, it)| it.disk.epoch);
     for id in seen.ids() {
-        let (status, tally) = match seen.node(id).map(|node| &node.role) {
-            Some(Role::Collector(own)) => {
-                ("collects logs", Tally::new("logs", collect_quorum, own.heard).into())
-            }
-            Some(Role::Sequencer { .. }) => ("sequencer", parts::no_tally()),
-            Some(Role::Recovering(_)) => ("recovering", parts::no_tally()),
-            _ => ("replica", parts::no_tally()),
-        };
+        let activity = Some(match seen.node(id).map(|node| &node.role) {
+            Some(Role::Collector(_)) => "collects logs".to_owned(),
+            Some(Role::Sequencer { .. }) => "sequencer".to_owned(),
+            Some(Role::Recovering(_)) => "recovering".to_owned(),
+            _ => arrivals(seen, id).unwrap_or_else(|| "replica".to_owned()),
+        });
+        let tally =
+            seen.node(id).and_then(|node| collected(node, seen.settings())).unwrap_or_default();
         let log = Log::new("number", sequence(seen, id, sequencer.map(|it| it.1)));
-        let arrivals = if status == "replica" { arrivals(seen, id) } else { None };
-        let activity = Some(arrivals.unwrap_or_else(|| status.to_owned()));
         // The lane of the first sequencer lies between the others, so that its messages leave to both sides.
         let tier = u16::from(seen.is_manual() && !(1..=seen.node_count() / 2).contains(&id.0));
-        figure.tiles.push(Tile { tier, activity, ..Tile::of(id, vec![tally, log.into()]) });
+        figure.tiles.push(Tile { tier, activity, ..Tile::of(id, vec![tally.into(), log.into()]) });
     }
     let stable = running().map(|(_, node)| node.stable).max().unwrap_or(0);
     if stable > 0 {
@@ -59,6 +57,12 @@ pub fn figure(seen: &Seen<'_>) -> Picture {
         figure.parts.push(Group { index: Some(next.number), ..group }.into());
     }
     figure
+}
+
+/// The logs that a candidate for sequencer has collected.
+fn collected(node: &Node, settings: &[u32]) -> Option<Tally> {
+    let Role::Collector(own) = &node.role else { return None };
+    Some(Tally::new("logs", rules::quorums(node.count, settings).1, own.heard))
 }
 
 /// The order in which the numbers of a short sequence have reached a node, if each came in a step of its own.
@@ -111,16 +115,19 @@ fn sequence(seen: &Seen<'_>, id: NodeId, sequencer: Option<&Node>) -> Vec<Entry>
         {
             state = CellState::Bad;
         }
-        Entry { note: note.to_owned(), ..Entry::new(number, entry_text(entry), entry.epoch, state) }
+        let value = entry.fixed.as_deref().or(entry.cast.request.operation.brief_value());
+        let cell = Entry::new(number, entry_text(entry), entry.epoch, state).with_value(value);
+        Entry { note: note.to_owned(), ..cell }
     };
     (last.saturating_sub(LOG_CELLS_MAX) + 1..=last).map(cell).collect()
 }
 
 /// The card of a running node, or of the disk that a crashed one has left.
-pub fn card(disk: &Disk, node: Option<&Node>) -> Card {
+pub fn card(settings: &[u32], disk: &Disk, node: Option<&Node>) -> Card {
     let stable = node.map_or(0, |node| node.stable);
     let cells = view::last_cells(&disk.log, stable, CARD_CELLS_MAX, entry_text);
-    node.map_or_else(Card::default, activity).with_log(disk.log.len(), cells)
+    node.map_or_else(Card::default, |node| activity(node).with_tally(collected(node, settings)))
+        .with_log(disk.log.len(), cells)
 }
 
 /// A message in a few characters.
@@ -135,9 +142,7 @@ fn activity(node: &Node) -> Card {
     match &node.role {
         Role::Replica if node.disk.epoch == 0 => Card::of("waits for a leader"),
         Role::Replica => Card::of(worded!("follows {0}", node.sequencer())),
-        Role::Collector(collector) => {
-            Card::counting("wants to lead", collector.heard.len(), u32::from(node.count) / 2 + 1)
-        }
+        Role::Collector(_) => Card::of("wants to lead"),
         Role::Sequencer { .. } => Card::of("sets the order"),
         Role::Recovering(_) => Card::of("catches up"),
     }

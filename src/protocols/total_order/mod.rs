@@ -303,8 +303,8 @@ impl Protocol for TotalOrder {
         Some(view::whole_log(disk, node))
     }
 
-    fn card(&self, _owner: &Owner<'_>, disk: &Disk, node: Option<&Node>) -> Card {
-        figure::card(disk, node)
+    fn card(&self, owner: &Owner<'_>, disk: &Disk, node: Option<&Node>) -> Card {
+        figure::card(owner.settings, disk, node)
     }
 
     fn figure(&self, seen: &Observation<'_, Self>) -> Picture {

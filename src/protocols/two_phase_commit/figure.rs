@@ -29,38 +29,29 @@ pub fn figure(seen: &Seen<'_>) -> Picture {
     figure
 }
 
-/// Leaves the name of the transaction out of traces, where all tiles show that one.
-pub fn with_brief_traces(mut figure: Picture) -> Picture {
-    let name = |tile: &Tile| match &tile.chip {
-        Chip::Text { texts, .. } => texts.last().cloned(),
-        _ => None,
-    };
-    let shown = name(&figure.tiles[0]);
-    if figure.tiles.iter().all(|tile| name(tile) == shown) {
-        for text in figure.traces.iter_mut().flat_map(|trace| &mut trace.label.texts) {
-            if let Some((_, rest)) =
-                text.split_once(' ').filter(|(tx, _)| Some(*tx) == shown.as_deref())
-            {
-                *text = rest.to_owned();
-            }
-        }
-    }
-    figure
+/// The transaction on the tiles, if all show the same one.
+pub fn common_transaction(seen: &Seen<'_>) -> Option<Tx> {
+    let shown = |id| Some(bank::shown(&seen.disk(id).shard)?.0);
+    coordinated(seen).filter(|tx| seen.ids().skip(1).all(|id| shown(id) == Some(*tx)))
+}
+
+/// The transaction on the coordinator's tile.
+fn coordinated(seen: &Seen<'_>) -> Option<Tx> {
+    let first_voting = |step: &Seen<'_>| step.node(COORDINATOR)?.voting.keys().next().copied();
+    first_voting(seen)
+        .or_else(|| seen.disk(COORDINATOR).commits.keys().next().copied())
+        .or_else(|| Some(seen.latest(first_voting)?.0))
 }
 
 fn coordinator(seen: &Seen<'_>) -> Tile {
-    let commits = &seen.disk(COORDINATOR).commits;
-    let first_voting = |step: &Seen<'_>| step.node(COORDINATOR)?.voting.keys().next().copied();
-    let tx = first_voting(seen)
-        .or_else(|| commits.keys().next().copied())
-        .or_else(|| Some(seen.latest(first_voting)?.0));
+    let (commits, tx) = (&seen.disk(COORDINATOR).commits, coordinated(seen));
     let mut steps = [("prepare", Pending), ("decision", Pending), ("acks", Pending)];
     let mut votes = parts::no_tally();
     let found = seen.latest(|past| past.node(COORDINATOR)?.voting.get(&tx?));
     let purpose = found.as_ref().map(|(voting, _)| bank::in_words(&voting.request.operation));
     let voting_end = found.as_ref().and_then(|(_, after)| after.as_ref());
     let has_crashed = voting_end.is_some_and(|end| seen.has_crashed_since(COORDINATOR, end));
-    if let Some((tx, (voting, after))) = tx.zip(found) {
+    if let Some((voting, after)) = found {
         let mut yes = voting.yes;
         match after {
             None => steps[0].1 = Current,
@@ -75,10 +66,6 @@ fn coordinator(seen: &Seen<'_>) -> Tile {
                 let commit = answer == Some(&Outcome::Done);
                 steps[0].1 = Done;
                 steps[1] = if commit { ("commit", Done) } else { ("abort", Failed) };
-                let is_done = |id| seen.disk(id).shard.state(tx) == Some(State::Committed);
-                if commit && voting.participants.iter().all(is_done) {
-                    steps[2].1 = Done;
-                }
             }
         }
         votes = Tally::new("yes votes", voting.participants.len(), yes).into();
@@ -87,7 +74,9 @@ fn coordinator(seen: &Seen<'_>) -> Tile {
     let mut status = purpose.clone().unwrap_or_else(|| otherwise.to_owned());
     // Without their rules, a crash or the decision itself takes the record away.
     let logged = seen.latest(|past| past.disk(COORDINATOR).commits.get(&tx?));
-    let last = logged.and_then(|(_, after)| after?.received(COORDINATOR));
+    let erasure =
+        logged.and_then(|(_, after)| after).filter(|it| !seen.has_crashed_since(COORDINATOR, it));
+    let last = erasure.and_then(|step| step.received(COORDINATOR));
     let is_acknowledged = matches!(last, Some((_, Message::Acknowledge { .. })));
     if tx.is_some_and(|tx| commits.contains_key(&tx)) {
         let (logged, acks) =
@@ -99,6 +88,7 @@ fn coordinator(seen: &Seen<'_>) -> Tile {
             votes = parts::no_tally();
         }
         if is_acknowledged {
+            steps = [("prepare", Done), ("commit", Done), ("acks", Done)];
             "log erased after all acks".clone_into(&mut status);
         } else if let Some(tx) = tx.filter(|_| has_crashed) {
             steps =

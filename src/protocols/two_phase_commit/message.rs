@@ -88,26 +88,32 @@ impl Message {
     /// The message in words.
     pub fn label(&self) -> MessageLabel {
         let mut fields = vec![Field::new("transaction", self.tx())];
-        let what = match self {
+        match self {
             Message::Prepare { request, participants, .. } => {
                 fields.push(Field::new("operation", &request.operation));
                 fields.push(Field::new("participants", participants));
-                "prepare"
             }
             Message::Vote { vote, .. } => {
                 let words = vote.map_or_else(|refusal| refusal.words(), |()| "yes");
                 fields.push(Field::new("vote", words));
-                if vote.is_ok() { "yes" } else { "no" }
             }
-            Message::Decision { commit, .. } => {
-                let words = if *commit { "commit" } else { "abort" };
-                fields.push(Field::new("decision", words));
-                words
-            }
+            Message::Decision { .. } => fields.push(Field::new("decision", self.word())),
+            _ => {}
+        }
+        MessageLabel { short: worded!("{0} {1}", self.tx(), self.word()), fields }
+    }
+
+    /// The label without its transaction.
+    pub(super) fn word(&self) -> &'static str {
+        match self {
+            Message::Prepare { .. } => "prepare",
+            Message::Vote { vote: Ok(()), .. } => "yes",
+            Message::Vote { .. } => "no",
+            Message::Decision { commit: true, .. } => "commit",
+            Message::Decision { .. } => "abort",
             Message::Acknowledge { .. } => "done",
             Message::Inquiry { .. } => "decided?",
             Message::Uncertain { .. } => "in doubt",
-        };
-        MessageLabel { short: worded!("{0} {1}", self.tx(), what), fields }
+        }
     }
 }

@@ -293,17 +293,20 @@ impl Protocol for TwoPhaseCommit {
     fn figure(&self, seen: &Observation<'_, Self>) -> Picture {
         // Of two participants that have asked each other, one's question and the other's answer say all.
         let mut answers = Vec::new();
-        let figure = super::arrows::with_chosen(
+        let common = figure::common_transaction(seen);
+        super::arrows::with_labelled(
             figure::figure(seen),
             seen,
             |(from, to), message, has_arrived| {
                 let is_answer = has_arrived && matches!(message, Message::Uncertain { .. });
                 let is_news = !(is_answer && answers.contains(&(to, from)));
                 answers.extend((is_answer && is_news).then_some((from, to)));
-                is_news
+                let is_common = Some(message.tx()) == common;
+                is_news.then(|| {
+                    if is_common { message.word().to_owned() } else { message.label().short }
+                })
             },
-        );
-        figure::with_brief_traces(figure)
+        )
     }
 
     fn period_of(&self, message: &Message) -> u64 {

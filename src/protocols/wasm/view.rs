@@ -10,7 +10,7 @@ use crate::model::ids::NodeId;
 use crate::model::initial_data::Owner;
 use crate::model::operation::Operation;
 use crate::model::picture::{
-    Arrangement, CellState, Entry, Log, Mark, Picture, Row, TableStyle, Tile,
+    Arrangement, CellState, Entry, Log, Mark, Picture, Row, TableStyle, Tile, shorter,
 };
 use crate::model::view::{Field, LOG_CELLS_MAX, LogCell, LogView, MessageLabel, NodeView, Shape};
 use crate::protocol::Protocol;
@@ -131,7 +131,12 @@ fn rows(seen: &Observation<'_, Wasm>) -> Picture {
         {
             decided = decided.max(if entry.committed { entry.index } else { 0 });
             let state = if entry.committed { CellState::Settled } else { CellState::Open };
-            cells.push(Entry::new(entry.index, entry.text, entry.period, state));
+            shorter::parse_entry(cells.push_mut(Entry::new(
+                entry.index,
+                entry.text,
+                entry.period,
+                state,
+            )));
         }
         let is_hub = seen.node(id).is_some() && shape(view) != Shape::Plain;
         let parts = vec![parts::no_tally(), Log::new("index", cells).into()];

@@ -1,19 +1,19 @@
-//! The callouts of a note, such as ` @n5[2]: It is the newest entry.` A callout is shown only while its
-//! target is as it was at the note's step.
+//! The callouts of a note, such as ` @n5[2]: It is the newest entry.` A callout is shown while its target,
+//! a node's card or one entry of its log, is as it was at the note's step. Other nodes do not matter.
 
 use super::tiles::{self, TileDefaults};
 use crate::model::ids::NodeId;
-use crate::model::picture::{Arrangement, Callout, Chip, Entry, Part, Picture, Tile};
+use crate::model::picture::{Arrangement, Callout, CellState, Chip, Part, Picture, Tile};
 use crate::page::session::stage::CARDS_MAX;
 use crate::page::session::{ACTION_WORK_MAX, NoteView, Session};
-use crate::protocol::observation::{Observed, RecentSteps};
+use crate::protocol::observation::RecentSteps;
 use crate::scenario::Pace;
 use crate::timeline::Moment;
 use crate::world::World;
 use stdx::meter::Meter;
-use stdx::stable_hash::hash_of;
+use stdx::stable_hash::{hash_of, scramble};
 
-/// A step, with a picture that does not look back, so that nothing in it fades with time.
+/// The world at a note's step, and its [`timeless_picture`].
 pub(super) struct Snapshot {
     moment: Moment,
     world: World,
@@ -22,32 +22,29 @@ pub(super) struct Snapshot {
 
 impl Session {
     pub(super) fn add_callouts(&mut self, picture: &mut Picture) {
-        let Some(note) = self.note() else { return };
-        let (mut callouts, cursor) =
-            (parse(&note, self.world().config().nodes), self.timeline.cursor());
+        let (notes, cursor, world) = (self.notes(), self.timeline.cursor(), self.timeline.world());
+        let count = notes.iter().take_while(|note| note.index <= cursor.index).count();
+        let Some(note) = notes[..count].last() else { return };
+        let mut callouts = parse(note, world.config().nodes);
         if note.index < cursor.index && !callouts.is_empty() {
             let moment = Moment { index: note.index, ..cursor };
             let keys = self.recent.as_ref().map_or(0, |recent| recent.keys);
             let is_manual = self.timeline.scenario().pace == Pace::ByHand;
-            let snapshot = |moment, world: World, defaults: &mut Vec<TileDefaults>| {
-                let mut picture = world.figure(RecentSteps { steps: &[&world], keys, is_manual });
-                if world.config().nodes <= CARDS_MAX {
-                    let _meter = Meter::start(ACTION_WORK_MAX);
-                    tiles::resolve(&mut picture, &world, defaults);
-                }
-                Snapshot { moment, world, picture }
-            };
             let cache = &mut self.picture_cache;
-            let then = cache.at_note.take().filter(|it| it.moment == moment).unwrap_or_else(|| {
-                snapshot(
-                    moment,
-                    self.timeline.world_at(moment.branch, moment.index),
-                    &mut Vec::new(),
-                )
+            cache.at_note.take_if(|it| it.moment != moment);
+            let then = cache.at_note.get_or_insert_with(|| {
+                let world = self.timeline.world_at(moment.branch, moment.index);
+                let picture = timeless_picture(&world, keys, is_manual, &mut Vec::new());
+                Box::new(Snapshot { moment, world, picture })
             });
-            let now = snapshot(cursor, self.timeline.world().clone(), &mut cache.defaults);
-            callouts.retain(|callout| then.target(callout) == now.target(callout));
-            cache.at_note = Some(then);
+            let now = timeless_picture(world, keys, is_manual, &mut cache.defaults);
+            // By repeating a callout in the next note, an author keeps it for the steps in between.
+            let next = notes.get(count).map_or(Vec::new(), |it| parse(it, world.config().nodes));
+            callouts.retain(|own| {
+                next.iter()
+                    .any(|it| (it.node, it.index, &it.text) == (own.node, own.index, &own.text))
+                    || target(own, &then.world, &then.picture) == target(own, world, &now)
+            });
         }
         for callout in &mut callouts {
             callout.tile = picture.anchor(callout.node);
@@ -56,75 +53,100 @@ impl Session {
     }
 }
 
-impl Snapshot {
-    /// All that a callout may speak of, as numbers: its node's role, the marks, and either the copies of
-    /// one entry or the node's parts. A callout may compare nodes, so the logs and tables of the others
-    /// count too.
-    fn target(&self, callout: &Callout) -> Vec<u64> {
-        let (world, picture, id) = (&self.world, &self.picture, NodeId(callout.node));
-        let mut facts = vec![Observed::node(world, id).is_some().into()];
-        let index = callout.index.filter(|_| picture.arrangement == Arrangement::Rows);
-        for mark in picture.marks() {
-            facts.push(index.map_or(mark.index, |index| (index <= mark.index).into()));
-        }
-        for tile in &picture.tiles {
-            if tile.node == callout.node {
-                add_header(&mut facts, tile);
-            }
-            if let Some(index) = index {
-                let copies =
-                    tile.entries().iter().filter(|it| (it.first..=it.last).contains(&index));
-                copies.for_each(|entry| add_entry(&mut facts, entry));
-            } else {
-                let counts = |part: &&Part| {
-                    tile.node == callout.node || matches!(part, Part::Log(_) | Part::Table(_))
-                };
-                tile.parts.iter().filter(counts).for_each(|part| add_part(&mut facts, part));
-            }
-        }
-        // Lanes show clocks, and state that is on no tile. Dots have no tiles at all.
-        let has_lanes = picture.arrangement == Arrangement::Lanes;
-        if has_lanes || picture.tiles.is_empty() {
-            let _meter = Meter::start(ACTION_WORK_MAX);
-            let view = world.node_view(id);
-            facts.extend([digest(view.role), if has_lanes { world.now_ms() } else { 0 }]);
-            for field in view.durable.iter().chain(&view.volatile).chain(&view.data) {
-                facts.push(digest(&field.value));
-            }
-        }
-        facts
+/// A picture that does not look back at earlier steps, so that it changes only with the state.
+fn timeless_picture(
+    world: &World,
+    keys: u64,
+    is_manual: bool,
+    defaults: &mut Vec<TileDefaults>,
+) -> Picture {
+    let mut picture = world.figure(RecentSteps { steps: &[world], keys, is_manual });
+    if world.config().nodes <= CARDS_MAX {
+        let _meter = Meter::start(ACTION_WORK_MAX);
+        tiles::resolve(&mut picture, world, defaults);
     }
+    picture
 }
 
-#[inline(never)]
-fn digest(text: &str) -> u64 {
-    hash_of(text)
-}
-
-fn add_header(facts: &mut Vec<u64>, tile: &Tile) {
-    facts.push(tile.status.first().map_or(0, |text| digest(text)));
-    facts.push(match &tile.chip {
-        Chip::None => 0,
-        Chip::Period { period } => *period,
-        Chip::Text { texts, .. } => digest(&texts[0]),
-    });
-}
-
-fn add_entry(facts: &mut Vec<u64>, entry: &Entry) {
-    facts.extend([digest(&entry.text), digest(&entry.note), entry.colour, entry.state as u64]);
-}
-
-fn add_part(facts: &mut Vec<u64>, part: &Part) {
-    match part {
-        Part::Log(log) => log.entries.iter().for_each(|entry| add_entry(facts, entry)),
-        Part::Table(table) => {
-            for row in &table.rows {
-                facts.extend([digest(&row.text), digest(&row.note), row.colour, row.state as u64]);
+/// The state of a callout's target.
+fn target(callout: &Callout, world: &World, picture: &Picture) -> Digest {
+    let (id, mut digest) = (NodeId(callout.node), Digest(0));
+    // The count of starts keeps a callout from returning after a restart.
+    digest.number(world.boots(id).into()).number(world.status(id) as u64);
+    digest.number(world.is_disk_held(id).into());
+    let index = callout.index.filter(|_| picture.arrangement == Arrangement::Rows);
+    for tile in picture.tiles.iter().filter(|tile| tile.node == callout.node) {
+        for entry in tile.entries() {
+            if index.is_none_or(|index| (entry.first..=entry.last).contains(&index)) {
+                digest.cell(&entry.text, &entry.note, entry.colour, entry.state);
             }
         }
-        Part::Tally(tally) => facts.push(tally.count.into()),
-        Part::Track(track) => facts.extend(track.steps.iter().map(|step| step.state as u64)),
-        _ => {}
+        if index.is_none() {
+            digest.card(tile);
+        }
+    }
+    // A lane also shows its node's clock.
+    if picture.arrangement == Arrangement::Lanes {
+        digest.number(world.clock(id).0);
+    }
+    // Nodes that are drawn as dots have no tiles.
+    if picture.tiles.is_empty() {
+        let _meter = Meter::start(ACTION_WORK_MAX);
+        let view = world.node_view(id);
+        digest.text(view.role);
+        for field in [&view.durable, &view.data].into_iter().flatten() {
+            digest.text(&field.value);
+        }
+    }
+    digest
+}
+
+#[derive(PartialEq)]
+struct Digest(u64);
+
+impl Digest {
+    #[inline(never)]
+    fn number(&mut self, number: u64) -> &mut Self {
+        self.0 = scramble(self.0 ^ number);
+        self
+    }
+
+    #[inline(never)]
+    fn text(&mut self, text: &str) -> &mut Self {
+        self.number(hash_of(text))
+    }
+
+    /// A missing cell is left out, because it appears when another node gets a value.
+    fn cell(&mut self, text: &str, note: &str, colour: u64, state: CellState) {
+        if state != CellState::Missing {
+            self.text(text).text(note).number(colour).number(state as u64);
+        }
+    }
+
+    /// Adds a tile without its log.
+    fn card(&mut self, tile: &Tile) {
+        self.text(tile.status.first().map_or("", |text| text));
+        match &tile.chip {
+            Chip::None => self.number(0),
+            Chip::Period { period } => self.number(*period),
+            Chip::Text { texts, .. } => self.text(&texts[0]),
+        };
+        for part in &tile.parts {
+            match part {
+                Part::Table(table) => {
+                    for row in &table.rows {
+                        self.cell(&row.text, &row.note, row.colour, row.state);
+                    }
+                }
+                Part::Track(track) => {
+                    for step in &track.steps {
+                        self.number(step.state as u64);
+                    }
+                }
+                Part::Tally(tally) => _ = self.number(tally.count.into()),
+                _ => {}
+            }
+        }
     }
 }
 

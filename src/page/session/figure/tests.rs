@@ -284,7 +284,7 @@ fn a_chosen_vote_stays_chosen_in_a_later_ballot() {
         5,
         &[
             "n3 | participant | vote[yes ballot 0, yes ballot 0 (Open)] | [prepared T1 · b = 50, locked]",
-            "each vote needs a majority (Open)[dashed: not chosen (Open)]",
+            "each vote needs a majority (Open)[dashed: not known to be chosen (Open)]",
         ],
     );
     shows(
@@ -303,8 +303,8 @@ fn a_chosen_vote_stays_chosen_in_a_later_ballot() {
 #[test]
 fn a_vote_that_acceptors_have_lost_is_not_said_to_be_chosen() {
     let id = "paxos_commit/forgetful-acceptor";
-    shows(id, 19, &["a chosen vote is forgotten (Bad)[dashed: not chosen (Open)]"]);
-    shows(id, 27, &["both yes and no were chosen (Bad)[dashed: not chosen (Open)]"]);
+    shows(id, 19, &["a chosen vote is forgotten (Bad)[dashed: not known to be chosen (Open)]"]);
+    shows(id, 27, &["both yes and no were chosen (Bad)[dashed: not known to be chosen (Open)]"]);
 }
 
 #[test]
@@ -337,7 +337,7 @@ fn the_primary_waits_for_a_backup_that_lacks_the_update() {
     shows(
         "primary_backup/old-primary-returns",
         16,
-        &["n2 | view 1 | deposed primary | [v1: x=old, v2: y=lost diverged (Bad)]"],
+        &["n2 | view 1 | thinks it is primary | [v1: x=old, v2: y=lost diverged (Bad)]"],
     );
 }
 

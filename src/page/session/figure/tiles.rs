@@ -2,10 +2,9 @@
 
 use std::sync::Arc;
 
-use super::shorter;
 use crate::model::card::Card;
 use crate::model::ids::NodeId;
-use crate::model::picture::{CellState, Chip, Entry, Log, Part, Picture, Tally, Tile};
+use crate::model::picture::{CellState, Chip, Entry, Log, Part, Picture, Tally, Tile, shorter};
 use crate::model::view::Shape;
 use crate::protocol::Opaque;
 use crate::protocol::observation::Observed;
@@ -72,7 +71,12 @@ fn parts_of_card(card: &Card) -> Vec<Part> {
     for (index, cell) in (card.skipped + 1..).zip(&card.cells) {
         let is_hole = cell.text.is_empty() && cell.period == 0;
         let state = if is_hole { CellState::Missing } else { CellState::Settled };
-        entries.push(Entry::new(index, cell.text.clone(), cell.period, state));
+        shorter::parse_entry(entries.push_mut(Entry::new(
+            index,
+            cell.text.clone(),
+            cell.period,
+            state,
+        )));
     }
     let mut parts = vec![Log::new("", entries).into()];
     if let Some(tally) = card.tally {
@@ -81,7 +85,7 @@ fn parts_of_card(card: &Card) -> Vec<Part> {
     parts
 }
 
-/// Gives all parts their ids and shorter texts, and groups their tiles.
+/// Gives each part its id, and finds the tiles of each group.
 pub(super) fn complete_parts(picture: &mut Picture) {
     for tile in &mut picture.tiles {
         complete(&mut tile.parts, &tile.id);
@@ -115,14 +119,14 @@ fn complete(parts: &mut [Part], owner: &str) {
             Part::Table(table) => {
                 for (index, row) in table.rows.iter_mut().enumerate() {
                     row.id = format!("{}.{index}", table.id);
-                    shorter::complete_row(row);
                 }
             }
             Part::Log(log) => {
                 for entry in &mut log.entries {
                     let suffix = if entry.state == CellState::Gone { ".gone" } else { "" };
                     entry.id = format!("{}.{}{suffix}", log.id, entry.first);
-                    shorter::complete_entry(entry);
+                    entry.note_lines =
+                        shorter::pieces(&entry.note).into_iter().map(str::to_owned).collect();
                 }
             }
             _ => {}

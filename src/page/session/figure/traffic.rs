@@ -1,9 +1,9 @@
 //! Completes what passes between the nodes of a picture: messages in flight, traces and clients.
 
-use super::shorter;
 use crate::model::ids::{ClientId, Endpoint, NodeId};
 use crate::model::picture::{
     Arrangement, CellState, Entry, Label, MessageStyle, Part, Picture, Tile, Trace, TraceKind,
+    shorter,
 };
 use crate::protocol::observation::Observed;
 use crate::world::World;
@@ -76,6 +76,7 @@ fn complete_clients(picture: &mut Picture, world: &World) {
         }
         let answer =
             record.completion.as_ref().map(|it| it.outcome.to_string()).unwrap_or_default();
+        // Siblings are joined by a bar, and so are the words of a torn read, which arrive as one value.
         if let Some((first, rest)) = answer.split_once('|') {
             client.answer_lines = vec![format!("{first}|"), rest.to_owned()];
         }
@@ -100,9 +101,9 @@ fn complete_clients(picture: &mut Picture, world: &World) {
     }
 }
 
-/// Between two nodes, the index of the one entry that a label names by its text, or else by an id in its
-/// note. Of several such entries it is the one that is news to the receiver, or else the one that is not
-/// gone.
+/// In a cluster of two nodes, the index of the one entry whose text or id occurs in a message's label.
+/// Sources give labels as plain text only. Among several matches, an entry that would change the receiver's
+/// log is preferred, and then one that is not gone.
 fn named_entry(label: &str, tiles: &[Tile], from: u16, to: u16) -> Option<u64> {
     if tiles.len() != 2 || from + to != 1 {
         return None;

@@ -9,7 +9,7 @@ use super::datum::Datum;
 use super::sources::{Call, Sources, field_at};
 use crate::model::figure::{Cell, STAND_INS};
 use crate::model::ids::NodeId;
-use crate::model::picture::{CellState, Entry, Log, Outcome, Part, Row, Tally};
+use crate::model::picture::{CellState, Entry, Log, Outcome, Part, Row, Tally, shorter};
 use crate::protocols::parts;
 use stdx::worded;
 
@@ -115,6 +115,7 @@ pub fn log(sources: &Sources<'_>, id: NodeId) -> Option<Log> {
     let Some(log) = sources.value(source, id) else { return Some(part) };
     let Some(place) = sources.field(source) else {
         part.entries = entries(&log, &described_entry);
+        part.entries.iter_mut().for_each(shorter::parse_entry);
         return (log.value != Value::None).then_some(part);
     };
     let periods = view::period_field(sources.program);
@@ -129,11 +130,13 @@ pub fn log(sources: &Sources<'_>, id: NodeId) -> Option<Log> {
     }
     let is_lost = |old: &Entry| {
         let now = log.pair(old.first as usize - 1).map(|(_, now)| cell(&now));
-        old.text != "…" && now.is_none_or(|now| (&now.text, now.colour) != (&old.text, old.colour))
+        now.is_none_or(|now| (&now.text, now.colour) != (&old.text, old.colour))
     };
     for past in sources.seen.backwards().take(GONE_STEPS) {
         let Some(old) = field_at(&past, id, place) else { continue };
-        let lost: Vec<Entry> = entries(&old, &cell).into_iter().filter(is_lost).collect();
+        let folds = usize::from(old.len() > ENTRIES_MAX);
+        let lost: Vec<Entry> =
+            entries(&old, &cell).into_iter().skip(folds).filter(is_lost).collect();
         if !lost.is_empty() {
             for old in lost {
                 let note = if old.first > log.len() as u64 { "truncated" } else { "" }.to_owned();
@@ -142,6 +145,7 @@ pub fn log(sources: &Sources<'_>, id: NodeId) -> Option<Log> {
             break;
         }
     }
+    part.entries.iter_mut().for_each(shorter::parse_entry);
     Some(part)
 }
 
@@ -275,6 +279,7 @@ pub fn table(sources: &Sources<'_>, id: NodeId) -> Option<Part> {
         rows = rows.max(ROWS.min(sources.program.fields.len()));
     }
     let size = call.and_then(|call| call.number("rows")).unwrap_or(rows.min(9) as u64);
+    cells.iter_mut().for_each(shorter::parse_row);
     (rows > 0).then(|| parts::table(size, cells))
 }
 

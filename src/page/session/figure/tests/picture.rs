@@ -2,12 +2,14 @@
 
 use std::collections::BTreeSet;
 
+use crate::model::action::ActionKind;
+use crate::model::ids::NodeId;
 use crate::model::picture::StepState::{Done, Failed, Lost, Pending};
 use crate::model::picture::{
-    CellState, Entry, Outcome, Part, Picture, Row, StepState, Tile, TraceKind,
+    CellState, Entry, Outcome, Part, Picture, Row, StepState, Tile, TraceKind, shorter,
 };
 use crate::page::session::Session;
-use crate::page::session::figure::shorter;
+use crate::protocol::observation::{Observed, RecentSteps};
 use crate::scenario::presets;
 use crate::timeline::BranchId;
 
@@ -45,12 +47,14 @@ fn answers(tile: &Tile) -> u32 {
 #[test]
 fn a_callout_ends_when_its_target_changes() {
     for (id, holds, has_ended) in [
-        ("written/kafka-high-watermark", 16, 18),
+        ("written/kafka-high-watermark", 17, 18),
+        ("written/zab-broadcast", 10, 11),
         ("written/zab-broadcast", 8, 17),
         ("written/hlc-naive-drift", 5, 6),
         ("written/hlc-naive-drift", 5, 14),
-        ("written/rga-typing", 13, 17),
-        ("raft/figure-8", 77, 78),
+        ("written/rga-typing", 17, 18),
+        ("written/hotstuff-three-chain", 25, 33),
+        ("written/kafka-kip-101", 11, 13),
     ] {
         assert_eq!(shipped(id, holds).callouts.len(), 2, "{id}");
         assert_eq!(shipped(id, has_ended).callouts, [], "{id}");
@@ -59,11 +63,13 @@ fn a_callout_ends_when_its_target_changes() {
 
 #[test]
 fn a_callout_outlasts_heartbeats_but_not_a_crash() {
+    assert_eq!(shipped("raft/who-leads", 6).callouts.len(), 2, "the next note repeats it");
     assert_eq!(shipped("raft/who-leads", END).callouts.len(), 4);
     for nodes in [3, 11, 30] {
         let run = format!("raft\nnodes {nodes}\npace manual\nnote All wait. @n1: This one too.");
         assert_eq!(after(&format!("{run}\ncrash n2")).callouts.len(), 2, "{nodes} nodes");
         assert_eq!(after(&format!("{run}\ncrash n1")).callouts, [], "{nodes} nodes");
+        assert_eq!(after(&format!("{run}\ncrash n1\nrestart n1")).callouts, [], "{nodes} nodes");
     }
 }
 
@@ -115,6 +121,119 @@ fn a_restarted_node_has_forgotten_the_answers_that_it_counted() {
         assert!(answers(&after(&run).tiles[0]) > 0, "{run}");
         assert_eq!(answers(&after(&format!("{run}\ncrash n1\nrestart n1")).tiles[0]), 0, "{run}");
     }
+}
+
+/// The answers, finished steps and settled cells on a node's tiles, and whether they show a leader.
+fn claims(picture: &Picture, node: NodeId) -> Vec<String> {
+    let mut claims = Vec::new();
+    for tile in picture.tiles.iter().filter(|tile| tile.node == node.0) {
+        claims.extend((tile.leads == Some(true)).then(|| "leads".to_owned()));
+        for part in &tile.parts {
+            match part {
+                Part::Tally(tally) if tally.count > 0 => claims.push(tally.name.clone()),
+                Part::Track(track) => {
+                    let finished =
+                        track.steps.iter().filter(|it| matches!(it.state, Done | Failed));
+                    claims.extend(finished.map(|it| it.text.clone()));
+                }
+                _ => {}
+            }
+        }
+        let rows = tile.rows().iter().map(|it| (it.state, &it.text));
+        let cells = rows.chain(tile.entries().iter().map(|it| (it.state, &it.text)));
+        claims.extend(cells.filter(|it| it.0 == CellState::Settled).map(|it| it.1.clone()));
+    }
+    claims
+}
+
+#[test]
+fn after_a_crash_at_any_step_a_card_claims_nothing_from_earlier_steps() {
+    let mut faults = Vec::new();
+    for (preset, seed) in presets::all().into_iter().flat_map(|it| [(it, 0), (it, 1), (it, 2)]) {
+        let mut session = Session::from_text(preset.text).unwrap();
+        let random = stdx::stable_hash::hash_of(&(preset.id, seed));
+        let step = random % (session.timeline.own_length().min(60) + 1);
+        let node = NodeId(seed % session.world().config().nodes);
+        session.timeline.seek(BranchId(0), step);
+        for action in [ActionKind::Crash(node), ActionKind::Restart(node)] {
+            if session.timeline.act_now(action).is_err() {
+                break;
+            }
+            let mut shown = claims(&session.described_picture(), node);
+            let (world, keys) = (session.world(), session.recent.as_ref().map_or(0, |it| it.keys));
+            let present = world.figure(RecentSteps { steps: &[world], keys, is_manual: true });
+            let mut known = claims(&present, node);
+            if known.iter().any(|it| it == "prepare") {
+                known.push("yes votes".to_owned()); // A commit record implies every vote.
+            }
+            shown.retain(|claim| !known.contains(claim));
+            if !shown.is_empty() {
+                faults.push(format!("{} at {step}, {node}: {shown:?}", preset.id));
+            }
+        }
+    }
+    assert!(faults.is_empty(), "{faults:#?}");
+}
+
+#[test]
+fn a_step_of_one_node_settles_nothing_on_the_card_of_another() {
+    let mut faults = Vec::new();
+    for preset in presets::all() {
+        let mut session = Session::from_text(preset.text).unwrap();
+        let mut before = session.described_picture();
+        for step in 1..=session.timeline.own_length().min(60) {
+            session.timeline.seek(BranchId(0), step);
+            let now = session.described_picture();
+            let Some(actor) = Observed::touched(session.world()) else {
+                before = now;
+                continue;
+            };
+            for (old, new) in before.tiles.iter().zip(&now.tiles).filter(|it| it.1.node != actor.0)
+            {
+                let entries =
+                    old.entries().iter().zip(new.entries()).map(|(a, b)| (a.state, b.state));
+                let rows = old.rows().iter().zip(new.rows()).filter(|(a, b)| a.text == b.text);
+                let mut changes = entries.chain(rows.map(|(a, b)| (a.state, b.state)));
+                if changes.any(|it| it == (CellState::Open, CellState::Settled)) {
+                    faults.push(format!("{} at {step}, {}", preset.id, NodeId(new.node)));
+                }
+            }
+            before = now;
+        }
+    }
+    assert!(faults.is_empty(), "{faults:#?}");
+}
+
+#[test]
+fn the_released_card_counts_as_the_tile_does() {
+    for preset in presets::all() {
+        let protocol = preset.id.split('/').next().unwrap();
+        if !["multi_paxos", "primary_backup", "three_phase_commit", "total_order"]
+            .contains(&protocol)
+        {
+            continue;
+        }
+        let mut session = Session::from_text(preset.text).unwrap();
+        for step in 0..30 {
+            for tile in seek(&mut session, step).tiles {
+                let Some(card) = session.card(NodeId(tile.node)).tally else { continue };
+                let is_equal = |part: &Part| matches!(part, Part::Tally(it) if (it.count, it.slots) == (card.count, card.needed));
+                assert!(tile.parts.iter().any(is_equal), "{} at {step}", preset.id);
+            }
+        }
+    }
+    let abd =
+        after("abd\nnodes 11\npace manual\nset read-quorum 9\ninvoke A get x to n1\ndeliver A->n1");
+    assert!(matches!(&abd.tiles[0].parts[1], Part::Tally(tally) if tally.slots == 9));
+}
+
+#[test]
+fn a_written_value_is_not_parsed_as_a_label() {
+    let picture = after(
+        "raft\npace manual\ntimeout n1 election\nsettle\ninvoke A put x a·no-op to n1\nsettle",
+    );
+    let entry = picture.tiles[0].entries().last().unwrap();
+    assert_eq!((&entry.shorter[..], entry.is_no_op), (&["a·no-op".to_owned()][..], false));
 }
 
 #[test]
@@ -199,7 +318,7 @@ fn shorter_texts_keep_the_value() {
         [("x=tea", &["tea"][..]), ("put · x = 5", &["x = 5", "5"]), ("x?", &[]), ("+5", &[])]
     {
         let mut entry = Entry::new(1, text.to_owned(), 1, CellState::Open);
-        shorter::complete_entry(&mut entry);
+        shorter::parse_entry(&mut entry);
         assert_eq!(entry.shorter, expected);
     }
     for (text, note, expected) in [
@@ -208,7 +327,8 @@ fn shorter_texts_keep_the_value() {
         ("chain", "n1 n2 n3", ("chain", "n1 +2")),
     ] {
         let mut row = Row { text: text.to_owned(), note: note.to_owned(), ..Row::default() };
-        shorter::complete_row(&mut row);
+        shorter::parse_row(&mut row);
+        shorter::shorten_row(&mut row);
         assert_eq!(row.shorter.last().map(|it| (&*it.text, &*it.note)), Some(expected));
     }
 }

@@ -1,14 +1,14 @@
 //! Shorter alternatives of texts. Sources and modules give plain text, so the alternatives follow from its
 //! punctuation, by the same rules for all protocols.
 
-use crate::model::picture::{Entry, Row, ShortRow};
+use super::{Entry, Row, ShortRow};
 
 /// A name of this many letters is still recognised by its beginning.
 const LONG_NAME: usize = 7;
 
 /// The parts of a text such as `ballot 1 · promised 2`.
 #[inline(never)]
-pub(super) fn pieces(text: &str) -> Vec<&str> {
+pub(crate) fn pieces(text: &str) -> Vec<&str> {
     text.split('·').map(str::trim_ascii).filter(|piece| !piece.is_empty()).collect()
 }
 
@@ -16,9 +16,9 @@ fn is_number(text: &str) -> bool {
     !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit())
 }
 
-/// An entry's value is its last piece, and within that the text behind an operation's sign.
-pub(super) fn complete_entry(entry: &mut Entry) {
-    entry.note_lines = pieces(&entry.note).into_iter().map(str::to_owned).collect();
+/// Finds the value of an entry that is given as plain text: the last piece, and within that piece the text
+/// behind an operation's sign.
+pub(crate) fn parse_entry(entry: &mut Entry) {
     let Some(last) = pieces(&entry.text).pop() else { return };
     entry.is_no_op = last == "no-op";
     let value = match last.split_once(['=', '+', '←', '→']) {
@@ -33,15 +33,19 @@ pub(super) fn complete_entry(entry: &mut Entry) {
     }
 }
 
-/// Separates a row's version from its text, and shortens the row. A name never loses its value.
-pub(super) fn complete_row(row: &mut Row) {
+/// Separates the version from a row that is given as plain text, such as `v1 · x = tea`.
+pub(crate) fn parse_row(row: &mut Row) {
     if let Some((version, text)) = row.text.split_once([':', '·'])
-        && row.version.is_empty()
         && text.starts_with(' ')
         && version.trim_ascii().strip_prefix('v').is_some_and(is_number)
     {
+        row.given = Some(row.text.clone());
         (row.version, row.text) = (version.trim_ascii().to_owned(), text.trim_ascii().to_owned());
     }
+}
+
+/// Adds the shorter alternatives of a row. A name never loses its value.
+pub(crate) fn shorten_row(row: &mut Row) {
     let (text, note) = (&row.text, &row.note);
     if note.is_empty() {
         return;
@@ -76,7 +80,7 @@ pub(super) fn complete_row(row: &mut Row) {
 }
 
 /// A message's label without its details, or without a kind in capitals that stands before them.
-pub(super) fn of_label(label: &str) -> Option<String> {
+pub(crate) fn of_label(label: &str) -> Option<String> {
     if let Some((head, details)) = label.rsplit_once(':')
         && details.starts_with(' ')
         && head.ends_with(|last: char| last.is_ascii_digit())
