@@ -227,11 +227,12 @@ export class Stage {
     else if (this.#transition === "jump") this.#sceneAnimation.stop();
     this.#transition = null;
     const shown = this.#sceneAnimation.frame(scene, wallMs);
-    this.surface.show(this.gesture.length > 0 ? { ...shown, groups: [...shown.groups, ...this.gesture] } : shown);
-    const isMoving = this.#sceneAnimation.isRunning || this.#flightAnimation.isRunning;
+    const isAnimating = this.#sceneAnimation.isRunning || this.#flightAnimation.isRunning;
+    const isMoving = isAnimating || page.playback.playing;
+    this.surface.show({ ...shown, groups: [...shown.groups, ...this.gesture] }, { isMoving });
     // The label of a moving message would make the caption flicker.
-    this.#reportOmitted(isMoving || page.playback.playing ? this.layout.context.scene : scene);
-    if (isMoving) page.invalidate();
+    this.#reportOmitted(isMoving ? this.layout.context.scene : scene);
+    if (isAnimating) page.invalidate();
   }
 
   /** @param {Pick<Scene, "omitted">} scene */

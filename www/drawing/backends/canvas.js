@@ -1,12 +1,15 @@
 // Paints a scene on a canvas.
 
 import { ICON_PATHS } from "../../lib/dom.js";
+import { boundsOf, overlaps } from "../geometry.js";
 import { SHAPE, TEXT } from "../sizes.js";
 import { FONT_FAMILY, TextMeasurer } from "../text.js";
+import { paintedBounds } from "./damage.js";
 import { arrowhead, hatchLines } from "./decorations.js";
 
 /**
  * @import { Colours } from "../../lib/theme.js"
+ * @import { Rect } from "../geometry.js"
  * @import { Colour, Group, IconShape, Shape, Style, TextShape } from "../scene.js"
  */
 
@@ -36,17 +39,46 @@ export function paintScene(context, { groups }, colours) {
   for (let index = 0; index < groups.length;) {
     const { clip } = groups[index];
     context.save();
-    if (clip) {
-      context.beginPath();
-      context.rect(clip.x, clip.y, clip.w, clip.h);
-      context.clip();
-    }
+    if (clip) clipTo(context, clip);
     const painter = new Painter(context, colours);
     for (; index < groups.length && groups[index].clip === clip; index++) {
       for (const shape of groups[index].shapes) painter.paint(shape);
     }
     context.restore();
   }
+}
+
+/** Painted bounds of groups, most of which last for many frames. @type {WeakMap<Group, Rect>} */
+const boundsByGroup = new WeakMap();
+
+/**
+ * Erases some areas and paints a scene into them.
+ * @type {(context: CanvasRenderingContext2D, scene: {groups: Group[]}, colours: Colours, areas: Rect[]) => void}
+ */
+export function repaintAreas(context, { groups }, colours, areas) {
+  const bounds = groups.map((group) => {
+    if (!boundsByGroup.has(group)) boundsByGroup.set(group, boundsOf(group.shapes.map(paintedBounds)));
+    return /** @type {Rect} */ (boundsByGroup.get(group));
+  });
+  const ratio = context.getTransform().a;
+  for (const { x, y, w, h } of areas) {
+    // An edge inside a device pixel would leave a seam.
+    const [left, top] = [x, y].map((value) => Math.floor(value * ratio) / ratio);
+    const [right, bottom] = [x + w, y + h].map((value) => Math.ceil(value * ratio) / ratio);
+    const area = { x: left, y: top, w: right - left, h: bottom - top };
+    context.save();
+    clipTo(context, area);
+    context.clearRect(area.x, area.y, area.w, area.h);
+    paintScene(context, { groups: groups.filter((_, index) => overlaps(bounds[index], area)) }, colours);
+    context.restore();
+  }
+}
+
+/** @param {CanvasRenderingContext2D} context @param {Rect} rect */
+function clipTo(context, { x, y, w, h }) {
+  context.beginPath();
+  context.rect(x, y, w, h);
+  context.clip();
 }
 
 /** Remembers the state of the context, because setting a font or a colour costs more than most shapes do. */

@@ -1,7 +1,8 @@
 // A canvas element that shows scenes. Sizes are layout pixels, so CSS transforms and zoom do not affect a layout.
 
 import { readColours } from "../../lib/theme.js";
-import { paintScene } from "./canvas.js";
+import { paintScene, repaintAreas } from "./canvas.js";
+import { damagedAreas } from "./damage.js";
 
 /** @import { Scene } from "../scene.js" */
 
@@ -35,6 +36,7 @@ export class Surface {
     for (const type of ["beforeprint", "afterprint"]) addEventListener(type, onPrint, { signal: this.#closing.signal });
     // A host that scales its content to the window, such as a slide show, does not resize the canvas.
     addEventListener("resize", () => requestAnimationFrame(() => this.#repaint()), { signal: this.#closing.signal });
+    canvas.addEventListener("contextrestored", () => this.#repaint());
     this.#watchResolution();
   }
 
@@ -46,15 +48,24 @@ export class Surface {
     return { width, height };
   }
 
-  /** @param {Scene} scene */
-  show(scene) {
+  /**
+   * @param {Scene} scene
+   * @param {{isMoving?: boolean}} [options] during an animation, only the areas that have changed are painted
+   */
+  show(scene, { isMoving = false } = {}) {
     const { canvas } = this;
+    const previous = this.scene;
     this.scene = scene;
     const [width, height] = [scene.width, scene.height].map((length) => Math.round(length * this.#ratio));
     // Resizing erases a canvas, so the canvas is resized only together with painting.
-    if (canvas.width !== width || canvas.height !== height) Object.assign(canvas, { width, height });
+    const isResized = canvas.width !== width || canvas.height !== height || previous?.width !== scene.width;
+    if (isResized) Object.assign(canvas, { width, height });
     const context = /** @type {CanvasRenderingContext2D} */ (canvas.getContext("2d"));
     context.setTransform(this.#ratio, 0, 0, this.#ratio, 0, 0);
+    if (isMoving && !isResized && this.#colours) {
+      repaintAreas(context, scene, this.#colours, damagedAreas(previous.groups, scene.groups));
+      return;
+    }
     context.clearRect(0, 0, scene.width + 1, scene.height + 1);
     this.#colours ??= readColours(canvas.parentElement ?? undefined, this.isPrinting ? "light" : "");
     paintScene(context, scene, this.#colours);
