@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { CLIENT_BASE } from "../../www/core/types.js";
 import { groupBounds } from "../../www/drawing/backends/hit-test.js";
-import { centreOf, crossesRect, distance, range, segmentsCross } from "../../www/drawing/geometry.js";
+import { centreOf, crossesRect, distance, isInPolygon, range, segmentsCross } from "../../www/drawing/geometry.js";
 import { lineRouter } from "../../www/drawing/layouts/line/routes.js";
 import { openPlayground } from "../../xtask/picture.mjs";
 import { LAPTOP, PHONE, at, draw, textShapes, textsOf, withRole } from "./drawn.mjs";
@@ -42,7 +42,7 @@ test("in a line of any length, no route passes under a card", () => {
 test("a message along the chain follows the arrow, without a line of its own", () => {
   const { scene } = at("written/chain-head-to-tail", 3);
   const [message] = withRole(scene, "message");
-  assert.ok(crossesRect(withRole(scene, "link")[1].shapes[0].points, message.label));
+  assert.ok(isInPolygon(centreOf(message.label), withRole(scene, "link")[1].shapes[0].points));
   assert.deepEqual(keysOf(scene, "route"), []);
 });
 

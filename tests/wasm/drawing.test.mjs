@@ -3,13 +3,14 @@ import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { test } from "node:test";
 import { SceneAnimation } from "../../www/drawing/backends/animation.js";
+import { damagedAreas } from "../../www/drawing/backends/damage.js";
 import { hitTest } from "../../www/drawing/backends/hit-test.js";
-import { crossesRect } from "../../www/drawing/geometry.js";
+import { contains, crossesRect } from "../../www/drawing/geometry.js";
 import { classifyCuts } from "../../www/drawing/parts/cuts.js";
 import { SceneBuilder } from "../../www/drawing/scene.js";
 import { TextMeasurer } from "../../www/drawing/text.js";
 import { FlightAnimation } from "../../www/stage/flight-animation.js";
-import { textsOf } from "./drawn.mjs";
+import { at, textsOf, withRole } from "./drawn.mjs";
 
 const measurer = new TextMeasurer((text) => 10 * Array.from(text).length);
 const builder = () => new SceneBuilder({ width: 200, height: 100 }, measurer);
@@ -113,4 +114,32 @@ test("layouts and parts use no browser and parse no text, and only backends pain
   assert.deepEqual(using(pure, /\b(document\.\w|matchMedia|performance\.now|Math\.random)/), []);
   assert.deepEqual(using(pure, /\.(split|match|matchAll|exec|test|startsWith|endsWith|replace|replaceAll)\(/), []);
   assert.deepEqual(using(/./, /\.(measureText|fillText|beginPath)\(/), ["drawing/backends/canvas.js"]);
+});
+
+test("the damaged areas cover every group that was moved, recoloured, added, removed or reordered, and no other", () => {
+  const box = (x) => ({ x, y: 10, w: 10, h: 10 });
+  const groupsOf = (items) => {
+    const scene = builder();
+    for (const [key, [x, fill = "ink"]] of Object.entries(items))
+      scene.group({ key }, () => scene.rect(box(x), { fill }));
+    return scene.finish().groups;
+  };
+  const damaged = (items) => {
+    const areas = damagedAreas(groupsOf({ a: [0], b: [50] }), groupsOf(items));
+    return [0, 50, 100].filter((x) => areas.some((area) => contains(area, box(x))));
+  };
+  assert.deepEqual(damaged({ a: [0], b: [50] }), []);
+  assert.deepEqual(damaged({ a: [0], b: [100] }), [50, 100]);
+  assert.deepEqual(damaged({ a: [0, "bad"], b: [50] }), [0]);
+  assert.deepEqual(damaged({ a: [0], c: [100], b: [50] }), [100]);
+  assert.deepEqual(damaged({ a: [0] }), [50]);
+  assert.deepEqual(damaged({ b: [50], a: [0] }), [0]);
+});
+
+test("the labels on one route keep the order of their messages", () => {
+  const fromTop = (id, index) =>
+    textsOf(withRole(at(id, index).scene, "message").toSorted((a, b) => a.shapes[0].y - b.shapes[0].y));
+  assert.deepEqual(fromTop("written/rga-no-tombstone", 3), ["insert t · after (1, n1)", "insert a first"]);
+  const upwards = fromTop("three_phase_commit/crash-before-pre-commit", 14).filter((text) => text !== "T1 yes");
+  assert.deepEqual(upwards.slice(0, 3), ["T1 how far?", "T1 how far?", "T1 abort"]);
 });

@@ -1,6 +1,16 @@
 // The label placer: records the occupied areas of a scene, and finds free positions.
 
-import { centreOf, contains, crossesRect, gapBetween, inflate, overlaps, range, rectAround } from "./geometry.js";
+import {
+  centreOf,
+  clamp,
+  contains,
+  crossesRect,
+  gapBetween,
+  inflate,
+  overlaps,
+  range,
+  rectAround,
+} from "./geometry.js";
 import { LABEL } from "./sizes.js";
 
 /** @import { Point, Rect, Size } from "./geometry.js" */
@@ -11,6 +21,7 @@ import { LABEL } from "./sizes.js";
  * @property {boolean} [displaces] may take the area of a yielding label, which is then hidden
  * @property {Point[][]} [avoid] paths that are crossed only if no good position is clear of them
  * @property {Rect[]} [keepOut] further areas that count as occupied
+ * @property {number} [sideMargin] `first` moves a label sideways until the label is this far inside the bounds
  * @property {boolean} [isStrict] `first` never crosses the paths in `avoid`
  */
 
@@ -55,9 +66,11 @@ export class LabelPlacer {
    * @param {Constraints} [constraints]
    */
   first({ w, h }, centres, constraints = {}) {
+    const inner = inflate(this.bounds, -(constraints.sideMargin ?? 0));
     let fallback;
     for (const centre of centres) {
       const rect = rectAround(centre, w, h);
+      if (constraints.sideMargin) rect.x = clamp(rect.x, inner.x, inner.x + inner.w - w);
       if (!this.isFree(rect, constraints)) continue;
       if (!constraints.avoid?.some((path) => crossesRect(path, rect))) return rect;
       fallback ??= rect;

@@ -80,12 +80,16 @@ export const ROUTE = {
   labelWidthEm: 5.2,
   labelHeightEm: 1.7,
   labelGap: 7,
+  /** Between a label and the corner at which its route joins other routes. */
+  trunkGap: 16,
   cornerRadius: 9,
   sampleGap: 6,
 };
 
 export const MESSAGE_SIZE = {
   minHeight: 20,
+  /** Labels exceed this font size only in proportion to a wider stage, because their routes must stay visible. */
+  maxFont: { size: 16, stageWidth: 1280 },
   heightEm: 1.7,
   dot: 13,
   faintDot: 8.5,
@@ -99,7 +103,14 @@ export const NOTE = { padding: 7, radius: 8, gap: 11, widthsEm: [14, 10.5, 29, 7
 
 export const CIRCLE = { widthsEm: [14.5, 13, 11.6, 10.4, 9.4, 8.4, 7.2], timerCardEm: 11, overlapLabelEm: 2.2 };
 
-export const RACE = { minStageWidth: 1000, widthShare: 0.31, gap: 24, maxBarHeight: 34, markRadius: 8 };
+export const RACE = {
+  minStageWidth: 1000,
+  widthShare: 0.31,
+  gap: 24,
+  maxBarHeight: 34,
+  markRadius: 8,
+  maxLegendSize: 16,
+};
 
 export const TIERS = {
   widthEm: { alone: 22, max: 19, usual: 14.5, min: 12, tight: 9.4, bare: 7.2, unused: 3.2, aside: 11.5 },

@@ -104,19 +104,23 @@ function gridOf({ bounds, canSeat, isNarrow }, variant) {
 }
 
 /** @param {Space} space @param {Tier} tier @param {Grid} grid */
-function measureBand({ figure, count, isNarrow }, { name, tiles }, grid) {
+function measureBand({ figure, count, isNarrow }, { name, tiles: all }, grid) {
   const { em, cardGap } = grid;
-  const holdsState = figure.tiles.length > count && tiles.every((tile) => partOf(tile, "table"));
-  const lines = Math.min(holdsState ? grid.tableLines : grid.lines, linesNeeded(tiles));
+  const holdsState = figure.tiles.length > count && all.every((tile) => partOf(tile, "table"));
+  const lines = Math.min(holdsState ? grid.tableLines : grid.lines, linesNeeded(all));
   const minWidth = (lines > 0 ? WIDTH[grid.isTight ? "tight" : "min"] : WIDTH.bare) * em;
-  const rows = Math.ceil(tiles.length / Math.max(1, Math.floor((grid.w + cardGap) / (minWidth + cardGap))));
-  const columns = Math.ceil(tiles.length / rows);
+  const capacity = Math.max(1, Math.floor((grid.w + cardGap) / (minWidth + cardGap)));
+  // Unused roles keep their places only while that costs no further row.
+  const parked = all.length > capacity && (isNarrow || grid.mayWrap) ? all.filter(({ isUnused }) => isUnused) : [];
+  const tiles = all.filter((tile) => !parked.includes(tile));
+  const rows = Math.max(1, Math.ceil(tiles.length / capacity));
+  const columns = Math.max(1, Math.ceil(tiles.length / rows));
   const pitch = (grid.w + cardGap) / columns;
   const isWide = !isNarrow && pitch - cardGap >= CARD.flatWidthEm * em;
   const size = { em, lines, isFlat: lines > 0 && (isWide || (holdsState && rows > 1)) };
-  const nameHeight = grid.hasNamesBeside || name === "" ? 0 : TIERS.nameHeightEm * em;
+  const nameHeight = (grid.hasNamesBeside || name === "") && parked.length === 0 ? 0 : TIERS.nameHeightEm * em;
   const h = nameHeight + rows * cardHeight(null, size) + (rows - 1) * GAP.rows * em;
-  return { name, tiles, rows, columns, pitch, size, nameHeight, y: 0, h };
+  return { name, tiles, parked, rows, columns, pitch, size, nameHeight, y: 0, h };
 }
 
 /**
@@ -155,6 +159,7 @@ function inBands(space, tiers, variant) {
     y += band.h + gap;
     const isInner = index > 0 && index < bands.length - 1;
     cardsOf(band, grid, isInner).forEach((box, card) => (boxes[figure.tiles.indexOf(band.tiles[card])] = box));
+    band.parked.forEach((tile, rank) => (boxes[figure.tiles.indexOf(tile)] = parkedBox(band, grid, rank)));
   });
   const names = bands.map((band, index) => nameBox(space, band, grid, index > 0 && Boolean(partOf(figure, "group"))));
   const placement = { em, tiles: boxes, isAbridged: bands.some(({ size, tiles }) => size.lines < linesNeeded(tiles)) };
@@ -187,6 +192,12 @@ function cardsOf({ tiles, columns, pitch, size, y: top, nameHeight }, grid, isIn
     if (tile.isUnused) return rectAround(centre, WIDTH.unused * em, CARD.titleHeightEm * em);
     return { ...rectAround(centre, w, cardHeight(tile, size)), ...size };
   });
+}
+
+/** The placeholder of an unused role, in the line of the band's name. @type {(band: Band, grid: Grid, rank: number) => Rect} */
+function parkedBox({ parked, y }, { x, w, em }, rank) {
+  const pitch = Math.min(WIDTH.unused * em, (w - TIERS.nameWidthEm * em) / parked.length);
+  return { x: x + w - (parked.length - rank) * pitch, y, w: pitch - 1, h: TEXT.lineHeightEm * em };
 }
 
 /** @type {(space: Space, band: Band, grid: Grid, hasOutlines: boolean) => Rect} */

@@ -104,14 +104,14 @@ function linesBetweenTiles({ figure, tiles, bounds }, sides) {
 }
 
 /** @type {(context: Context, link: CutLink, route: import("../layouts/routes.js").Route) => void} */
-function addCutLink({ scene, hover }, { from, to, isTwoWay }, { points, labelRange: [min, max] = [0, 1] }) {
+function addCutLink({ scene, hover }, { from, to, isTwoWay }, { points }) {
   const key = `cut ${from} ${to}`;
   const actions = [
     { type: "heal", from: [from], to: [to] },
     ...(isTwoWay ? [{ type: "heal", from: [to], to: [from] }] : []),
   ];
   const style = { stroke: /** @type {const} */ ("bad"), lineWidth: hover?.key === key ? 2.4 : 1.4 };
-  const middle = (min + max) / 2;
+  const middle = 0.5;
   const centre = pointAlong(points, middle);
   scene.group({ key: `${key} route`, layer: LAYER.paths }, () => scene.path(points, { ...style, dash: DASH.dashed }));
   scene.group({ key, role: "cut", layer: LAYER.marks, target: { type: "actions", key, actions } }, () => {

@@ -21,7 +21,7 @@ export function addRace(context, race, box) {
     ? { padding: 9, size: small, header: 44, footer: 6, marks: [] }
     : { padding: 16, size: Math.max(em, 16), header: 80, footer: 48, marks: race.marks };
   const { x, w } = inflate(box, -padding);
-  const legend = { size: small, maxWidth: w - 1.4 * small };
+  const legend = { size: Math.min(small, RACE.maxLegendSize), maxWidth: w - 1.4 * small };
   scene.placer.reserve(box);
   scene.group({ key: "race", role: "race", layer: LAYER.background }, () => {
     scene.rect(box, { radius: CARD.radius, fill: "panel", stroke: "line", lineWidth: 1.2 });

@@ -1,6 +1,6 @@
 // Candidate positions for a label on a route.
 
-import { angleOf, lengthOf, pointAlong, range, rectAround } from "../geometry.js";
+import { angleOf, clamp, lengthOf, pointAlong, range, rectAround } from "../geometry.js";
 import { ROUTE } from "../sizes.js";
 
 /**
@@ -31,8 +31,15 @@ function samplesOf(route) {
   return samples;
 }
 
+/** The fraction of a route that a label covers in the middle of its range. @param {Route} route @param {Size} size */
+export function extentOnRoute({ points, labelRange: [min, max] = [0, 1] }, { w, h }) {
+  const angle = angleOf(pointAlong(points, min), pointAlong(points, max));
+  return Math.min(w / Math.abs(Math.cos(angle)), h / Math.abs(Math.sin(angle))) / (lengthOf(points) || 1);
+}
+
 /**
- * The fractions of a route between which a label travels without touching the boxes at the ends.
+ * The fractions of a route between which a label travels without touching the boxes at the ends, and if possible
+ * without covering the segments that other routes share.
  * @type {(placer: import("../labels.js").LabelPlacer, route: Route, size: Size) => [number, number]}
  */
 export function travelRange(placer, route, { w, h }) {
@@ -44,10 +51,10 @@ export function travelRange(placer, route, { w, h }) {
     placer.isFree(rectAround(sample, w, h), { gap: ROUTE.labelGap, displaces: true });
   const first = samples.findIndex(isFree);
   if (first < 0) return [min, max];
-  return [
-    samples[first].fraction,
-    samples[Math.max(first, samples.findLastIndex(isFree) - ARROWHEAD_SAMPLES)].fraction,
-  ];
+  const start = samples[first].fraction;
+  const end = samples[Math.max(first, samples.findLastIndex(isFree) - ARROWHEAD_SAMPLES)].fraction;
+  const inset = route.points.length > 2 ? extentOnRoute(route, { w: w + 2 * ROUTE.trunkGap, h }) / 2 : 0;
+  return [min > 0 ? clamp(min + inset, start, end) : start, max < 1 ? clamp(max - inset, start, end) : end];
 }
 
 /**

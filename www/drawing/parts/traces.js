@@ -4,7 +4,7 @@
 import { CLIENT_BASE } from "../../core/types.js";
 import { angleOf, crossesRect, inflate, polar, rectAround, segmentsCross, slicePath } from "../geometry.js";
 import { LAYER } from "../scene.js";
-import { pillStyle } from "./messages.js";
+import { pillStyle, sideMargin } from "./message.js";
 import { positionsOnRoute } from "./route-labels.js";
 
 /**
@@ -66,7 +66,7 @@ export function visibleTraces(context, network, traces = context.figure.traces) 
   return [...traces, ...answerTraces(context)].flatMap((trace) => {
     const link = { ...trace, kind: trace.messageKind };
     const route = trace.from !== trace.to && (budget > 0 || !isPast(trace)) && network.routeOf(link);
-    if (!route) return [];
+    if (!route || (route.isDrawn && trace.kind === "delivered")) return [];
     const isMereLink =
       (trace.label.texts.length === 0 || trace.kind === "blocked") && (isNarrow || trace.to >= CLIENT_BASE);
     if (route.isDetour && isMereLink) return [];
@@ -140,6 +140,7 @@ function labelOf(context, trace) {
     ...label,
     role: "trace-label",
     gap: CARD_GAP,
+    sideMargin: sideMargin(context),
     style: { ...pill, paddingY: (pill.paddingY ?? 1) - 1, fill: "bg", stroke, colour, step, ...emphasis },
     positions: (size) =>
       positionsOnRoute(route, (min + max) / 2, size, [route.maySpill && endsShort(trace) ? 0 : min, max]),

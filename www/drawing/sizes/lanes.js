@@ -29,7 +29,7 @@ export const LANE_HEAD = {
   /** The space of a client's lane, as a fraction of a node's. */
   clientShare: 0.62,
   phoneClient: 36,
-  minClientPitch: 22,
+  minClientPitch: 21,
   clientRadius: 15,
   /** The space for titles above the lanes and for times below, and on the outer sides of the outer lanes. */
   titlesEm: { usual: 3.3, low: 2.2, clients: 1.4 },
@@ -57,6 +57,8 @@ export const STEP_AXIS = {
   edgeSteps: 3,
   maxStretch: 4,
   minSpanMs: 60,
+  /** Time counts less if so many consecutive steps would lie within this length. */
+  bunch: { steps: 8, lengthEm: 10 },
   coarseFrom: 100,
   coarseRatio: 1.1,
   /** Fractions of the axis: for all time together, for one pause, and for a long wait before the first event. */
@@ -124,6 +126,8 @@ export const LANE_ARROW = {
   cutSamples: 40,
   /** Numbers of messages, above which the level of detail drops. */
   crowd: 36,
+  maxThick: 16,
+  maxHalos: 12,
   maxBent: 60,
   maxArrowheads: 160,
   maxAvoided: 24,

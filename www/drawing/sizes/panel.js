@@ -2,6 +2,7 @@
 
 export const LINE = {
   minWidthEm: 11.5,
+  flatFromEm: 14,
   /** Gaps between cards: side by side, one above the other, and between the line and the cards or clients above. */
   gapEm: {
     minX: 4,
@@ -24,7 +25,7 @@ export const LINE = {
   trackGap: 8,
   /** The offset of a route to the predecessor from the arrow between the two nodes. */
   returnEm: { x: 4.2, y: 2.3 },
-  archEm: { forwards: 3.4, backwards: 1.4 },
+  archEm: 1.4,
   /** In a column, each client is indented, so that the routes of the clients above pass by. */
   sideClient: { w: 112, indent: 21, max: 3, minTopEm: 5 },
 };

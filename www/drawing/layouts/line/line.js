@@ -78,7 +78,7 @@ function inRow(space, { em, lines, chain, apart }) {
   const hasFullWidth = canSeat || space.clients.length === 0;
   const bounds = hasFullWidth ? { ...space.bounds, x: LINE.margin, w: width - 2 * LINE.margin } : space.bounds;
   const w = cardWidth(bounds.w, chain.length, em);
-  const size = { w, em, lines, isFlat: lines > 0 && w >= CARD.flatWidthEm * em };
+  const size = { w, em, lines, isFlat: lines > 0 && w >= LINE.flatFromEm * em };
   const h = cardHeight(null, size);
   const pitch = Math.min(w + GAP.maxX * em, (bounds.w - w) / (chain.length - 1));
   const topHeight = Math.max(apart ? cardHeight(apart, size) : 0, canSeat ? CLIENT.seat.h : 0);

@@ -123,11 +123,19 @@ function pathInRow(context, { chain, corridor }, from, to) {
   return curve(...(from === node ? bent(below, above, LINE.trackGap) : bent(above, below, LINE.trackGap)));
 }
 
-/** An arch over the cards between two cards. The arch back lies inside the arch forwards. @type {(a: Rect, b: Rect, em: number) => Point[]} */
+/** An arch past the cards between two cards: forwards above them, and backwards below. @type {(a: Rect, b: Rect, em: number) => Point[]} */
 function arch(a, b, em) {
-  const [start, end, rise] =
-    a.x < b.x ? [a.x + a.w - 1.5 * em, b.x + 1.5 * em, LINE.archEm.forwards] : [a.x, b.x + b.w, LINE.archEm.backwards];
-  return curve({ x: start, y: a.y - 3 }, { x: (start + end) / 2, y: a.y - 2 * rise * em }, { x: end, y: b.y - 3 });
+  const [start, end] =
+    a.x < b.x
+      ? [
+          { x: a.x + a.w, y: a.y - 3 },
+          { x: b.x, y: b.y - 3 },
+        ]
+      : [
+          { x: a.x, y: a.y + a.h + 3 },
+          { x: b.x + b.w, y: b.y + b.h + 3 },
+        ];
+  return curve(...bent(start, end, -2 * LINE.archEm * em));
 }
 
 /** Clients have the left side of the column, and nodes the right side. @type {PathFinder} */

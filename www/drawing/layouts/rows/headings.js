@@ -75,17 +75,17 @@ function addColumnHeadings(context) {
   }
 }
 
-/** A solid line skips crashed nodes. A node that has not learned of the mark yet gets a short line at its own index. @type {(context: RowsContext, mark: Mark & {id: string}) => void} */
+/** A line is thin across a node that has crashed or not learned of the mark. The latter gets a line at its own index. @type {(context: RowsContext, mark: Mark & {id: string}) => void} */
 function addMarkLine(context, { id, index, state }) {
   const { scene, frame, rows, tiles, columns, block } = context;
   const style = {
     stroke: MARK_COLOURS[state],
     ...(state === "open" ? { lineWidth: 2, dash: DASH.dashed } : { lineWidth: 3.5 }),
   };
-  /** @type {(after: number, from: number, to: number) => void} */
-  const addLine = (after, from, to) => {
+  /** @type {(after: number, from: number, to: number, lineWidth?: number) => void} */
+  const addLine = (after, from, to, lineWidth = style.lineWidth) => {
     const points = [from, to].map((y) => ({ x: edgeAfter(context, after), y }));
-    if (to - from > CELL.gap) scene.path(points, style);
+    if (to - from > CELL.gap) scene.path(points, { ...style, lineWidth });
   };
   scene.group({ key: `mark ${id}`, role: "mark", layer: LAYER.marks }, () => {
     let top = upperLine(context);
@@ -96,6 +96,7 @@ function addMarkLine(context, { id, index, state }) {
       if (!isDown && !open) continue;
       addLine(index, top, y);
       top = y + h;
+      scene.group({ key: `across ${node}` }, () => addLine(index, y, top, 1.2));
       if (open && !isDown && columns.some(({ first }) => first === open.first))
         scene.group({ key: `own ${node}`, role: "own-mark" }, () => addLine(open.first - 1, y + 2, y + h - 2));
     }

@@ -86,9 +86,10 @@ function pointerOf({ rows, tiles, columns, gap, hasResults }, { node, index }, l
  * Without space on the right or between the rows, a partition's label stands in the gutter and yields to messages.
  * @type {(context: RowsContext, start: Point, constraints: Constraints) => Partial<import("../../label-box.js").LabelRequest>}
  */
-export function partitionPlacement({ block, bounds, gap, em }, { y }, constraints) {
+export function partitionPlacement({ block, bounds, gap, em, variant, frame }, { y }, constraints) {
   const hasSpace = block.x + block.w + em < bounds.x + bounds.w || gap >= ROWS.gap.spread;
-  if (hasSpace || y < block.y) return constraints;
+  const isGutterBusy = variant === "footer" && frame.messages.length > 0;
+  if (hasSpace || isGutterBusy || y < block.y) return constraints;
   return {
     priority: "optional",
     avoid: [],

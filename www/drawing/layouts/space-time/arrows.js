@@ -23,9 +23,9 @@ import { addCoin } from "./sum.js";
 export const ROLES = {
   usual: {},
   main: { isKey: true },
-  minor: { opacity: 0.2 },
-  late: { opacity: 0.2 },
-  futile: { opacity: 0.2, stroke: "ink" },
+  minor: { opacity: 0.32 },
+  late: { opacity: 0.32 },
+  futile: { opacity: 0.32, stroke: "ink" },
   background: { opacity: 0.45 },
   marker: { dash: DASH.dashed, extraWidth: 0 },
   refused: { stroke: "bad", extraWidth: 1, isKey: true },
@@ -37,7 +37,8 @@ export const ROLES = {
 };
 
 /** @param {Context} context */
-export const arrowWidth = ({ small }) => (small < ARROW.thickFromFontSize ? 1.5 : 2);
+export const arrowWidth = ({ small, diagram: { messages, phases } }) =>
+  small < ARROW.thickFromFontSize || (!phases && messages.length > ARROW.maxThick) ? 1.5 : 2;
 
 /** The fraction of its path that a lost message travels: past all other lanes. @param {Context} context @param {Route} route */
 export function lostFraction({ lane, spacing }, { message }) {
@@ -85,6 +86,7 @@ export function addArrows(context, routes, { isCrowded, avoid, cut = [] }) {
   const isMuted = (/** @type {Message} */ it) => isOneOfMany(it) && it.column > Math.min(...lies);
   const hasReceivedValues = diagram.stamps.some(({ name }) => !name);
   const isDense = !diagram.phases && ended.length > ARROW.maxArrowheads;
+  const hasHalos = !isCrowded && diagram.messages.filter(({ role }) => role === "main").length <= ARROW.maxHalos;
   const crossSize = chart.isVertical ? ARROW.cross.vertical : ARROW.cross.usual;
   for (const route of ended) {
     const { id, role, isLost, isForged, colour } = route.message;
@@ -96,7 +98,7 @@ export function addArrows(context, routes, { isCrowded, avoid, cut = [] }) {
       motion: "grow",
       points: arrowPath(context, route),
       style: isMuted(route.message) ? { ...style, lineWidth: 1, opacity: 0.6 } : style,
-      halo: role === "main" && colour && style.stroke !== "bad" && !isCrowded ? periodColour(colour) : undefined,
+      halo: role === "main" && colour && style.stroke !== "bad" && hasHalos ? periodColour(colour) : undefined,
       isZigzag: isForged,
       ending: isLost || role === "uncounted" ? "cross" : ending,
       crossSize: isCrowded || role === "futile" ? ARROW.cross.small : crossSize,
@@ -132,7 +134,7 @@ function addLabels(context, routes, avoid, cut) {
       const { message } = route;
       // Among many arrows, one label names a whole broadcast.
       const isShared = diagram.messages.length > ARROW.maxUnshared && !diagram.cycle;
-      const name = isShared ? `${message.sent} ${message.from} ${message.wording}` : message.id;
+      const name = isShared ? `${message.sent} ${message.from} ${message.wording} ${message.isLost}` : message.id;
       const isRepeat = isShared && wordings.has(message.wording) && (chart.isVertical || !isKey(message));
       if (
         named.has(name) ||

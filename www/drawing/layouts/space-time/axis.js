@@ -22,6 +22,13 @@ import { stampSize } from "./stamps.js";
  *   axis to scale must keep `min`; a squeezed axis keeps only the gaps with no `preferred` distance
  */
 
+/** A longer run is dense on any axis. */
+const BUNCHED_STEPS_MAX = 40;
+
+/** True if many steps of a short run lie too close for their arrows. @type {(us: number[], em: number) => boolean} */
+const isBunched = (us, em) =>
+  us.length <= BUNCHED_STEPS_MAX && us.some((u, step) => us[step + AXIS.bunch.steps] - u < AXIS.bunch.lengthEm * em);
+
 /** Arranges the stamps of each event in a row. @param {Context} context @param {Stamp[]} stamps */
 function arrangeRows(context, stamps) {
   const { chart, scene, diagram, small } = context;
@@ -137,7 +144,7 @@ export function stepAxis(context, stamps, times = []) {
     const us = steps.map(({ ms }) => u(ms));
     const scale = { fromMs: Math.max(fromMs, steps[0].ms), toMs: fromMs + (length - lead) / perMs, u };
     const fits = gaps.every((own, step) => own.every(({ from, min }) => us[step] - us[from] >= min));
-    if (fits) return { ...rows, us, tail, scale };
+    if (fits && (times.length > 0 || !isBunched(us, em))) return { ...rows, us, tail, scale };
   }
 
   const busyMs = coarse(Math.max(AXIS.minSpanMs, lastMs - firstMs));
@@ -153,7 +160,10 @@ export function stepAxis(context, stamps, times = []) {
   };
   const fitting = (/** @type {number[]} */ us, limit = length) => us[steps.length - 1] <= limit && us;
   const us =
-    firstFit(isLong ? [] : AXIS.timeWeights, (weight) => fitting(spread(weight))) ??
+    firstFit(isLong ? [] : AXIS.timeWeights, (weight) => {
+      const candidate = spread(weight);
+      return (weight === AXIS.minTimeWeight || !isBunched(candidate, em)) && fitting(candidate);
+    }) ??
     firstFit(isLong ? [] : AXIS.squeezes, (squeeze) =>
       fitting(spread(squeeze * AXIS.minTimeWeight, squeeze), length - lead - tail),
     ) ??

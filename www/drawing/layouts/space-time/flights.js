@@ -1,14 +1,14 @@
 // The messages in flight. Each travels along its own arrow, as a pill with its label or as a dot.
 
 import { flightsAt } from "../../flights.js";
-import { centreOf, distance, pointAlong, rectAround, slicePath } from "../../geometry.js";
+import { centreOf, clamp, distance, pointAlong, rectAround, slicePath } from "../../geometry.js";
 import { mix } from "../../interpolation.js";
-import { addDot, addPill, describeMessage } from "../../parts/messages.js";
+import { addDot, addPill, describeMessage } from "../../parts/message.js";
 import { fractionNear, positionsOnRoute } from "../../parts/route-labels.js";
 import { LAYER, periodColour } from "../../scene.js";
 import { DASH, MESSAGE_SIZE } from "../../sizes.js";
 import { LANE_ARROW as ARROW } from "../../sizes/lanes.js";
-import { ROLES, arrowWidth, lostFraction } from "./arrows.js";
+import { ROLES, arrowWidth, lostFraction, pathsToAvoid } from "./arrows.js";
 
 /**
  * @import { Flight } from "../../flights.js"
@@ -46,8 +46,8 @@ function describe(context, flight, { message, colour, destination }, open) {
   };
 }
 
-/** @param {Context} context @param {Route[]} routes */
-export function addFlights(context, routes) {
+/** @param {Context} context @param {Route[]} routes @param {number} present the `u` that the run has reached */
+export function addFlights(context, routes, present) {
   const open = new Map(
     routes.filter(({ message }) => message.ended > context.diagram.now).map((it) => [it.message.id, it]),
   );
@@ -58,6 +58,9 @@ export function addFlights(context, routes) {
     const look = { ...describeMessage(context, hidden), isWanted: false };
     addPill(context, context.scene, hidden, look, { point: context.bounds, positions: () => [] });
   }
+  // A moving label would jump across each arrow that it avoids.
+  const paths = context.isPlaying ? [] : pathsToAvoid(routes);
+  const avoidFor = (/** @type {Route} */ { points }) => paths.filter((path) => path !== points);
   /** @type {Record<number, Look>} */
   const looks = {};
   context.moving.push((scene, { flights }) => {
@@ -65,11 +68,13 @@ export function addFlights(context, routes) {
       const route = open.get(flight.id);
       if (!route) return [];
       looks[flight.id] ??= describe(context, flight, route, [...open.values()]);
-      return { flight, route, look: looks[flight.id], ...locate(context, flight, route) };
+      return { flight, route, look: looks[flight.id], ...locate(context, flight, route, present) };
     });
     travellers.sort((a, b) => Number(b.look.isWanted) - Number(a.look.isWanted));
     // Pills are placed before the dots, which need less space.
-    const pills = travellers.map((it) => it.look.hasLabel && addPill(context, scene, it.flight, it.look, it));
+    const pills = travellers.map(
+      (it) => it.look.hasLabel && addPill(context, scene, it.flight, it.look, { ...it, avoid: avoidFor(it.route) }),
+    );
     travellers.forEach((traveller, index) => {
       const { route, point, fraction } = traveller;
       const centre = centreOf(pills[index] || placeDot(context, scene, traveller));
@@ -79,12 +84,16 @@ export function addFlights(context, routes) {
   });
 }
 
-/** A message's position on its route, and the alternatives if that is occupied. @param {Context} context @param {Flight} flight @param {Route} route */
-function locate(context, flight, route) {
+/** A message's position on its route, and the alternatives if that is occupied. @param {Context} context @param {Flight} flight @param {Route} route @param {number} present */
+function locate(context, flight, route, present) {
   // The arrows of a phase cross in its middle, so messages wait beyond the middle.
   const progress = context.diagram.phases && context.isManual ? Math.cbrt(flight.progress) : flight.progress;
   const stop = flight.lost ? lostFraction(context, route) : 1 - ARROW.endClearance;
-  const fraction = route.destination ? 1 : Math.min(stop, mix(ARROW.endClearance, 1 - ARROW.endClearance, progress));
+  const [start, end] = [route.points[0], route.points[route.points.length - 1]].map(context.chart.u);
+  // A waiting message is still in flight at the present step, and must not seem to lie in the past.
+  const reached = context.isManual && !context.diagram.phases && end > start ? (present - start) / (end - start) : 0;
+  const wanted = mix(ARROW.endClearance, 1 - ARROW.endClearance, progress);
+  const fraction = route.destination ? 1 : clamp(wanted, Math.min(reached, stop), stop);
   const positions = (/** @type {Size} */ size) => positionsOnRoute(route, fraction, size, [ARROW.endClearance, stop]);
   return { fraction, point: pointAlong(route.points, fraction), positions };
 }

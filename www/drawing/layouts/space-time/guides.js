@@ -24,7 +24,8 @@ export function addTimes(context, { us, scale }) {
   const [top, foot] = ruleExtent(context);
   const edges = chart.isVertical ? [chart.minV, chart.maxV] : [chart.maxV];
   const addTime = (/** @type {number} */ ms, /** @type {number} */ u) => {
-    const positions = (/** @type {Size} */ size) => edges.map((v) => chart.inside(u, v, size));
+    const positions = (/** @type {Size} */ size) =>
+      [u, u + (ms === 0 ? chart.along(size) / 2 : 0)].flatMap((at) => edges.map((v) => chart.inside(at, v, size)));
     return chart.label({ ...QUIET, key: `time ${ms}`, role: "time", texts: [t("lanes.ms", { ms })], positions });
   };
   if (scale) {

@@ -85,7 +85,7 @@ function addDiagram(context) {
   // A callout that was written for cards would cover events, so it is left to the caption.
   if (isOwnFigure) addCallouts(context, { avoid });
   addNetworkCuts(context, partitionStart, avoid);
-  addFlights(context, routes);
+  addFlights(context, routes, present);
 }
 
 /** Lifelines are solid up to the present. @param {Context} context @param {number} present @param {boolean} hasColours */

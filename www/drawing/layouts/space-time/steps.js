@@ -94,6 +94,7 @@ function addStamps(context, axis, stamps, siteOf) {
     const { rect, isOnLane } = addStamp(context, stamp, u, { barThickness: site.barThickness, avoid }) ?? {};
     if (rect || stamp.content.kind === "remark") anchors.set(stamp, rect ?? areaOf(site));
     if (!rect || !isOnLane) continue;
+    anchors.set(stamp, boundsOf([rect, chart.band(u, u, chart.v(site.point), site.barThickness)]));
     // A node records its state before it sends or receives the markers of that step.
     if (stamp.content.kind === "recorded")
       site.point = chart.point(u + chart.along(rect) / 2 + em, chart.v(site.point));
@@ -118,7 +119,8 @@ function addEvents(context, siteOf, avoid) {
     const key = `event ${first + step}`;
     if (!site.box && site.barThickness === 0) {
       const dot = { key, u: chart.u(site.point), v: chart.v(site.point), radius };
-      chart.event(minor.get(step) ? { ...dot, radius: radius / 2, style: { fill: "soft" } } : dot);
+      const rect = chart.event(minor.get(step) ? { ...dot, radius: radius / 2, style: { fill: "soft" } } : dot);
+      if (steps.length <= EVENT.maxNamed) context.scene.placer.reserve(rect, { yields: true });
       // Where events are compared with a chosen one, a ring would be mistaken for that choice.
       const style = /** @type {const} */ ({ fill: undefined, stroke: "ink", lineWidth: 1.5 });
       if (step === now && !cone) chart.event({ ...dot, key: `${key} ring`, radius: radius + EVENT.ring, style });

@@ -1,0 +1,131 @@
+// One message in flight: a pill with its label, or a dot.
+
+import { CLIENT_BASE } from "../../core/types.js";
+import { centreOf, inflate, rectAround } from "../geometry.js";
+import { LAYER, periodColour } from "../scene.js";
+import { MESSAGE_SIZE, STAGE, TEXT } from "../sizes.js";
+import { isBackground } from "./network.js";
+import { addLossMark } from "./symbols.js";
+
+/**
+ * @import { Flight } from "../flights.js"
+ * @import { Point, Rect, Size } from "../geometry.js"
+ * @import { Context } from "../layouts/context.js"
+ * @import { SceneBuilder } from "../scene.js"
+ *
+ * @typedef {ReturnType<typeof describeMessage> & {glides?: boolean, stroke?: import("../scene.js").Colour}} Appearance
+ *   a message glides if its route moves from step to step
+ */
+
+/** A lost message gets its cross only after it has visibly left the sender. */
+const CROSS_FROM = 0.2;
+
+/** The look of a message, which is constant during a step. @param {Context} context @param {Flight} flight */
+export function describeMessage(context, flight) {
+  const { figure, selection, hover, next } = context;
+  const { id, from, to, kind } = flight;
+  const { label, shorter = [], isMuted = false } = figure.messages.find((style) => style.id === id) ?? {};
+  const { short, period } = context.labelOf(id) ?? { short: "", period: 0 };
+  const [isSelected, isHovered] = [selection, hover].map((target) => target?.type === "message" && target.id === id);
+  const isNext = id === next?.message;
+  const isWanted = isNext || isSelected || isHovered;
+  return {
+    texts: label?.texts ?? [short, ...shorter],
+    step: figure.kinds[kind]?.step,
+    fill: periodColour(isMuted ? 0 : period),
+    isMuted,
+    isNext,
+    isSelected,
+    /** The message gets a label before all others. */
+    isWanted,
+    isFaint: !isWanted && isBackground(context, flight),
+    isHighlighted: isSelected || isHovered || [from, to].includes(hover?.node),
+  };
+}
+
+/** @param {Context} context @returns {import("../label-box.js").LabelStyle} */
+export function pillStyle({ small, em, width, isNarrow }) {
+  const { maxFont } = MESSAGE_SIZE;
+  const size = Math.min(small, Math.round(maxFont.size * Math.max(1, width / maxFont.stageWidth)));
+  const height = Math.max(MESSAGE_SIZE.minHeight, MESSAGE_SIZE.heightEm * size);
+  return {
+    size,
+    radius: height,
+    paddingX: isNarrow ? 5 : 0.58 * em,
+    paddingY: (height - TEXT.lineHeightEm * size) / 2,
+  };
+}
+
+/** A phone has no width to spare beside a label. @param {Context} context */
+export const sideMargin = ({ isNarrow }) => (isNarrow ? 1 : STAGE.narrowMargin);
+
+/** @param {Flight} flight @returns {import("../scene.js").GroupOptions} */
+export const groupOf = ({ id, exit }, glides = false) => ({
+  key: `message ${id}`,
+  role: "message",
+  layer: LAYER.messages,
+  motion: glides ? undefined : "none",
+  target: exit ? undefined : { type: "message", id },
+});
+
+/** @type {(flight: Flight, message: Appearance) => import("../scene.js").Style & {colour: import("../scene.js").Colour}} */
+export function bodyStyle({ lost, dead, opacity }, { fill, stroke, isMuted }) {
+  const colour = dead || isMuted ? "soft" : "ink";
+  return { fill: dead ? "bg" : fill, stroke: lost ? "bad" : (stroke ?? colour), lineWidth: 1.5, colour, opacity };
+}
+
+/**
+ * Adds a message with its label. The next message leaves its route if it must, or else moves into the caption.
+ * @param {Context} context
+ * @param {SceneBuilder} scene
+ * @param {Flight} flight
+ * @param {Appearance} message
+ * @param {{point: Point, positions: (size: Size) => Iterable<Point>, avoid?: Point[][]}} placement
+ */
+export function addPill(context, scene, flight, message, { point, positions, avoid }) {
+  const { frame, em, t } = context;
+  const { texts, step, isNext, isWanted, isMuted } = message;
+  const [from, to] = [flight.from, flight.to].map((end) => (frame.nodes[end] ?? frame.clients[end - CLIENT_BASE]).name);
+  /** @type {import("../label-box.js").LabelRequest} */
+  const request = {
+    ...groupOf(flight, message.glides),
+    texts,
+    style: { ...pillStyle(context), ...bodyStyle(flight, message), weight: isMuted ? 400 : 600, step },
+    positions,
+    avoid,
+    gap: MESSAGE_SIZE.gap,
+    sideMargin: sideMargin(context),
+    displaces: true,
+    ...(isWanted && { anchor: rectAround(point), maxDistance: 5 * em }),
+    ...(isNext && { priority: "required", caption: t("stage.next", { what: texts[0], from, to }) }),
+  };
+  return scene.label(request, (rect) => {
+    addRing(scene, rect, message);
+    if (hasCross(flight)) addLossMark(scene, { x: rect.x + rect.w, y: rect.y }, MESSAGE_SIZE.cross, flight.opacity);
+    if (!isWanted) return;
+    scene.placer.reserve(inflate(rect, MESSAGE_SIZE.ring / 2));
+  });
+}
+
+/** @param {Flight} flight */
+const hasCross = ({ lost, progress, exit }) => exit === "dropped" || (lost && progress >= CROSS_FROM);
+
+/** @type {(scene: SceneBuilder, rect: Rect, message: Appearance) => void} */
+function addRing(scene, rect, { isNext, isSelected }) {
+  if (!isNext && !isSelected) return;
+  const style = { radius: Infinity, lineWidth: isSelected ? 2.2 : 1.6 };
+  scene.group({ key: "ring", role: "message-ring", layer: LAYER.labels }, () =>
+    scene.rect(inflate(rect, MESSAGE_SIZE.ring), { ...style, fill: "bg", stroke: isSelected ? "accent" : "ink" }),
+  );
+}
+
+/** Adds a message without a label. @type {(scene: SceneBuilder, flight: Flight, message: Appearance, rect: Rect) => void} */
+export function addDot(scene, flight, message, rect) {
+  // Faint messages fade in, because they would otherwise pile up at their sender.
+  const opacity = (flight.opacity ?? 1) * (message.isFaint ? Math.min(0.5, 2 * flight.progress) : 1);
+  scene.group(groupOf(flight, message.glides), () => {
+    if (hasCross(flight)) addLossMark(scene, centreOf(rect), MESSAGE_SIZE.cross, flight.opacity);
+    else scene.rect(rect, { ...bodyStyle(flight, message), radius: Infinity, opacity });
+    addRing(scene, rect, message);
+  });
+}
