@@ -43,7 +43,7 @@ import { extentOnRoute, fractionNear, positionsOnRoute, travelRange } from "./ro
  * @typedef {object} MessageOptions
  * @property {Point[][]} [barriers] the lines of a partition, at which lost messages stop
  * @property {boolean} [hasColourKey] a message without a colour takes the colour of its receiver
- * @property {number} [maxTextWidth] a wider label gives way to its shorter alternatives
+ * @property {number} [maxTextWidth] a wider label is replaced by its shorter alternatives
  * @property {boolean} [isCrowded] only the next message and messages in focus get a label
  * @property {(flight: Flight) => boolean} [isFaint] further messages to draw small and without a label
  * @property {(flight: Flight) => Route | null} [routeOf] in place of the network's route

@@ -10,7 +10,7 @@ import { addTextFields } from "./text-fields.js";
 
 /** @import { DesignView, Lasso } from "../../../src/page/types.js" */
 
-/** The px for each step of a loop on a phone, and the most steps that a figure shows together. */
+/** The height in pixels of each step of a loop on a phone, and the most steps that a figure shows together. */
 const SCROLL = { step: 44, steps: 64 };
 
 /** The commands without an argument, at each running node. @param {import("../../core/types.js").Frame} frame */
@@ -34,9 +34,9 @@ export async function addDesignBar(controls) {
   const output = h("div", { class: "design-output", role: "group", tabindex: "0" });
   const root = h("div", { class: "design-bar", hidden: true }, loop, actions, output);
   stage.host.append(root);
-  /** What each element was last filled from. @type {Map<HTMLElement, string>} */
+  /** The data that each element last showed, as text. @type {Map<HTMLElement, string>} */
   const filled = new Map();
-  /** The run that was last seen. Once it has had output it keeps the room, so that the figure stands still. */
+  /** The last run shown. The output row keeps its height during a run, so that the figure does not move. */
   let seen = { playground: /** @type {unknown} */ (null), hasOutput: false, branch: "" };
   /** @type {unknown[]} */
   let shown = [];
@@ -160,7 +160,7 @@ export async function addDesignBar(controls) {
     seen.hasOutput ||= design.ghost.length + design.printed.length + design.chosen.length > 0;
     loop.hidden = !lasso;
     const forms = frame.figure?.commands ?? [];
-    // Without actions or clients, only a command sets a run going.
+    // Without actions or clients, only a command starts a run.
     if (!forms.includes("action") && run.sheet.operations.length === 0) design.actions = plainCommands(frame);
     actions.hidden = stage.watched || !(forms.includes("action") || design.actions.length + design.initial.length > 0);
     output.hidden = !seen.hasOutput;
@@ -184,7 +184,7 @@ export async function addDesignBar(controls) {
     host.scrollTop = (run.frame.cursor.index / steps) * area.offsetHeight - middle;
   }
 
-  /** The steps of a loop have no notes, so the one at its end stands above them all. */
+  /** The steps of a loop have no notes, so the loop's final note is shown at each step. */
   function caption() {
     const { loop: lasso } = playback;
     if (!lasso || lasso.start === lasso.end || run.frame.note) return;
@@ -194,7 +194,7 @@ export async function addDesignBar(controls) {
 
   app.on("refresh", () => run.frame.cursor.branch === 0 && caption());
   run.setChooser((action) => Boolean(run.frame.figure?.isDesign) && offerChoice(controls, action));
-  // A timed run stands still when nothing is left to happen, and an action sets it going again.
+  // A timed run stops when no event is pending, and resumes after an action.
   app.on("refresh", ({ kind, former }) => {
     const { next, last, figure } = run.frame;
     if (kind !== "act" || former?.next || !next || !figure?.isDesign) return;

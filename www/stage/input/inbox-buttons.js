@@ -1,6 +1,5 @@
-// The inbox of each receiver while the run stands still: a count at its card, seen when one comes near it, and on
-// a click undelivered messages and armed timers as buttons, the next due first. A click delivers; the menu drops,
-// copies or delays. These are real buttons, so keyboard and screen reader get them for free.
+// The inbox of each receiver in a paused run. A count appears on hover, and opens a list of undelivered messages and
+// armed timers. The items are HTML buttons, so they work with keyboards and screen readers.
 
 import { endpointName } from "../../run/names.js";
 import { activeBeside, h, icon, ICON_PATHS } from "../../lib/dom.js";
@@ -14,11 +13,11 @@ import { boxOf } from "../../drawing/layouts/context.js";
 Object.assign(ICON_PATHS, { inbox: "M2 9.5h3.4L6.6 11h2.8l1.2-1.5H14M2 9.5 4 3h8l2 6.5V13H2z" });
 
 const CHIP = { w: 40, h: 22 };
-/** With more nodes than this there are no counts: a node's menu tells. */
+/** With more nodes than this, the counts are hidden. */
 const NODES_MAX = 24;
 
 export default class Inboxes {
-  /** By receiver. A step changes few of them. @type {Map<number, HTMLElement>} */
+  /** The count button of each receiver, reused between steps. @type {Map<number, HTMLElement>} */
   #chips = new Map();
 
   /**
@@ -37,7 +36,7 @@ export default class Inboxes {
    * @param {Element} opener
    */
   #openMenu(item, opener) {
-    // The button may be another one when the menu opens.
+    // The button may have been replaced before the menu opens.
     const anchor = opener.getBoundingClientRect();
     this.overlays.open(({ openMessageMenu, openTimerMenu }) => {
       if (item.type === "message") openMessageMenu(this.app, item.id, anchor);
@@ -113,7 +112,7 @@ export default class Inboxes {
         { class: "inbox-all" },
         items.slice(0, 200).map((item) => {
           const button = this.#button(receiver, item);
-          // First, since the item may open the menu of a choice.
+          // The list closes first, because the item may open the menu of a choice.
           button.addEventListener("click", () => this.overlays.close(), { capture: true });
           return button;
         }),
@@ -159,7 +158,7 @@ export default class Inboxes {
           event.preventDefault();
           this.#openMenu(item, button);
         },
-        // A touch that stays opens the menu; Chromium sends contextmenu by itself, Safari does not.
+        // A long press opens the menu; Chromium sends contextmenu by itself, Safari does not.
         ontouchstart: () => {
           held = window.setTimeout(() => this.#openMenu(item, button), 550);
         },

@@ -45,7 +45,7 @@ export function inboxes(app) {
     if (node.status === "down") return;
     for (const timer of node.timers) {
       if (timer.dueMs === null) continue;
-      // By hand nothing is due: messages first, in the order they were sent.
+      // A manual run has no due times, so messages come first, in sending order.
       const dueMs = app.run.byHand ? Number.MAX_SAFE_INTEGER : timer.dueMs;
       add(index, { type: "timer", node: index, timer: timer.timer, name: timer.name, dueMs });
     }
@@ -55,7 +55,7 @@ export function inboxes(app) {
 }
 
 /**
- * Does what a click on the item does.
+ * Delivers an inbox's message, or fires its timer.
  * @param {RunPage} app
  * @param {InboxItem} item
  */

@@ -12,7 +12,7 @@ export function startLasso({ app, stage, gestures }) {
 }
 
 /**
- * A closed stroke takes the nodes inside it; an open one parts the nodes left and right of it.
+ * A closed stroke cuts off the enclosed nodes; an open stroke separates the nodes on its two sides.
  * @param {import("../../run/run-page.js").RunPage} app
  * @param {import("../../drawing/layouts/context.js").Context} layout
  * @param {import("../../drawing/geometry.js").Point[]} points

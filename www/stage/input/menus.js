@@ -1,4 +1,4 @@
-// The menus of the stage: what can be done to a node or a message, what is impossible now and why.
+// The menus of the stage: the actions on a node or a message, with the reason for each disabled action.
 
 import { endpointName } from "../../run/names.js";
 import { takesNode } from "../../run/action-words.js";
@@ -17,7 +17,7 @@ import { typingRows } from "./text-fields.js";
 const DELAY_MS = 50;
 
 /**
- * A row for an action; impossible ones say why.
+ * The menu row of an action. A disabled row shows the reason.
  * @param {RunPage} app
  * @param {string} label
  * @param {string} iconName
@@ -84,7 +84,7 @@ export function messageRow(app, id) {
  */
 export function openTimerMenu(app, node, timer, anchor) {
   const words = app.run.sheet.timers[timer];
-  // A timer without a docstring has its name for a text.
+  // A timer without a docstring is described by its name.
   const isName = words?.text.toLowerCase() === `${words?.name.replace(/[-_]/g, " ").toLowerCase()}.`;
   openMenu(
     anchor,

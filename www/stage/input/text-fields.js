@@ -1,5 +1,5 @@
 // Typing in a node's own text, which a source offers by `show(editor = …)`: an input over the result of each row, or in
-// a panel where the picture has no place for it.
+// a panel where the figure has no space for an input.
 
 import { MESSAGE, MESSAGE_STRIDE } from "../../core/types.js";
 import { activeBeside, h } from "../../lib/dom.js";
@@ -73,13 +73,13 @@ class TextField {
     if (event.isComposing) return;
     if (event.key === "Enter") this.#deliver();
     else if (event.key === "Escape") this.leave();
-    // The browser's own undo would be one more edit.
+    // The browser's own undo would be recorded as a new edit, so the run is undone instead.
     else if (event.key === "z" && (event.ctrlKey || event.metaKey) && !event.shiftKey) this.#undo();
     else return;
     event.preventDefault();
   }
 
-  /** Delivers what the node has sent, as far as the network allows: a word would take a click for each letter. */
+  /** Delivers the node's deliverable messages. Otherwise each typed letter would need a click. */
   #deliver() {
     const { run } = this.app;
     const { messages } = run.frame;
@@ -88,7 +88,7 @@ class TextField {
       .map((at) => ({ type: "deliver", message: messages[at + MESSAGE.id] }))
       .sort((a, b) => a.message - b.message);
     if (deliveries.every((delivery) => run.playground.can(delivery))) {
-      // The refusal says why.
+      // The core refuses the action, and the page shows the reason.
       if (deliveries.length > 0) run.act(deliveries[0]);
       return;
     }
@@ -97,7 +97,7 @@ class TextField {
     });
   }
 
-  /** An undo may replay the run. Keys that come meanwhile would act on the one that is being replaced. */
+  /** An undo may replay the run. Keys pressed meanwhile would edit the run that is being replaced. */
   #undo() {
     if (this.input.readOnly) return;
     this.input.readOnly = true;
@@ -117,7 +117,7 @@ class TextField {
   }
 }
 
-/** Keeps inputs over a stage's texts. The core's part for designs must be there. @param {import("./controls.js").StageControls} controls */
+/** Keeps inputs over a stage's texts. The core's part for designs must be loaded. @param {import("./controls.js").StageControls} controls */
 export function addTextFields(controls) {
   const { app, stage } = controls;
   const host = h("div", { class: "text-fields" });
@@ -125,7 +125,7 @@ export function addTextFields(controls) {
   for (const type of ["pointerdown", "click", "contextmenu"])
     host.addEventListener(type, (event) => event.stopPropagation());
   stage.overlay.after(host);
-  /** By node. @type {TextField[]} */
+  /** The text field of each node. @type {TextField[]} */
   const fields = [];
   const focusNode = (/** @type {number} */ node) =>
     /** @type {HTMLElement | null} */ (stage.overlay.querySelector(`[data-endpoint="${node}"]`))?.focus();

@@ -70,7 +70,7 @@ export function addBars(context, { us, rowHalves }) {
   });
 }
 
-/** The ways to label a bar, best first. @param {Context} context @param {PlacedBar} placed @returns {Partial<Label>[]} */
+/** The variants of a bar's label, best first. @param {Context} context @param {PlacedBar} placed @returns {Partial<Label>[]} */
 function labelVariants({ chart, spacing, small }, { bar, rect }) {
   const colour = bar.tone === "failure" ? "bad" : "ink";
   const style = /** @type {const} */ ({ colour, weight: 700 });
