@@ -59,14 +59,16 @@ test("a newcomer sees an election, drops a message, rewinds, branches and shares
   await key(page, "End");
   assert.deepEqual(await state(page), branched);
 
-  // The other future is one click away.
+  // The other future is in the menu of branches.
   await idle(page);
-  await page.getByRole("button", { name: "Go to branch 1" }).click();
+  await page.getByRole("button", { name: "Branch 2 of 2" }).click();
+  await page.getByRole("menuitem", { name: /^branch 1/ }).click();
   await idle(page);
   const original = await state(page);
   assert.equal(original.branch, 0);
   await idle(page);
-  await page.getByRole("button", { name: "Go to branch 2" }).click();
+  await page.getByRole("button", { name: "Branch 1 of 2" }).click();
+  await page.getByRole("menuitem", { name: /^branch 2/ }).click();
   await idle(page);
   await key(page, "End");
   assert.equal((await state(page)).fingerprint, branched.fingerprint);
