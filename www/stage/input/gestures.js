@@ -67,10 +67,13 @@ export class Gestures {
     const point = surface.pointOf(event);
     const control = this.controls.buttons.controlOf(event);
     if (control && event.type === "click" && event.detail === 0) return control.target;
-    // A button can be larger than its shapes, and messages pass over it.
-    if (control) return (hitTest(surface.scene, point, 0, ({ type }) => type === "message") ?? control).target;
-    // Only small targets need a tolerance. A click beside a card clears the selection.
     const tolerance = isTouch(event) ? TOLERANCE.touch : TOLERANCE.mouse;
+    if (control) {
+      // A button can be larger than its shapes, and messages pass over it.
+      const nearest = hitTest(surface.scene, point, tolerance)?.target;
+      return nearest?.type === "message" ? nearest : control.target;
+    }
+    // Only small targets need a tolerance. A click beside a card clears the selection.
     const isSmall = (/** @type {{type: string}} */ { type }) => type === "message" || type === "actions";
     return (hitTest(surface.scene, point, 0) ?? hitTest(surface.scene, point, tolerance, isSmall))?.target;
   }
