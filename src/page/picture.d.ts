@@ -128,6 +128,10 @@ overlap: Overlap | null,
  * The headings of log columns that are each decided by themselves, from index 1.
  */
 export type Headings = { id: string, name: string, columns: Array<Label>,
+/**
+ * For each column, true if a value is chosen, even if no node knows that yet.
+ */
+chosen: Array<boolean>,
 };
 
 /**
@@ -321,7 +325,7 @@ hasGroups: boolean,
  */
 summary: string,
 /**
- * True if the stage needs the row of a design: for actions, choices, output or a loop.
+ * True if the run has actions, choices, output or a loop, whose controls need a row below the stage.
  */
 isDesign: boolean,
 /**
@@ -439,7 +443,8 @@ export type Tile = { id: string, node: number,
  */
 tier: number,
 /**
- * The alternatives for the text below the name, the preferred one first.
+ * The alternatives for the text below the name, the preferred one first. A protocol gives only
+ * shorter forms of its activity.
  */
 status: Array<string>, chip: Chip,
 /**

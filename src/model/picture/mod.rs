@@ -84,7 +84,8 @@ picture_types! {
         /// The protocol's text below the name; `None` for the activity on the node's card.
         #[serde(skip)]
         pub activity: Option<String>,
-        /// The alternatives for the text below the name, the preferred one first.
+        /// The alternatives for the text below the name, the preferred one first. A protocol gives only
+        /// shorter forms of its activity.
         pub status: Vec<String>,
         pub chip: Chip,
         /// The colour of the node's lane, and the key to the colours of its entries or arcs.

@@ -198,6 +198,8 @@ picture_types! {
         pub id: String,
         pub name: String,
         pub columns: Vec<Label>,
+        /// For each column, true if a value is chosen, even if no node knows that yet.
+        pub chosen: Vec<bool>,
     }
 
     /// Arrows between the indexes of one node's log.

@@ -334,8 +334,14 @@ impl Session {
         let names = |set: crate::model::ids::RuleSet| {
             set.iter().filter_map(|rule| Some(sheet.rules.get(usize::from(rule.0))?.id)).collect()
         };
+        // The figure has usually kept the world before, which saves a replay from the last checkpoint.
+        let before = self.recent_worlds().iter().rfind(|it| it.step() == index - 1);
+        let text = match before.zip(self.timeline.action(branch, index - 1)) {
+            Some((before, action)) => before.describe(&action.kind),
+            None => self.describe(branch.0, index - 1),
+        };
         LastView {
-            text: self.describe(branch.0, index - 1),
+            text,
             touched: last.touched.map(|node| node.0),
             applied: names(last.applied),
             missed: names(last.missed),

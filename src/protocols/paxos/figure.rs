@@ -5,7 +5,7 @@ use super::{Attempt, Ballot, Message, Node, Paxos, Proposal, Sizes};
 use crate::model::card::Card;
 use crate::model::ids::{NodeId, NodeSet};
 use crate::model::initial_data::Owner;
-use crate::model::picture::{CellState, Chip, Group, Part, Picture, Tally, Tile};
+use crate::model::picture::{CellState, Group, Part, Picture, StepState, Tally, Tile};
 use crate::model::view::LogCell;
 use crate::protocol::observation::Observation;
 use crate::protocols::parts::{self, row};
@@ -66,20 +66,23 @@ fn proposer(seen: &Seen<'_>, id: NodeId, sizes: Sizes) -> Tile {
     if ballot != Ballot::NONE {
         tile.set_chip(worded!("ballot {0}", ballot), ballot.number());
     }
-    // "Crashed" takes the place of the status.
-    if let (Chip::Text { texts, .. }, Some(phase)) = (&mut tile.chip, interrupted_phase(seen, id)) {
-        texts.insert(0, worded!("{0}, {1}", texts[0], worded!("in phase {0}", phase)));
+    if let Some(track) = lost_attempt(seen, id) {
+        tile.parts[0] = track;
+    }
+    if node.is_some_and(|node| matches!(node.attempt, Attempt::Waiting)) {
+        tile.status.push("rejected".to_owned());
     }
     tile
 }
 
-/// The phase in which a proposer that is down now has crashed.
-fn interrupted_phase(seen: &Seen<'_>, id: NodeId) -> Option<u8> {
-    match seen.latest(|past| Some(&past.node(id)?.attempt))? {
-        (Attempt::Preparing { .. }, Some(_)) => Some(1),
-        (Attempt::Accepting { .. }, Some(_)) => Some(2),
-        _ => None,
-    }
+/// The phases that a crashed proposer had begun.
+fn lost_attempt(seen: &Seen<'_>, id: NodeId) -> Option<Part> {
+    let second = match seen.latest(|past| Some(&past.node(id)?.attempt))? {
+        (Attempt::Preparing { .. }, Some(_)) => StepState::Pending,
+        (Attempt::Accepting { .. }, Some(_)) => StepState::Lost,
+        _ => return None,
+    };
+    Some(parts::track(&[("phase 1", StepState::Lost), ("phase 2", second)]))
 }
 
 /// A proposer's counts of both phases. They are lost in a crash.

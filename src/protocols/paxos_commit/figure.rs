@@ -57,7 +57,8 @@ pub fn figure(seen: &Seen<'_>) -> Picture {
     let heading = |id: NodeId| Label::new(vec![worded!("{0}’s vote", id), id.to_string()]);
     let columns = instances.iter().map(|it| heading(it.participant)).collect();
     let name = "Paxos instance:".to_owned();
-    figure.parts.push(Headings { name, columns, ..Headings::default() }.into());
+    let chosen = instances.iter().map(|it| !it.holders.is_empty()).collect();
+    figure.parts.push(Headings { name, columns, chosen, ..Headings::default() }.into());
     figure.parts.extend(majorities(&instances, acceptors));
     figure.parts.extend(verdict(&instances, acceptors));
     for (id, node) in seen.ids().filter_map(|id| Some((id, seen.node(id)?))) {
@@ -222,7 +223,9 @@ fn knows_choice(seen: &Seen<'_>, id: NodeId, instance: &Instance, vote: Vote) ->
     let count = seen.remembered(id, |past| {
         past.node(id)?.leading.get(&instance.tx)?.accepted.get(&instance.participant)
     });
-    seen.disk(id).shard.state(instance.tx) == Some(outcome)
+    // A participant that votes no aborts at once, without waiting for a choice.
+    let has_refused = held(seen, id, instance.tx, id).is_some_and(|(_, own)| own.is_err());
+    (seen.disk(id).shard.state(instance.tx) == Some(outcome) && !has_refused)
         || count.is_some_and(|((counted, nodes), _)| {
             *counted == vote && nodes.len() > acceptor_count(seen.settings()) / 2
         })

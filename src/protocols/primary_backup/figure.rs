@@ -123,26 +123,24 @@ fn updates(seen: &Seen<'_>, id: NodeId, latest: Option<NodeId>) -> Vec<Row> {
             return row(&version, "not here yet", 0, CellState::Missing);
         };
         let is_of_view = update.view == own.number;
+        let mut waiting = primary.into_iter().flat_map(|it| &it.waiting);
+        let is_awaited = waiting.any(|it| it.place == place && !it.request.operation.is_read());
         // Only the primary counts acknowledgements, and a crash erases its count.
-        let is_unconfirmed = own.primary == Some(id)
-            && primary.map_or(is_of_view, |primary| {
-                let is_awaited = primary
-                    .waiting
-                    .iter()
-                    .any(|it| it.place == place && !it.request.operation.is_read());
-                let is_everywhere =
-                    primary.holders(own.backups, place, Round::default()) == own.backups;
-                is_awaited || (is_of_view && place > primary.stable && !is_everywhere)
-            });
+        let is_confirmed = primary.is_some_and(|it| {
+            place <= it.stable || it.holders(own.backups, place, Round::default()) == own.backups
+        });
+        let is_recent = || seen.since_start(id).any(|past| past.disk(id).history.last() < place);
         let is_diverged = history.chain_at(place) != theirs.history.chain_at(place);
         let is_backup = own.backups.contains(id) && seen.disk(id).is_acknowledged();
         let (step, note, state) = if is_diverged {
             (None, "diverged", CellState::Bad)
-        } else if is_unconfirmed {
+        } else if is_awaited {
             (Some(3), "executed", CellState::Open)
+        } else if own.primary == Some(id) && is_of_view && !is_confirmed {
+            (None, "", CellState::Open)
         } else if is_backup && !is_of_view {
             (Some(1), "copied", CellState::Settled)
-        } else if is_backup && place == history.last() {
+        } else if is_backup && place == history.last() && is_recent() {
             (Some(4), "applied", CellState::Settled)
         } else {
             (None, "", CellState::Settled)

@@ -54,9 +54,15 @@ fn phases(seen: &Seen<'_>, tx: Option<Tx>) -> Part {
     let is_aborted = seen.ids().any(|id| state(id) == Some(State::Aborted));
     let outcome =
         if is_over && is_aborted { StepState::Failed } else { reached(has_ended, is_over) };
+    let is_pre_abort = second == Some(1);
+    let middle = if is_pre_abort && has_ended {
+        StepState::Failed
+    } else {
+        reached(second.is_some(), has_ended)
+    };
     parts::track_of(vec![
         parts::step("vote", "as in 2PC", reached(tx.is_some(), has_ended || second.is_some())),
-        parts::step(name, note, reached(second.is_some(), has_ended)),
+        parts::step(name, note, middle),
         parts::step("outcome", "another site can take over", outcome),
     ])
 }

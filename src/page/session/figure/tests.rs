@@ -210,7 +210,7 @@ fn paxos_shows_two_quorums_that_share_an_acceptor() {
         "paxos/chosen-but-nobody-knows",
         11,
         &[
-            "n1 | ballot 11 | crashed | in phase 2[n1] of 2",
+            "n1 | ballot 11 | crashed | [phase 1 (Gone), phase 2 (Gone)]",
             "n2 |  (Now)[promised 13, accepted 11: tea (Open)]",
             "ballot 11 chose “tea” quorum of phase 2[n1, n2]",
             "promised ballot 13 quorum of phase 1[n2, n3]",
@@ -283,14 +283,14 @@ fn a_chosen_vote_stays_chosen_in_a_later_ballot() {
         "paxos_commit/leader-crash",
         5,
         &[
-            "n3 | participant | vote[yes ballot 0, yes ballot 0 (Open)] | [prepared T1 · b = 50, locked]",
+            "n3 | participant | vote[yes ballot 0 (Open), yes ballot 0 (Open)] | [prepared T1 · b = 50, locked]",
             "each vote needs a majority (Open)[dashed: not known to be chosen (Open)]",
         ],
     );
     shows(
         "paxos_commit/leader-crash",
         10,
-        &["n2 | leads ballot 1.n2 | vote[yes ballot 1.n2, yes ballot 1.n2] | \
+        &["n2 | leads ballot 1.n2 | vote[yes ballot 1.n2 (Open), yes ballot 1.n2 (Open)] | \
            [prepared T1 · a = 100, locked]"],
     );
     shows(
@@ -337,7 +337,7 @@ fn the_primary_waits_for_a_backup_that_lacks_the_update() {
     shows(
         "primary_backup/old-primary-returns",
         16,
-        &["n2 | view 1 | thinks it is primary | [v1: x=old, v2: y=lost diverged (Bad)]"],
+        &["n2 | view 1 | thinks it is primary | [v1: x=old (Open), v2: y=lost diverged (Bad)]"],
     );
 }
 

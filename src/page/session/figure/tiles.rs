@@ -53,10 +53,11 @@ pub(super) fn resolve(picture: &mut Picture, world: &World, defaults: &mut Vec<T
         let activity = tile.activity.as_deref().unwrap_or(&own.card.activity);
         // The role of a node in several tiers does not describe each of its tiles.
         let has_role = !twins.contains(&tile.node) && tile.activity.as_deref() != Some("");
-        for text in [activity, if has_role && own.role != activity { own.role } else { "" }] {
-            if !text.is_empty() {
-                tile.status.push(text.to_owned());
-            }
+        if !activity.is_empty() {
+            tile.status.insert(0, activity.to_owned());
+        }
+        if has_role && !own.role.is_empty() && own.role != activity {
+            tile.status.push(own.role.to_owned());
         }
         match &mut tile.chip {
             Chip::Period { .. } if world.sheet().period.is_empty() => tile.chip = Chip::None,
@@ -125,8 +126,10 @@ fn complete(parts: &mut [Part], owner: &str) {
                 for entry in &mut log.entries {
                     let suffix = if entry.state == CellState::Gone { ".gone" } else { "" };
                     entry.id = format!("{}.{}{suffix}", log.id, entry.first);
-                    entry.note_lines =
-                        shorter::pieces(&entry.note).into_iter().map(str::to_owned).collect();
+                    if !entry.note.is_empty() {
+                        entry.note_lines =
+                            shorter::pieces(&entry.note).into_iter().map(str::to_owned).collect();
+                    }
                 }
             }
             _ => {}

@@ -97,10 +97,13 @@ pub fn marks(
     }
     if view::committed_field(sources.program) == Some(source) {
         let mut entries = figure.tiles.iter().flat_map(Tile::entries);
+        if former <= now {
+            mark.legend_before.push_str("← committed");
+        }
         if former > now || entries.any(|it| it.last <= now && it.state == CellState::Open) {
             mark.legend_after.push("dashed: not known to be committed".to_owned());
+            mark.legend_after.push("dashed: not known yet".to_owned());
         } else {
-            mark.legend_before.push_str("← committed");
             mark.legend_after.push("not committed →".to_owned());
         }
     }

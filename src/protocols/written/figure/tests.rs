@@ -180,7 +180,10 @@ fn a_copy_of_a_committed_record_is_dashed_until_its_node_has_heard_so() {
     };
     assert_eq!(states(2), [CellState::Settled, CellState::Settled, CellState::Open]);
     assert_eq!(states(3), [CellState::Open]);
-    assert_eq!(texts(&figure.parts[1]), ["dashed: not known to be committed"]);
+    assert_eq!(
+        texts(&figure.parts[1]),
+        ["← committed", "dashed: not known to be committed", "dashed: not known yet"]
+    );
 }
 
 #[test]

@@ -118,7 +118,8 @@ def duty():
     return "replica"
 
 def content():
-    return [(("{} things", len(my.cart)) if len(my.cart) > 3 else my.cart or "nothing", "in cart")]
+    items = sorted({item for item, tag in my.elements})
+    return [(("{} things", len(items)) if len(items) > 3 else items or "nothing", "in cart")]
 
 def cells(nodes):
     """Each pair that any replica has gets a column."""

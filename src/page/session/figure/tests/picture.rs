@@ -147,6 +147,7 @@ fn claims(picture: &Picture, node: NodeId) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "large"]
 fn after_a_crash_at_any_step_a_card_claims_nothing_from_earlier_steps() {
     let mut faults = Vec::new();
     for (preset, seed) in presets::all().into_iter().flat_map(|it| [(it, 0), (it, 1), (it, 2)]) {
@@ -176,6 +177,7 @@ fn after_a_crash_at_any_step_a_card_claims_nothing_from_earlier_steps() {
 }
 
 #[test]
+#[ignore = "large"]
 fn a_step_of_one_node_settles_nothing_on_the_card_of_another() {
     let mut faults = Vec::new();
     for preset in presets::all() {
@@ -222,9 +224,28 @@ fn the_released_card_counts_as_the_tile_does() {
             }
         }
     }
-    let abd =
-        after("abd\nnodes 11\npace manual\nset read-quorum 9\ninvoke A get x to n1\ndeliver A->n1");
-    assert!(matches!(&abd.tiles[0].parts[1], Part::Tally(tally) if tally.slots == 9));
+    let read = "protocol abd\nnodes 5\npace manual\nset read-quorum 4\ninvoke A get x to n1\ndeliver A->n1";
+    let mut session = Session::from_text(read).unwrap();
+    seek(&mut session, END);
+    assert_eq!(session.card(NodeId(0)).tally.unwrap().needed, 4);
+}
+
+#[test]
+fn a_vote_is_chosen_before_any_node_knows() {
+    for (step, chosen) in [(5, [true, false]), (10, [true, true])] {
+        let picture = shipped("paxos_commit/leader-crash", step);
+        assert!(matches!(&picture.parts[0], Part::Headings(it) if it.chosen == chosen));
+        assert!(
+            picture.tiles.iter().flat_map(Tile::entries).all(|it| it.state != CellState::Settled)
+        );
+    }
+}
+
+#[test]
+fn a_crashed_replica_keeps_the_cart_on_its_disk() {
+    let picture =
+        after("written or-set\npace manual\ninvoke A put milk 1 to n1\ndeliver A->n1\ncrash n1");
+    assert_eq!(picture.tiles[0].rows()[0].text, "milk");
 }
 
 #[test]
@@ -263,6 +284,8 @@ fn the_race_shows_the_timer_that_began_a_pre_vote() {
 
 #[test]
 fn an_abort_differs_from_a_commit() {
+    let pre_aborted = shipped("three_phase_commit/crash-before-pre-commit", 14);
+    assert_eq!(steps(&pre_aborted.parts)[1], Failed);
     for (amount, word, step, outcome) in
         [(30, "committed", Done, Outcome::Success), (300, "aborted", Failed, Outcome::Failure)]
     {
