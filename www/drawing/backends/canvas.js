@@ -1,7 +1,7 @@
 // Paints a scene on a canvas.
 
 import { ICON_PATHS } from "../../lib/dom.js";
-import { boundsOf, overlaps } from "../geometry.js";
+import { overlaps } from "../geometry.js";
 import { SHAPE, TEXT } from "../sizes.js";
 import { FONT_FAMILY, TextMeasurer } from "../text.js";
 import { paintedBounds } from "./damage.js";
@@ -39,7 +39,7 @@ export function paintScene(context, { groups }, colours) {
   for (let index = 0; index < groups.length;) {
     const { clip } = groups[index];
     context.save();
-    if (clip) clipTo(context, clip);
+    if (clip) clipTo(context, [clip]);
     const painter = new Painter(context, colours);
     for (; index < groups.length && groups[index].clip === clip; index++) {
       for (const shape of groups[index].shapes) painter.paint(shape);
@@ -56,28 +56,29 @@ const boundsByGroup = new WeakMap();
  * @type {(context: CanvasRenderingContext2D, scene: {groups: Group[]}, colours: Colours, areas: Rect[]) => void}
  */
 export function repaintAreas(context, { groups }, colours, areas) {
-  const bounds = groups.map((group) => {
-    if (!boundsByGroup.has(group)) boundsByGroup.set(group, boundsOf(group.shapes.map(paintedBounds)));
-    return /** @type {Rect} */ (boundsByGroup.get(group));
-  });
   const ratio = context.getTransform().a;
-  for (const { x, y, w, h } of areas) {
-    // An edge inside a device pixel would leave a seam.
+  // An edge inside a device pixel would leave a seam.
+  const snapped = areas.map(({ x, y, w, h }) => {
     const [left, top] = [x, y].map((value) => Math.floor(value * ratio) / ratio);
     const [right, bottom] = [x + w, y + h].map((value) => Math.ceil(value * ratio) / ratio);
-    const area = { x: left, y: top, w: right - left, h: bottom - top };
-    context.save();
-    clipTo(context, area);
-    context.clearRect(area.x, area.y, area.w, area.h);
-    paintScene(context, { groups: groups.filter((_, index) => overlaps(bounds[index], area)) }, colours);
-    context.restore();
-  }
+    return { x: left, y: top, w: right - left, h: bottom - top };
+  });
+  const touched = groups.filter((group) => {
+    let bounds = boundsByGroup.get(group);
+    if (!bounds) boundsByGroup.set(group, (bounds = paintedBounds(group.shapes)));
+    return snapped.some((area) => overlaps(bounds, area));
+  });
+  for (const { x, y, w, h } of snapped) context.clearRect(x, y, w, h);
+  context.save();
+  clipTo(context, snapped);
+  paintScene(context, { groups: touched }, colours);
+  context.restore();
 }
 
-/** @param {CanvasRenderingContext2D} context @param {Rect} rect */
-function clipTo(context, { x, y, w, h }) {
+/** @param {CanvasRenderingContext2D} context @param {Rect[]} rects */
+function clipTo(context, rects) {
   context.beginPath();
-  context.rect(x, y, w, h);
+  for (const { x, y, w, h } of rects) context.rect(x, y, w, h);
   context.clip();
 }
 

@@ -62,10 +62,8 @@ export class Surface {
     if (isResized) Object.assign(canvas, { width, height });
     const context = /** @type {CanvasRenderingContext2D} */ (canvas.getContext("2d"));
     context.setTransform(this.#ratio, 0, 0, this.#ratio, 0, 0);
-    if (isMoving && !isResized && this.#colours) {
-      repaintAreas(context, scene, this.#colours, damagedAreas(previous.groups, scene.groups));
-      return;
-    }
+    const areas = isMoving && !isResized && damagedAreas(previous.groups, scene.groups);
+    if (areas && this.#colours) return repaintAreas(context, scene, this.#colours, areas);
     context.clearRect(0, 0, scene.width + 1, scene.height + 1);
     this.#colours ??= readColours(canvas.parentElement ?? undefined, this.isPrinting ? "light" : "");
     paintScene(context, scene, this.#colours);
