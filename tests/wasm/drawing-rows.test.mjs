@@ -176,6 +176,13 @@ test("a narrow cell keeps its value, and never shows its term as a bare number",
   }
 });
 
+test("a value that is too long for any cell keeps its end", () => {
+  const writes = range(4).map((index) => `invoke A put x wwwwwwwwwwwwww${index} to n1\nsettle`);
+  const playground = openText(["protocol raft", "pace by-hand", "timeout n1 election", "settle", ...writes].join("\n"));
+  playground.seek(0, playground.cursor().length);
+  assert.match(textsOf(entriesOf(draw(playground, PHONE).scene, 0).at(-1))[0], /^…w*3$/);
+});
+
 test("narrow logs of no-ops show their terms, conflicts are red, and the leader's term is named once", () => {
   const { scene, texts } = at("raft/nine-nodes", 21);
   assert.equal(texts.filter((text) => text === "term 6").length, 1);

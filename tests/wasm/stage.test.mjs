@@ -70,11 +70,8 @@ test("any run can be drawn in lanes, with every message in flight on the stage",
       if (known.about.nodes + known.about.clients <= 8) assert.ok(!drawn.isFallback, `${where} has no lanes`);
       if (drawn.isFallback) continue;
       assert.deepEqual(faults(drawn), [], where);
-      assert.equal(
-        withRole(drawn.scene, "message").length * MESSAGE_STRIDE,
-        drawn.context.frame.messages.length,
-        where,
-      );
+      const clickable = drawn.scene.groups.flatMap(({ target }) => (target?.type === "message" ? target.id : []));
+      assert.equal(new Set(clickable).size * MESSAGE_STRIDE, drawn.context.frame.messages.length, where);
     }
     playground.free();
   }

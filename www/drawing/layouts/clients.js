@@ -87,7 +87,7 @@ export function seatClients(space, placement, options = {}) {
   const boxes = [];
   for (const client of [...all.filter(isActive), ...(idleCorner.y ? idle.reverse() : idle)]) {
     const wanted = (isActive(client) ? discsFor(frame.clients[client].contact) : [idleCorner]).map(centreAt);
-    const shifts = range(21).map((index) => (index % 2 ? -index - 1 : index) * margin);
+    const shifts = range(isActive(client) ? 21 : 45).map((index) => (index % 2 ? -index - 1 : index) * margin);
     const centres = shifts.flatMap((dy) => wanted.map(({ x, y }) => ({ x, y: y + dy })));
     const edge = { ...rectAround(centreAt(idleCorner)), y: 0, h: height };
     const rect = placer.first(seat, centres, { gap: margin }) ?? placer.nearest(seat, edge, { gap: margin })?.rect;

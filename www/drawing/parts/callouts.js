@@ -45,9 +45,10 @@ export const calloutRequest = (context, callout) => ({
  * @param {object} [options]
  * @param {(callout: Callout) => Rect | undefined} [options.anchorOf] in place of the card
  * @param {Point[][]} [options.avoid]
+ * @param {boolean} [options.displaces] a callout may hide optional labels
  * @param {boolean} [options.isPlain] no callout is highlighted, because the figure is colourful enough
  */
-export function addCallouts(context, { anchorOf, avoid, isPlain } = {}) {
+export function addCallouts(context, { anchorOf, avoid, isPlain, displaces = true } = {}) {
   const { scene, tiles, em, isNarrow } = context;
   context.callouts.forEach((callout, index) => {
     const card = tiles[callout.tile] ?? tiles[callout.node];
@@ -56,7 +57,7 @@ export function addCallouts(context, { anchorOf, avoid, isPlain } = {}) {
       ...calloutRequest(context, callout),
       style: noteStyle(context, index === 0 && !isPlain),
       anchor: anchorOf?.(callout) ?? header,
-
+      displaces,
       avoid,
     });
   });

@@ -114,7 +114,7 @@ function addCutLink({ scene, hover }, { from, to, isTwoWay }, { points }) {
   const middle = 0.5;
   const centre = pointAlong(points, middle);
   scene.group({ key: `${key} route`, layer: LAYER.paths }, () => scene.path(points, { ...style, dash: DASH.dashed }));
-  scene.group({ key, role: "cut", layer: LAYER.marks, target: { type: "actions", key, actions } }, () => {
+  scene.group({ key, role: "cut", layer: LAYER.labels, target: { type: "actions", key, actions } }, () => {
     if (!isTwoWay)
       scene.path(slicePath(points, middle, middle + (3 * MARK_RADIUS) / lengthOf(points)), { ...style, arrow: true });
     scene.circle(centre, MARK_RADIUS, { ...style, fill: "bg" });

@@ -174,8 +174,8 @@ function placePill(context, scene, traveller, spills) {
 function placeDot(context, scene, traveller, avoidsLabels) {
   const { flight, message } = traveller;
   const { route, stop, isFaint } = message;
-  // A cross that travelled along a shared segment would seem to belong to another message.
-  const hasEnded = isFaint && flight.lost && (context.isManual || Boolean(route.labelRange));
+  // A travelling cross would seem to belong to the routes that it passes.
+  const hasEnded = isFaint && flight.lost;
   const limits = limitsOf(traveller);
   const fraction = hasEnded ? stop : clamp(flight.progress, ...limits);
   const isSmall = isFaint && !flight.lost;
@@ -197,13 +197,13 @@ function placeDot(context, scene, traveller, avoidsLabels) {
 function addRoute(scene, { flight, message, pill, fraction = 0 }) {
   const { route, isHighlighted } = message;
   const isFaint = message.isFaint && !isHighlighted;
-  if (route.isDrawn || (isFaint && (flight.lost ? !route.labelRange : flight.progress < 0.1))) return;
+  if (route.isDrawn || (isFaint && !flight.lost && flight.progress < 0.1)) return;
   const { stroke } = bodyStyle(flight, message);
   const layer = flight.lost ? LAYER.background : LAYER.paths;
   scene.group({ key: `route ${flight.id}`, role: "route", layer, motion: "none" }, () => {
     if (isFaint && !flight.lost) return scene.path(route.points, { stroke, lineWidth: 0.4 });
     // On shared segments, a thick red line would seem to belong to the messages that do arrive.
-    const style = { stroke, lineWidth: isHighlighted ? 3 : flight.lost && route.labelRange ? 0.6 : 2 };
+    const style = { stroke, lineWidth: isHighlighted ? 3 : flight.lost && (isFaint || route.labelRange) ? 0.6 : 2 };
     scene.path(slicePath(route.points, 0, fraction), style);
     if (flight.lost || fraction === 1) return;
     scene.path(slicePath(route.points, fraction, 1), { ...style, dash: DASH.ahead, arrow: true });

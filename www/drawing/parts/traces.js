@@ -2,6 +2,7 @@
 // out if it would clutter the messages in flight.
 
 import { CLIENT_BASE } from "../../core/types.js";
+import { flightsAt } from "../flights.js";
 import { angleOf, crossesRect, inflate, polar, rectAround, segmentsCross, slicePath } from "../geometry.js";
 import { LAYER } from "../scene.js";
 import { pillStyle, sideMargin } from "./message.js";
@@ -40,6 +41,10 @@ const isPast = ({ kind }) => kind === "delivered" || kind === "counted" || kind 
 /** @param {Trace} trace */
 const endsShort = ({ kind, from }) => kind === "lost" || (kind === "blocked" && from < CLIENT_BASE);
 
+/** True for a trace that only connects a client to its node. @type {(trace: Trace, isNarrow: boolean) => boolean} */
+const isMereLink = ({ label, kind, to }, isNarrow) =>
+  (label.texts.length === 0 || kind === "blocked") && (isNarrow || to >= CLIENT_BASE);
+
 /** A seated client stays connected to the node that answered. @param {Context} context @returns {Trace[]} */
 function answerTraces({ frame, figure, clients }) {
   return frame.clients.flatMap(({ open, last, contact }, client) => {
@@ -62,14 +67,20 @@ export function visibleTraces(context, network, traces = context.figure.traces) 
   const { tiles, figure, isNarrow } = context;
   /** @type {Line[]} */
   const lines = network.active.map(({ ports, route }) => ({ ports, route, isNews: true }));
+  // The cross of a later message would make a delivered message on the same route look lost.
+  const lostRoutes =
+    traces.length > 0
+      ? flightsAt(context.frame.messages, Infinity)
+          .filter(({ lost }) => lost)
+          .map(network.routeOf)
+      : [];
   let budget = LINES_MAX[isNarrow ? "narrow" : "wide"] - lines.length;
   return [...traces, ...answerTraces(context)].flatMap((trace) => {
     const link = { ...trace, kind: trace.messageKind };
     const route = trace.from !== trace.to && (budget > 0 || !isPast(trace)) && network.routeOf(link);
     if (!route || (route.isDrawn && trace.kind === "delivered")) return [];
-    const isMereLink =
-      (trace.label.texts.length === 0 || trace.kind === "blocked") && (isNarrow || trace.to >= CLIENT_BASE);
-    if (route.isDetour && isMereLink) return [];
+    if (trace.kind !== "lost" && isPast(trace) && lostRoutes.includes(route)) return [];
+    if (route.isDetour && isMereLink(trace, isNarrow)) return [];
     const ports = network.portsOf(link);
     const others = tiles.filter((_, tile) => !ports.includes(tile) && !figure.tiles[tile]?.isUnused);
     if (!route.labelRange && others.some((box) => crossesRect(route.points, inflate(box, CARD_GAP)))) return [];

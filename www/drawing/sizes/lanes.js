@@ -67,7 +67,7 @@ export const STEP_AXIS = {
   maxPause: 0.3,
   shownWait: 0.05,
   /** Factors for the preferred distances of a run that is too long for them. */
-  squeezes: [0.8, 0.6, 0.45, 0.3, 0.2],
+  squeezes: [0.8, 0.6, 0.45, 0.3, 0.2, 0.1],
 };
 
 export const STAMP = {
@@ -89,6 +89,7 @@ export const STAMP = {
   entryRow: 0.34,
   signRow: 0.76,
   noteShifts: [0.3, -0.3, 0.52, -0.52, 0.7, -0.7],
+  maxEnlarged: 20,
   maxRepeatedNotes: 12,
 };
 
@@ -102,7 +103,7 @@ export const LANE_BAR = {
   oneWideFromEm: 6.5,
   maxLengthEm: 13,
   verticalLengthEm: 2.4,
-  maxPillLanes: 1.4,
+  maxPillLanes: 2,
 };
 
 export const LANE_EVENT = { radius: 4.5, minRadius: 1.5, ring: 4, maxNamed: 48 };
@@ -110,6 +111,7 @@ export const LANE_EVENT = { radius: 4.5, minRadius: 1.5, ring: 4, maxNamed: 48 }
 export const LANE_ARROW = {
   thickFromFontSize: 14,
   dotClearance: 6,
+  thinHalo: 5,
   noteClearanceEm: 3,
   archEm: 5,
   stubEm: 1.25,
@@ -127,7 +129,6 @@ export const LANE_ARROW = {
   /** Numbers of messages, above which the level of detail drops. */
   crowd: 36,
   maxThick: 16,
-  maxHalos: 12,
   maxBent: 60,
   maxArrowheads: 160,
   maxAvoided: 24,

@@ -25,6 +25,7 @@ import { Plot } from "./plot.js";
  * @property {boolean} [isCircled] the cross is in a circle
  * @property {number} [progress] of a message in flight; the rest of the path is dotted
  * @property {Colour} [halo] a wide line behind the arrow
+ * @property {number} [haloWidth]
  * @property {boolean} [isZigzag]
  */
 
@@ -85,7 +86,9 @@ export class LaneChart extends Plot {
     const { scene } = this;
     if (halo) {
       const group = { key: `${item.key} halo`, motion: item.motion };
-      this.group(group, "halo", LAYER.background, () => scene.path(points, { stroke: halo, lineWidth: LANES.halo }));
+      this.group(group, "halo", LAYER.background, () =>
+        scene.path(points, { stroke: halo, lineWidth: item.haloWidth ?? LANES.halo }),
+      );
     }
     this.group(item, "arrow", LAYER.paths, () => {
       const style = { stroke, lineWidth, opacity, dash, arrow: ending === "head" };

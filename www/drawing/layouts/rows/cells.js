@@ -38,6 +38,17 @@ export function addSingle(context, entries, box, labelling) {
   scene.group({ key: `${lost.id} arrow` }, () => scene.path(points, { stroke: "bad", lineWidth: 2, arrow: true }));
 }
 
+/** A long value is shortened, then wrapped, and then loses its beginning. @type {(context: RowsContext, entry: Entry, maxWidth: number, capacity: number) => string[]} */
+function valueLines({ measurer, small: size }, { text, shorter, state, isNoOp }, maxWidth, capacity) {
+  const font = { size, weight: state === "missing" ? 400 : 700 };
+  const fit = (/** @type {string[]} */ lines) =>
+    lines.length <= capacity && lines.every((line) => measurer.fits(line, font, maxWidth));
+  const value = measurer.firstFitting([text, ...shorter], font, maxWidth);
+  if (value) return [value];
+  const ending = isNoOp || state === "missing" ? [] : [measurer.truncateStart(text, font, maxWidth)];
+  return [measurer.wrap(text, font, maxWidth), ending].find(fit) ?? [];
+}
+
 /**
  * The value comes first, and notes take the remaining lines. A bare number is a period only if no entry shows a value.
  * @type {(context: RowsContext, entry: Entry, box: Rect, labelling: Labelling) => {values: string[], notes: string[]}}
@@ -45,12 +56,9 @@ export function addSingle(context, entries, box, labelling) {
 function linesOf(context, entry, box, labelling) {
   const { measurer, small: size } = context;
   if (labelling === "periods") return { values: [String(entry.colour)], notes: [] };
-  const font = { size, weight: entry.state === "missing" ? 400 : 700 };
   const maxWidth = box.w - CELL.compactPadding;
   const capacity = Math.max(1, Math.floor(box.h / (TEXT.lineHeightEm * size)));
-  const value = measurer.firstFitting([entry.text, ...entry.shorter], font, maxWidth);
-  const lines = value ? [value] : measurer.wrap(entry.text, font, maxWidth);
-  const values = lines.length <= capacity && lines.every((line) => measurer.fits(line, font, maxWidth)) ? lines : [];
+  const values = valueLines(context, entry, maxWidth, capacity);
   const fits = (/** @type {string} */ text) => measurer.fits(text, { size }, maxWidth - 2);
   const own = entry.noteLines.filter(fits);
   // In many rows of small cells, the colour alone shows the period.

@@ -40,7 +40,7 @@ export function gutterRouter(context) {
 /** The inputs of the routes, which most steps leave unchanged. @param {RowsContext} context */
 function planOf(context) {
   const { variant, bounds, block, margin, gap, tiles, clients, small, em, isNarrow } = context;
-  const hubs = context.figure.tiles.map(({ isHub }) => isHub);
+  const hubs = context.figure.tiles.map(({ isHub, isLeader }) => isHub || isLeader);
   const controller = context.controller?.node ?? -1;
   const maySpill = !context.hasManyRows && context.flights.length <= SPILLING_MAX;
   return { variant, bounds, block, margin, gap, tiles, clients, small, em, isNarrow, hubs, controller, maySpill };

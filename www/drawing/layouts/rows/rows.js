@@ -9,7 +9,7 @@ import { addCuts } from "../../parts/cuts.js";
 import { addMessages } from "../../parts/messages.js";
 import { createNetwork } from "../../parts/network.js";
 import { addTraces, visibleTraces } from "../../parts/traces.js";
-import { CELL, TEXT } from "../../sizes.js";
+import { CARD, CELL, TEXT } from "../../sizes.js";
 import { ROWS_COLUMN, ROWS_RESULT } from "../../sizes/rows.js";
 import { createContext } from "../context.js";
 import { addDetail } from "./arcs.js";
@@ -99,7 +99,7 @@ function columnsOf(context) {
   const fold = Math.max(foldEm * size, 2 * digits + size + padding);
   const area = {
     x: block.x + headerWidth + padding,
-    w: block.w - headerWidth - 2 * padding - resultWidth,
+    w: block.w - headerWidth - 2 * padding - resultWidth - (isNarrow || hasResults ? 0 : CARD.radius),
     min: { single, fold },
     good: { single: Math.max(goodEm * size, single + padding), fold: goodFoldScale * fold },
     max: maxEm * em,

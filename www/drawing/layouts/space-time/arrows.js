@@ -86,7 +86,7 @@ export function addArrows(context, routes, { isCrowded, avoid, cut = [] }) {
   const isMuted = (/** @type {Message} */ it) => isOneOfMany(it) && it.column > Math.min(...lies);
   const hasReceivedValues = diagram.stamps.some(({ name }) => !name);
   const isDense = !diagram.phases && ended.length > ARROW.maxArrowheads;
-  const hasHalos = !isCrowded && diagram.messages.filter(({ role }) => role === "main").length <= ARROW.maxHalos;
+  const haloWidth = diagram.messages.length > ARROW.maxThick ? ARROW.thinHalo : undefined;
   const crossSize = chart.isVertical ? ARROW.cross.vertical : ARROW.cross.usual;
   for (const route of ended) {
     const { id, role, isLost, isForged, colour } = route.message;
@@ -98,7 +98,8 @@ export function addArrows(context, routes, { isCrowded, avoid, cut = [] }) {
       motion: "grow",
       points: arrowPath(context, route),
       style: isMuted(route.message) ? { ...style, lineWidth: 1, opacity: 0.6 } : style,
-      halo: role === "main" && colour && style.stroke !== "bad" && hasHalos ? periodColour(colour) : undefined,
+      halo: role === "main" && colour && style.stroke !== "bad" && !isCrowded ? periodColour(colour) : undefined,
+      haloWidth,
       isZigzag: isForged,
       ending: isLost || role === "uncounted" ? "cross" : ending,
       crossSize: isCrowded || role === "futile" ? ARROW.cross.small : crossSize,
@@ -162,6 +163,7 @@ function addLabel(context, route, constraints, cut) {
   const { chart, scene, small, t } = context;
   const { id, role, texts, isLost } = route.message;
   const points = arrowPath(context, route);
+  const cross = rectAround(points[points.length - 1], small);
   const hasCoin = role === "inChannel" && context.hasCoins;
   /** @type {Parameters<typeof chart.label>[0]} */
   const label = {
@@ -173,7 +175,7 @@ function addLabel(context, route, constraints, cut) {
     style: chart.pill({ ...labelStyle(route.message), indent: hasCoin ? STAMP.coinEm * small : 0 }),
     positions: (size) => [
       ...chart.onPath(points, size),
-      ...(isLost ? chart.inLine(rectAround(points[points.length - 1], small), size) : []),
+      ...(isLost ? [...chart.inLine(cross, size), ...chart.beside(cross, size)] : []),
     ],
   };
   if (role === "orphan")

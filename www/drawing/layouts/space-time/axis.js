@@ -167,7 +167,7 @@ export function stepAxis(context, stamps, times = []) {
     firstFit(isLong ? [] : AXIS.squeezes, (squeeze) =>
       fitting(spread(squeeze * AXIS.minTimeWeight, squeeze), length - lead - tail),
     ) ??
-    spread(AXIS.minTimeWeight);
+    (isLong || stamps.length === 0 ? spread(AXIS.minTimeWeight) : spread(0, AXIS.squeezes.at(-1)));
   const needed = coarse(Math.max(1, us[steps.length - 1]));
   // Unless the steps are squeezed, their gaps already keep the first boxes off the heads.
   const offset = lead + needed + tail <= length ? rows.halves[0] + STAMP.gap : lead;

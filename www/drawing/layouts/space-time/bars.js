@@ -62,7 +62,9 @@ export function addBars(context, { us, rowHalves }) {
     const { kind, node, slot, step, until } = bar;
     const key = `${kind} ${first + step} ${node} ${slot}`;
     const end = until < us.length ? us[until] - rowHalves[until] : chart.end - LANES.labelGap;
-    const to = until <= now ? end : Math.min(end, Math.max(present, us[step] + barLength(context, bar)));
+    // An open bar reaches past the present only to hold its label. The label of a failure can stand outside.
+    const length = bar.tone === "failure" ? 0 : barLength(context, bar);
+    const to = until <= now ? end : Math.min(end, Math.max(present, us[step] + length));
     const isAside = bars.some((other) => yieldsTo(bar, other));
     const v = context.lane(node) - (isAside ? thickness + LANES.labelGap : 0);
     const rect = chart.span({ key, from: us[step], to, v, thickness, motion: "fade", ...styleOf(bar) });
@@ -91,12 +93,15 @@ function labelVariants({ chart, spacing, small }, { bar, rect }) {
   return [
     { style: { ...style, wrap: [rect.w] }, positions: inside },
     { style: chart.pill({ colour, stroke: colour, fill: "panel" }), positions: over },
-    { style: { ...style, fill: "bg", wrap: [spacing - 2 * LANE_BAR.thin] }, positions: beside },
+    {
+      style: { ...style, fill: "bg", wrap: [spacing - 2 * LANE_BAR.thin] },
+      positions: (size) => [...beside(size), ...(colour === "bad" ? chart.inLine(rect, size).slice(0, 1) : [])],
+    },
   ];
 }
 
-/** Labels a bar with its text, and with its note or duration if that fits. @param {Context} context @param {PlacedBar} placed @param {Point[][]} avoid */
-export function addBarLabel(context, placed, avoid) {
+/** Labels a bar with its text, and with its note or duration if that fits. @param {Context} context @param {PlacedBar} placed @param {Point[][]} avoid @param {PlacedBar[]} bars */
+export function addBarLabel(context, placed, avoid, bars) {
   const { chart, scene, t, small, spacing, diagram } = context;
   const { bar, key, rect } = placed;
   // A fault that began before the first step shown has lasted longer than is known here.
@@ -107,8 +112,11 @@ export function addBarLabel(context, placed, avoid) {
   const fits = scene.measurer.width(long, { size: small, weight: 700 }) <= maxWidth;
   const label = /** @type {const} */ ({ key: `${key} label`, motion: "fade" });
   const texts = fits ? [long, bar.text] : [bar.text];
+  const keepOut = bars
+    .filter((other) => !chart.isVertical && other !== placed && other.isAside && !placed.isAside)
+    .map((other) => other.rect);
   const isLabelled = labelVariants(context, placed).some((variant) =>
-    chart.label({ ...label, texts, avoid, ...variant }),
+    chart.label({ ...label, texts, avoid, keepOut, ...variant }),
   );
   if (!isLabelled || fits || chart.isVertical || rect.h < small) return;
   chart.label({

@@ -111,17 +111,18 @@ export function addInterval(context, { us, scale }, stamp) {
   const named = [stamp.name, bounds].join(isVertical ? " " : " = ");
   const bracket = chart.area(from, to, [v - depth, v]);
   const wrap = isVertical ? [Math.min(CLOCK.wrapEm * small, chart.maxV - v - LANES.labelGap)] : undefined;
-  const texts = [named, bounds].map((text) => [text, ...notes].join(isVertical ? " " : " · "));
+  const texts = isVertical
+    ? [named, bounds].map((title) => (notes.length > 0 ? { title, text: stamp.note } : title))
+    : [named, bounds]
+        .map((text) => [text, ...notes].join(" · "))
+        .filter((text) => scene.measurer.width(text, { size: small, weight: 700 }) < to - from);
   chart.label({
     key: `${key} label`,
-    texts: [
-      ...texts.filter((text) => isVertical || scene.measurer.width(text, { size: small, weight: 700 }) < to - from),
-      bounds,
-    ],
+    texts: [...texts, bounds],
     priority: "optional",
     motion: "fade",
     style: { colour, weight: isVertical && notes.length === 0 ? 400 : 700, fill: "bg", align: "left", wrap },
     positions: (size) => chart.beside(bracket, size, 1).filter((it) => chart.v(it) > v),
   });
-  scene.placer.reserve(bracket, { yields: true });
+  if (!isVertical) scene.placer.reserve(bracket, { yields: true });
 }

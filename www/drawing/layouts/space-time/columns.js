@@ -44,8 +44,9 @@ function fitColumns(context, { columns }, { indices, hasVoters }, [start, end]) 
   const tallies = indices.map((index) => tallyLength(context, columns[index].need, hasVoters));
   const minimums = indices.map((index, position) => {
     const { name, group } = columns[index];
-    const isShared = chart.isVertical || [-1, 1].some((side) => columns[index + side]?.group === group);
-    return isShared ? 0 : scene.measurer.width(name, { size: small, weight: 700 }) - tallies[position];
+    const sharers = indices.filter((other) => Math.abs(other - index) <= 1 && columns[other].group === group);
+    const width = chart.isVertical ? 0 : scene.measurer.width(name, { size: small, weight: 700 });
+    return width / sharers.length - tallies[position];
   });
   const longest = minimums.toSorted((a, b) => b - a);
   const shares = longest.map(

@@ -93,7 +93,7 @@ function locate(context, flight, route, present) {
   // A waiting message is still in flight at the present step, and must not seem to lie in the past.
   const reached = context.isManual && !context.diagram.phases && end > start ? (present - start) / (end - start) : 0;
   const wanted = mix(ARROW.endClearance, 1 - ARROW.endClearance, progress);
-  const fraction = route.destination ? 1 : clamp(wanted, Math.min(reached, stop), stop);
+  const fraction = route.destination ? 1 : clamp(wanted, Math.min(reached, stop - ARROW.endClearance), stop);
   const positions = (/** @type {Size} */ size) => positionsOnRoute(route, fraction, size, [ARROW.endClearance, stop]);
   return { fraction, point: pointAlong(route.points, fraction), positions };
 }

@@ -11,7 +11,7 @@ import { fetchWords } from "../../../i18n/i18n.js";
 /** The most steps shown together. `chosen` is for a reader who switches to this view. */
 const PAGE = { figure: 64, crowded: 24, phone: 14, phases: 256, chosen: 512 };
 /** A page with more stamps than this is crowded. */
-const STAMPS_MAX = 36;
+const STAMPS_MAX = 48;
 /** A phone shows a run of up to this many steps whole. */
 const PHONE_WHOLE = 24;
 /** The chosen view of a long run starts with this many steps. */

@@ -40,6 +40,8 @@ addWords(words, () => import("../../../locale/zh.lanes.js"));
  * @property {import("./routes.js").Route[]} routes of the messages sent so far
  * @property {number} present the `u` that the run has reached
  * @property {number} partitionStart the `u` at which the present partition began
+ * @property {(owner: {node: number}) => import("../../geometry.js").Rect | undefined} [anchorOf] the area of a
+ *   node's last event before the present note
  */
 
 /** @type {import("../context.js").Layout["layout"]} */
@@ -79,11 +81,11 @@ function addDiagram(context) {
   const { sum, phases } = context.diagram;
   const isOwnFigure = context.frame.figure?.arrangement === "lanes";
   context.hasCoins = Boolean(sum && addSum(context, sum));
-  const { routes, present, partitionStart } = phases ? alongPhases(context, phases) : alongSteps(context);
+  const { routes, present, partitionStart, anchorOf } = phases ? alongPhases(context, phases) : alongSteps(context);
   addLifelines(context, present, isOwnFigure);
   const avoid = pathsToAvoid(routes);
   // A callout that was written for cards would cover events, so it is left to the caption.
-  if (isOwnFigure) addCallouts(context, { avoid });
+  if (isOwnFigure) addCallouts(context, { avoid, anchorOf, displaces: !anchorOf });
   addNetworkCuts(context, partitionStart, avoid);
   addFlights(context, routes, present);
 }

@@ -36,10 +36,11 @@ export const stampKey = ({ diagram }, { content, step, node, slot }) =>
   `${content.kind} ${diagram.first + step} ${node} ${slot}`;
 
 /** Values grow with the distance between lanes, but a long verdict stays small. @param {Context} context @param {Stamp} stamp */
-function fontOf({ chart, scene, spacing, em, small }, { tone, text }) {
+function fontOf({ chart, scene, spacing, em, small, diagram }, { tone, text }) {
   const font = { size: small, weight: 700 };
   const isLong = tone === "success" && scene.measurer.width(text, font) > STAMP.longEm * em;
-  if (chart.isVertical || isLong || spacing < STAMP.mediumFromEm * em) return font;
+  const areMany = !diagram.phases && diagram.stamps.length > STAMP.maxEnlarged;
+  if (chart.isVertical || isLong || areMany || spacing < STAMP.mediumFromEm * em) return font;
   return { ...font, size: spacing < STAMP.largeFromEm * em ? em : STAMP.largeEm * em };
 }
 

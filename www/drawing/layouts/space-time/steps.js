@@ -37,9 +37,11 @@ export function alongSteps(context) {
   const routes = routeMessages(context, axis, siteOf);
   const cut = addCut(context, axis);
   const avoid = [...pathsToAvoid(routes), cut];
-  for (const bar of bars) addBarLabel(context, bar, avoid);
+  for (const bar of bars) addBarLabel(context, bar, avoid, bars);
   for (const { rect } of chart.isVertical ? [] : bars) scene.placer.reserve(rect, { yields: true });
-  for (const [stamp, rect] of anchors) addNote(context, stamp, rect, avoid);
+  const diagonals = bars.map(({ rect }) => [rect, { x: rect.x + rect.w, y: rect.y + rect.h }]);
+  for (const [stamp, rect] of anchors)
+    addNote(context, stamp, rect, stamp.content.kind === "refusal" ? [...avoid, ...diagonals] : avoid);
   for (const { rect } of chart.isVertical ? bars : []) scene.placer.reserve(rect, { yields: true });
   if (cone) addCone(context, axis, cone);
   const { lane } = steps[now];
@@ -50,7 +52,12 @@ export function alongSteps(context) {
   // Beside the nodes' own clocks, a further scale would confuse.
   if (readings.length === 0 && !(chart.isVertical && intervals.length > 0)) addTimes(context, axis);
   const partitioned = steps.findLastIndex(({ isPartitioned }, step) => step <= now && !isPartitioned) + 1;
-  return { routes, present: axis.us[now], partitionStart: axis.us[partitioned] ?? chart.start };
+  const noteStep = (context.frame.note?.index ?? 0) - context.diagram.first;
+  const anchorOf = (/** @type {{node: number}} */ { node }) => {
+    const step = steps.findLastIndex((it, index) => index <= noteStep && it.lane === node);
+    return step < 0 ? undefined : areaOf(siteOf(step, node));
+  };
+  return { routes, anchorOf, present: axis.us[now], partitionStart: axis.us[partitioned] ?? chart.start };
 }
 
 /** @param {Context} context @param {Axis} axis @param {PlacedBar[]} bars @returns {Sites} */
