@@ -10,7 +10,7 @@ test("a figure says what its idea turns on, and no more than a node knows", () =
     ["paxos_commit/leader-crash", 14, /old leader.*every yes is chosen: commit.*a majority of acceptors/],
     ["paxos_commit/forgetful-acceptor", 12, /Paxos instance:/, /lags behind/],
     ["paxos_commit/one-no-aborts", 9, /a no is chosen: abort/, /every yes/],
-    ["paxos/chosen-but-nobody-knows", 11, /in phase 2 crashed/, /acceptor\b|propose tea/],
+    ["paxos/chosen-but-nobody-knows", 11, /crashed phase 1 phase 2/, /acceptor\b|propose tea/],
     ["raft/who-leads", 7, /3 of 5/],
     ["paxos_commit/leader-crash", 14, /new leader/],
     ["three_phase_commit/commit", 7, /commit quorum/],

@@ -59,6 +59,7 @@ test("nothing on the stage covers anything else, at any step of any scenario", (
 });
 
 test("any run can be drawn in lanes, with every message in flight on the stage", () => {
+  const found = [];
   for (const id of sample(ids)) {
     const playground = openPlayground(id);
     const known = { about: playground.about(), sheet: playground.sheet(), view: "lanes" };
@@ -69,12 +70,14 @@ test("any run can be drawn in lanes, with every message in flight on the stage",
       const where = `${id} at ${size.join("×")}`;
       if (known.about.nodes + known.about.clients <= 8) assert.ok(!drawn.isFallback, `${where} has no lanes`);
       if (drawn.isFallback) continue;
-      assert.deepEqual(faults(drawn), [], where);
+      found.push(...faults(drawn).map((fault) => `${where}: ${fault}`));
       const clickable = drawn.scene.groups.flatMap(({ target }) => (target?.type === "message" ? target.id : []));
-      assert.equal(new Set(clickable).size * MESSAGE_STRIDE, drawn.context.frame.messages.length, where);
+      const missing = drawn.context.frame.messages.length / MESSAGE_STRIDE - new Set(clickable).size;
+      if (missing) found.push(`${where}: ${missing} messages are missing`);
     }
     playground.free();
   }
+  assert.deepEqual(found, []);
 });
 
 test("rows, lines and rings stay legible with few and many nodes, and with long logs", () => {

@@ -15,6 +15,6 @@ export default {
   "versions.uncommitted": "uncommitted",
   "versions.rolledBack": "rolled back",
   "versions.checker": "Schedule check",
-  "versions.none": "no anomaly so far",
+  "versions.none": "no anomaly committed",
   "versions.serializable": "serializable",
 };

@@ -106,11 +106,8 @@ export function addInstanceBoxes({ scene, instances, rows, tiles, columns, marks
   const used = rows.filter(({ entries }) => entries.length > 0).map(({ node }) => tiles[node]);
   const h = Math.max(block.y, ...used.map((box) => box.y + box.h - CELL.gap)) - y;
   for (const { first, x, w } of columns.filter(({ last }) => last <= instances.columns.length)) {
-    const isChosen = rows.some(({ entries }) =>
-      entries.some((entry) => entry.first === first && entry.state === "settled"),
-    );
     /** @type {import("../../scene.js").Style} */
-    const style = isChosen
+    const style = instances.chosen[first - 1]
       ? { fill: colour, fillOpacity: 0.1, stroke: colour, lineWidth: 2.2 }
       : { stroke: "soft", dash: DASH.dashed };
     scene.group({ key: `instance ${first}`, role: "instance" }, () =>

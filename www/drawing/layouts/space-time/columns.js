@@ -45,7 +45,7 @@ function fitColumns(context, { columns }, { indices, hasVoters }, [start, end]) 
   const minimums = indices.map((index, position) => {
     const { name, group } = columns[index];
     const sharers = indices.filter((other) => Math.abs(other - index) <= 1 && columns[other].group === group);
-    const width = chart.isVertical ? 0 : scene.measurer.width(name, { size: small, weight: 700 });
+    const width = chart.isVertical ? 0 : scene.measurer.width(name, { size: small, weight: 700 }) + LANES.labelGap;
     return width / sharers.length - tallies[position];
   });
   const longest = minimums.toSorted((a, b) => b - a);

@@ -67,7 +67,12 @@ function layout(space) {
   const hasPhases = Boolean(diagram?.phases);
   context.tiles.forEach((box, node) => {
     const tile = figure.tiles[node];
-    addCard(context, { ...tile, parts: [], chip: hasPhases ? { kind: "none" } : tile.chip }, box, {
+    // A status that was written for a card may be too long for a head.
+    const status = [
+      ...tile.status,
+      ...(frame.figure?.arrangement === "lanes" ? [] : [frame.nodes[node].view.role, ""]),
+    ];
+    addCard(context, { ...tile, status, parts: [], chip: hasPhases ? { kind: "none" } : tile.chip }, box, {
       hidesTimer: hasPhases,
     });
   });
