@@ -69,8 +69,8 @@ export class Gestures {
     if (control && event.type === "click" && event.detail === 0) return control.target;
     const tolerance = isTouch(event) ? TOLERANCE.touch : TOLERANCE.mouse;
     if (control) {
-      // A button can be larger than its shapes, and messages pass over it.
-      const nearest = hitTest(surface.scene, point, tolerance)?.target;
+      // Messages pass over buttons. A client's button is much wider than its shapes, so there the nearest shape wins.
+      const nearest = hitTest(surface.scene, point, control.target.type === "client" ? tolerance : 0)?.target;
       return nearest?.type === "message" ? nearest : control.target;
     }
     // Only small targets need a tolerance. A click beside a card clears the selection.
