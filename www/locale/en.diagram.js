@@ -11,4 +11,10 @@ export default {
   "timeline.zoomIn": "Zoom in",
   "timeline.zoomOut": "Zoom out",
   "timeline.branchPresent": "Branch {branch}, the present one",
+  "timeline.cut": "partition",
+  "timeline.branchGo": "Go to branch {branch}",
+  "timeline.branchOrigin": "leaves branch {branch} at step {index}",
+  "timeline.branches": "Branches",
+  "timeline.branch": "branch {branch}",
+  "bar.diagramHeight": "Height of the diagram",
 };

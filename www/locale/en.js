@@ -72,7 +72,6 @@ export default {
   "bar.scrubberHint": "Dots mark notes, lines mark faults, and a ring marks a violation",
   "bar.branchOf": "Branch {branch} of {branches}",
   "bar.diagram": "Diagram",
-  "bar.diagramHeight": "Height of the diagram",
 
   "userAction.undo": "Undo",
   "userAction.undoHint": "Take back the last thing done (Ctrl Z)",

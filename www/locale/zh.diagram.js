@@ -12,4 +12,10 @@ export default {
   "timeline.zoomIn": "放大",
   "timeline.zoomOut": "缩小",
   "timeline.branchPresent": "分支 {branch}（当前分支）",
+  "timeline.cut": "分区",
+  "timeline.branchGo": "转到分支 {branch}",
+  "timeline.branchOrigin": "在第 {index} 步从分支 {branch} 分出",
+  "timeline.branches": "分支",
+  "timeline.branch": "分支 {branch}",
+  "bar.diagramHeight": "时空图的高度",
 };

@@ -69,7 +69,6 @@ export default {
   "bar.scrubberHint": "圆点表示旁白，竖线表示故障，圆环表示不变式被违反",
   "bar.branchOf": "分支 {branch}，共 {branches} 个",
   "bar.diagram": "时空图",
-  "bar.diagramHeight": "时空图的高度",
 
   "userAction.undo": "撤销",
   "userAction.undoHint": "撤销最近一步（Ctrl Z）",

@@ -2,13 +2,8 @@
 
 /** @satisfies {import("./keys.js").Chinese<typeof import("./en.panels.js").default>} */
 export default {
-  "timeline.cut": "分区",
   "timeline.violated": "被违反",
   "timeline.select": "查看 {name}",
-  "timeline.branches": "分支",
-  "timeline.branch": "分支 {branch}",
-  "timeline.branchOrigin": "在第 {index} 步从分支 {branch} 分出",
-  "timeline.branchGo": "转到分支 {branch}",
 
   "action.crash": "崩溃",
   "action.restart": "重启",

@@ -1,7 +1,7 @@
 // Pointer gestures on the stage: hover, click, long press, and the drags that cut the network.
 
 import { hitTest } from "../../drawing/backends/hit-test.js";
-import { boundsOf, centreOf, contains, distance, inflate } from "../../drawing/geometry.js";
+import { distance } from "../../drawing/geometry.js";
 import { LAYER } from "../../drawing/scene.js";
 import { DASH } from "../../drawing/sizes.js";
 
@@ -12,9 +12,7 @@ import { DASH } from "../../drawing/sizes.js";
 
 const LONG_PRESS_MS = 500;
 const DRAG_THRESHOLD = 10;
-/** A node that is dragged this far outwards is isolated. */
-const ISOLATION_DISTANCE = 24;
-const TOLERANCE = { mouse: 13, touch: 22, drop: 6 };
+const TOLERANCE = { mouse: 13, touch: 22 };
 const TARGETS_WITH_MENU = ["node", "client", "message"];
 
 /** @param {Event} event */
@@ -128,8 +126,10 @@ export class Gestures {
     this.#endDrag();
     if (!drag?.hasMoved) return;
     this.#ignoresClick = true;
-    if (drag.node === undefined) this.cutting?.(drag.points);
-    else this.#dropNode(drag.node, this.stage.surface.pointOf(event));
+    const { node, points } = drag;
+    if (node === undefined) return this.cutting?.(points);
+    const point = this.stage.surface.pointOf(event);
+    this.controls.overlays.open(({ dropNode }) => dropNode(this.controls, node, point));
   }
 
   #endDrag() {
@@ -137,20 +137,6 @@ export class Gestures {
     this.#drag = null;
     this.stage.gesture = [];
     this.stage.page.invalidate();
-  }
-
-  /** Dropping a node on another cuts their link in one direction; dropping it outside isolates it. @param {number} node @param {Point} point */
-  #dropNode(node, point) {
-    const { run } = this.controls.app;
-    const { surface, layout } = this.stage;
-    const other = hitTest(surface.scene, point, TOLERANCE.drop, ({ type }) => type === "node")?.target.node;
-    if (other === node || !layout) return;
-    if (other !== undefined) return void run.act({ type: "cut", from: [node], to: [other] });
-    const [centres, middle] = [layout.context.tiles.map(centreOf), centreOf(layout.context.bounds)];
-    const isOutside =
-      !contains(inflate(boundsOf(centres), ISOLATION_DISTANCE), point) ||
-      distance(point, middle) > distance(centres[node], middle) + ISOLATION_DISTANCE;
-    if (isOutside) run.act({ type: "partition", side: [node] });
   }
 
   /** @param {MouseEvent} event */

@@ -10,3 +10,4 @@ export { openClientForm } from "./client-form.js";
 export { openMessageMenu, openNodeMenu, openTimerMenu } from "./menus.js";
 export { addDesignBar } from "./design-bar.js";
 export { openLevel } from "./level.js";
+export { dropNode } from "./drop-node.js";

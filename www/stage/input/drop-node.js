@@ -1,0 +1,26 @@
+// Dropping a node on another cuts their link in one direction; dropping it outside the cluster isolates it.
+
+import { hitTest } from "../../drawing/backends/hit-test.js";
+import { boundsOf, centreOf, contains, distance, inflate } from "../../drawing/geometry.js";
+
+/** A node that is dragged this far outwards is isolated. */
+const ISOLATION_DISTANCE = 24;
+const TOLERANCE = 6;
+
+/**
+ * @param {import("./controls.js").StageControls} controls
+ * @param {number} node
+ * @param {import("../../drawing/geometry.js").Point} point
+ */
+export function dropNode({ app, stage }, node, point) {
+  const { run } = app;
+  const { surface, layout } = stage;
+  const other = hitTest(surface.scene, point, TOLERANCE, ({ type }) => type === "node")?.target.node;
+  if (other === node || !layout) return;
+  if (other !== undefined) return void run.act({ type: "cut", from: [node], to: [other] });
+  const [centres, middle] = [layout.context.tiles.map(centreOf), centreOf(layout.context.bounds)];
+  const isOutside =
+    !contains(inflate(boundsOf(centres), ISOLATION_DISTANCE), point) ||
+    distance(point, middle) > distance(centres[node], middle) + ISOLATION_DISTANCE;
+  if (isOutside) run.act({ type: "partition", side: [node] });
+}
