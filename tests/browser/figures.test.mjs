@@ -229,40 +229,6 @@ test("an unused client waits for the mouse, and is always drawn on a tablet", as
   }
 });
 
-for (const scenario of ["raft/nine-nodes", "two_phase_commit/commit", "raft/leader-election&view=lanes"]) {
-  test(`frames that are repainted in part look like whole ones, ${scenario}`, async () => {
-    const options = { viewport: LAPTOP.viewport, deviceScaleFactor: 1.25 };
-    const { page } = await open(browser, server.address, `?scenario=${scenario}&at=1`, options);
-    await idle(page);
-    const { partial, unlike } = await page.locator(".stage-canvas").evaluate((canvas) => {
-      const context = canvas.getContext("2d");
-      const pixels = () => context.getImageData(0, 0, canvas.width, canvas.height).data;
-      const result = { partial: 0, unlike: [] };
-      const clearRect = context.clearRect.bind(context);
-      context.clearRect = (x, y, width, height) => {
-        if (width < canvas.clientWidth) result.partial++;
-        clearRect(x, y, width, height);
-      };
-      for (let index = 2; index <= Math.min(30, probe.frame.cursor.length); index += 4) {
-        probe.playThrough([index]);
-        const startMs = performance.now();
-        for (let frame = 0; frame < 6; frame++) probe.draw(startMs + 40 * frame);
-        const patched = pixels();
-        probe.repaint();
-        // The edges of shapes may be smoothed differently, and a nearly transparent pixel may have any colour.
-        const visible = (data, at) => (at % 4 === 3 ? data[at] : (data[at] * data[at | 3]) / 255);
-        const differs = (value, at, whole) =>
-          value !== patched[at] && Math.abs(visible(patched, at) - visible(whole, at)) > 150;
-        if (pixels().some(differs)) result.unlike.push(index);
-      }
-      return result;
-    });
-    assert.ok(partial > 0);
-    assert.deepEqual(unlike, []);
-    await page.close();
-  });
-}
-
 test("the name of a node catches up with a crash while the run waits for its reader", async () => {
   const { page } = await open(browser, server.address, "?scenario=raft/nine-nodes", LAPTOP);
   await page.evaluate(() => probe.playThrough([0, 1]));

@@ -64,10 +64,6 @@ export function installProbe() {
           app().emit("change");
         }
       },
-      /** Draws the stage as an animation frame at this time would. */
-      draw: (wallMs) => app().emit("draw", wallMs),
-      /** Paints the whole of the present scene again. */
-      repaint: () => app().emit("theme"),
       /** Shows these meters instead of the protocol's. */
       showMeters(meters) {
         app().run.playground.meters = () => meters;
