@@ -43,6 +43,9 @@ test("the scrubber marks notes, faults and the violation, which a nearby press r
   const x = 7 + ((width - 14) * (violation - 2)) / (await cursorOf(page)).length;
   await scrubberOf(page).click({ position: { x, y: 15 } });
   assert.equal((await cursorOf(page)).index, violation);
+  const [note, { length }] = [expected.note[2], await cursorOf(page)];
+  await scrubberOf(page).click({ position: { x: 7 + ((width - 14) * note) / length - 3, y: 15 } });
+  assert.equal((await cursorOf(page)).index, note);
   calm();
 });
 

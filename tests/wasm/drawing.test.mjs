@@ -5,12 +5,14 @@ import { test } from "node:test";
 import { SceneAnimation } from "../../www/drawing/backends/animation.js";
 import { damagedAreas } from "../../www/drawing/backends/damage.js";
 import { hitTest } from "../../www/drawing/backends/hit-test.js";
+import { flightsAt } from "../../www/drawing/flights.js";
 import { contains, crossesRect } from "../../www/drawing/geometry.js";
 import { classifyCuts } from "../../www/drawing/parts/cuts.js";
 import { SceneBuilder } from "../../www/drawing/scene.js";
 import { TextMeasurer } from "../../www/drawing/text.js";
 import { FlightAnimation } from "../../www/stage/flight-animation.js";
-import { at, textsOf, withRole } from "./drawn.mjs";
+import { openPlayground } from "../../xtask/picture.mjs";
+import { LAPTOP, at, draw, textsOf, withRole } from "./drawn.mjs";
 
 const measurer = new TextMeasurer((text) => 10 * Array.from(text).length);
 const builder = () => new SceneBuilder({ width: 200, height: 100 }, measurer);
@@ -142,4 +144,22 @@ test("the labels on one route keep the order of their messages", () => {
   assert.deepEqual(fromTop("written/rga-no-tombstone", 3), ["insert t · after (1, n1)", "insert a first"]);
   const upwards = fromTop("three_phase_commit/crash-before-pre-commit", 14).filter((text) => text !== "T1 yes");
   assert.deepEqual(upwards.slice(0, 3), ["T1 how far?", "T1 how far?", "T1 abort"]);
+});
+
+test("a message to a crashed node passes a partition that does not concern the message", () => {
+  const playground = openPlayground("raft/who-leads");
+  playground.seek(0, 1);
+  playground.act({ type: "crash", node: 2 });
+  const crossOf = () => {
+    const { scene, context } = draw(playground, LAPTOP);
+    const { id } = flightsAt(context.frame.messages, null).find(({ to }) => to === 2);
+    return scene.groups.find(({ key }) => key === `message ${id}`).shapes;
+  };
+  const before = crossOf();
+  playground.act({ type: "partition", side: [1] });
+  assert.deepEqual(crossOf(), before);
+});
+
+test("the time axis of a short election is to scale", () => {
+  assert.equal(withRole(at("raft/who-leads", 9999, LAPTOP, { view: "lanes" }).scene, "axis").length, 1);
 });

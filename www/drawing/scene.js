@@ -251,15 +251,3 @@ export function translateShape(shape, offset) {
   const move = (/** @type {Point} */ { x, y }) => ({ x: x + offset.x, y: y + offset.y });
   return shape.type === "path" ? { ...shape, points: shape.points.map(move) } : { ...shape, ...move(shape) };
 }
-
-/** The groups of a scene, moved for use inside a larger scene. @param {Scene} scene @param {Point} offset @returns {Group[]} */
-export function translateGroups({ groups }, offset) {
-  const move = (/** @type {Rect | undefined} */ rect) =>
-    rect && { ...rect, x: rect.x + offset.x, y: rect.y + offset.y };
-  return groups.map((group) => ({
-    ...group,
-    clip: move(group.clip),
-    label: move(group.label),
-    shapes: group.shapes.map((shape) => translateShape(shape, offset)),
-  }));
-}

@@ -65,7 +65,9 @@ export class TextMeasurer {
     const suffix = (/** @type {number} */ length) => `…${characters.slice(-length).join("")}`;
     let length = 1;
     while (this.fits(suffix(length + 1), font, maxWidth)) length++;
-    return suffix(length);
+    // The end of a word or number would read as another word or number.
+    const space = characters.slice(-length - 1, -1).indexOf(" ");
+    return suffix(space < 0 ? length : length - space);
   }
 
   /** Breaks a text into lines. A single word may exceed the width. @param {string} text @param {Font} font @param {number} maxWidth */

@@ -8,15 +8,15 @@ import { h } from "../lib/dom.js";
 const MARK_KINDS = /** @type {const} */ (["violation", "note", "fault"]);
 /** The track is divided into slots, and each slot shows at most one mark of a kind. */
 const MARK_SLOTS = 50;
-/** A press within this distance of a violation goes to the violation. */
+/** A press within this distance of a violation, or half this distance of a note, goes to that step. */
 const SNAP_PX = 8;
 /** @type {Record<string, 1 | -1 | undefined>} */
 const ARROW_STEPS = { ArrowRight: 1, ArrowUp: 1, ArrowLeft: -1, ArrowDown: -1 };
 
 export class Scrubber {
   input = h("input", { type: "range", class: "scrubber", min: 0, max: 0 });
-  /** @type {number[]} */
-  #violations = [];
+  /** @type {Marks} */
+  #marks = {};
   #index = 0;
   /** The type of pointer, from a press until the first value that the press yields. */
   #pressedBy = "";
@@ -67,7 +67,7 @@ export class Scrubber {
   setMarks(marks) {
     const length = Number(this.input.max);
     const visible = (/** @type {number[]} */ steps = []) => steps.filter((step) => step <= length);
-    this.#violations = visible(marks.violation);
+    this.#marks = { violation: visible(marks.violation), note: visible(marks.note) };
     const layers = MARK_KINDS.flatMap((kind) => {
       const fractions = visible(marks[kind]).map((step) => step / Math.max(1, length));
       const slots = new Map(fractions.map((fraction) => [Math.round(fraction * MARK_SLOTS), fraction]));
@@ -80,7 +80,9 @@ export class Scrubber {
   #snap(index) {
     const range = (SNAP_PX / this.input.clientWidth) * Number(this.input.max);
     const distance = (/** @type {number} */ step) => Math.abs(step - index);
-    const near = this.#violations.filter((step) => distance(step) <= range);
-    return near.sort((a, b) => distance(a) - distance(b))[0] ?? index;
+    /** @type {(steps: number[] | undefined, max: number) => number | undefined} */
+    const nearest = (steps, max) =>
+      steps?.filter((step) => distance(step) <= max).sort((a, b) => distance(a) - distance(b))[0];
+    return nearest(this.#marks.violation, range) ?? nearest(this.#marks.note, range / 2) ?? index;
   }
 }

@@ -19,7 +19,6 @@ import {
   polar,
   range,
   rectAround,
-  roundCorners,
   slicePath,
 } from "../geometry.js";
 import { CLIENT, ROUTE } from "../sizes.js";
@@ -50,19 +49,6 @@ const DETOURS = [-1, 1, -2, 2, -3, 3, -4.2, 4.2, -5.5, 5.5, -7, 7, -9, 9];
 const GRID = { columns: 13, rows: 11 };
 /** Offsets of a route's ends from the centre of a card, as fractions of half the card. */
 const END_OFFSET = { sideways: 0.2, forwards: 0.6, detour: 0.7 };
-
-/**
- * A route of straight segments with rounded corners.
- * @param {Point[]} corners
- * @param {number} labelSegment the index of the segment that no other route shares
- * @returns {Route}
- */
-export function orthogonalRoute(corners, labelSegment) {
-  const fractionAt = (/** @type {number} */ corner) =>
-    lengthOf(corners.slice(0, corner + 1)) / (lengthOf(corners) || 1);
-  const points = roundCorners(corners, ROUTE.cornerRadius);
-  return { points, labelRange: [fractionAt(labelSegment), fractionAt(labelSegment + 1)] };
-}
 
 /** The piece of a path outside the boxes at its ends. @type {(points: Point[], from: Rect, to: Rect, gap?: number) => Point[]} */
 export function trimToBoxes(points, from, to, gap = ROUTE.endGap) {
@@ -103,9 +89,12 @@ const routerFor = memoize((/** @type {Boxes} */ boxes) => cachedRouter((from, to
  * @param {{isMirrored?: boolean}} [options] in a symmetric figure, routes to the right mirror routes to the left
  * @returns {Router}
  */
-export function curvedRouter({ tiles, clients, figure, width, height, em, isNarrow }, { isMirrored = false } = {}) {
+export function curvedRouter(
+  { tiles, clients, figure, width, height, em, isNarrow, banner },
+  { isMirrored = false } = {},
+) {
   const unused = range(tiles.length).filter((tile) => figure.tiles[tile]?.isUnused);
-  const stage = inflate({ x: 0, y: 0, w: width, h: height }, -2);
+  const stage = withoutTop(inflate({ x: 0, y: 0, w: width, h: height }, -2), banner ? banner.y + banner.h : 0);
   return routerFor({ tiles, clients, unused, stage, em, isNarrow, isMirrored });
 }
 
@@ -225,7 +214,7 @@ function gridCurves(stage, a, b) {
     [0, 1, -1].map((side) => polar(centreOf(box), 0, (side * END_OFFSET.detour * box.w) / 2));
   const controls = range(GRID.columns * GRID.rows).map((index) => ({
     x: ((index % GRID.columns) / (GRID.columns - 1)) * stage.w,
-    y: (Math.floor(index / GRID.columns) / (GRID.rows - 1)) * stage.h,
+    y: stage.y + (Math.floor(index / GRID.columns) / (GRID.rows - 1)) * stage.h,
   }));
   return endsIn(a)
     .flatMap((start) =>

@@ -5,12 +5,14 @@ import { CLIENT_BASE } from "../../core/types.js";
 import { centreOf, clamp, range, rectAround, sum } from "../geometry.js";
 import { cardHeight, linesNeeded } from "../parts/card-size.js";
 import { LAYER } from "../scene.js";
-import { CARD, CLIENT, STAGE, TEXT, TIERS } from "../sizes.js";
+import { CARD, CLIENT, STAGE, TEXT } from "../sizes.js";
+import { TIERS } from "../sizes/tiers.js";
 import { firstFit } from "../variants.js";
 import { addCardFigure } from "./card-figure.js";
 import { discOf, seatClients } from "./clients.js";
 import { createContext, partOf } from "./context.js";
-import { curvedRouter, orthogonalRoute } from "./routes.js";
+import { orthogonalRoute } from "./orthogonal-route.js";
+import { curvedRouter } from "./routes.js";
 
 /**
  * @import { Tile } from "../../../src/page/picture.js"

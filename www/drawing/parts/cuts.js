@@ -86,7 +86,7 @@ export function addCuts(
     style: { size: small, colour: "bad", fill: "bg", radius: NOTE.radius, paddingX: NOTE.padding, paddingY: 2 },
     anchor: rectAround(lines[0][0]),
     gap: NOTE.padding,
-    avoid: network.busyPaths,
+    avoid: [...(network.busyPaths ?? []), ...lines],
     ...placementOf?.(lines[0]),
   });
   return lines;

@@ -50,10 +50,11 @@ export function addGroups(context, style) {
   });
   const avoid = [...(style.avoid ?? []), ...outlines];
   if (groups.length === 2) addOverlap(context, groups, { ...style, avoid });
-  for (const { id, name: title, note: text, members, ink } of groups) {
+  for (const [index, { id, name: title, note: text, members, ink }] of groups.entries()) {
     const exclusive = members.find((tile) => groups.filter((group) => group.members.includes(tile)).length === 1);
-    const card = tiles[exclusive ?? members[0]];
-    const kept = style.nameAnchor?.(exclusive ?? members[0]);
+    const named = exclusive ?? members[index % members.length];
+    const card = tiles[named];
+    const kept = style.nameAnchor?.(named);
     scene.label({
       key: `group name ${id}`,
       role: "group-name",

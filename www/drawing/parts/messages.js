@@ -67,7 +67,7 @@ export function addMessages(context, network, options = {}) {
       if (options.hasColourKey && look.fill === periodColour(0))
         look.fill = periodColour(context.figure.tiles[flight.to]?.colour ?? 0);
       const isFaint = look.isFaint || (!look.isWanted && Boolean(options.isFaint?.(flight)));
-      const stop = flight.lost ? (firstCrossing(route.points, barriers) ?? lostStop(context, flight, route)) : 1;
+      const stop = flight.lost ? lostStop(context, flight, route, barriers) : 1;
       const texts = look.texts.filter(
         (text, index, { length }) =>
           index === length - 1 ||
@@ -102,9 +102,12 @@ export function addMessages(context, network, options = {}) {
   });
 }
 
-/** A message to a crashed node stops just before the node. @type {(context: Context, flight: Flight, route: Route) => number} */
-const lostStop = (context, flight, { points, labelRange = [0, 1] }) =>
-  isUnheard(context, flight) ? Math.max(0, 1 - ROUTE.endGap / lengthOf(points)) : mix(...labelRange, LOST_STOP);
+/** A lost message stops at its cause: a partition, or a crashed node. @type {(context: Context, flight: Flight, route: Route, barriers: Point[][]) => number} */
+function lostStop(context, flight, { points, labelRange: [min, max] = [0, 1] }, barriers) {
+  const crossing = context.frame.cuts[flight.from]?.includes(flight.to) && firstCrossing(points, barriers);
+  if (crossing) return crossing;
+  return isUnheard(context, flight) ? Math.max(0, 1 - ROUTE.endGap / lengthOf(points)) : mix(min, max, LOST_STOP);
+}
 
 /** @param {Traveller[]} travellers */
 function formQueues(travellers) {

@@ -89,7 +89,10 @@ export const STAMP = {
   entryRow: 0.34,
   signRow: 0.76,
   noteShifts: [0.3, -0.3, 0.52, -0.52, 0.7, -0.7],
-  maxEnlarged: 20,
+  /** Offsets along the lane, as fractions of a box, with which the box still covers its event. */
+  laneShifts: [0, 0.2, -0.2, 0.45, -0.45],
+  /** With more stamps, boxes stay small and heads become slim. */
+  many: 20,
   maxRepeatedNotes: 12,
 };
 

@@ -34,6 +34,8 @@ export const PANEL = { gap: 24, narrowGap: 10, widthShare: 0.44, narrowCardsHeig
 
 export const HASH_RING = {
   minSize: 220,
+  /** The angles between a key and its label, in turns, best first. */
+  keyTurns: [0, 0.04, -0.04, 0.08, -0.08, 0.14, -0.14],
   halfBandEm: 0.95,
   /** The dashes of a former owner lie in this margin around the band. */
   margin: 10,

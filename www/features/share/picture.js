@@ -5,12 +5,13 @@ import { noteWords } from "../../core/frame.js";
 import { figureInView, layoutFigure } from "../../drawing/figure.js";
 import { flightsAt } from "../../drawing/flights.js";
 import { loadedLayouts } from "../../drawing/layouts/index.js";
-import { LAYER, SceneBuilder, translateGroups } from "../../drawing/scene.js";
+import { LAYER, SceneBuilder, translateShape } from "../../drawing/scene.js";
 import { STAGE } from "../../drawing/sizes.js";
 
 /**
  * @import { About, Frame, Playground, Selection, Sheet, Words } from "../../core/types.js"
- * @import { Scene } from "../../drawing/scene.js"
+ * @import { Point, Rect } from "../../drawing/geometry.js"
+ * @import { Group, Scene } from "../../drawing/scene.js"
  *
  * @typedef {object} Moment
  * @property {Frame} frame
@@ -143,4 +144,16 @@ export function momentWords({ frame: { cursor }, about }, t, language) {
     length: number(cursor.length),
     ms: number(cursor.nowMs),
   });
+}
+
+/** The groups of a scene, moved for use inside a larger scene. @param {Scene} scene @param {Point} offset @returns {Group[]} */
+function translateGroups({ groups }, offset) {
+  const move = (/** @type {Rect | undefined} */ rect) =>
+    rect && { ...rect, x: rect.x + offset.x, y: rect.y + offset.y };
+  return groups.map((group) => ({
+    ...group,
+    clip: move(group.clip),
+    label: move(group.label),
+    shapes: group.shapes.map((shape) => translateShape(shape, offset)),
+  }));
 }

@@ -109,8 +109,9 @@ function addKey({ scene, em, small }, dial, { text, tick, colour, isMoved }, key
   const size = isLarge ? (isMoved ? 1.15 : 1) * em : small;
   /** @type {import("../../scene.js").Style} */
   const line = isMoved ? { stroke: "ink", lineWidth: 2.6 } : { stroke: "soft", lineWidth: 1.2 };
-  const inwards = range(dial.inner / HASH_RING.keyStep).map((step) =>
-    dial.point(position, dial.inner - step * HASH_RING.keyStep),
+  const radii = range(dial.inner / HASH_RING.keyStep).map((step) => dial.inner - step * HASH_RING.keyStep);
+  const inwards = HASH_RING.keyTurns.flatMap((turn) =>
+    radii.map((radius) => dial.point(position + turn * ticks.length, radius)),
   );
   const label = scene.label({
     key: `${key} label`,

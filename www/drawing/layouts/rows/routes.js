@@ -8,7 +8,8 @@ import { MESSAGE_SIZE, ROUTE } from "../../sizes.js";
 import { ROWS_ROUTE } from "../../sizes/rows.js";
 import { memoize } from "../../variants.js";
 import { discOf, isStacked } from "../clients.js";
-import { cachedRouter, curvedRouter, orthogonalRoute } from "../routes.js";
+import { orthogonalRoute } from "../orthogonal-route.js";
+import { cachedRouter, curvedRouter } from "../routes.js";
 import { extentOf } from "./columns.js";
 
 /**

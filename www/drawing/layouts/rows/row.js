@@ -55,10 +55,18 @@ export function addRows(context) {
 }
 
 /** A result without a box replaces the status. An outcome replaces the chip, which a crash leaves visible. @type {(context: RowsContext, tile: Tile, result: Result) => Tile} */
-const withResult = ({ instances, measurer, headerWidth, small: size }, tile, { text, note }) =>
+const withResult = ({ instances, measurer, headerWidth, small: size }, tile, { text, note, shorter }) =>
   instances
     ? { ...tile, chip: { kind: "text", texts: [text], colour: 0 } }
-    : { ...tile, status: [`${note} ${text}`.trim(), text, measurer.truncateStart(text, { size }, headerWidth / 2)] };
+    : {
+        ...tile,
+        status: [
+          `${note} ${text}`.trim(),
+          text,
+          ...shorter.map((it) => it.text),
+          measurer.truncateStart(text, { size }, headerWidth / 2),
+        ],
+      };
 
 /** A header omits a period that the controller, or the leader of many rows, already shows. @type {(context: RowsContext, tile: Tile, box: Rect, outcome?: Result["outcome"]) => void} */
 function addRowHeader(context, tile, box, outcome) {

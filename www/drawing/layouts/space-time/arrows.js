@@ -23,7 +23,7 @@ import { addCoin } from "./sum.js";
 export const ROLES = {
   usual: {},
   main: { isKey: true },
-  minor: { opacity: 0.32 },
+  minor: { opacity: 0.45 },
   late: { opacity: 0.32 },
   futile: { opacity: 0.32, stroke: "ink" },
   background: { opacity: 0.45 },

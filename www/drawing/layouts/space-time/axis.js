@@ -144,7 +144,7 @@ export function stepAxis(context, stamps, times = []) {
     const us = steps.map(({ ms }) => u(ms));
     const scale = { fromMs: Math.max(fromMs, steps[0].ms), toMs: fromMs + (length - lead) / perMs, u };
     const fits = gaps.every((own, step) => own.every(({ from, min }) => us[step] - us[from] >= min));
-    if (fits && (times.length > 0 || !isBunched(us, em))) return { ...rows, us, tail, scale };
+    if (fits && (times.length > 0 || stamps.length === 0 || !isBunched(us, em))) return { ...rows, us, tail, scale };
   }
 
   const busyMs = coarse(Math.max(AXIS.minSpanMs, lastMs - firstMs));

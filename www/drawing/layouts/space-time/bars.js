@@ -62,8 +62,9 @@ export function addBars(context, { us, rowHalves }) {
     const { kind, node, slot, step, until } = bar;
     const key = `${kind} ${first + step} ${node} ${slot}`;
     const end = until < us.length ? us[until] - rowHalves[until] : chart.end - LANES.labelGap;
-    // An open bar reaches past the present only to hold its label. The label of a failure can stand outside.
-    const length = bar.tone === "failure" ? 0 : barLength(context, bar);
+    // An open bar reaches past the present only if its label then fits inside.
+    const needed = barLength(context, bar);
+    const length = bar.tone === "failure" && needed >= LANE_BAR.maxLengthEm * em ? em : needed;
     const to = until <= now ? end : Math.min(end, Math.max(present, us[step] + length));
     const isAside = bars.some((other) => yieldsTo(bar, other));
     const v = context.lane(node) - (isAside ? thickness + LANES.labelGap : 0);
@@ -73,7 +74,7 @@ export function addBars(context, { us, rowHalves }) {
 }
 
 /** The variants of a bar's label, best first. @param {Context} context @param {PlacedBar} placed @returns {Partial<Label>[]} */
-function labelVariants({ chart, spacing, small }, { bar, rect }) {
+function labelVariants({ chart, spacing, small, diagram }, { bar, rect }) {
   const colour = bar.tone === "failure" ? "bad" : "ink";
   const style = /** @type {const} */ ({ colour, weight: 700 });
   const isThin = chart.across(rect) <= LANE_BAR.thin + 1;
@@ -86,7 +87,7 @@ function labelVariants({ chart, spacing, small }, { bar, rect }) {
   if (!chart.isVertical)
     return [
       { style, positions: inside },
-      ...(isThin || colour === "bad"
+      ...(isThin || colour === "bad" || bar.until > diagram.now
         ? [{ style: { ...style, fill: /** @type {const} */ ("bg") }, positions: beside }]
         : []),
     ];

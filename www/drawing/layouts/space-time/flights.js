@@ -12,7 +12,7 @@ import { ROLES, arrowWidth, lostFraction, pathsToAvoid } from "./arrows.js";
 
 /**
  * @import { Flight } from "../../flights.js"
- * @import { Size } from "../../geometry.js"
+ * @import { Point, Size } from "../../geometry.js"
  * @import { SceneBuilder } from "../../scene.js"
  * @import { Route } from "./routes.js"
  * @import { Context } from "./space-time.js"
@@ -60,7 +60,6 @@ export function addFlights(context, routes, present) {
   }
   // A moving label would jump across each arrow that it avoids.
   const paths = context.isPlaying ? [] : pathsToAvoid(routes);
-  const avoidFor = (/** @type {Route} */ { points }) => paths.filter((path) => path !== points);
   /** @type {Record<number, Look>} */
   const looks = {};
   context.moving.push((scene, { flights }) => {
@@ -72,9 +71,7 @@ export function addFlights(context, routes, present) {
     });
     travellers.sort((a, b) => Number(b.look.isWanted) - Number(a.look.isWanted));
     // Pills are placed before the dots, which need less space.
-    const pills = travellers.map(
-      (it) => it.look.hasLabel && addPill(context, scene, it.flight, it.look, { ...it, avoid: avoidFor(it.route) }),
-    );
+    const pills = travellers.map((it) => it.look.hasLabel && placePill(context, scene, it, paths));
     travellers.forEach((traveller, index) => {
       const { route, point, fraction } = traveller;
       const centre = centreOf(pills[index] || placeDot(context, scene, traveller));
@@ -96,6 +93,16 @@ function locate(context, flight, route, present) {
   const fraction = route.destination ? 1 : clamp(wanted, Math.min(reached, stop - ARROW.endClearance), stop);
   const positions = (/** @type {Size} */ size) => positionsOnRoute(route, fraction, size, [ARROW.endClearance, stop]);
   return { fraction, point: pointAlong(route.points, fraction), positions };
+}
+
+/** A resting label hides another label only as a last resort. @type {(context: Context, scene: SceneBuilder, traveller: Traveller, paths: Point[][]) => ReturnType<typeof addPill>} */
+function placePill(context, scene, { flight, route, look, point, positions }, paths) {
+  const avoid = paths.filter((path) => path !== route.points);
+  const sparing = (/** @type {Size} */ size) => {
+    const free = scene.placer.first(size, positions(size), { avoid, gap: MESSAGE_SIZE.gap });
+    return free ? [centreOf(free)] : positions(size);
+  };
+  return addPill(context, scene, flight, look, { point, avoid, positions: context.isPlaying ? positions : sparing });
 }
 
 /** @param {Context} context @param {SceneBuilder} scene @param {Traveller} traveller */

@@ -41,9 +41,13 @@ export function addTimes(context, { us, scale }) {
   addLegend(context, "uneven", t("lanes.uneven"), [0]);
   const interval = roundInterval(times[diagram.now] - times[0], GUIDE.ticks);
   times.forEach((ms, step) => {
-    const rect = Math.floor(ms / interval) !== Math.floor(times[step - 1] / interval) && addTime(ms, us[step]);
+    // The wait before the first event is shortened, so the start time would seem to be the time of that event.
+    const isDue = step === 1 || (step > 1 && Math.floor(ms / interval) !== Math.floor(times[step - 1] / interval));
+    const rect = isDue && addTime(ms, us[step]);
     if (!rect) return;
-    const extent = [chart.v(rect) - GUIDE.tickLength, chart.isVertical ? rect.x + rect.w + GUIDE.tickLength : rect.y];
+    // A tick on the left of a time would read as a minus sign.
+    const start = chart.isVertical ? rect.x + rect.w : rect.y - GUIDE.tickLength;
+    const extent = [start, start + GUIDE.tickLength];
     chart.rule({ key: `tick ${ms}`, u: us[step], extent, style: { stroke: "soft" } });
   });
 }

@@ -5,6 +5,7 @@ import { cardHeight } from "../../parts/card-size.js";
 import { LANE_HEAD as HEAD } from "../../sizes/lanes.js";
 import { firstFit } from "../../variants.js";
 import { partOf } from "../context.js";
+import { hasManyStamps } from "./stamps.js";
 
 /**
  * @import { Space } from "../context.js"
@@ -41,7 +42,8 @@ function headWidth(space, em) {
   const isShort = figure.tiles.every(({ status }) =>
     measurer.fits(status[0] ?? "", { size: em }, HEAD.slimStatusEm * em),
   );
-  return (width < HEAD.slimBelow || (isShort && space.data?.phases) ? HEAD.slimEm : HEAD.wideEm) * em;
+  const needsLength = space.data && (space.data.phases || hasManyStamps(space.data));
+  return (width < HEAD.slimBelow || (isShort && needsLength) ? HEAD.slimEm : HEAD.wideEm) * em;
 }
 
 /** @param {Space} space @param {Variant} variant */

@@ -35,12 +35,14 @@ const SIGNS = ["<", "=", ">"];
 export const stampKey = ({ diagram }, { content, step, node, slot }) =>
   `${content.kind} ${diagram.first + step} ${node} ${slot}`;
 
+/** @param {Context["diagram"]} diagram */
+export const hasManyStamps = ({ phases, stamps }) => !phases && stamps.length > STAMP.many;
+
 /** Values grow with the distance between lanes, but a long verdict stays small. @param {Context} context @param {Stamp} stamp */
 function fontOf({ chart, scene, spacing, em, small, diagram }, { tone, text }) {
   const font = { size: small, weight: 700 };
   const isLong = tone === "success" && scene.measurer.width(text, font) > STAMP.longEm * em;
-  const areMany = !diagram.phases && diagram.stamps.length > STAMP.maxEnlarged;
-  if (chart.isVertical || isLong || areMany || spacing < STAMP.mediumFromEm * em) return font;
+  if (chart.isVertical || isLong || hasManyStamps(diagram) || spacing < STAMP.mediumFromEm * em) return font;
   return { ...font, size: spacing < STAMP.largeFromEm * em ? em : STAMP.largeEm * em };
 }
 
@@ -79,9 +81,13 @@ export function addStamp(context, stamp, u, { barThickness = 0, avoid } = {}) {
   const { chart, scene, spacing } = context;
   const [size, v] = [stampSize(context, stamp), context.lane(stamp.node)];
   if (size.w === 0) return undefined;
-  const hasSides = spacing > 2 * chart.across(size) + barThickness;
+  const isMinor = stamp.repeatsNote && barThickness === 0 && hasManyStamps(context.diagram);
+  const hasSides = !isMinor && spacing > 2 * chart.across(size) + barThickness;
   const sides = hasSides ? chart.beside(chart.band(u, u, v, barThickness || chart.across(size)), size, 0, [0]) : [];
-  const onLane = scene.placer.first(size, [chart.inside(u, v, size)]);
+  const onLane = scene.placer.first(
+    size,
+    STAMP.laneShifts.map((shift) => chart.inside(u + shift * chart.along(size), v, size)),
+  );
   const prefersSide = barThickness > 0 && stamp.content.kind === "value";
   const rect = (prefersSide || !onLane ? scene.placer.first(size, sides, { avoid }) : undefined) ?? onLane;
   if (!rect) return undefined;
