@@ -16,7 +16,7 @@ macro_rules! for_the_page {
 
 for_the_page! {
     /// A diagram. It includes the recorded future, so that the layout can leave space for it.
-    pub struct SpaceTime {
+    pub(crate) struct SpaceTime {
         /// The index in the run of the first step shown.
         pub first: u64,
         /// The present step.
@@ -33,14 +33,14 @@ for_the_page! {
     }
 
     /// A diagram without the leading steps and messages that are as in the caller's revision.
-    pub struct Update {
+    pub(crate) struct Update {
         pub revision: u32,
         pub kept_steps: usize,
         pub kept_messages: usize,
         pub diagram: SpaceTime,
     }
 
-    pub struct Step {
+    pub(crate) struct Step {
         pub ms: u64,
         /// The node or client that acts.
         pub lane: Option<u16>,
@@ -52,7 +52,7 @@ for_the_page! {
         pub is_partitioned: bool,
     }
 
-    pub struct Message {
+    pub(crate) struct Message {
         pub id: u32,
         pub from: u16,
         pub to: u16,
@@ -81,7 +81,7 @@ for_the_page! {
 
     /// The part that a message plays in the diagram.
     #[derive(Copy)]
-    pub enum Role {
+    pub(crate) enum Role {
         #[default]
         Usual,
         /// Selected by `show(main = …)`.
@@ -110,7 +110,7 @@ for_the_page! {
     }
 
     #[derive(Copy)]
-    pub enum Tone {
+    pub(crate) enum Tone {
         #[default]
         Plain,
         Tentative,
@@ -120,7 +120,7 @@ for_the_page! {
     }
 
     /// A state that lasts.
-    pub struct Bar {
+    pub(crate) struct Bar {
         pub node: u16,
         pub slot: u64,
         pub step: usize,
@@ -136,7 +136,7 @@ for_the_page! {
     }
 
     #[derive(Copy)]
-    pub enum BarKind {
+    pub(crate) enum BarKind {
         #[default]
         State,
         /// The wait for a quorum of answers.
@@ -146,7 +146,7 @@ for_the_page! {
     }
 
     /// The state at an event.
-    pub struct Stamp {
+    pub(crate) struct Stamp {
         pub node: u16,
         pub slot: u64,
         pub step: usize,
@@ -161,7 +161,7 @@ for_the_page! {
     }
 
     #[serde(tag = "kind")]
-    pub enum Content {
+    pub(crate) enum Content {
         #[default]
         Value,
         /// A highlighted value of one or two characters, such as a coin toss.
@@ -182,7 +182,7 @@ for_the_page! {
 
     /// An event's causal relation to the chosen event.
     #[derive(Copy)]
-    pub enum Relation {
+    pub(crate) enum Relation {
         #[default]
         Chosen,
         Past,
@@ -191,7 +191,7 @@ for_the_page! {
     }
 
     /// The causal past and future of the chosen event.
-    pub struct Cone {
+    pub(crate) struct Cone {
         pub node: u16,
         pub step: usize,
         /// For each node, its last step in the causal past.
@@ -201,7 +201,7 @@ for_the_page! {
     }
 
     /// The amounts that a snapshot has counted.
-    pub struct Sum {
+    pub(crate) struct Sum {
         pub name: String,
         pub heaps: Vec<Heap>,
         pub total: u64,
@@ -209,13 +209,13 @@ for_the_page! {
         pub tone: Tone,
     }
 
-    pub struct Heap {
+    pub(crate) struct Heap {
         pub name: String,
         pub amount: Option<u64>,
         pub is_highlighted: bool,
     }
 
-    pub struct Phases {
+    pub(crate) struct Phases {
         /// In causal order. A phase that recurs has several columns.
         pub columns: Vec<Column>,
         /// The title of a last column for the nodes' outcomes; empty without one.
@@ -226,7 +226,7 @@ for_the_page! {
         pub receiver: Option<u16>,
     }
 
-    pub struct Column {
+    pub(crate) struct Column {
         pub name: String,
         /// Columns with equal names share this number, which counts from 0.
         pub group: usize,
@@ -243,7 +243,7 @@ for_the_page! {
         pub split: Vec<usize>,
     }
 
-    pub struct Tally {
+    pub(crate) struct Tally {
         pub node: u16,
         pub voters: Vec<u64>,
         pub need: u64,

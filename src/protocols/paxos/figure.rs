@@ -69,8 +69,10 @@ fn proposer(seen: &Seen<'_>, id: NodeId, sizes: Sizes) -> Tile {
     if let Some(track) = lost_attempt(seen, id) {
         tile.parts[0] = track;
     }
-    if node.is_some_and(|node| matches!(node.attempt, Attempt::Waiting)) {
-        tile.status.push("rejected".to_owned());
+    match node.map(|node| &node.attempt) {
+        Some(Attempt::Waiting) => tile.status.push("rejected".to_owned()),
+        Some(Attempt::Accepting { .. }) => tile.status.push("phase 2".to_owned()),
+        _ => {}
     }
     tile
 }

@@ -283,7 +283,8 @@ fn a_chosen_vote_stays_chosen_in_a_later_ballot() {
         "paxos_commit/leader-crash",
         5,
         &[
-            "n3 | participant | vote[yes ballot 0 (Open), yes ballot 0 (Open)] | [prepared T1 · b = 50, locked]",
+            "n3 | participant | vote[yes ballot 0 (Open), yes ballot 0 (Open)] | \
+             [prepared T1 · b = 50, locked]",
             "each vote needs a majority (Open)[dashed: not known to be chosen (Open)]",
         ],
     );

@@ -219,7 +219,10 @@ fn the_released_card_counts_as_the_tile_does() {
         for step in 0..30 {
             for tile in seek(&mut session, step).tiles {
                 let Some(card) = session.card(NodeId(tile.node)).tally else { continue };
-                let is_equal = |part: &Part| matches!(part, Part::Tally(it) if (it.count, it.slots) == (card.count, card.needed));
+                let is_equal = |part: &Part| match part {
+                    Part::Tally(it) => (it.count, it.slots) == (card.count, card.needed),
+                    _ => false,
+                };
                 assert!(tile.parts.iter().any(is_equal), "{} at {step}", preset.id);
             }
         }
