@@ -8,9 +8,6 @@ mod fields;
 mod history;
 #[cfg(any(test, target_arch = "wasm32"))]
 mod input;
-#[cfg(any(test, target_arch = "wasm32"))]
-#[path = "wasm/json.rs"] // Declared here, so that its tests run natively.
-mod json;
 pub mod qr;
 #[cfg(any(test, target_arch = "wasm32"))]
 mod search;

@@ -151,9 +151,9 @@ pub fn benchmark_actions(text: &str, count: u32) -> Result<String, JsValue> {
     Ok(format!("{fingerprint:016x}"))
 }
 
-/// A value as plain JavaScript data. Parsing one text is faster than a call to JavaScript for each field.
 fn plain<T: Serialize + ?Sized>(value: &T) -> Result<JsValue, JsValue> {
-    js_sys::JSON::parse(&super::json::to_string(value))
+    let serializer = serde_wasm_bindgen::Serializer::json_compatible();
+    value.serialize(&serializer).map_err(JsValue::from)
 }
 
 fn thrown(mut error: SessionError) -> JsValue {
