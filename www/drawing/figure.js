@@ -4,7 +4,7 @@ import circle from "./layouts/circle.js";
 import { spaceOf } from "./layouts/context.js";
 import dots from "./layouts/dots.js";
 import { calloutCaption } from "./parts/callouts.js";
-import { addButtons, addQuorumRings } from "./parts/overlays.js";
+import { addButtons } from "./parts/endpoint-buttons.js";
 import { addBanner } from "./parts/track.js";
 
 /**
@@ -39,7 +39,7 @@ export function layoutFigure(input, size, measurer, preferred) {
   const isFallback = !arranged && input.figure.tiles.length > 0;
   const context = arranged ?? (preferred && circle.layout(space)) ?? dots.layout(space);
   addBanner(context);
-  addQuorumRings(context);
+  input.overlay?.(context);
   addButtons(context);
   omitUnplacedCallouts(context);
   return {

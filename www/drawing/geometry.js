@@ -149,14 +149,3 @@ export function curve(from, control, to) {
  */
 export const arc = (centre, radius, from, to, segments = Math.ceil(Math.abs(to - from) * Math.sqrt(radius)) || 1) =>
   range(segments + 1).map((index) => polar(centre, from + ((to - from) * index) / segments, radius));
-
-/** @param {Point[]} points a polyline @param {number} radius */
-export function roundCorners(points, radius) {
-  /** @type {(corner: Point, neighbour: Point) => Point} */
-  const towards = (corner, neighbour) =>
-    between(corner, neighbour, Math.min(0.5, radius / distance(corner, neighbour)));
-  return points.flatMap((corner, index) => {
-    const [before, after] = [points[index - 1], points[index + 1]];
-    return before && after ? curve(towards(corner, before), corner, towards(corner, after)) : corner;
-  });
-}

@@ -18,6 +18,13 @@ const TOKEN = new RegExp(`(?:[${CJK}]|[^\\s${CJK}]+)[、。！），：；？”
 /** Font sizes are legible multiples of half a pixel, which keeps the font caches small. @param {number} size */
 export const roundFontSize = (size) => Math.max(TEXT.minSize, Math.round(size * 2) / 2);
 
+/** @type {(characters: string[], length: number) => string} */
+const keepStart = (characters, length) => `${characters.slice(0, length).join("").trimEnd()}…`;
+
+/** Starts at a space if possible, because the end of a number would read as another number. @type {typeof keepStart} */
+export const keepEnd = (characters, length) =>
+  `…${characters.slice(Math.max(0, characters.slice(-length - 1, -1).indexOf(" ")) - length).join("")}`;
+
 export class TextMeasurer {
   /** Widths by font and text. @type {Map<number, Map<string, number>>} */
   #cache = new Map();
@@ -48,26 +55,19 @@ export class TextMeasurer {
     return texts.find((text) => this.fits(text, font, maxWidth));
   }
 
-  /** The text, or its longest prefix that fits with an ellipsis. @param {string} text @param {Font} font @param {number} maxWidth */
-  truncate(text, font, maxWidth) {
+  /**
+   * The text, or its longest part that fits with an ellipsis.
+   * @param {string} text
+   * @param {Font} font
+   * @param {number} maxWidth
+   * @param {(characters: string[], length: number) => string} [shorten] by default, the beginning is kept
+   */
+  truncate(text, font, maxWidth, shorten = keepStart) {
     if (this.fits(text, font, maxWidth)) return text;
     const characters = Array.from(text);
-    const prefix = (/** @type {number} */ length) => `${characters.slice(0, length).join("").trimEnd()}…`;
     let length = 1;
-    while (length < characters.length && this.fits(prefix(length + 1), font, maxWidth)) length++;
-    return length < characters.length ? prefix(length) : text;
-  }
-
-  /** The text, or its longest suffix that fits after an ellipsis. @param {string} text @param {Font} font @param {number} maxWidth */
-  truncateStart(text, font, maxWidth) {
-    if (this.fits(text, font, maxWidth)) return text;
-    const characters = Array.from(text);
-    const suffix = (/** @type {number} */ length) => `…${characters.slice(-length).join("")}`;
-    let length = 1;
-    while (this.fits(suffix(length + 1), font, maxWidth)) length++;
-    // The end of a word or number would read as another word or number.
-    const space = characters.slice(-length - 1, -1).indexOf(" ");
-    return suffix(space < 0 ? length : length - space);
+    while (length < characters.length && this.fits(shorten(characters, length + 1), font, maxWidth)) length++;
+    return length < characters.length ? shorten(characters, length) : text;
   }
 
   /** Breaks a text into lines. A single word may exceed the width. @param {string} text @param {Font} font @param {number} maxWidth */

@@ -24,7 +24,7 @@ import { keepTheme, startTheme } from "../lib/theme.js";
  * @property {void} theme
  * @property {void} layout the stage has a new layout
  * @property {string} omitted the labels that do not fit on the stage, for the end of the caption
- * @property {import("../core/quorums.js").QuorumSets | null} quorums the quorums to mark on the stage
+ * @property {import("../drawing/layouts/context.js").Input["overlay"]} overlay further marks for the stage
  * @property {{text: string, kind: string, button?: ToastButton}} toast
  * @property {{permille: number, stop: () => void} | null} progress of a long replay; null when it is over
  * @property {unknown} failure an internal error, or a file that could not be fetched

@@ -34,7 +34,7 @@ import { codeListeners, fetchCode } from "./lazy-code.js";
  * @property {Input["labelOf"]} label
  * @property {(index: number) => Set<number>} droppedSince the messages dropped since a step
  *
- * @typedef {Pick<Input, "hover" | "blamed" | "quorums" | "state" | "showsIdleClients">} Focus
+ * @typedef {Pick<Input, "hover" | "blamed" | "overlay" | "state" | "showsIdleClients">} Focus
  */
 
 const CACHED_LABELS_MAX = 5000;
@@ -92,7 +92,7 @@ export class Stage {
       this.canvas.setAttribute("aria-label", page.t(label, { name: source.sheet.title }));
     });
     page.on("theme", () => this.surface.recolour());
-    page.on("quorums", (quorums) => this.setFocus({ quorums }));
+    page.on("overlay", (overlay) => this.setFocus({ overlay }));
     page.on("play", () => page.changed());
     page.on(["change", "selection"], () => (this.#isStale = true));
     page.on("draw", (wallMs) => this.#draw(wallMs));
@@ -108,7 +108,7 @@ export class Stage {
   /** @param {Focus} changes */
   setFocus(changes) {
     const focus = { ...this.focus, ...changes };
-    if (!changes.quorums && JSON.stringify(focus) === JSON.stringify(this.focus)) return;
+    if (focus.overlay === this.focus.overlay && JSON.stringify(focus) === JSON.stringify(this.focus)) return;
     this.focus = focus;
     this.#isStale = true;
     this.page.invalidate();

@@ -30,7 +30,7 @@ import { canSeatClients, clientColumn, clientRows } from "./clients.js";
  * @property {Selection} [selection]
  * @property {Target | null} [hover]
  * @property {number[]} [blamed] the nodes at which a property fails, if not the node of the last action
- * @property {import("../../core/quorums.js").QuorumSets | null} [quorums]
+ * @property {((context: Context) => void) | null} [overlay] adds the marks that a panel asks for
  * @property {any} [data] the result of the layout's `query`
  * @property {any} [state] the `state` of the last clicked target of type "state", such as an open fold
  *

@@ -4,14 +4,10 @@
 /** @type {Partial<Record<string, () => Promise<{default: import("./context.js").Layout}>>>} */
 export const LAZY_LAYOUTS = {
   tiers: () => import("./tiers.js"),
-
   rows: () => import("./rows/rows.js"),
-
   line: () => import("./line/line.js"),
   panel: () => import("./panel/panel.js"),
-
   lanes: () => import("./space-time/space-time.js"),
-
   versions: () => import("./schedule/schedule.js"),
 };
 

@@ -1,4 +1,6 @@
-import { lengthOf, roundCorners } from "../geometry.js";
+// Paths of straight segments with rounded corners.
+
+import { between, curve, distance, lengthOf } from "../geometry.js";
 import { ROUTE } from "../sizes.js";
 
 /**
@@ -7,7 +9,6 @@ import { ROUTE } from "../sizes.js";
  */
 
 /**
- * A route of straight segments with rounded corners.
  * @param {Point[]} corners
  * @param {number} labelSegment the index of the segment that no other route shares
  * @returns {Route}
@@ -17,4 +18,15 @@ export function orthogonalRoute(corners, labelSegment) {
     lengthOf(corners.slice(0, corner + 1)) / (lengthOf(corners) || 1);
   const points = roundCorners(corners, ROUTE.cornerRadius);
   return { points, labelRange: [fractionAt(labelSegment), fractionAt(labelSegment + 1)] };
+}
+
+/** @param {Point[]} points a polyline @param {number} radius */
+export function roundCorners(points, radius) {
+  /** @type {(corner: Point, neighbour: Point) => Point} */
+  const towards = (corner, neighbour) =>
+    between(corner, neighbour, Math.min(0.5, radius / distance(corner, neighbour)));
+  return points.flatMap((corner, index) => {
+    const [before, after] = [points[index - 1], points[index + 1]];
+    return before && after ? curve(towards(corner, before), corner, towards(corner, after)) : corner;
+  });
 }

@@ -89,7 +89,10 @@ export function addMessages(context, network, options = {}) {
     // All pills are placed before the dots, which need less space.
     const labelled = travellers.sort((a, b) => rankOf(a) - rankOf(b)).filter(({ wantsLabel }) => wantsLabel);
     formQueues(labelled);
-    for (const traveller of labelled) placePill(context, scene, traveller);
+    for (const traveller of labelled) {
+      const { isWanted, texts } = traveller.message;
+      placePill(context, scene, traveller, isWanted && texts.length === 1);
+    }
     for (const traveller of labelled) {
       const { pill, message } = traveller;
       if (!pill && !message.isWanted && message.route.maySpill) placePill(context, scene, traveller, true);

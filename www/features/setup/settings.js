@@ -2,6 +2,7 @@
 // cluster and the network, with the formulas that they decide.
 
 import { quorumSets } from "../../core/quorums.js";
+import { addQuorumRings } from "../../drawing/parts/quorum-rings.js";
 import { changeSetup, formerCount, takeBack } from "../../run/change-setup.js";
 import { workloadChoices, workloadText } from "../../run/workloads.js";
 import { button, heading, quiet } from "../../ui/components.js";
@@ -105,7 +106,8 @@ export function create(host, app) {
   /** @param {number} index */
   function mark(index) {
     marked = formulas[index]?.quorums.length ? index : -1;
-    app.emit("quorums", marked < 0 ? null : quorumSets(formulas[marked].quorums, app.run.about.nodes));
+    const quorums = marked < 0 ? null : quorumSets(formulas[marked].quorums, app.run.about.nodes);
+    app.emit("overlay", quorums && ((context) => addQuorumRings(context, quorums)));
   }
   const unmark = () => mark(-1);
   const markTarget = (/** @type {Event} */ event) => {

@@ -195,7 +195,7 @@ pub fn matrix(sources: &Sources<'_>, call: Call<'_>, source: &str) -> Matrix {
         let (node, about) = (id.to_string(), worded!("{0} {1}", "about", id));
         matrix.columns.push(matrix_cell(&[&about, &node], &[], CellState::Settled));
         matrix.truth.cells.push(match seen.node(id) {
-            Some(_) => matrix_cell(&["running", "✓"], &[], CellState::Settled),
+            Some(_) => matrix_cell(&["alive", "✓"], &[], CellState::Settled),
             None => matrix_cell(&["crashed", "✗"], &[], CellState::Bad),
         });
         let row = seen.node(id).and_then(|_| sources.value(source, id));

@@ -1,6 +1,7 @@
 // The whole run at one width, with a lane for each branch.
 
-import { boundsOf, inflate, roundCorners } from "../../geometry.js";
+import { boundsOf, inflate } from "../../geometry.js";
+import { roundCorners } from "../orthogonal-route.js";
 import { LAYER } from "../../scene.js";
 import { TEXT } from "../../sizes.js";
 import { BRANCHES } from "../../sizes/diagram.js";

@@ -1,7 +1,8 @@
 // Routes in a line. A message to a neighbour follows the arrow between the two, and most others follow the corridor.
 
 import { CLIENT_BASE } from "../../../core/types.js";
-import { centreOf, clamp, curve, distance, nearestPoint, roundCorners } from "../../geometry.js";
+import { centreOf, clamp, curve, distance, nearestPoint } from "../../geometry.js";
+import { roundCorners } from "../orthogonal-route.js";
 import { ROUTE } from "../../sizes.js";
 import { LINE } from "../../sizes/panel.js";
 import { discOf, isStacked } from "../clients.js";

@@ -8,6 +8,7 @@ import { addCuts } from "../../parts/cuts.js";
 import { statusTexts } from "../../parts/header.js";
 import { addMessages } from "../../parts/messages.js";
 import { createNetwork } from "../../parts/network.js";
+import { addTraces, visibleTraces } from "../../parts/traces.js";
 import { periodColour } from "../../scene.js";
 import { ROUTE } from "../../sizes.js";
 import { DISC } from "../../sizes/panel.js";
@@ -52,6 +53,8 @@ export function addDiscFigure(context, colours, bendOf, avoid = []) {
   addClients(context);
   addCallouts(context, { avoid: [...network.busyPaths, ...avoid], anchorOf: ({ node }) => tiles[node] });
   addMessages(context, network, { barriers: addCuts(context, network) });
+  const losses = context.figure.traces.filter(({ kind }) => kind === "lost");
+  addTraces(context, visibleTraces(context, network, losses));
   return context;
 }
 

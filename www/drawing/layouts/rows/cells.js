@@ -7,6 +7,7 @@ import { addPadlock, addStrikethrough } from "../../parts/symbols.js";
 import { periodColour } from "../../scene.js";
 import { CELL, TEXT } from "../../sizes.js";
 import { ROWS_ENTRY } from "../../sizes/rows.js";
+import { keepEnd } from "../../text.js";
 import { extentIn } from "./columns.js";
 import { isInConflict, runsOf } from "./content.js";
 
@@ -45,7 +46,7 @@ function valueLines({ measurer, small: size }, { text, shorter, state, isNoOp },
     lines.length <= capacity && lines.every((line) => measurer.fits(line, font, maxWidth));
   const value = measurer.firstFitting([text, ...shorter], font, maxWidth);
   if (value) return [value];
-  const ending = isNoOp || state === "missing" ? [] : [measurer.truncateStart(text, font, maxWidth)];
+  const ending = isNoOp || state === "missing" ? [] : [measurer.truncate(text, font, maxWidth, keepEnd)];
   return [measurer.wrap(text, font, maxWidth), ending].find(fit) ?? [];
 }
 

@@ -1,6 +1,7 @@
 // Groups of rows or entries, such as a quorum, as tinted bands.
 
-import { boundsOf, centreOf, inflate, rectAround, roundCorners } from "../../geometry.js";
+import { boundsOf, centreOf, inflate, rectAround } from "../../geometry.js";
+import { roundCorners } from "../orthogonal-route.js";
 import { noteStyle } from "../../parts/callouts.js";
 import { LAYER } from "../../scene.js";
 import { CARD, CELL, DASH } from "../../sizes.js";

@@ -7,6 +7,7 @@ import { classifyCuts } from "../../parts/cuts.js";
 import { addHeader, periodTexts } from "../../parts/header.js";
 import { CARD, CELL, DASH, TEXT } from "../../sizes.js";
 import { ROWS, ROWS_RESULT } from "../../sizes/rows.js";
+import { keepEnd } from "../../text.js";
 import { partOf } from "../context.js";
 
 /**
@@ -64,7 +65,7 @@ const withResult = ({ instances, measurer, headerWidth, small: size }, tile, { t
           `${note} ${text}`.trim(),
           text,
           ...shorter.map((it) => it.text),
-          measurer.truncateStart(text, { size }, headerWidth / 2),
+          measurer.truncate(text, { size }, headerWidth / 2, keepEnd),
         ],
       };
 
@@ -112,13 +113,13 @@ function addResult(context, { node, editor }, result, box) {
   const noteHeight =
     result.note && !isInline && box.h >= ROWS_RESULT.noteFromEm * small ? TEXT.lineHeightEm * small : 0;
   const fits = (/** @type {number} */ size) =>
-    TEXT.lineHeightEm * size + noteHeight <= box.h - (resultWidth > 0 ? 2 * CELL.padding : 0) &&
+    TEXT.lineHeightEm * size + noteHeight <= box.h - (resultWidth > 0 ? 2 * CELL.padding : instances ? CELL.gap : 0) &&
     rows.every((row) => measurer.width(row.result?.text ?? "", { size, weight: 600 }) <= maxWidth);
   const size = ROWS_RESULT.fontsEm.map((scale) => scale * em).find(fits) ?? small;
   const [y, h] = [middle + noteHeight / 2, TEXT.lineHeightEm * size];
   if (noteHeight) scene.text(notes, { x, y: middle - h / 2 }, { ...noteStyle, maxWidth });
   const style = { size, weight: 600, colour: cellStyle({ ...result, state: "settled" }).colour, maxWidth };
-  scene.text(measurer.truncateStart(result.text, style, maxWidth), { x, y }, style);
+  scene.text(measurer.truncate(result.text, style, maxWidth, keepEnd), { x, y }, style);
   if (editor === null) return;
   const bounds = { x, y: y - h / 2, w: maxWidth, h };
   scene.controls.push({ key: `editor ${node}`, bounds, target: { type: "editor", node, fontSize: size } });

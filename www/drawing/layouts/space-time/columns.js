@@ -2,6 +2,7 @@
 
 import { centreOf, range, sum } from "../../geometry.js";
 import { LAYER } from "../../scene.js";
+import { TEXT } from "../../sizes.js";
 import { LANES, PHASE } from "../../sizes/lanes.js";
 import { firstFit } from "../../variants.js";
 import { stampSize } from "./stamps.js";
@@ -45,7 +46,8 @@ function fitColumns(context, { columns }, { indices, hasVoters }, [start, end]) 
   const minimums = indices.map((index, position) => {
     const { name, group } = columns[index];
     const sharers = indices.filter((other) => Math.abs(other - index) <= 1 && columns[other].group === group);
-    const width = chart.isVertical ? 0 : scene.measurer.width(name, { size: small, weight: 700 }) + LANES.labelGap;
+    const text = scene.measurer.width(name, { size: small, weight: 700 });
+    const width = chart.isVertical ? 0 : Math.max(text, text * TEXT.minScale + 2 * LANES.labelGap);
     return width / sharers.length - tallies[position];
   });
   const longest = minimums.toSorted((a, b) => b - a);

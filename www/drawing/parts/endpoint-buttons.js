@@ -1,0 +1,25 @@
+// The areas of the buttons over nodes and clients.
+
+import { CLIENT_BASE } from "../../core/types.js";
+import { centreOf, rectAround } from "../geometry.js";
+import { CARD, CLIENT } from "../sizes.js";
+
+/** @import { Context } from "../layouts/context.js" */
+
+/** Puts the nodes and clients first in the tab order. @param {Context} context */
+export function addButtons({ scene, tiles, clients, count }) {
+  /** @type {(box: import("../geometry.js").Rect, min: {w: number, h: number}, endpoint: number) => Omit<import("../scene.js").Control, "target">} */
+  const control = (box, min, endpoint) => ({
+    key: `endpoint ${endpoint}`,
+    bounds: rectAround(centreOf(box), Math.max(min.w, box.w), Math.max(min.h, box.h)),
+    attributes: { "data-endpoint": String(endpoint), "aria-haspopup": "true" },
+  });
+  const minCard = { w: CARD.minButton, h: CARD.minButton };
+  scene.controls.unshift(
+    ...tiles.slice(0, count).map((box, node) => ({ ...control(box, minCard, node), target: { type: "node", node } })),
+    ...clients.map((box, client) => ({
+      ...control(box, CLIENT.minButton, CLIENT_BASE + client),
+      target: { type: "client", client },
+    })),
+  );
+}
