@@ -8,7 +8,7 @@ import { gzipSync } from "node:zlib";
 const PKG = new URL("../../pkg/", import.meta.url);
 /** Kilobytes of 1,000 bytes after `gzip -9`. Set a ceiling a tenth above its module's size. */
 const CEILINGS = {
-  "consensus_playground_bg.wasm": 165,
+  "consensus_playground_bg.wasm": 175,
   "modules/election.wasm": 27,
   "modules/omnipaxos.wasm": 78,
   "modules/raft-rs.wasm": 261,
@@ -18,7 +18,7 @@ const CEILINGS = {
   "part_design.wasm": 15,
   "part_input.wasm": 72,
   "part_judge.wasm": 332,
-  "part_lanes.wasm": 28,
+  "part_lanes.wasm": 31,
   "part_explore.wasm": 192,
   "part_more.wasm": 159,
   "part_qr.wasm": 7,

@@ -2,7 +2,6 @@
 
 import circle from "./layouts/circle.js";
 import { spaceOf } from "./layouts/context.js";
-import dots from "./layouts/dots.js";
 import { calloutCaption } from "./parts/callouts.js";
 import { addButtons } from "./parts/endpoint-buttons.js";
 import { addBanner } from "./parts/track.js";
@@ -31,13 +30,15 @@ export function figureInView(figure, view = "figure") {
  * @param {Input} input
  * @param {{width: number, height: number}} size
  * @param {import("./text.js").TextMeasurer} measurer
- * @param {Layout | null} [preferred] the layout of the figure's arrangement; the circle and the dots are the fallbacks
+ * @param {Layout | null} [preferred] the layout of the figure's arrangement; the circle is its fallback
+ * @param {Layout} [dots] the last fallback, which always fits. Without it, the result may be null
  */
-export function layoutFigure(input, size, measurer, preferred) {
+export function layoutFigure(input, size, measurer, preferred, dots) {
   const space = spaceOf(input, size, measurer);
   const arranged = (preferred ?? circle).layout(space);
   const isFallback = !arranged && input.figure.tiles.length > 0;
-  const context = arranged ?? (preferred && circle.layout(space)) ?? dots.layout(space);
+  const context = arranged ?? (preferred && circle.layout(space)) ?? dots?.layout(space);
+  if (!context) return null;
   addBanner(context);
   input.overlay?.(context);
   addButtons(context);

@@ -44,7 +44,7 @@ const GROWTH = { steps: 12, pitch: 40 };
 const PRINT_SIZE_MAX = { width: 900, height: 560 };
 
 export class Stage {
-  /** The layout of the present step; null until a run and its code are loaded. @type {ReturnType<typeof layoutFigure> | null} */
+  /** The layout of the present step; null until a run and its code are loaded. @type {ReturnType<typeof layoutFigure>} */
   layout = null;
   /** @type {Focus} */
   focus = {};
@@ -203,7 +203,9 @@ export class Stage {
     const mode = { isManual, isPlaying: page.playback.playing && !isManual, isInteractive: !this.watched };
     const texts = { language, t: page.t.bind(page), labelOf: this.labelOf };
     const input = { frame, figure, sheet, selection, next, data, ...mode, ...texts, ...this.focus };
-    return layoutFigure(input, size, canvasText(language), preferred);
+    const layout = layoutFigure(input, size, canvasText(language), preferred, loadedLayouts.dots);
+    if (!layout) fetchCode("dots layout", () => loadLayout("dots"));
+    return layout;
   }
 
   /** @param {number} wallMs */

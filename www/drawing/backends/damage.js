@@ -9,7 +9,8 @@ import { SHAPE } from "../sizes.js";
  * @import { Group, Shape } from "../scene.js"
  */
 
-const CHANGES_MAX = 80;
+/** With more changed groups, the areas cover most shapes anyway. */
+const CHANGES_MAX = 30;
 const ANTIALIASING = 1.5;
 /** Accents, descenders and emoji reach out of a text shape by at most this fraction of the font size. */
 const GLYPH_OVERHANG = 0.5;

@@ -3,6 +3,7 @@
 // Each layout is a default export, because a namespace import would add the bundler's helpers to the first load.
 /** @type {Partial<Record<string, () => Promise<{default: import("./context.js").Layout}>>>} */
 export const LAZY_LAYOUTS = {
+  dots: () => import("./dots.js"),
   tiers: () => import("./tiers.js"),
   rows: () => import("./rows/rows.js"),
   line: () => import("./line/line.js"),

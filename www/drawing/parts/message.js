@@ -3,7 +3,7 @@
 import { CLIENT_BASE } from "../../core/types.js";
 import { centreOf, inflate, rectAround } from "../geometry.js";
 import { LAYER, periodColour } from "../scene.js";
-import { MESSAGE_SIZE, STAGE, TEXT } from "../sizes.js";
+import { DASH, MESSAGE_SIZE, STAGE, TEXT } from "../sizes.js";
 import { isBackground } from "./network.js";
 import { addLossMark } from "./symbols.js";
 
@@ -19,6 +19,7 @@ import { addLossMark } from "./symbols.js";
 
 /** A lost message gets its cross only after it has visibly left the sender. */
 const CROSS_FROM = 0.2;
+const DOTTED_NODES_MAX = 6;
 
 /** The look of a message, which is constant during a step. @param {Context} context @param {Flight} flight */
 export function describeMessage(context, flight) {
@@ -55,6 +56,14 @@ export function pillStyle({ small, em, width, isNarrow }) {
     paddingY: (height - TEXT.lineHeightEm * size) / 2,
   };
 }
+
+/**
+ * The style of the route ahead of a message. Many moving dotted lines shimmer and are slow to paint, so they become hairlines.
+ * @param {Context} context
+ * @returns {import("../scene.js").Style}
+ */
+export const aheadStyle = ({ isPlaying, count }) =>
+  isPlaying && count > DOTTED_NODES_MAX ? { lineWidth: 0.7, opacity: 0.6 } : { dash: DASH.ahead };
 
 /** A phone has no width to spare beside a label. @param {Context} context */
 export const sideMargin = ({ isNarrow }) => (isNarrow ? 1 : STAGE.narrowMargin);

@@ -16,8 +16,8 @@ import {
 } from "../geometry.js";
 import { mix } from "../interpolation.js";
 import { LAYER, periodColour } from "../scene.js";
-import { DASH, MESSAGE_SIZE, ROUTE, SHAPE } from "../sizes.js";
-import { addDot, addPill, bodyStyle, describeMessage, groupOf } from "./message.js";
+import { MESSAGE_SIZE, ROUTE, SHAPE } from "../sizes.js";
+import { addDot, addPill, aheadStyle, bodyStyle, describeMessage, groupOf } from "./message.js";
 import { isUnheard } from "./network.js";
 import { extentOnRoute, fractionNear, positionsOnRoute, travelRange } from "./route-labels.js";
 
@@ -100,7 +100,7 @@ export function addMessages(context, network, options = {}) {
     for (const traveller of travellers) {
       const { flight, message, pill } = traveller;
       if (!pill) placeDot(context, scene, traveller, labelsAll);
-      if (!flight.exit && (flights.length <= MAX.routes || message.isHighlighted)) addRoute(scene, traveller);
+      if (!flight.exit && (flights.length <= MAX.routes || message.isHighlighted)) addRoute(context, scene, traveller);
     }
   });
 }
@@ -199,8 +199,8 @@ function placeDot(context, scene, traveller, avoidsLabels) {
   traveller.fraction = distance(rect, wanted) === 0 ? fraction : fractionNear(route, centreOf(rect));
 }
 
-/** @type {(scene: SceneBuilder, traveller: Traveller) => void} */
-function addRoute(scene, { flight, message, pill, fraction = 0 }) {
+/** @type {(context: Context, scene: SceneBuilder, traveller: Traveller) => void} */
+function addRoute(context, scene, { flight, message, pill, fraction = 0 }) {
   const { route, isHighlighted } = message;
   const isFaint = message.isFaint && !isHighlighted;
   if (route.isDrawn || (isFaint && !flight.lost && flight.progress < 0.1)) return;
@@ -212,7 +212,7 @@ function addRoute(scene, { flight, message, pill, fraction = 0 }) {
     const style = { stroke, lineWidth: isHighlighted ? 3 : flight.lost && (isFaint || route.labelRange) ? 0.6 : 2 };
     scene.path(slicePath(route.points, 0, fraction), style);
     if (flight.lost || fraction === 1) return;
-    scene.path(slicePath(route.points, fraction, 1), { ...style, dash: DASH.ahead, arrow: true });
+    scene.path(slicePath(route.points, fraction, 1), { ...style, ...aheadStyle(context), arrow: true });
     // If the label hides the arrowhead, a second arrowhead behind the label shows the direction.
     const hides = (/** @type {number} */ at) =>
       pill && contains(inflate(pill, SHAPE.maxArrowhead / 2), pointAlong(route.points, at));

@@ -137,6 +137,7 @@ export const LANE_ARROW = {
   maxAvoided: 24,
   maxUnshared: 6,
   maxWaiting: 4,
+  maxNotableLosses: 2,
   maxForged: 2,
   labelsInCrowd: 8,
   flightLabels: 40,

@@ -4,6 +4,7 @@
 import { noteWords } from "../../core/frame.js";
 import { figureInView, layoutFigure } from "../../drawing/figure.js";
 import { flightsAt } from "../../drawing/flights.js";
+import dots from "../../drawing/layouts/dots.js";
 import { loadedLayouts } from "../../drawing/layouts/index.js";
 import { LAYER, SceneBuilder, translateShape } from "../../drawing/scene.js";
 import { STAGE } from "../../drawing/sizes.js";
@@ -65,7 +66,9 @@ export function layoutMoment(moment, { width, height, measurer, t, language }, o
     t,
     ...overrides,
   };
-  const layout = layoutFigure(input, { width, height }, measurer, preferred);
+  const layout = /** @type {NonNullable<ReturnType<typeof layoutFigure>>} */ (
+    layoutFigure(input, { width, height }, measurer, preferred, dots)
+  );
   return { ...layout, scene: layout.sceneAt({ nowMs, flights: flightsAt(frame.messages, isManual ? null : nowMs) }) };
 }
 

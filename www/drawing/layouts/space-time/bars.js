@@ -74,7 +74,7 @@ export function addBars(context, { us, rowHalves }) {
 }
 
 /** The variants of a bar's label, best first. @param {Context} context @param {PlacedBar} placed @returns {Partial<Label>[]} */
-function labelVariants({ chart, spacing, small, diagram }, { bar, rect }) {
+function labelVariants({ chart, spacing, small, minFontSize, diagram }, { bar, rect }) {
   const colour = bar.tone === "failure" ? "bad" : "ink";
   const style = /** @type {const} */ ({ colour, weight: 700 });
   const isThin = chart.across(rect) <= LANE_BAR.thin + 1;
@@ -87,7 +87,8 @@ function labelVariants({ chart, spacing, small, diagram }, { bar, rect }) {
   if (!chart.isVertical)
     return [
       { style, positions: inside },
-      ...(isThin || colour === "bad" || bar.until > diagram.now
+      { style: { colour, size: minFontSize }, positions: inside },
+      ...(isThin || colour === "bad" || bar.kind === "round" || bar.until > diagram.now
         ? [{ style: { ...style, fill: /** @type {const} */ ("bg") }, positions: beside }]
         : []),
     ];

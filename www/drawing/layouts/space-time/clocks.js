@@ -118,7 +118,7 @@ export function addInterval(context, { us, scale }, stamp) {
         .filter((text) => scene.measurer.width(text, { size: small, weight: 700 }) < to - from);
   chart.label({
     key: `${key} label`,
-    texts: [...texts, bounds],
+    texts: [...texts, ...notes.map((text) => ({ title: bounds, text })), bounds],
     priority: "optional",
     motion: "fade",
     style: { colour, weight: isVertical && notes.length === 0 ? 400 : 700, fill: "bg", align: "left", wrap },

@@ -3,7 +3,7 @@
 import { flightsAt } from "../../flights.js";
 import { centreOf, clamp, distance, pointAlong, rectAround, slicePath } from "../../geometry.js";
 import { mix } from "../../interpolation.js";
-import { addDot, addPill, describeMessage } from "../../parts/message.js";
+import { addDot, addPill, aheadStyle, describeMessage } from "../../parts/message.js";
 import { fractionNear, positionsOnRoute } from "../../parts/route-labels.js";
 import { LAYER, periodColour } from "../../scene.js";
 import { DASH, MESSAGE_SIZE } from "../../sizes.js";
@@ -27,7 +27,8 @@ function describe(context, flight, { message, colour, destination }, open) {
   const { diagram, isNarrow, hover } = context;
   const look = describeMessage(context, flight);
   const isInFocus = look.isSelected || (hover?.type === "message" && hover.id === flight.id);
-  const isFaint = look.isFaint || (["late", "background"].includes(message.role) && !look.isWanted);
+  const isNotableLoss = flight.lost && message.role !== "futile" && open.length <= ARROW.maxNotableLosses;
+  const isFaint = (look.isFaint && !isNotableLoss) || (["late", "background"].includes(message.role) && !look.isWanted);
   const alike = open.filter((it) => it.message.wording === message.wording);
   const isRepeat = alike.length > ARROW.maxEqualLabels && alike[0].message !== message;
   const hasSpace =
@@ -111,7 +112,7 @@ function placeDot({ diagram, isNarrow, isPlaying }, scene, { flight, route, look
     point,
     look.isFaint || (diagram.phases && isNarrow) ? MESSAGE_SIZE.faintDot : MESSAGE_SIZE.dot,
   );
-  if (route.destination && !look.isWanted && !flight.lost) return dot;
+  if (route.destination && !look.isWanted) return dot;
   // A moving dot passes over minor labels and other dots, which is calmer than stepping aside.
   const free = scene.placer.first(dot, positions(dot), { gap: 0, displaces: isPlaying });
   if (free && !isPlaying) scene.placer.reserve(free);
@@ -133,15 +134,16 @@ function addTrail(context, scene, { flight: { id, lost }, route: { points, messa
   scene.group({ ...group, key: `arrow ${id}` }, () => scene.path(slicePath(points, 0, fraction), style));
   if (lost) return;
   // Along phases many paths end at one point, where only arrived messages have an arrowhead.
-  const ahead = { ...style, dash: DASH.ahead, arrow: isInFocus || !context.diagram.phases };
+  const ahead = { ...style, ...aheadStyle(context), arrow: isInFocus || !context.diagram.phases };
   scene.group({ ...group, key: `arrow ${id} ahead` }, () => scene.path(slicePath(points, fraction, 1), ahead));
 }
 
 /** A stub is the click target of its message, and shows the whole path while in focus. @param {SceneBuilder} scene @param {Traveller} traveller */
-function addStub(scene, { flight: { id }, route: { points, destination, message }, look }) {
-  scene.group({ key: `stub ${id}`, role: "stub", layer: LAYER.paths, target: { type: "message", id } }, () =>
-    scene.path(points, { stroke: "soft", dash: ARROW.stubDash, arrow: message.role !== "late" }),
-  );
+function addStub(scene, { flight: { id, lost }, route: { points, destination, message }, look }) {
+  scene.group({ key: `stub ${id}`, role: "stub", layer: LAYER.paths, target: { type: "message", id } }, () => {
+    scene.path(points, { stroke: "soft", dash: ARROW.stubDash, arrow: !lost && message.role !== "late" });
+    if (lost) scene.icon("cross", points[1], ARROW.cross.small, { stroke: "soft" });
+  });
   if (!look.isWanted || !destination) return;
   scene.group({ key: `arrow ${id} ahead`, role: "route", layer: LAYER.paths }, () =>
     scene.path([points[1], destination], { stroke: "ink", lineWidth: 2, dash: DASH.ahead, arrow: true }),

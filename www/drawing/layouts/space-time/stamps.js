@@ -165,12 +165,16 @@ export function addNote(context, stamp, rect, avoid) {
   if (text === "" || (isRepeat && chart.isVertical && (diagram.phases || isCrowded))) return;
   // Messages run between the lanes, so the outer side has more space.
   const side = chart.v(centreOf(rect)) >= Math.max(...chart.lanes) - 1 ? 1 : 0;
+  const isNearOwnLane = (/** @type {Point} */ point) =>
+    context.nodes.every((v, node) => node === stamp.node || Math.abs(chart.v(point) - v) > context.spacing / 3);
   const positions = (/** @type {Size} */ size) => {
     const beside = chart.beside(rect, size, side, STAMP.noteShifts);
     const candidates = [...chart.beside(rect, size, side, [0]), ...beside];
     if (!chart.isVertical) return candidates;
     const inLine = chart.inLine(rect, size);
-    return ["remark", "refusal"].includes(kind) ? [...candidates, ...inLine] : [...inLine, ...candidates];
+    return ["remark", "refusal"].includes(kind)
+      ? [...candidates, ...inLine]
+      : [...inLine, ...candidates.filter(isNearOwnLane)];
   };
   const isOnRegion = !chart.isVertical && (diagram.cone || diagram.sum || diagram.cycle);
   const sizes = kind === "refusal" && !diagram.cycle ? [fontOf(context, stamp).size, small] : [small];

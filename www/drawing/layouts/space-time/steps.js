@@ -25,7 +25,9 @@ export function alongSteps(context) {
   const { chart, scene } = context;
   const { steps, messages, now, cycle, cone } = context.diagram;
   const { axis, stamps, readings, intervals } = arrangeClocks(context);
-  const isPast = (/** @type {Stamp} */ { step }) => step <= now;
+  // A later page begins with the state so far. An earlier remark would seem to happen at that point.
+  const isPast = (/** @type {Stamp} */ { step, content }) =>
+    step <= now && !(step === 0 && context.diagram.first > 0 && content.kind === "remark");
   if (cycle) addLoop(context, axis, cycle);
   addRulers(context, axis, readings);
   for (const stamp of intervals.filter(isPast)) addInterval(context, axis, stamp);
