@@ -58,12 +58,13 @@ export function pillStyle({ small, em, width, isNarrow }) {
 }
 
 /**
- * The style of the route ahead of a message. Many moving dotted lines shimmer and are slow to paint, so they become hairlines.
+ * The style of a line that lies ahead, such as the rest of a route. Many moving dotted lines shimmer and are slow to
+ * paint, so they become hairlines.
  * @param {Context} context
  * @returns {import("../scene.js").Style}
  */
-export const aheadStyle = ({ isPlaying, count }) =>
-  isPlaying && count > DOTTED_NODES_MAX ? { lineWidth: 0.7, opacity: 0.6 } : { dash: DASH.ahead };
+export const aheadStyle = ({ isPlaying, count }, dash = DASH.ahead) =>
+  isPlaying && count > DOTTED_NODES_MAX ? { lineWidth: 0.7, opacity: 0.6 } : { dash };
 
 /** A phone has no width to spare beside a label. @param {Context} context */
 export const sideMargin = ({ isNarrow }) => (isNarrow ? 1 : STAGE.narrowMargin);

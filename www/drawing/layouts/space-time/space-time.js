@@ -9,6 +9,7 @@ import { addCallouts } from "../../parts/callouts.js";
 import { addCard } from "../../parts/card.js";
 import { addClients } from "../../parts/clients.js";
 import { addCuts } from "../../parts/cuts.js";
+import { aheadStyle } from "../../parts/message.js";
 import { LAYER, periodColour } from "../../scene.js";
 import { DASH } from "../../sizes.js";
 import { GUIDE } from "../../sizes/lanes.js";
@@ -96,7 +97,9 @@ function addDiagram(context) {
 }
 
 /** Lifelines are solid up to the present. @param {Context} context @param {number} present @param {boolean} hasColours */
-function addLifelines({ chart, figure, byzantine, count, em }, present, hasColours) {
+function addLifelines(context, present, hasColours) {
+  const { chart, figure, byzantine, count, em } = context;
+  const future = aheadStyle(context, DASH.dotted);
   chart.lanes.forEach((v, index) => {
     const key = `lane ${index}`;
     const colour = hasColours && index < count && figure.tiles[index].colour;
@@ -106,7 +109,7 @@ function addLifelines({ chart, figure, byzantine, count, em }, present, hasColou
     }
     const stroke = byzantine.includes(index) ? "bad" : "soft";
     chart.lane({ key, v, to: present, style: { stroke, lineWidth: index < count ? 2 : 1 } });
-    chart.lane({ key: `${key} future`, v, from: chart.end, to: present, style: { stroke: "soft", dash: DASH.dotted } });
+    chart.lane({ key: `${key} future`, v, from: chart.end, to: present, style: { stroke: "soft", ...future } });
   });
 }
 
