@@ -50,9 +50,13 @@ test("votes for different values name them, and every phase of a view change has
   assert.ok(textsAfter(...opening, "lie n4 n3 Prepare(0, 'milk')", "deliver n4->n3 Prepare").includes("milk: 1 of 3"));
   const texts = textsAfter(
     ...opening,
-    ...["deliver n1->n2 PrePrepare", "deliver n1->n3 PrePrepare", "deliver n2->n3 Prepare"],
+    "deliver n1->n2 PrePrepare",
+    "deliver n1->n3 PrePrepare",
+    "deliver n2->n3 Prepare",
     ...["n1", "n2", "n3"].map((node) => `timeout ${node} suspect`),
-    ...["deliver n1->n2 ViewChange", "deliver n3->n2 ViewChange", "deliver n2->n3 NewView"],
+    "deliver n1->n2 ViewChange",
+    "deliver n3->n2 ViewChange",
+    "deliver n2->n3 NewView",
   );
   for (const title of ["pre-prepare", "view change", "new view"]) assert.ok(texts.includes(title), title);
 });

@@ -17,7 +17,9 @@ export function begun(id, nodes, clientCount) {
   const head = [given("protocol "), clientCount ? `clients ${clientCount}` : given("clients "), `nodes ${nodes}`];
   const clients = new Set();
   const requests = lines
-    .filter((line) => /^command /.test(line) || (/^invoke /.test(line) && clients.size < clients.add(line[7]).size))
+    .filter(
+      (line) => line.startsWith("command ") || (line.startsWith("invoke ") && clients.size < clients.add(line[7]).size),
+    )
     .map((line) => line.replace(/\bn(\d)\b/g, (_, number) => `n${((number - 1) % nodes) + 1}`));
   for (let count = Math.min(4, requests.length); count >= 0; count--) {
     try {
