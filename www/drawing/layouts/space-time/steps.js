@@ -46,8 +46,10 @@ export function alongSteps(context) {
     addNote(context, stamp, rect, stamp.content.kind === "refusal" ? [...avoid, ...diagonals] : avoid);
   for (const { rect } of chart.isVertical ? bars : []) scene.placer.reserve(rect, { yields: true });
   if (cone) addCone(context, axis, cone);
-  const { lane } = steps[now];
-  if (lane !== null) scene.placer.reserve(inflate(areaOf(siteOf(now, lane)), EVENT.ring / 2), { yields: true });
+  steps.slice(0, now + 1).forEach(({ lane, isViolation }, step) => {
+    if (lane === null || (step < now && !isViolation)) return;
+    scene.placer.reserve(inflate(areaOf(siteOf(step, lane)), EVENT.ring / 2), { yields: true });
+  });
   addArrows(context, routes, { isCrowded: messages.length > LANE_ARROW.crowd, avoid, cut });
   addEvents(context, siteOf, avoid);
   if (cycle && chart.isVertical) addLaneNames(context);
