@@ -4125,6 +4125,7 @@ export interface InitOutput {
     readonly playground_notes: (a: number) => [number, number, number];
     readonly playground_openChoice: (a: number, b: number, c: number) => [number, number, number];
     readonly playground_operations: (a: number, b: number) => [number, number, number];
+    readonly playground_picture: (a: number) => [number, number, number];
     readonly playground_playUntil: (a: number, b: number) => number;
     readonly playground_preventions: (a: number, b: number, c: number) => [number, number, number];
     readonly playground_program: (a: number) => [number, number];
@@ -4152,6 +4153,7 @@ export interface InitOutput {
     readonly playground_setup: (a: number) => [number, number, number];
     readonly playground_sheet: (a: number) => [number, number, number];
     readonly playground_snapshotCut: (a: number) => [number, number];
+    readonly playground_spaceTime: (a: number, b: number, c: number, d: number) => [number, number, number];
     readonly playground_statuses: (a: number, b: number, c: number) => [number, number];
     readonly playground_stop: (a: number) => void;
     readonly playground_text: (a: number) => [number, number];

@@ -108,6 +108,7 @@ export const playground_note: (a: number) => [number, number, number];
 export const playground_notes: (a: number) => [number, number, number];
 export const playground_openChoice: (a: number, b: number, c: number) => [number, number, number];
 export const playground_operations: (a: number, b: number) => [number, number, number];
+export const playground_picture: (a: number) => [number, number, number];
 export const playground_playUntil: (a: number, b: number) => number;
 export const playground_preventions: (a: number, b: number, c: number) => [number, number, number];
 export const playground_program: (a: number) => [number, number];
@@ -135,6 +136,7 @@ export const playground_setTitle: (a: number, b: number, c: number, d: number, e
 export const playground_setup: (a: number) => [number, number, number];
 export const playground_sheet: (a: number) => [number, number, number];
 export const playground_snapshotCut: (a: number) => [number, number];
+export const playground_spaceTime: (a: number, b: number, c: number, d: number) => [number, number, number];
 export const playground_statuses: (a: number, b: number, c: number) => [number, number];
 export const playground_stop: (a: number) => void;
 export const playground_text: (a: number) => [number, number];

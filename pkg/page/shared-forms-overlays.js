@@ -1,1 +1,1 @@
-import{Ra as r}from"./shared-arrangement-code-compare-course-editor-explore-forms-inbox-buttons-line-main-modules-open-by-kind-overlays-panel-panels-parts-rows-scenario-share-tiers-versions-why.js";function n(t){try{return`compare.html${r()}#${t.run.playground.link(!0).replace(/^#/,"")}`}catch{return`compare.html${r()}`}}export{n as a};
+import{_ as r}from"./shared.js";function n(t){try{return`compare.html${r()}#${t.run.playground.link(!0).replace(/^#/,"")}`}catch{return`compare.html${r()}`}}export{n as a};

@@ -1,1 +1,0 @@
-import{C as f}from"./shared-arrangement-bands-player-code-inbox-buttons-line-panel-parts-player-rows-tiers-versions.js";function m(o,t,i,r,a,c=9.5){o.beginPath(),n(o,t,i,r,c),f(o,a)}function n(o,t,i,r,a){o.moveTo(t,i);for(let c of[-.42,.42])o.lineTo(t-a*Math.cos(r+c),i-a*Math.sin(r+c))}export{m as a,n as b};

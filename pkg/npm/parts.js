@@ -1,1 +1,0 @@
-import{d as a}from"./shared-panel-parts-rows.js";import"./shared-arrangement-bands-player-code-inbox-buttons-line-panel-parts-player-rows-tiers-versions.js";import"./shared-arrangement-bands-player-code-inbox-buttons-line-menus-and-forms-panel-parts-player-rows-tiers-versions.js";export{a as default};

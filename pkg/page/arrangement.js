@@ -1,1 +1,0 @@
-import{a}from"./shared-arrangement-share.js";import"./shared-arrangement-line-panel-rows-share-versions.js";import"./shared-arrangement-code-compare-course-editor-explore-forms-inbox-buttons-line-main-modules-open-by-kind-overlays-panel-panels-parts-rows-scenario-share-tiers-versions-why.js";import"./shared.js";export{a as default};

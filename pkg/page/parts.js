@@ -1,1 +1,0 @@
-import{d as a}from"./shared-panel-parts-rows-share.js";import"./shared-arrangement-code-compare-course-editor-explore-forms-inbox-buttons-line-main-modules-open-by-kind-overlays-panel-panels-parts-rows-scenario-share-tiers-versions-why.js";import"./shared.js";export{a as default};

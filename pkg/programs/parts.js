@@ -1,1 +1,0 @@
-import{d as a}from"./shared-panel-parts-rows.js";import"./programs.js";export{a as default};

@@ -1,1 +1,0 @@
-import{s as f}from"./programs.js";function m(o,t,i,r,a,c=9.5){o.beginPath(),n(o,t,i,r,c),f(o,a)}function n(o,t,i,r,a){o.moveTo(t,i);for(let c of[-.42,.42])o.lineTo(t-a*Math.cos(r+c),i-a*Math.sin(r+c))}export{m as a,n as b};
