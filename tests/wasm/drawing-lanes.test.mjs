@@ -2,10 +2,12 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { frameOf } from "../../www/core/frame.js";
+import { CLIENT_BASE } from "../../www/core/types.js";
 import { SceneAnimation } from "../../www/drawing/backends/animation.js";
 import { groupBounds, hitTest } from "../../www/drawing/backends/hit-test.js";
+import { flightsAt } from "../../www/drawing/flights.js";
 import { estimatedText } from "../../www/drawing/font-metrics.js";
-import { centreOf, isInPolygon, lengthOf } from "../../www/drawing/geometry.js";
+import { centreOf, distanceToPath, isInPolygon, lengthOf } from "../../www/drawing/geometry.js";
 import { LaneChart } from "../../www/drawing/layouts/lanes/chart.js";
 import { SceneBuilder } from "../../www/drawing/scene.js";
 import { openPlayground, openText } from "../../xtask/picture.mjs";
@@ -186,5 +188,36 @@ test("lanes that have grown with the run are those of a jump to the same step", 
     playground.seek(0, index);
     const { texts } = draw(playground, LAPTOP, { view: "lanes" });
     assert.deepEqual(texts, at("raft/who-leads", index, LAPTOP, { view: "lanes" }).texts);
+  }
+});
+
+test("a message that a partition drops ends on the partition's first line, and any other loss does not", () => {
+  for (const id of ["raft/log-replication", "written/pbft-three-phases"]) {
+    const playground = openPlayground(id);
+    const inFlight = () =>
+      flightsAt(playground.messages(), null).filter(({ from, to }) => Math.max(from, to) < CLIENT_BASE);
+    playground.seek(0, 0);
+    while (inFlight().length < 3) playground.forward();
+    const [earlier, sameSide, ...blocked] = inFlight();
+    playground.act({ type: "drop", message: earlier.id });
+    playground.act({ type: "partition", side: [sameSide.from, sameSide.to] });
+    for (const isDropped of [false, true]) {
+      if (isDropped) for (const it of [sameSide, ...blocked]) playground.act({ type: "drop", message: it.id });
+      for (const size of [LAPTOP, PHONE]) {
+        const { scene, context } = draw(playground, size, { view: "lanes" });
+        const lines = groupOf(scene, "partition").shapes.map(({ points }) => points);
+        const endsOnLine = (message) => {
+          const cross = centreOf(groupBounds(groupOf(scene, `arrow ${message.id} cross`)));
+          return lines.some((line) => distanceToPath(cross, line) < 0.5);
+        };
+        for (const message of blocked) {
+          const vs = pathOf(scene, `arrow ${message.id}`).map(context.chart.v);
+          const isCrossed = (v) => Math.min(...vs) < v - 0.5 && Math.max(...vs) > v + 0.5;
+          assert.ok(!lines.some(([start]) => isCrossed(context.chart.v(start))), `${id}, ${size}: passes a line`);
+          if (isDropped) assert.ok(endsOnLine(message), `${id}, ${size}: misses the line`);
+        }
+        if (isDropped) assert.ok(![earlier, sameSide].some(endsOnLine), `${id}, ${size}`);
+      }
+    }
   }
 });

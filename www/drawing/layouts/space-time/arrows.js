@@ -40,8 +40,9 @@ export const ROLES = {
 export const arrowWidth = ({ small, diagram: { messages, phases } }) =>
   small < ARROW.thickFromFontSize || (!phases && messages.length > ARROW.maxThick) ? 1.5 : 2;
 
-/** The fraction of its path that a lost message travels: past all other lanes. @param {Context} context @param {Route} route */
-export function lostFraction({ lane, spacing }, { message }) {
+/** The fraction of its path that a lost message travels: up to a partition, or else past all other lanes. @param {Context} context @param {Route} route */
+export function lostFraction({ lane, spacing }, { message, isBlocked }) {
+  if (isBlocked) return 1;
   const shortfall = message.meetsFault ? ARROW.dotClearance : ARROW.lostShortfall * spacing;
   return 1 - Math.min(ARROW.lostShortfall, shortfall / Math.abs(lane(message.to) - lane(message.from)));
 }

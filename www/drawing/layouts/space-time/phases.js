@@ -8,6 +8,7 @@ import { LANES, LANE_ARROW, LANE_EVENT, PHASE } from "../../sizes/lanes.js";
 import { addArrows, pathsToAvoid } from "./arrows.js";
 import { addColumns } from "./columns.js";
 import { addLegend } from "./guides.js";
+import { stopAtPartition } from "./partition.js";
 import { leave } from "./routes.js";
 import { addNote, addStamp, stampSize } from "./stamps.js";
 import { addTally } from "./tallies.js";
@@ -39,7 +40,7 @@ export function alongPhases(context, phases) {
   }
   for (const column of columns) for (const tally of column.tallies) addTally(context, column, tally);
   addOutcomes(context, phases, outcomeAt);
-  const routes = columns.flatMap((column) => addColumn(context, column));
+  const routes = columns.flatMap((column) => stopAtPartition(context, addColumn(context, column), chart.start));
   const { receiver } = phases;
   const drawn = routes.filter(({ message: it }) => receiver === null || it.to === receiver || it.isForged || it.isLost);
   const arrived = drawn.filter(({ message }) => message.ended <= diagram.now).length;

@@ -15,6 +15,7 @@ import { stampSize } from "./stamps.js";
  * @property {Message} message
  * @property {Point[]} points
  * @property {Colour} colour
+ * @property {boolean} [isBlocked] the points end at a partition instead of the receiver
  * @property {Point} [destination] only for a stub, which just points towards its receiver
  *
  * @typedef {object} Site the surroundings of an event

@@ -18,6 +18,7 @@ import { LaneChart } from "../lanes/chart.js";
 import { pathsToAvoid } from "./arrows.js";
 import { addFlights } from "./flights.js";
 import { placeHeads } from "./heads.js";
+import { partitionBorders } from "./partition.js";
 import { alongPhases } from "./phases.js";
 import { querySpaceTime } from "./query.js";
 import { alongSteps } from "./steps.js";
@@ -122,11 +123,8 @@ function addLifelines(context, present, hasColours) {
 function addNetworkCuts(context, start, busyPaths) {
   const { chart, nodes, spacing, em } = context;
   const us = [Math.min(start, chart.end - GUIDE.minPartitionEm * em), chart.end];
-  const order = [...nodes.keys()].sort((a, b) => nodes[a] - nodes[b]);
   const linesOf = (/** @type {number[][]} */ sides) =>
-    order
-      .filter((node, rank) => rank > 0 && !sides.some((side) => side.includes(node) && side.includes(order[rank - 1])))
-      .map((node) => us.map((u) => chart.point(u, nodes[node] - spacing / 2)));
+    partitionBorders(context, sides).map((v) => us.map((u) => chart.point(u, v)));
   const routeOf = (/** @type {{from: number, to: number}} */ { from, to }) => {
     const [a, b] = [nodes[from], nodes[to]];
     const bend = chart.point(chart.start + (GUIDE.linkBendEm * em * Math.abs(b - a)) / spacing, (a + b) / 2);

@@ -7,6 +7,7 @@ import { addArrows, pathsToAvoid } from "./arrows.js";
 import { addBarLabel, addBars } from "./bars.js";
 import { addInterval, addRulers, arrangeClocks } from "./clocks.js";
 import { addFaults, addLaneNames, addLoop, addTimes } from "./guides.js";
+import { partitionStep, stopAtPartition } from "./partition.js";
 import { addCone, addCut } from "./regions.js";
 import { routeMessages } from "./routes.js";
 import { addNote, addStamp } from "./stamps.js";
@@ -36,7 +37,8 @@ export function alongSteps(context) {
   const anchors = addStamps(context, axis, stamps.filter(isPast), siteOf);
   addFaults(context, axis);
 
-  const routes = routeMessages(context, axis, siteOf);
+  const partitionStart = axis.us[partitionStep(context.diagram)] ?? chart.start;
+  const routes = stopAtPartition(context, routeMessages(context, axis, siteOf), partitionStart);
   const cut = addCut(context, axis);
   const avoid = [...pathsToAvoid(routes), cut];
   for (const bar of bars) addBarLabel(context, bar, avoid, bars);
@@ -55,13 +57,12 @@ export function alongSteps(context) {
   if (cycle && chart.isVertical) addLaneNames(context);
   // Beside the nodes' own clocks, a further scale would confuse.
   if (readings.length === 0 && !(chart.isVertical && intervals.length > 0)) addTimes(context, axis);
-  const partitioned = steps.findLastIndex(({ isPartitioned }, step) => step <= now && !isPartitioned) + 1;
   const noteStep = (context.frame.note?.index ?? 0) - context.diagram.first;
   const anchorOf = (/** @type {{node: number}} */ { node }) => {
     const step = steps.findLastIndex((it, index) => index <= noteStep && it.lane === node);
     return step < 0 ? undefined : areaOf(siteOf(step, node));
   };
-  return { routes, anchorOf, present: axis.us[now], partitionStart: axis.us[partitioned] ?? chart.start };
+  return { routes, anchorOf, present: axis.us[now], partitionStart };
 }
 
 /** @param {Context} context @param {Axis} axis @param {PlacedBar[]} bars @returns {Sites} */

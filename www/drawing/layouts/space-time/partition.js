@@ -1,0 +1,50 @@
+// The present partition: its lines between the lanes, and the messages that end at a line.
+
+import { mix } from "../../interpolation.js";
+import { classifyCuts } from "../../parts/cuts.js";
+
+/**
+ * @import { Route } from "./routes.js"
+ * @import { Context } from "./space-time.js"
+ */
+
+/** @type {(sides: number[][], a: number, b: number) => boolean} */
+const areOnOneSide = (sides, a, b) => sides.some((side) => side.includes(a) && side.includes(b));
+
+/** The step since which links have been cut; the next step if no link is cut. @param {Context["diagram"]} diagram */
+export const partitionStep = ({ steps, now }) =>
+  steps.findLastIndex(({ isPartitioned }, step) => step <= now && !isPartitioned) + 1;
+
+/** The `v` of each line between neighbouring lanes on different sides, ascending. @param {Context} context @param {number[][]} sides */
+export function partitionBorders({ nodes, spacing }, sides) {
+  const order = [...nodes.keys()].sort((a, b) => nodes[a] - nodes[b]);
+  return order
+    .filter((node, rank) => rank > 0 && !areOnOneSide(sides, node, order[rank - 1]))
+    .map((node) => nodes[node] - spacing / 2);
+}
+
+/**
+ * Ends the route of each message that the partition drops at the first line on that route.
+ * @param {Context} context
+ * @param {Route[]} routes
+ * @param {number} startU the `u` at which the partition began
+ * @returns {Route[]}
+ */
+export function stopAtPartition(context, routes, startU) {
+  const { chart, frame, diagram, nodes, count } = context;
+  const { sides } = classifyCuts(frame.cuts);
+  if (sides.length === 0) return routes;
+  const [borders, since] = [partitionBorders(context, sides), partitionStep(diagram)];
+  return routes.map((route) => {
+    const { from, to, ended, isLost } = route.message;
+    const isDropped = ended > diagram.now || (isLost && ended >= since);
+    const isAcross = from < count && to < count && !areOnOneSide(sides, from, to);
+    if (!isDropped || !isAcross || route.destination) return route;
+    const crossed = borders.filter((v) => v > nodes[from] !== v > nodes[to]);
+    const v = nodes[from] < nodes[to] ? Math.min(...crossed) : Math.max(...crossed);
+    const [start, end] = [route.points[0], route.points[route.points.length - 1]];
+    const u = mix(chart.u(start), chart.u(end), (v - nodes[from]) / (nodes[to] - nodes[from]));
+    // A message that was sent before the partition must not end before the line begins.
+    return { ...route, points: [start, chart.point(Math.max(u, startU), v)], isBlocked: true };
+  });
+}
