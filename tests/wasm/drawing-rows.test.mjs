@@ -4,8 +4,10 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { groupBounds } from "../../www/drawing/backends/hit-test.js";
 import { flightsAt } from "../../www/drawing/flights.js";
+import { estimatedText } from "../../www/drawing/font-metrics.js";
 import { centreOf, contains, crossesRect, distance, inflate, overlaps, range } from "../../www/drawing/geometry.js";
 import { extentIn, logColumns } from "../../www/drawing/layouts/rows/columns.js";
+import { TextMeasurer } from "../../www/drawing/text.js";
 import { openPlayground, openText } from "../../xtask/picture.mjs";
 import { LAPTOP, PHONE, at, draw, faults, folder, inChinese, textShapes, textsOf, withRole } from "./drawn.mjs";
 import { keepPrevious } from "./keep-previous.mjs";
@@ -371,5 +373,20 @@ test("an editor covers the text of its replica", () => {
       centresOf(scene, "cart").map((centre, node) => contains(editors[node].bounds, centre)),
       [true, true],
     );
+  }
+});
+
+test("on a phone, a label that is wider than the gutter loses padding or wraps, and stays a label", () => {
+  for (const scale of range(21).map((index) => 1 + index / 50)) {
+    const measurer = new TextMeasurer((text, size, weight) => scale * estimatedText.width(text, { size, weight }));
+    for (const [id, index, wanted] of [
+      ["raft/log-replication", 1, ["pre-vote T1?"]],
+      ["raft/log-replication", 7, ["pre-vote yes", "vote T1?"]],
+      ["raft/partitioned-leader", 121, ["pre-vote T2?", "pre-vote yes", "vote T2?"]],
+    ]) {
+      const drawn = at(id, index, PHONE, { measurer });
+      assertShows({ texts: messagesOf(drawn).map((message) => textsOf(message).join(" ")) }, wanted);
+      assert.deepEqual(faults(drawn, { mayTruncate: true }), [], `${id} @${index}, font × ${scale}`);
+    }
   }
 });

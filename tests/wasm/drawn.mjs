@@ -116,12 +116,12 @@ export async function inChinese(playground) {
 }
 
 /** Lays out the present step. `known` has fields of the moment, and `input` has further input of the layout. */
-export function draw(playground, [width, height], { input, ...known } = {}) {
+export function draw(playground, [width, height], { input, measurer = estimatedText, ...known } = {}) {
   const { frame = frameOf(playground), about = playground.about(), sheet = playground.sheet() } = known;
   const nowMs = (frame.cursor.nowMs + (playground.nextMs() ?? frame.cursor.nowMs)) / 2;
   const language = playground.language ?? "en";
   const t = (key, values) => translate(language, key, values);
-  const style = { width, height, measurer: estimatedText, t, language };
+  const style = { width, height, measurer, t, language };
   const layout = layoutMoment({ playground, frame, about, sheet, nowMs, ...known }, style, input);
   return { ...layout, texts: textsOf(layout.scene) };
 }

@@ -13,7 +13,8 @@ import { addLossMark } from "./symbols.js";
  * @import { Context } from "../layouts/context.js"
  * @import { SceneBuilder } from "../scene.js"
  *
- * @typedef {ReturnType<typeof describeMessage> & {glides?: boolean, stroke?: import("../scene.js").Colour}} Appearance
+ * @typedef {ReturnType<typeof describeMessage> & {glides?: boolean, stroke?: import("../scene.js").Colour,
+ *   style?: Partial<import("../label-box.js").LabelStyle>}} Appearance
  *   a message glides if its route moves from step to step
  */
 
@@ -100,7 +101,13 @@ export function addPill(context, scene, flight, message, { point, positions, avo
   const request = {
     ...groupOf(flight, message.glides),
     texts,
-    style: { ...pillStyle(context), ...bodyStyle(flight, message), weight: isMuted ? 400 : 600, step },
+    style: {
+      ...pillStyle(context),
+      ...bodyStyle(flight, message),
+      weight: isMuted ? 400 : 600,
+      step,
+      ...message.style,
+    },
     positions,
     avoid,
     gap: MESSAGE_SIZE.gap,
@@ -121,9 +128,9 @@ export function addPill(context, scene, flight, message, { point, positions, avo
 const hasCross = ({ lost, progress, exit }) => exit === "dropped" || (lost && progress >= CROSS_FROM);
 
 /** @type {(scene: SceneBuilder, rect: Rect, message: Appearance) => void} */
-function addRing(scene, rect, { isNext, isSelected }) {
+function addRing(scene, rect, { isNext, isSelected, style: { radius = Infinity } = {} }) {
   if (!isNext && !isSelected) return;
-  const style = { radius: Infinity, lineWidth: isSelected ? 2.2 : 1.6 };
+  const style = { radius: radius + MESSAGE_SIZE.ring, lineWidth: isSelected ? 2.2 : 1.6 };
   scene.group({ key: "ring", role: "message-ring", layer: LAYER.labels }, () =>
     scene.rect(inflate(rect, MESSAGE_SIZE.ring), { ...style, fill: "bg", stroke: isSelected ? "accent" : "ink" }),
   );

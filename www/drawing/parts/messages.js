@@ -43,7 +43,7 @@ import { extentOnRoute, fractionNear, positionsOnRoute, travelRange } from "./ro
  * @typedef {object} MessageOptions
  * @property {Point[][]} [barriers] the lines of a partition, at which lost messages stop
  * @property {boolean} [hasColourKey] a message without a colour takes the colour of its receiver
- * @property {number} [maxTextWidth] a wider label is replaced by its shorter alternatives
+ * @property {(message: Appearance) => Partial<Appearance>} [adapt] changes a message's label to suit the layout
  * @property {boolean} [isCrowded] only the next message and messages in focus get a label
  * @property {(flight: Flight) => boolean} [isFaint] further messages to draw small and without a label
  * @property {(flight: Flight) => Route | null} [routeOf] in place of the network's route
@@ -68,12 +68,7 @@ export function addMessages(context, network, options = {}) {
         look.fill = periodColour(context.figure.tiles[flight.to]?.colour ?? 0);
       const isFaint = look.isFaint || (!look.isWanted && Boolean(options.isFaint?.(flight)));
       const stop = flight.lost ? lostStop(context, flight, route, barriers) : 1;
-      const texts = look.texts.filter(
-        (text, index, { length }) =>
-          index === length - 1 ||
-          context.measurer.width(text, { size: context.small, weight: 600 }) <= (options.maxTextWidth ?? Infinity),
-      );
-      messages.set(flight.id, { ...look, texts, isFaint, route, stop, ranges: new Map() });
+      messages.set(flight.id, { ...look, ...options.adapt?.(look), isFaint, route, stop, ranges: new Map() });
     }
     return messages.get(flight.id);
   };

@@ -85,6 +85,8 @@ export const ROWS_ROUTE = {
   trunksShare: 0.2,
   offset: 3,
   labelGap: 8,
+  /** The horizontal padding of a label that is too wide for the gutter. */
+  tightPadding: 3,
   facingOffset: 12,
   facingInsetEm: 6.5,
 };

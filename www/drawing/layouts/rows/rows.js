@@ -6,7 +6,6 @@ import { flightsAt } from "../../flights.js";
 import { addCard } from "../../parts/card.js";
 import { addClients } from "../../parts/clients.js";
 import { addCuts } from "../../parts/cuts.js";
-import { addMessages } from "../../parts/messages.js";
 import { createNetwork } from "../../parts/network.js";
 import { addTraces, visibleTraces } from "../../parts/traces.js";
 import { CARD, CELL, TEXT } from "../../sizes.js";
@@ -18,6 +17,7 @@ import { contentOf, isPresent } from "./content.js";
 import { addLogs } from "./logs.js";
 import { addBands, addGroupNames, addInstanceBoxes } from "./groups.js";
 import { addHeadings } from "./headings.js";
+import { addRowMessages } from "./messages.js";
 import { addRowCallouts, noteConstraints, partitionLines, partitionPlacement } from "./notes.js";
 import { addPanel } from "./panel.js";
 import { facingRouter, gutterRouter } from "./routes.js";
@@ -30,9 +30,6 @@ import { chooseGeometry } from "./variants.js";
  */
 
 addWords(words, () => import("../../../locale/zh.rows.js"));
-
-/** With more messages in the panel, only the next one and those in focus get a label. */
-const PANEL_LABELS_MAX = 3;
 
 /** @param {import("../context.js").Space} space */
 function layout(space) {
@@ -67,13 +64,7 @@ function layout(space) {
     linesOf: (sides) => partitionLines(context, sides),
     placementOf: ([start]) => partitionPlacement(context, start, constraints),
   });
-  addMessages(context, network, {
-    barriers,
-    maxTextWidth: variant === "facing" || variant === "panel" ? Infinity : block.x - bounds.x - em,
-    // Lost messages pile up in the gutter, where their labels would crowd out all others.
-    isFaint: ({ lost }) => lost && variant !== "facing",
-    isCrowded: variant === "panel" && context.flights.length > PANEL_LABELS_MAX,
-  });
+  addRowMessages(context, network, barriers);
   addTraces(context, traces);
   return context;
 }
