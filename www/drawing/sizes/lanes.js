@@ -51,18 +51,20 @@ export const STEP_AXIS = {
   minorFlightEm: 1.2,
   openFlightEm: 5.4,
   minFlightEm: 0.4,
+  /** The space for the title of the causal future, and the length of lanes from which that space is kept. */
   futureEm: 8.8,
   futureFromEm: 40,
   /** The boxes of this many steps at either end get space beyond the axis. */
   edgeSteps: 3,
   maxStretch: 4,
   minSpanMs: 60,
-  /** Time counts less if so many consecutive steps would lie within this length. */
-  bunch: { steps: 8, lengthEm: 10 },
+  /** Time counts less if so many consecutive steps would lie within this length. A longer run is dense on any axis. */
+  bunch: { steps: 8, lengthEm: 10, maxRunSteps: 40 },
+  /** With more steps, the scale changes only by whole powers of the ratio. */
   coarseFrom: 100,
   coarseRatio: 1.1,
   /** Fractions of the axis: for all time together, for one pause, and for a long wait before the first event. */
-  timeWeights: [0.9, 0.72, 0.54, 0.36, 0.18],
+  timeWeights: [0.9, 0.72, 0.54, 0.36],
   minTimeWeight: 0.18,
   maxPause: 0.3,
   shownWait: 0.05,
@@ -106,6 +108,7 @@ export const LANE_BAR = {
   oneWideFromEm: 6.5,
   maxLengthEm: 13,
   verticalLengthEm: 2.4,
+  /** The greatest width of a label across a vertical bar, in distances between lanes. */
   maxPillLanes: 2,
 };
 

@@ -1,4 +1,4 @@
-// The position of each step along the lanes. The axis is to scale if everything has enough space on it. Otherwise steps
+// The position of each step along the lanes. The axis is to scale if all boxes, bars and arrows then fit. Otherwise steps
 // keep their order, each gets the space that its state needs, and the distances grow with time.
 
 import { clamp, sum } from "../../geometry.js";
@@ -13,21 +13,32 @@ import { stampSize } from "./stamps.js";
  *
  * @typedef {object} Axis
  * @property {number[]} us the position of each step
- * @property {Map<Stamp, number>} offsets of the boxes from their steps
+ * @property {Map<Stamp, number>} offsets the distance along the lane from each stamp's step to its box
  * @property {number[]} rowHalves half the length of each step's row of boxes; 0 for fewer than two boxes
  * @property {number} tail the space after the last step
  * @property {{fromMs: number, toMs: number, u: (ms: number) => number}} [scale] only if the axis is to scale
  *
  * @typedef {{from: number, min: number, preferred: number}} Gap the distance that a step needs from an earlier step. An
- *   axis to scale must keep `min`; a squeezed axis keeps only the gaps with no `preferred` distance
+ *   axis to scale keeps `min`. Any other axis uses `preferred`, which may be squeezed, or `min` if `preferred` is 0
+ *
+ * @typedef {object} Demands the inputs of both kinds of axis
+ * @property {Gap[][]} gaps by step
+ * @property {number[]} halves half the length of each step's boxes
+ * @property {number} lead the space before the first step
+ * @property {number} tail the space after the last step
  */
 
-/** A longer run is dense on any axis. */
-const BUNCHED_STEPS_MAX = 40;
+/** @param {Context} context */
+const isLongRun = ({ diagram }) => diagram.steps.length > AXIS.coarseFrom;
+
+/** Rounds a length or duration of a long run up, so that most new steps leave the scale unchanged. @type {(context: Context, value: number) => number} */
+const coarse = (context, value) =>
+  isLongRun(context) ? AXIS.coarseRatio ** Math.ceil(Math.log(value) / Math.log(AXIS.coarseRatio)) : value;
 
 /** True if many steps of a short run lie too close for their arrows. @type {(us: number[], em: number) => boolean} */
 const isBunched = (us, em) =>
-  us.length <= BUNCHED_STEPS_MAX && us.some((u, step) => us[step + AXIS.bunch.steps] - u < AXIS.bunch.lengthEm * em);
+  us.length <= AXIS.bunch.maxRunSteps &&
+  us.some((u, step) => us[step + AXIS.bunch.steps] - u < AXIS.bunch.lengthEm * em);
 
 /** Arranges the stamps of each event in a row. @param {Context} context @param {Stamp[]} stamps */
 function arrangeRows(context, stamps) {
@@ -36,7 +47,7 @@ function arrangeRows(context, stamps) {
   /** @type {Record<string, Stamp[]>} */
   const rows = {};
   for (const stamp of stamps.filter(({ content }) => content.kind !== "remark")) {
-    // A cut passes through the recorded state, which therefore stays at the event itself.
+    // A snapshot's cut passes through the recorded state, which therefore stays at the event itself.
     (rows[`${stamp.step} ${stamp.node} ${stamp.content.kind === "recorded"}`] ??= []).push(stamp);
   }
   const offsets = new Map();
@@ -61,8 +72,9 @@ function gapsOf(context, { halves, rowHalves }) {
   const gaps = steps.map(() => /** @type {Gap[]} */ ([]));
   /** @type {(from: number, to: number, min: number, preferred: number) => unknown} */
   const add = (from, to, min, preferred) => from >= 0 && from < to && gaps[to]?.push({ from, min, preferred });
-  // A steep cut leaves the space to the messages that cross or follow it.
+  // Short arrows to recorded states keep a snapshot's cut steep, which leaves space for the messages that cross the cut.
   const cuts = stamps.filter(({ content }) => content.kind === "recorded" && !chart.isVertical).map(({ step }) => step);
+  // The distance from each step to the next event on its lane. The label of a main message stands in that space.
   const clearances = halves.map((half) => half + AXIS.sameLaneEm * em);
   for (const { sent, ended, role, isLost } of messages) {
     const isMain = role === "main" && !chart.isVertical;
@@ -78,12 +90,13 @@ function gapsOf(context, { halves, rowHalves }) {
     add(bar.step, bar.until, length - em / 2, length + rowHalves[bar.until]);
   }
   const [lastEvents, lastBoxes] = [new Map(), new Map()];
-  const border = cycle ? cycle[0] - first : Infinity;
+  const loopStart = cycle ? cycle[0] - first : Infinity;
+  // A snapshot's cut passes between steps, and in a vertical loop every step has a label.
   const stepGap = (cuts.length > 0 || (cycle && chart.isVertical) ? AXIS.wideStepEm : AXIS.stepEm) * em;
   steps.forEach(({ lane }, step) => {
     const [event, box] = [lastEvents.get(lane) ?? 0, lastBoxes.get(lane) ?? 0];
-    const isAtBorder = step === border || step === border + 1;
-    add(step - 1, step, 0, isAtBorder ? halves[step - 1] + halves[step] + em : stepGap);
+    const isAtLoopStart = step === loopStart || step === loopStart + 1;
+    add(step - 1, step, 0, isAtLoopStart ? halves[step - 1] + halves[step] + em : stepGap);
     add(event, step, 0, clearances[event] + halves[step]);
     if (lane !== null) lastEvents.set(lane, step);
     if (halves[step] === 0) return;
@@ -101,17 +114,85 @@ function busyTimes({ diagram: { steps, messages } }) {
       lane !== null || losses.has(step) || isPartitioned !== steps[step - 1]?.isPartitioned,
   );
   const [openedMs, firstMs, lastMs] = [steps[0].ms, steps[1]?.ms ?? 0, last?.ms ?? 0];
-  const waits = firstMs - openedMs > AXIS.maxPause * (lastMs - openedMs) && firstMs < lastMs && messages[0]?.sent !== 0;
-  return [waits ? firstMs - AXIS.shownWait * (lastMs - firstMs) : openedMs, lastMs];
+  const startsIdle =
+    firstMs - openedMs > AXIS.maxPause * (lastMs - openedMs) && firstMs < lastMs && messages[0]?.sent !== 0;
+  return [startsIdle ? firstMs - AXIS.shownWait * (lastMs - firstMs) : openedMs, lastMs];
 }
 
 /** The space after the last step: for boxes, unfinished messages and the title of the causal future. @param {Context} context @param {number[]} halves */
-function tailOf({ chart, em, diagram: { steps, messages, stamps, cycle } }, halves) {
-  const isOpen = cycle || steps.length > AXIS.coarseFrom || messages.some(({ ended }) => ended >= steps.length);
+function tailOf(context, halves) {
+  const { chart, em } = context;
+  const { steps, messages, stamps, cycle } = context.diagram;
+  const isOpen = cycle || isLongRun(context) || messages.some(({ ended }) => ended >= steps.length);
   const isWide = !chart.isVertical && chart.end - chart.start > AXIS.futureFromEm * em;
   const hasFuture = isWide && stamps.some(({ content }) => content.kind === "vector");
   const boxes = Math.max(...halves.slice(-AXIS.edgeSteps)) + em / 2;
   return Math.max(boxes, (hasFuture ? AXIS.futureEm : 1) * em, isOpen ? AXIS.openFlightEm * em : 0);
+}
+
+/** Positions in proportion to time; null if a gap would be too small. @param {Context} context @param {Demands} demands @param {number[]} times to include */
+function axisToScale(context, { gaps, lead, tail }, times) {
+  const { chart, em } = context;
+  const { steps, cycle } = context.diagram;
+  const [firstMs, lastMs] = busyTimes(context);
+  if (lastMs <= firstMs || cycle) return null;
+  const fromMs = Math.min(firstMs, ...times);
+  const spanMs = coarse(context, Math.max(AXIS.minSpanMs, Math.max(lastMs, ...times) - fromMs));
+  const length = chart.end - chart.start - lead;
+  // On horizontal lanes, the labels of the last arrow and the last time reach past the last step.
+  const perMs = (length - Math.max(tail, chart.isVertical ? 0 : AXIS.flightEm * em)) / spanMs;
+  const u = (/** @type {number} */ ms) => Math.min(chart.end, chart.start + lead + Math.max(0, ms - fromMs) * perMs);
+  const us = steps.map(({ ms }) => u(ms));
+  const fits = gaps.every((own, step) => own.every(({ from, min }) => us[step] - us[from] >= min));
+  return fits ? { us, scale: { fromMs: Math.max(fromMs, steps[0].ms), toMs: fromMs + length / perMs, u } } : null;
+}
+
+/**
+ * The distance of each step from the first, not to scale. Until the steps fit, time counts ever less, and then the
+ * preferred gaps shrink. The result may still be longer than the lanes.
+ * @param {Context} context
+ * @param {Demands} demands
+ */
+function spreadSteps(context, { gaps, lead, tail }) {
+  const { chart, em } = context;
+  const { steps } = context.diagram;
+  const [firstMs, lastMs] = busyTimes(context);
+  const length = chart.end - chart.start;
+  const busyMs = coarse(context, Math.max(AXIS.minSpanMs, lastMs - firstMs));
+  const shares = steps.map(({ ms }) => clamp(ms, firstMs, lastMs) / busyMs);
+  const spread = (/** @type {number} */ timeWeight, squeeze = 1) => {
+    const us = [0];
+    for (let step = 1; step < steps.length; step++) {
+      us[step] = us[step - 1] + length * Math.min(AXIS.maxPause, timeWeight * (shares[step] - shares[step - 1]));
+      for (const { from, min, preferred } of gaps[step])
+        us[step] = Math.max(us[step], us[from] + (squeeze * preferred || min));
+    }
+    return us;
+  };
+  // A long run keeps one variant, because a change of variant moves every step.
+  if (isLongRun(context)) return spread(AXIS.minTimeWeight);
+  const fitting = (/** @type {number[]} */ us, limit = length) => us[steps.length - 1] <= limit && us;
+  return (
+    firstFit(AXIS.timeWeights, (weight) => {
+      const us = spread(weight);
+      return !isBunched(us, em) && fitting(us);
+    }) ||
+    fitting(spread(AXIS.minTimeWeight)) ||
+    firstFit(AXIS.squeezes, (squeeze) =>
+      fitting(spread(squeeze * AXIS.minTimeWeight, squeeze), length - lead - tail),
+    ) ||
+    spread(0, AXIS.squeezes.at(-1))
+  );
+}
+
+/** Stretches or shrinks the distances of the steps to the length of the lanes. @param {Context} context @param {Demands} demands @param {number[]} distances */
+function fillLanes(context, { halves, lead, tail }, distances) {
+  const { start, end } = context.chart;
+  const needed = coarse(context, Math.max(1, distances[distances.length - 1]));
+  // Unless the distances shrink, the gaps already keep the first boxes off the heads.
+  const offset = lead + needed + tail <= end - start ? halves[0] + STAMP.gap : lead;
+  const stretch = clamp((end - start - tail - offset) / needed, 0, AXIS.maxStretch);
+  return distances.map((distance) => start + offset + distance * stretch);
 }
 
 /**
@@ -121,56 +202,14 @@ function tailOf({ chart, em, diagram: { steps, messages, stamps, cycle } }, halv
  * @returns {Axis}
  */
 export function stepAxis(context, stamps, times = []) {
-  const { chart, em } = context;
-  const { steps, cycle } = context.diagram;
+  const { em } = context;
   const rows = arrangeRows(context, stamps);
-  const gaps = gapsOf(context, rows);
-  const [firstMs, lastMs] = busyTimes(context);
-  const [lead, tail] = [
-    Math.max(em / 2, ...rows.halves.slice(0, AXIS.edgeSteps)) + em / 2,
-    tailOf(context, rows.halves),
-  ];
-  const length = chart.end - chart.start;
-  const isLong = steps.length > AXIS.coarseFrom;
-  // The scale of a long, growing run changes only now and then, so that most steps move nothing.
-  const coarse = (/** @type {number} */ value) =>
-    isLong ? AXIS.coarseRatio ** Math.ceil(Math.log(value) / Math.log(AXIS.coarseRatio)) : value;
-
-  if (lastMs > firstMs && !cycle) {
-    const fromMs = Math.min(firstMs, ...times);
-    const spanMs = coarse(Math.max(AXIS.minSpanMs, Math.max(lastMs, ...times) - fromMs));
-    const perMs = (length - lead - Math.max(tail, chart.isVertical ? 0 : AXIS.flightEm * em)) / spanMs;
-    const u = (/** @type {number} */ ms) => Math.min(chart.end, chart.start + lead + Math.max(0, ms - fromMs) * perMs);
-    const us = steps.map(({ ms }) => u(ms));
-    const scale = { fromMs: Math.max(fromMs, steps[0].ms), toMs: fromMs + (length - lead) / perMs, u };
-    const fits = gaps.every((own, step) => own.every(({ from, min }) => us[step] - us[from] >= min));
-    if (fits && (times.length > 0 || stamps.length === 0 || !isBunched(us, em))) return { ...rows, us, tail, scale };
-  }
-
-  const busyMs = coarse(Math.max(AXIS.minSpanMs, lastMs - firstMs));
-  const shares = steps.map(({ ms }) => clamp(ms, firstMs, lastMs) / busyMs);
-  const spread = (/** @type {number} */ weight, squeeze = 1) => {
-    const us = [0];
-    for (let step = 1; step < steps.length; step++) {
-      us[step] = us[step - 1] + length * Math.min(AXIS.maxPause, weight * (shares[step] - shares[step - 1]));
-      for (const { from, min, preferred } of gaps[step])
-        us[step] = Math.max(us[step], us[from] + (squeeze * preferred || min));
-    }
-    return us;
-  };
-  const fitting = (/** @type {number[]} */ us, limit = length) => us[steps.length - 1] <= limit && us;
-  const us =
-    firstFit(isLong ? [] : AXIS.timeWeights, (weight) => {
-      const candidate = spread(weight);
-      return (weight === AXIS.minTimeWeight || !isBunched(candidate, em)) && fitting(candidate);
-    }) ??
-    firstFit(isLong ? [] : AXIS.squeezes, (squeeze) =>
-      fitting(spread(squeeze * AXIS.minTimeWeight, squeeze), length - lead - tail),
-    ) ??
-    (isLong || stamps.length === 0 ? spread(AXIS.minTimeWeight) : spread(0, AXIS.squeezes.at(-1)));
-  const needed = coarse(Math.max(1, us[steps.length - 1]));
-  // Unless the steps are squeezed, their gaps already keep the first boxes off the heads.
-  const offset = lead + needed + tail <= length ? rows.halves[0] + STAMP.gap : lead;
-  const stretch = clamp((length - tail - offset) / needed, 0, AXIS.maxStretch);
-  return { ...rows, us: us.map((u) => chart.start + offset + u * stretch), tail };
+  const lead = Math.max(em / 2, ...rows.halves.slice(0, AXIS.edgeSteps)) + em / 2;
+  const tail = tailOf(context, rows.halves);
+  const demands = { gaps: gapsOf(context, rows), halves: rows.halves, lead, tail };
+  const scaled = axisToScale(context, demands, times);
+  // Bunched steps are accepted if further times need the scale, or if there are no boxes to hide the arrows.
+  const mayBunch = times.length > 0 || stamps.length === 0;
+  if (scaled && (mayBunch || !isBunched(scaled.us, em))) return { ...rows, ...scaled, tail };
+  return { ...rows, us: fillLanes(context, demands, spreadSteps(context, demands)), tail };
 }

@@ -7,12 +7,12 @@ import { TONES } from "./stamps.js";
 
 /**
  * @import { Bar } from "../../../../src/page/space-time.js"
- * @import { Point, Rect } from "../../geometry.js"
+ * @import { Point, Rect, Size } from "../../geometry.js"
  * @import { Style } from "../../scene.js"
  * @import { Label } from "../lanes/chart.js"
  * @import { Axis } from "./axis.js"
  * @import { Context } from "./space-time.js"
- * @typedef {{bar: Bar, key: string, rect: Rect, isAside: boolean}} PlacedBar
+ * @typedef {{bar: Bar, key: string, rect: Rect, isAside: boolean}} PlacedBar `isAside`: another bar occupies the lane
  */
 
 /** True if `other` pushes a bar off its lane. @param {Bar} bar @param {Bar} other */
@@ -23,14 +23,26 @@ const yieldsTo = (bar, other) =>
   other.step < bar.until &&
   bar.step < other.until;
 
+/**
+ * True if vertical bars are wide enough to hold their labels. That width is taken from the labels of messages, so bars
+ * are wide only in a diagram about durations: one with a fault or a clock's interval.
+ * @param {Context} context
+ */
+function hasWideBars({ diagram: { bars, stamps, cycle }, spacing, em }) {
+  const isAboutDurations =
+    bars.some(({ kind }) => kind === "fault") || stamps.some(({ content }) => content.kind === "interval");
+  // Loops and rounds have many messages to label, and bars side by side would need twice the width.
+  const isCrowded = cycle || bars.some((bar) => bar.kind === "round" || bars.some((other) => yieldsTo(bar, other)));
+  const areOnOneLane = bars.length > 1 && bars.every(({ node }) => node === bars[0].node);
+  const minSpacingEm = areOnOneLane ? LANE_BAR.oneWideFromEm : LANE_BAR.wideFromEm;
+  return isAboutDurations && !isCrowded && spacing >= minSpacingEm * em;
+}
+
 /** Bars hold their labels where the lanes leave space, and are thin otherwise. @param {Context} context */
-export function barThickness({ chart, diagram: { bars, stamps, cycle }, spacing, em }) {
-  if (!chart.isVertical) return spacing < LANE_BAR.thickFromEm * em ? LANE_BAR.thin : LANE_BAR.thicknessEm * em;
-  const isCrowded = (/** @type {Bar} */ bar) => bar.kind === "round" || bars.some((other) => yieldsTo(bar, other));
-  const isOneLane = bars.length > 1 && bars.every(({ node }) => node === bars[0].node);
-  const fits = spacing >= (isOneLane ? LANE_BAR.oneWideFromEm : LANE_BAR.wideFromEm) * em;
-  const isSubject = bars.some(({ kind }) => kind === "fault") || stamps.some((it) => it.content.kind === "interval");
-  return fits && isSubject && !cycle && !bars.some(isCrowded) ? LANE_BAR.wideEm * em : LANE_BAR.thin;
+export function barThickness(context) {
+  const { chart, spacing, em } = context;
+  if (chart.isVertical) return hasWideBars(context) ? LANE_BAR.wideEm * em : LANE_BAR.thin;
+  return spacing >= LANE_BAR.thickFromEm * em ? LANE_BAR.thicknessEm * em : LANE_BAR.thin;
 }
 
 /** The length that a bar's label needs. @param {Context} context @param {Bar} bar */
@@ -64,7 +76,7 @@ export function addBars(context, { us, rowHalves }) {
     const end = until < us.length ? us[until] - rowHalves[until] : chart.end - LANES.labelGap;
     // An open bar reaches past the present only if its label then fits inside.
     const needed = barLength(context, bar);
-    const length = bar.tone === "failure" && needed >= LANE_BAR.maxLengthEm * em ? em : needed;
+    const length = needed < LANE_BAR.maxLengthEm * em ? needed : em;
     const to = until <= now ? end : Math.min(end, Math.max(present, us[step] + length));
     const isAside = bars.some((other) => yieldsTo(bar, other));
     const v = context.lane(node) - (isAside ? thickness + LANES.labelGap : 0);
@@ -73,32 +85,38 @@ export function addBars(context, { us, rowHalves }) {
   });
 }
 
-/** The variants of a bar's label, best first. @param {Context} context @param {PlacedBar} placed @returns {Partial<Label>[]} */
-function labelVariants({ chart, spacing, small, minFontSize, diagram }, { bar, rect }) {
-  const colour = bar.tone === "failure" ? "bad" : "ink";
-  const style = /** @type {const} */ ({ colour, weight: 700 });
-  const isThin = chart.across(rect) <= LANE_BAR.thin + 1;
-  /** @type {Record<string, (size: import("../../geometry.js").Size) => Point[]>} */
-  const { inside, over, beside } = {
-    inside: (size) => (chart.across(size) <= chart.across(rect) ? chart.within(rect, size) : []),
-    over: (size) => (size.w <= LANE_BAR.maxPillLanes * spacing ? chart.within(rect, { ...size, h: small / 2 }) : []),
-    beside: (size) => (colour === "bad" || (!chart.isVertical && rect.w > small) ? chart.beside(rect, size) : []),
-  };
-  if (!chart.isVertical)
-    return [
-      { style, positions: inside },
-      { style: { colour, size: minFontSize }, positions: inside },
-      ...(isThin || colour === "bad" || bar.kind === "round" || bar.until > diagram.now
-        ? [{ style: { ...style, fill: /** @type {const} */ ("bg") }, positions: beside }]
-        : []),
-    ];
+/** @param {Bar} bar */
+const labelStyle = ({ tone }) => /** @type {const} */ ({ colour: tone === "failure" ? "bad" : "ink", weight: 700 });
+
+/** @type {(chart: Context["chart"], rect: Rect) => (size: Size) => Point[]} */
+const positionsInside = (chart, rect) => (size) =>
+  chart.across(size) <= chart.across(rect) ? chart.within(rect, size) : [];
+
+/** A label stands inside its horizontal bar, or inside in a small font, or beside the bar. @param {Context} context @param {PlacedBar} placed @returns {Partial<Label>[]} */
+function horizontalLabels({ chart, small, minFontSize, diagram }, { bar, rect }) {
+  const [style, inside] = [labelStyle(bar), positionsInside(chart, rect)];
+  // A label beside a bar hides arrows. That is worthwhile only for a thin bar, a round, the present state or a failure.
+  const needsLabel = rect.h <= LANE_BAR.thin + 1 || bar.kind === "round" || bar.until > diagram.now;
+  // Beside a very short bar, a label would seem to name the next bar. The red label of a failure is unambiguous.
+  const mayStandBeside = (needsLabel && rect.w > small) || bar.tone === "failure";
   return [
-    { style: { ...style, wrap: [rect.w] }, positions: inside },
-    { style: chart.pill({ colour, stroke: colour, fill: "panel" }), positions: over },
-    {
-      style: { ...style, fill: "bg", wrap: [spacing - 2 * LANE_BAR.thin] },
-      positions: (size) => [...beside(size), ...(colour === "bad" ? chart.inLine(rect, size).slice(0, 1) : [])],
-    },
+    { style, positions: inside },
+    { style: { colour: style.colour, size: minFontSize }, positions: inside },
+    { style: { ...style, fill: "bg" }, positions: (size) => (mayStandBeside ? chart.beside(rect, size) : []) },
+  ];
+}
+
+/** A label stands inside its vertical bar, or in a pill across the bar. Only a failure may take the space between lanes. @type {typeof horizontalLabels} */
+function verticalLabels({ chart, spacing, small }, { bar, rect }) {
+  const style = labelStyle(bar);
+  const across = (/** @type {Size} */ { w }) =>
+    w <= LANE_BAR.maxPillLanes * spacing ? chart.within(rect, { w, h: small / 2 }) : [];
+  const outside = (/** @type {Size} */ size) =>
+    bar.tone === "failure" ? [...chart.beside(rect, size), ...chart.inLine(rect, size).slice(0, 1)] : [];
+  return [
+    { style: { ...style, wrap: [rect.w] }, positions: positionsInside(chart, rect) },
+    { style: chart.pill({ ...style, stroke: style.colour, fill: "panel" }), positions: across },
+    { style: { ...style, fill: "bg", wrap: [spacing - 2 * LANE_BAR.thin] }, positions: outside },
   ];
 }
 
@@ -114,12 +132,11 @@ export function addBarLabel(context, placed, avoid, bars) {
   const fits = scene.measurer.width(long, { size: small, weight: 700 }) <= maxWidth;
   const label = /** @type {const} */ ({ key: `${key} label`, motion: "fade" });
   const texts = fits ? [long, bar.text] : [bar.text];
-  const keepOut = bars
-    .filter((other) => !chart.isVertical && other !== placed && other.isAside && !placed.isAside)
-    .map((other) => other.rect);
-  const isLabelled = labelVariants(context, placed).some((variant) =>
-    chart.label({ ...label, texts, avoid, keepOut, ...variant }),
-  );
+  // A label must not land on a bar beside the lane. A pill across a thin vertical bar cannot avoid that.
+  const keepOut = chart.isVertical || placed.isAside ? [] : bars.filter((it) => it.isAside).map((it) => it.rect);
+  const variants = (chart.isVertical ? verticalLabels : horizontalLabels)(context, placed);
+  const isLabelled = variants.some((variant) => chart.label({ ...label, texts, avoid, keepOut, ...variant }));
+  // A note that does not fit into a thick horizontal bar stands below the bar.
   if (!isLabelled || fits || chart.isVertical || rect.h < small) return;
   chart.label({
     ...label,

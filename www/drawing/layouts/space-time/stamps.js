@@ -1,4 +1,4 @@
-// The state at events: values and vector clocks in boxes, and their notes.
+// Stamps show a node's state at an event: a value or a vector clock in a box, and a note next to the box.
 
 import { centreOf, clamp, inflate } from "../../geometry.js";
 import { LAYER, periodColour } from "../../scene.js";
@@ -38,7 +38,7 @@ export const stampKey = ({ diagram }, { content, step, node, slot }) =>
 /** @param {Context["diagram"]} diagram */
 export const hasManyStamps = ({ phases, stamps }) => !phases && stamps.length > STAMP.many;
 
-/** Values grow with the distance between lanes, but a long verdict stays small. @param {Context} context @param {Stamp} stamp */
+/** The font grows with the distance between lanes. A long text of success stays small, so that its box still fits. @param {Context} context @param {Stamp} stamp */
 function fontOf({ chart, scene, spacing, em, small, diagram }, { tone, text }) {
   const font = { size: small, weight: 700 };
   const isLong = tone === "success" && scene.measurer.width(text, font) > STAMP.longEm * em;
@@ -46,7 +46,7 @@ function fontOf({ chart, scene, spacing, em, small, diagram }, { tone, text }) {
   return { ...font, size: spacing < STAMP.largeFromEm * em ? em : STAMP.largeEm * em };
 }
 
-/** The size of a stamp's box; zero if the stamp has none. @param {Context} context @param {Stamp} stamp @returns {Size} */
+/** The size of a stamp's box; zero for a remark, and for a text that is too long for a box. @param {Context} context @param {Stamp} stamp @returns {Size} */
 export function stampSize(context, stamp) {
   const { content, text } = stamp;
   const font = fontOf(context, stamp);
@@ -81,13 +81,13 @@ export function addStamp(context, stamp, u, { barThickness = 0, avoid } = {}) {
   const { chart, scene, spacing } = context;
   const [size, v] = [stampSize(context, stamp), context.lane(stamp.node)];
   if (size.w === 0) return undefined;
-  const isMinor = stamp.repeatsNote && barThickness === 0 && hasManyStamps(context.diagram);
-  const hasSides = !isMinor && spacing > 2 * chart.across(size) + barThickness;
+  const hasSides = spacing > 2 * chart.across(size) + barThickness;
   const sides = hasSides ? chart.beside(chart.band(u, u, v, barThickness || chart.across(size)), size, 0, [0]) : [];
   const onLane = scene.placer.first(
     size,
     STAMP.laneShifts.map((shift) => chart.inside(u + shift * chart.along(size), v, size)),
   );
+  // A value on a bar would take the space of the bar's label.
   const prefersSide = barThickness > 0 && stamp.content.kind === "value";
   const rect = (prefersSide || !onLane ? scene.placer.first(size, sides, { avoid }) : undefined) ?? onLane;
   if (!rect) return undefined;
@@ -149,6 +149,39 @@ function noteOf({ t }, { content, tone, text, note, colour }) {
 }
 
 /**
+ * Candidate centres for a note, best first.
+ * @param {Context} context
+ * @param {Stamp} stamp
+ * @param {Rect} rect the stamp's box or event
+ * @param {Size} size of the note
+ */
+function notePositions({ chart, nodes, spacing }, { node, content: { kind } }, rect, size) {
+  // Messages run between the lanes, so the outer side of the last lane has more space.
+  const side = chart.v(centreOf(rect)) >= Math.max(...chart.lanes) - 1 ? 1 : 0;
+  const beside = [[0], STAMP.noteShifts].flatMap((shifts) => chart.beside(rect, size, side, shifts));
+  if (!chart.isVertical) return beside;
+  const inLine = chart.inLine(rect, size);
+  // Between vertical lanes, a note fits beside a small mark. Beside a box, the note may seem to belong to the next lane.
+  const isSmallMark = kind === "remark" || kind === "refusal";
+  const isClearOfOtherLanes = (/** @type {Point} */ point) =>
+    nodes.every((v, other) => other === node || Math.abs(chart.v(point) - v) > spacing / 3);
+  return isSmallMark ? [...beside, ...inLine] : [...inLine, ...beside.filter(isClearOfOtherLanes)];
+}
+
+/**
+ * Where space is short, a value's note that repeats an earlier note is shown only clear of arrows, or never.
+ * @param {Context} context
+ * @param {Stamp} stamp
+ * @returns {"always" | "ifClear" | "never"}
+ */
+function noteVisibility({ chart, diagram }, { repeatsNote, name, content }) {
+  if (!repeatsNote || name || !["value", "token"].includes(content.kind)) return "always";
+  const isCrowded = diagram.stamps.length > STAMP.maxRepeatedNotes;
+  if (chart.isVertical) return isCrowded || diagram.phases ? "never" : "ifClear";
+  return isCrowded ? "ifClear" : "always";
+}
+
+/**
  * Adds a stamp's note next to its box or event, clear of arrows if possible.
  * @param {Context} context
  * @param {Stamp} stamp
@@ -159,24 +192,11 @@ export function addNote(context, stamp, rect, avoid) {
   const { chart, diagram, small } = context;
   const { kind } = stamp.content;
   const { text, colour } = noteOf(context, stamp);
-  // Where space is short, a repeated note must not hide an arrow.
-  const isCrowded = diagram.stamps.length > STAMP.maxRepeatedNotes;
-  const isRepeat = stamp.repeatsNote && !stamp.name && ["value", "token"].includes(kind);
-  if (text === "" || (isRepeat && chart.isVertical && (diagram.phases || isCrowded))) return;
-  // Messages run between the lanes, so the outer side has more space.
-  const side = chart.v(centreOf(rect)) >= Math.max(...chart.lanes) - 1 ? 1 : 0;
-  const isNearOwnLane = (/** @type {Point} */ point) =>
-    context.nodes.every((v, node) => node === stamp.node || Math.abs(chart.v(point) - v) > context.spacing / 3);
-  const positions = (/** @type {Size} */ size) => {
-    const beside = chart.beside(rect, size, side, STAMP.noteShifts);
-    const candidates = [...chart.beside(rect, size, side, [0]), ...beside];
-    if (!chart.isVertical) return candidates;
-    const inLine = chart.inLine(rect, size);
-    return ["remark", "refusal"].includes(kind)
-      ? [...candidates, ...inLine]
-      : [...inLine, ...candidates.filter(isNearOwnLane)];
-  };
+  const visibility = noteVisibility(context, stamp);
+  if (text === "" || visibility === "never") return;
+  // A fill would cut a hole into a tinted region. On vertical lanes, a note needs the fill to hide its lifeline.
   const isOnRegion = !chart.isVertical && (diagram.cone || diagram.sum || diagram.cycle);
+  // A refusal is the outcome of its diagram and gets a large note, except in a loop, where refusals recur.
   const sizes = kind === "refusal" && !diagram.cycle ? [fontOf(context, stamp).size, small] : [small];
   sizes.some((size) =>
     chart.label({
@@ -185,9 +205,9 @@ export function addNote(context, stamp, rect, avoid) {
       priority: kind === "refusal" ? "normal" : "optional",
       motion: "fade",
       style: { size, colour, weight: 600, paddingX: 2, fill: isOnRegion ? undefined : "bg" },
-      positions,
+      positions: (box) => notePositions(context, stamp, rect, box),
       avoid,
-      isStrict: isRepeat && (chart.isVertical || isCrowded),
+      isStrict: visibility === "ifClear",
     }),
   );
 }
