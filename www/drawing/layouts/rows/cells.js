@@ -51,7 +51,8 @@ function valueLines({ measurer, small: size }, { text, shorter, state, isNoOp },
 }
 
 /**
- * The value comes first, and notes take the remaining lines. A bare number is a period only if no entry shows a value.
+ * An entry shows its value, and notes in the remaining lines. A period appears as a bare number only if no entry
+ * shows a value, with which the number could be confused.
  * @type {(context: RowsContext, entry: Entry, box: Rect, labelling: Labelling) => {values: string[], notes: string[]}}
  */
 function linesOf(context, entry, box, labelling) {
@@ -67,7 +68,7 @@ function linesOf(context, entry, box, labelling) {
     context.hasManyRows && !entry.isNoOp && values.length > 0 && box.w < ROWS_ENTRY.largeEm * size - CELL.padding;
   const periods = labelling === "both" && entry.colour > 0 && !isCrowded ? periodTexts(context, entry.colour) : [];
   const notes = own.length > 0 ? own : periods.filter((text) => measurer.width(text, { size }) <= maxWidth).slice(0, 1);
-  // An empty line keeps the space for the padlock.
+  // An empty line keeps the space for the entry's padlock icon.
   if (entry.state === "locked" && notes.length === 0) notes.push("");
   return { values, notes: notes.slice(0, capacity - values.length) };
 }

@@ -94,7 +94,7 @@ function foldLogs(logs, boundaries, { w, min, good }, unfolded = { first: Infini
     const nearEnds = [...boundaries, ...changes].filter((last) => last >= plan.foldedTo && last <= end - SINGLES.min);
     if (nearEnds.length > 0) plan.foldedTo = Math.min(...nearEnds);
     if (unfolded.first < end) plan.unfoldedFrom = Math.max(unfolded.first, unfolded.last - Math.floor(w / min.single));
-    // Each further step gives up more detail. The fold that the reader opened is the last to lose entries.
+    // Each further variant gives up more detail. The fold that the reader opened is the last to lose entries.
     while (plan.foldedTo < end - 1 && overflows(min)) plan.foldedTo++;
     while (changes.length > 0 && overflows(min)) changes.shift();
     plan.isSlim = overflows(min);

@@ -57,7 +57,7 @@ export function contentOf(space) {
   };
 }
 
-/** A span of indexes as the headings count, such as "13–24". @type {(content: Content, span: import("./columns.js").Span) => string} */
+/** A span of indexes in the numbering of the headings, such as "13–24". @type {(content: Content, span: import("./columns.js").Span) => string} */
 export const spanText = ({ indexOffset }, { first, last }) =>
   first === last ? String(last - indexOffset) : `${first - indexOffset}–${last - indexOffset}`;
 

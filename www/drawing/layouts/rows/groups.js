@@ -71,7 +71,7 @@ function namePosition({ variant, block, tiles, rows, gap, headerWidth, em }, ban
   const right = band.x + band.w + 3 * ROWS.brace;
   if (variant === "footer") return { x: right, y: block.y + block.h + em };
   if (variant !== "controller") return { x: right, y: centreOf(band).y };
-  // The controller's routes take the margin. Above the first row, a name is clear only if that row is a member.
+  // The controller's routes fill the margin, so the name stands above a band that begins at the first row, or else below.
   return band.y === block.y ? { x: band.x, y: band.y - em } : { x: right, y: band.y + band.h };
 }
 

@@ -17,7 +17,7 @@ import { spanText } from "./content.js";
 
 const MARK_COLOURS = /** @type {const} */ ({ settled: "ok", bad: "bad", open: "soft" });
 
-/** The middle of the upper line. @param {RowsContext} context */
+/** The `y` of the names of marks. @param {RowsContext} context */
 const upperLine = ({ block, em }) => block.y - ROWS.markLineEm * em;
 
 /** @type {(context: RowsContext, index: number) => number} */
@@ -75,7 +75,7 @@ function addColumnHeadings(context) {
   }
 }
 
-/** A line is thin across a node that has crashed or not learned of the mark. The latter gets a line at its own index. @type {(context: RowsContext, mark: Mark & {id: string}) => void} */
+/** A mark's line is thin across a crashed or lagging node. A lagging node also gets a line at the index that it knows. @type {(context: RowsContext, mark: Mark & {id: string}) => void} */
 function addMarkLine(context, { id, index, state }) {
   const { scene, frame, rows, tiles, columns, block } = context;
   const style = {
@@ -104,7 +104,7 @@ function addMarkLine(context, { id, index, state }) {
   });
 }
 
-/** A name touches its line, and leaves the next line free. Above instances, the name spans their columns. @type {(context: RowsContext, mark: Mark & {id: string}, next?: Mark) => Rect | undefined} */
+/** A mark's name touches its line and keeps off the next mark's line. Above instances of consensus, the name spans their columns. @type {(context: RowsContext, mark: Mark & {id: string}, next?: Mark) => Rect | undefined} */
 function addMarkName(context, { id, name, index, state }, next) {
   const { scene, measurer, instances, columns, block, margin, small, em } = context;
   const [edge, colour] = [edgeAfter(context, index), MARK_COLOURS[state]];
@@ -146,7 +146,7 @@ function addLegend(context, names) {
     scene.label({ key: "legend before", texts: [legendBefore], style: { size, colour: "ok" }, positions: before });
   if (variant === "panel" || !rows.some(({ entries }) => entries.some(({ state }) => state === "open"))) return;
   const legend = { key: "legend after", style: { size, colour: /** @type {const} */ ("soft") } };
-  // The shortest text of a legend without a counterpart names no side, so it may stand on either.
+  // Without a legend before the marks, the shortest text of `legendAfter` may stand there, because it names no side.
   if (!scene.label({ ...legend, texts: legendAfter, positions: after }) && !legendBefore)
     scene.label({ ...legend, texts: legendAfter.slice(-1), positions: before });
 }

@@ -80,7 +80,7 @@ function addFirstGap(context, { entries }, line) {
     (column) => !entries.some((entry) => intersects(entry, column)) && (isCommitted(column) || isAtHub(column)),
   );
   if (!gap || instances || isFold(gap) || gap.w < ROWS_ENTRY.largeEm * size) return;
-  // A log that ends inside a fold has its last index written in this place.
+  // A log that ends inside a fold has its last index written where the outline would be.
   if (gap.first > (entries.at(-1)?.last ?? 0) + 1) return;
   const box = cellBox(context, gap, line);
   scene.group({ key: `gap ${gap.first}`, role: "gap" }, () => {

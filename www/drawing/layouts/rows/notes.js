@@ -72,7 +72,7 @@ function pointerOf({ rows, tiles, columns, gap, hasResults }, { node, index }, l
   const isLast =
     !hasResults &&
     rows.every((other) => other.node !== node || other.entries.every(({ last }) => last <= (index ?? 0)));
-  // The last entry is reached along its row, and any other from below.
+  // A pointer reaches a log's last entry along the row, and any other entry from below.
   const end =
     extent && !isLast
       ? [Math.min(ROWS.bandPadding, gap / 2), -CELL.padding].map((dy) => ({ x, y: bottom + dy }))

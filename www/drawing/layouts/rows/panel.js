@@ -82,7 +82,7 @@ export function addPanel(context) {
   });
 }
 
-/** The clients' indexes follow those of the nodes. @type {(context: RowsContext, index: number, centre: Point, radius: number, isHighlighted: boolean) => void} */
+/** Adds the disc of a node or client. `index` counts the nodes first, and then the clients. @type {(context: RowsContext, index: number, centre: Point, radius: number, isHighlighted: boolean) => void} */
 function addDisc({ scene, frame, rows, count, small: size }, index, centre, radius, isHighlighted) {
   const target = index < count ? { type: "node", node: index } : { type: "client", client: index - count };
   const { name } = frame.nodes[index] ?? frame.clients[index - count];

@@ -21,7 +21,7 @@ import { extentOf } from "./columns.js";
  * @typedef {1 | -1} Direction 1 at the sender and -1 at the receiver, which keeps the two directions apart
  */
 
-/** The order of the trunks, from the outside. The other senders follow at half the pitch. */
+/** The order of the trunks, from the outside. Trunks between two nodes that are not hubs follow, half as far apart. */
 const TRUNKS = { client: 0, controller: 1, toHub: 2, fromHub: 3 };
 /** With more messages than this, labels on the trunks would hide the routes. */
 const SPILLING_MAX = 12;
@@ -111,7 +111,7 @@ function clientBranch({ clients, block, isNarrow }, end, { x, isRight }, directi
   return [{ x: disc.x, y: edge }, ...horizontal(disc.x, x, edge + towardsRows * ROUTE.cornerRadius)];
 }
 
-/** A route joins the entry that all its messages are about. Any other route keeps clear of the entries. @param {RowsContext} context @returns {Router} */
+/** Routes straight between two rows: at an entry if all messages of the route are about that entry, or else clear of the entries. @param {RowsContext} context @returns {Router} */
 export function facingRouter(context) {
   const { frame, figure, tiles, columns, block, headerWidth, em } = context;
   const flights = flightsAt(frame.messages, Infinity);

@@ -18,7 +18,7 @@ import { partOf } from "../context.js";
  */
 
 /**
- * A result stands beside its log, or else below. Among instances it stays below the header, where it crosses no column.
+ * A result stands beside its log, or else below. If the columns are instances of consensus, the result stands below the header.
  * @param {RowsContext} context
  * @param {Row} row
  * @returns {{header: Rect, log: Rect, result?: Rect}} no box for the result in a low, narrow row
@@ -55,7 +55,7 @@ export function addRows(context) {
   }
 }
 
-/** A result without a box replaces the status. An outcome replaces the chip, which a crash leaves visible. @type {(context: RowsContext, tile: Tile, result: Result) => Tile} */
+/** Moves a result into its row's header, as the status. The outcome of instances becomes the chip, which survives a crash. @type {(context: RowsContext, tile: Tile, result: Result) => Tile} */
 const withResult = ({ instances, measurer, headerWidth, small: size }, tile, { text, note, shorter }) =>
   instances
     ? { ...tile, chip: { kind: "text", texts: [text], colour: 0 } }

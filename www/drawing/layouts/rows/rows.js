@@ -51,7 +51,7 @@ function layout(space) {
   const router =
     variant === "panel" ? addPanel(context) : (variant === "facing" ? facingRouter : gutterRouter)(context);
   const network = createNetwork(context, router);
-  // A lost message in flight stands for earlier losses too, and hides no other trace.
+  // Traces are the arrows of past messages. A lost message in flight hides the traces of losses, and no others.
   const active = network.active.filter(({ lost }) => !lost || variant === "facing");
   const hasLoss = flightsAt(context.frame.messages, Infinity).some(({ lost }) => lost);
   const wanted = context.figure.traces.filter(({ kind }) => kind !== "lost" || !hasLoss);
@@ -77,7 +77,7 @@ function columnsOf(context) {
   const isBeside = hasResults && block.w >= ROWS_RESULT.besideFromEm * em;
   const resultWidth = isBeside ? Math.min(ROWS_RESULT.widthEm * em, ROWS_RESULT.share * block.w) : 0;
   const digits = measurer.width(String(Math.max(...logs.map((log) => log.at(-1)?.last ?? 0))), { size });
-  // A log rather folds earlier than hides the values of its latest entries.
+  // Columns are wide enough for the values of the latest entries, even if more entries must then be folded.
   const values = logs
     .flatMap((log) => log.slice(-ROWS_COLUMN.measuredEntries).filter(isPresent))
     .map(({ text, shorter }) => measurer.width(shorter.at(-1) ?? text, { size, weight: 700 }) * TEXT.minScale)

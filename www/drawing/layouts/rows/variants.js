@@ -25,7 +25,7 @@ import { firstFit } from "../../variants.js";
  * @property {(space: Space) => unknown} suits
  * @property {(space: Space, em: number) => Partial<Spacing>} spacing
  * @property {boolean} [isFullWidth] a few clients leave their column to the rows
- * @property {number} [fontSize] is kept even if the rows become low
+ * @property {number} [fontSize] a fixed font size, which does not shrink for low rows
  * @property {number} [minRowEm]
  *
  * @typedef {NonNullable<ReturnType<typeof arrange>>} Geometry
@@ -188,7 +188,7 @@ function arrange(given, variant, { em, lines, minRowEm }) {
   };
 }
 
-/** Few rows have few routes, on which two labels must fit side by side. @param {Space} space */
+/** The gutter of few rows is wider, because their few routes must each hold two labels side by side. @param {Space} space */
 function gutterWidth({ isNarrow, rows, bounds, fontSizes }) {
   const { narrow, min, share, usualEm, fewRowsEm } = ROWS.gutter;
   return isNarrow ? narrow : clamp((rows.length <= 3 ? fewRowsEm : usualEm) * fontSizes[0], min, share * bounds.w);

@@ -55,7 +55,7 @@ function arrowPath(context, route) {
   return slicePath(points, 0, 1 - Math.min(ARROW.lostShortfall / 2, ARROW.uncountedShortfall / lengthOf(points)));
 }
 
-/** The paths that labels should keep off; none in a crowd, where that is hopeless. @param {Route[]} routes */
+/** The paths that labels should keep off; none if there are too many to avoid. @param {Route[]} routes */
 export function pathsToAvoid(routes) {
   const visible = routes.filter(({ message }) => !ROLES[message.role].opacity);
   return visible.length > ARROW.maxAvoided ? [] : visible.map(({ points }) => points);
@@ -126,7 +126,7 @@ export function addArrows(context, routes, { isCrowded, avoid, cut = [] }) {
 function addLabels(context, routes, avoid, cut) {
   const { chart, diagram } = context;
   const isKey = (/** @type {Message} */ { role, isForged }) => Boolean(ROLES[role].isKey || isForged || diagram.cycle);
-  // The label of the longest arrow hides the least.
+  // Key messages are labelled first, and among them long arrows, of which a label hides the smallest part.
   const rank = (/** @type {Route} */ { message, points }) =>
     isKey(message) && !message.isLost ? lengthOf(points) : Number(isKey(message));
   const ranked = (chart.isVertical ? routes.toReversed() : routes).toSorted((a, b) => rank(b) - rank(a));

@@ -68,7 +68,7 @@ function fitColumns(context, { columns }, { indices, hasVoters }, [start, end]) 
   });
 }
 
-/** All columns with the voters' names, then with counts, and then ever fewer columns around the present. @param {Context} context @param {Phases} phases */
+/** The variants, best first: all columns with the voters' names, all with counts, and ever fewer columns around the present. @param {Context} context @param {Phases} phases */
 function* variants({ diagram: { messages, now } }, { columns }) {
   const active = messages.filter(({ sent, ended }) => sent === now || ended === now);
   const sent = active.length > 0 ? active : messages.filter((it) => it.sent <= now);

@@ -33,7 +33,7 @@ function describe(context, flight, { message, colour, destination }, open) {
   const isRepeat = alike.length > ARROW.maxEqualLabels && alike[0].message !== message;
   const hasSpace =
     !isRepeat && open.length <= (isNarrow && message.sent < diagram.now ? ARROW.phoneFlightLabels : ARROW.flightLabels);
-  // Along phases, the column names a message.
+  // In a diagram of phases, a column's heading names its messages, which therefore need no label.
   const isUsual = !diagram.phases && (look.isNext || (hasSpace && !isFaint && !destination));
   return {
     ...look,
@@ -96,7 +96,7 @@ function locate(context, flight, route, present) {
   return { fraction, point: pointAlong(route.points, fraction), positions };
 }
 
-/** A resting label hides another label only as a last resort. @type {(context: Context, scene: SceneBuilder, traveller: Traveller, paths: Point[][]) => ReturnType<typeof addPill>} */
+/** Adds a message's label. While the run is paused, the label hides another label only as a last resort. @type {(context: Context, scene: SceneBuilder, traveller: Traveller, paths: Point[][]) => ReturnType<typeof addPill>} */
 function placePill(context, scene, { flight, route, look, point, positions }, paths) {
   const avoid = paths.filter((path) => path !== route.points);
   const sparing = (/** @type {Size} */ size) => {
@@ -133,7 +133,7 @@ function addTrail(context, scene, { flight: { id, lost }, route: { points, messa
   const group = /** @type {const} */ ({ role: "route", layer: LAYER.paths, motion: "fade" });
   scene.group({ ...group, key: `arrow ${id}` }, () => scene.path(slicePath(points, 0, fraction), style));
   if (lost) return;
-  // Along phases many paths end at one point, where only arrived messages have an arrowhead.
+  // In a diagram of phases, many paths end at one point, where only arrived messages have an arrowhead.
   const ahead = { ...style, ...aheadStyle(context), arrow: isInFocus || !context.diagram.phases };
   scene.group({ ...group, key: `arrow ${id} ahead` }, () => scene.path(slicePath(points, fraction, 1), ahead));
 }

@@ -18,7 +18,7 @@ const QUIET = /** @type {const} */ ({ priority: "optional", style: { colour: "so
 export const ruleExtent = ({ chart: { isVertical, minV, maxV }, small }) =>
   isVertical ? [maxV, minV] : [minV + GUIDE.marginEm * small, maxV - GUIDE.marginEm * small];
 
-/** A grid for an axis to scale. Any other axis says that it is not, and has the times of some events. @param {Context} context @param {Axis} axis */
+/** Adds a grid of times to an axis to scale. Any other axis gets the legend "not to scale" and the times of some events. @param {Context} context @param {Axis} axis */
 export function addTimes(context, { us, scale }) {
   const { chart, t, diagram } = context;
   const [top, foot] = ruleExtent(context);
@@ -146,7 +146,7 @@ export function addLoop({ chart, scene, diagram, t, em, small }, { us }, cycle) 
       scene.path([chart.point(u, v), chart.point(u + length, v)], { ...line, arrow: true });
     }
   });
-  // Messages cross the upper border of a vertical loop.
+  // Messages cross the upper border of a vertical loop, so the title prefers the lower border.
   const ys = [rect.y, rect.y + rect.h - small / 2];
   if (chart.isVertical) ys.reverse();
   chart.label({

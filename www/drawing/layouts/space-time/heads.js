@@ -15,7 +15,7 @@ import { hasManyStamps } from "./stamps.js";
 /** @param {Space} space */
 const hasStatus = ({ figure, clients }) => clients.length > 0 || figure.tiles.some(({ status }) => status[0]);
 
-/** The order of a node's lane. @param {Space} space */
+/** For each node, the position of its lane among the lanes, ordered by tier. @param {Space} space */
 function ranksOf({ figure: { tiles }, count }) {
   const order = range(count).sort((a, b) => tiles[a].tier - tiles[b].tier);
   return range(count).map((node) => order.indexOf(node));

@@ -75,7 +75,7 @@ function addOutcomes(context, { outcome, outcomes }, u) {
 function addColumn(context, column) {
   const { chart, lane, diagram } = context;
   const { sendAt, receiveAt, followers, colour } = column;
-  // A follower stands between the messages that it has received and its own.
+  // A follower sends because of messages of the same phase, so its event stands inside the column, after their arrival.
   const uOf = (/** @type {number} */ node) =>
     sendAt + (followers.includes(node) ? PHASE.followerAt * (receiveAt - sendAt) : 0);
   const stamps = column.stamps.map((index) => diagram.stamps[index]);

@@ -8,16 +8,16 @@ import { fetchWords } from "../../../i18n/i18n.js";
  * @import { Query } from "../context.js"
  */
 
-/** The most steps shown together. `chosen` is for a reader who switches to this view. */
+/** The number of steps in a page, the part of a run that is shown at once. `chosen` applies if the reader selects lanes. */
 const PAGE = { figure: 64, crowded: 24, phone: 14, phases: 256, chosen: 512 };
 /** A page with more stamps than this is crowded. */
 const STAMPS_MAX = 48;
 /** A phone shows a run of up to this many steps whole. */
 const PHONE_WHOLE = 24;
-/** The chosen view of a long run starts with this many steps. */
+/** If the reader selects lanes, the first page of a long run has this many steps. */
 const FIRST_PAGE = 16;
 
-/** The last answer for each playground. @type {WeakMap<object, {run: string, revision: number, diagram: SpaceTime, hasPhases: boolean, isCrowded: boolean}>} */
+/** The core's last diagram for each playground. @type {WeakMap<object, {run: string, revision: number, diagram: SpaceTime, hasPhases: boolean, isCrowded: boolean}>} */
 const answers = new WeakMap();
 
 /** @param {Query} query */

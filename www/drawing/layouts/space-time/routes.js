@@ -16,7 +16,7 @@ import { stampSize } from "./stamps.js";
  * @property {Point[]} points
  * @property {Colour} colour
  * @property {boolean} [isBlocked] the points end at a partition instead of the receiver
- * @property {Point} [destination] only for a stub, which just points towards its receiver
+ * @property {Point} [destination] the real end of a stub: a short arrow that only points towards its receiver
  *
  * @typedef {object} Site the surroundings of an event
  * @property {Point} point the position at which messages begin and end

@@ -65,7 +65,7 @@ function layout(space) {
     names: frame.nodes.map(({ name }) => name),
     byzantine: figure.tiles.filter(({ isByzantine }) => isByzantine).map(({ node }) => node),
   };
-  // Along phases the columns show the period, and there is no time for timers.
+  // A diagram of phases has the periods in its columns and no time axis, so the heads omit periods and timers.
   const hasPhases = Boolean(diagram?.phases);
   context.tiles.forEach((box, node) => {
     const tile = figure.tiles[node];
@@ -115,7 +115,7 @@ function addLifelines(context, present, hasColours) {
 }
 
 /**
- * A partition runs between the lanes from the step at which it began. A cut link crosses them next to the heads.
+ * A partition runs between the lanes from the step at which it began. A cut link crosses the lanes next to the heads.
  * @param {Context} context
  * @param {number} start
  * @param {import("../../geometry.js").Point[][]} busyPaths

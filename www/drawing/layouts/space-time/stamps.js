@@ -61,7 +61,7 @@ export function stampSize(context, stamp) {
   }
   const w = width(text) + font.size * (1 + coinWidthEm(context, stamp));
   const h = STAMP.heightEm * font.size;
-  // Along vertical phases, the boxes of all lanes stand side by side.
+  // In a vertical diagram of phases, the boxes of all lanes stand side by side.
   const maxWidth = context.diagram.phases && context.isNarrow ? context.spacing - STAMP.gap : Infinity;
   return w > STAMP.maxWidthEm * context.em ? square(0) : { w: clamp(w, h, maxWidth), h };
 }

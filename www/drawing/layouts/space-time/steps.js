@@ -21,12 +21,12 @@ import { addNote, addStamp } from "./stamps.js";
  * @import { Context, Drawn } from "./space-time.js"
  */
 
-/** Later labels yield to earlier ones, so the order here is that of importance. @param {Context} context @returns {Drawn} */
+/** Adds the parts of the diagram in order of importance, because later labels yield to earlier ones. @param {Context} context @returns {Drawn} */
 export function alongSteps(context) {
   const { chart, scene } = context;
   const { steps, messages, now, cycle, cone } = context.diagram;
   const { axis, stamps, readings, intervals } = arrangeClocks(context);
-  // A later page begins with the state so far. An earlier remark would seem to happen at that point.
+  // A long run is shown in pages. Step 0 of a later page repeats earlier stamps, where an old remark would seem new.
   const isPast = (/** @type {Stamp} */ { step, content }) =>
     step <= now && !(step === 0 && context.diagram.first > 0 && content.kind === "remark");
   if (cycle) addLoop(context, axis, cycle);
@@ -71,7 +71,7 @@ function sitesOf({ chart, lane, diagram: { now } }, { us, rowHalves }, bars) {
   return (step, endpoint) => {
     let site = sites[step].get(endpoint);
     if (site) return site;
-    // A row of boxes follows the bar that its event ends.
+    // A bar stops before the row of boxes of its last event, so that event is not on the bar.
     const end = rowHalves[step] > 0 ? step + 1 : step;
     const found = bars.find(
       ({ bar, isAside }) => bar.node === endpoint && !isAside && bar.step <= step && end <= bar.until,
