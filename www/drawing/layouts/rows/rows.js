@@ -38,7 +38,7 @@ function layout(space) {
   if (!geometry) return null;
   const arranged = { ...content, ...geometry, ...createContext(space, geometry) };
   const context = { ...arranged, ...columnsOf(arranged) };
-  const { variant, controller, tiles, block, bounds, em } = context;
+  const { variant, controller, tiles } = context;
 
   if (controller) addCard(context, controller, tiles[controller.node]);
   addClients(context);
