@@ -1,10 +1,10 @@
-//! A node's card on the stage. Everybody reads it before they know the protocol, so it is said
-//! in plain words, and what can be counted is counted.
+//! The released summary of a node, and its conversion from a node's picture.
 
 use serde::Serialize;
 
-use crate::model::picture::{self, CellState, Entry};
+use crate::model::picture::{CellState, NodePicture, StoredValue};
 use crate::model::view::LogCell;
+use stdx::worded;
 
 /// The most cells of a card.
 pub const CARD_CELLS_MAX: usize = 14;
@@ -45,9 +45,21 @@ impl Card {
         Card { tally: Some(Tally { count, needed }), ..Card::of(activity) }
     }
 
-    /// With the count that the node's tile shows.
-    pub(crate) fn with_tally(self, tally: Option<picture::Tally>) -> Self {
-        Card { tally: tally.map(|it| Tally { count: it.count, needed: it.slots }), ..self }
+    pub(crate) fn of_picture(picture: NodePicture) -> Self {
+        let NodePicture { activity, tally, entries, log_length, values, .. } = picture;
+        let tally =
+            (tally.needed > 0).then_some(Tally { count: tally.count, needed: tally.needed });
+        let card = Card { tally, ..Card::of(activity) };
+        if log_length == 0 {
+            return card.with_data(cells_of(&values));
+        }
+        let mut cells = Vec::new();
+        for entry in entries {
+            let text = if entry.state == CellState::Missing { String::new() } else { entry.text };
+            let committed = entry.state == CellState::Settled;
+            cells.push(LogCell { index: entry.first, period: entry.colour, text, committed });
+        }
+        card.with_log(log_length, cells)
     }
 
     /// With the end of a log that has `length` entries, of which `cells` are the last ones at least.
@@ -56,18 +68,6 @@ impl Card {
         self.skipped = length.saturating_sub(cells.len() as u64);
         self.cells = cells;
         self
-    }
-
-    /// With the end of the log that the node's tile shows. `entry` gives the entry at an index, if it is
-    /// kept.
-    pub(crate) fn with_entries(self, length: u64, entry: &dyn Fn(u64) -> Option<Entry>) -> Self {
-        let cell = |index| {
-            let Entry { text, colour, state, .. } = entry(index)?;
-            let text = if state == CellState::Missing { String::new() } else { text };
-            Some(LogCell { index, period: colour, text, committed: state == CellState::Settled })
-        };
-        let first = length.saturating_sub(CARD_CELLS_MAX as u64) + 1;
-        self.with_log(length, (first..=length).filter_map(cell).collect())
     }
 
     /// With a copy of data; of much, what changed last.
@@ -85,6 +85,19 @@ impl Card {
             self.skipped += 1;
         }
     }
+}
+
+/// Values in the released form of cells.
+pub(crate) fn cells_of(values: &[StoredValue]) -> Vec<LogCell> {
+    let cell = |value: &StoredValue| {
+        let home = value.hint_for.map(|home| format!("→{home}")).unwrap_or_default();
+        let text = match &*value.key {
+            "" => value.text.clone(),
+            key => worded!("{0}={1}{2}", key, value.text, home),
+        };
+        LogCell { index: value.index, period: value.colour, text, committed: value.is_committed }
+    };
+    values.iter().map(cell).collect()
 }
 
 #[cfg(test)]

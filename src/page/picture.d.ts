@@ -80,7 +80,11 @@ export type Entry = { id: string, first: number, last: number, text: string,
 /**
  * Shorter texts, which keep the entry's value.
  */
-shorter: Array<string>, note: string,
+shorter: Array<string>,
+/**
+ * The value of an entry that a source gives as a plain number, such as a count.
+ */
+number: number | null, note: string,
 /**
  * The parts of the note.
  */
@@ -316,6 +320,10 @@ clients: Array<Client>,
  * The callouts of the present note that still hold, in both languages.
  */
 callouts: Array<Callout>,
+/**
+ * The nodes at which this step has violated a property; by default the node that acted.
+ */
+blamed: Array<number>,
 /**
  * True if space is kept for groups, also while there are none.
  */

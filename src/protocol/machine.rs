@@ -18,7 +18,7 @@ use crate::model::operation::{Operation, Text};
 use crate::model::picture::Picture;
 use crate::model::view::{Field, Formula, MessageLabel, Meter, NodeView, WholeLog};
 use crate::protocol::cluster::{Cluster, ClusterState};
-use crate::protocol::observation::{Observation, RecentSteps};
+use crate::protocol::observation::{LocalState, Observation, RecentSteps};
 use crate::protocol::symmetry::Renaming;
 use crate::protocol::tolerance::{FaultKind, Tolerance};
 use crate::protocol::{
@@ -135,7 +135,8 @@ pub(crate) trait Machine: Send + Sync {
     /// The view of a disk alone.
     fn disk_view(&self, disk: &dyn Any) -> NodeView;
     /// A node's card.
-    fn card(&self, owner: &Owner<'_>, disk: &dyn Any, node: Option<&Opaque>) -> Card;
+    fn card(&self, owner: Owner<'_>, rules: RuleSet, disk: &dyn Any, node: Option<&Opaque>)
+    -> Card;
     /// The protocol's figure.
     fn figure(&self, recent: RecentSteps<'_>) -> Picture;
     /// What the last of the steps adds to a space-time diagram.
@@ -375,8 +376,18 @@ impl<P: Protocol> Machine for Typed<P> {
         P::default().disk_view(seen(disk))
     }
 
-    fn card(&self, owner: &Owner<'_>, disk: &dyn Any, node: Option<&Opaque>) -> Card {
-        P::default().card(owner, seen(disk), node.map(|node| seen(&**node)))
+    fn card(
+        &self,
+        owner: Owner<'_>,
+        rules: RuleSet,
+        disk: &dyn Any,
+        node: Option<&Opaque>,
+    ) -> Card {
+        let (protocol, disk, node) = (P::default(), seen(disk), node.map(|node| seen(&**node)));
+        match protocol.node_picture(&LocalState { owner, rules, disk, node }) {
+            Some(picture) => Card::of_picture(picture),
+            None => protocol.card(&owner, disk, node),
+        }
     }
 
     fn figure(&self, recent: RecentSteps<'_>) -> Picture {

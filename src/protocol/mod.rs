@@ -30,7 +30,7 @@ use crate::model::ids::{NodeId, RuleId, RuleSet, TimerId};
 use crate::model::initial_data::{Owner, Remembered};
 use crate::model::lanes::LaneAdditions;
 use crate::model::operation::{Operation, Text};
-use crate::model::picture::Picture;
+use crate::model::picture::{NodePicture, Picture};
 pub use crate::model::request::{Answer, Execution, Reply, Request, SESSION_BEFORE_THE_RUN};
 use crate::model::view::{Field, Formula, MessageLabel, Meter, NodeView, WholeLog};
 pub use crate::protocol::choice::ChoiceMade;
@@ -38,7 +38,7 @@ pub use crate::protocol::cluster::Cluster;
 pub use crate::protocol::context::Context;
 pub(crate) use crate::protocol::context::{Chance, Effects, Surroundings, TimerChange};
 pub use crate::protocol::definition::{Definition, Fault, Name, Source};
-use crate::protocol::observation::Observation;
+use crate::protocol::observation::{LocalState, Observation};
 pub use crate::protocol::sheet_macros::{
     CommandKind, Invariant, MessageKind, Rule, Setting, SettingRange, Sheet, TimerKind, Tone,
 };
@@ -252,9 +252,16 @@ pub trait Protocol: Clone + Default + Send + Sync + 'static {
     /// The view of a disk alone, which is all that a crashed node has.
     fn disk_view(&self, disk: &Self::Disk) -> NodeView;
 
-    /// The card of a node on the stage; of a crashed one there is a disk alone.
-    fn card(&self, _owner: &Owner<'_>, _disk: &Self::Disk, _node: Option<&Self::Node>) -> Card {
-        Card::default()
+    /// The card of a node that keeps all rules. A crashed node has only its disk.
+    fn card(&self, owner: &Owner<'_>, disk: &Self::Disk, node: Option<&Self::Node>) -> Card {
+        let local = LocalState { owner: *owner, rules: RuleSet(!0), disk, node };
+        self.node_picture(&local).map(Card::of_picture).unwrap_or_default()
+    }
+
+    /// The description of one node; `None` for a protocol that implements [`Self::card`] instead.
+    #[doc(hidden)] // For the built-in protocols alone.
+    fn node_picture(&self, _local: &LocalState<'_, Self>) -> Option<NodePicture> {
+        None
     }
 
     /// The protocol's own figure; for more than nine nodes, its summary alone.

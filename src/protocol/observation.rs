@@ -7,6 +7,7 @@ use std::marker::PhantomData;
 use crate::model::figure::TILED_NODES_MAX;
 use crate::model::history::{History, OperationRecord};
 use crate::model::ids::{MessageId, NodeId, RuleSet, TimerId};
+use crate::model::initial_data::Owner;
 use crate::protocol::{Opaque, Protocol, seen};
 
 /// After so many steps, what a client has asked or heard is no news.
@@ -25,6 +26,8 @@ pub(crate) trait Observed {
     fn rules(&self, id: NodeId) -> RuleSet;
     /// The node that acted in this step.
     fn touched(&self) -> Option<NodeId>;
+    /// The reason for a violation in this step.
+    fn violation(&self) -> Option<&str>;
     fn is_in_flight(&self, message: MessageId) -> bool;
     /// The message between nodes that is in flight now and no longer in the next step, after both its ends.
     fn taken(&self, next: &dyn Observed) -> Option<(NodeId, NodeId, &Opaque)>;
@@ -38,6 +41,15 @@ pub(crate) struct RecentSteps<'a> {
     pub(crate) keys: u64,
     /// True if nothing happens unless the user or a scenario makes it happen.
     pub(crate) is_manual: bool,
+}
+
+/// The state of one node, from which its picture is made.
+pub struct LocalState<'a, P: Protocol> {
+    pub(crate) owner: Owner<'a>,
+    pub(crate) rules: RuleSet,
+    pub(crate) disk: &'a P::Disk,
+    /// `None` if the node is crashed.
+    pub(crate) node: Option<&'a P::Node>,
 }
 
 /// A cluster at one step, with the steps before it.
@@ -126,6 +138,11 @@ impl<'a, P: Protocol> Observation<'a, P> {
         Some((from, to, seen(&**message), has_arrived))
     }
 
+    /// The reason for a violation in this step.
+    pub(crate) fn violation(&self) -> Option<&'a str> {
+        self.present.violation()
+    }
+
     /// The rules that a node keeps.
     pub(crate) fn rules(&self, id: NodeId) -> RuleSet {
         self.present.rules(id)
@@ -164,6 +181,12 @@ impl<'a, P: Protocol> Observation<'a, P> {
     /// A disk as its node believes it to be, or as a crash left it.
     pub(crate) fn disk(&self, id: NodeId) -> &'a P::Disk {
         seen(self.present.disk(id))
+    }
+
+    /// The state of one node, without an observer's knowledge.
+    pub(crate) fn local(&self, id: NodeId) -> LocalState<'a, P> {
+        let owner = Owner { node: id, nodes: self.node_count(), settings: self.settings() };
+        LocalState { owner, rules: self.rules(id), disk: self.disk(id), node: self.node(id) }
     }
 
     /// The history variables.

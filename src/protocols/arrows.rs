@@ -49,7 +49,7 @@ pub fn with_all<P: Protocol>(figure: Picture, seen: &Observation<'_, P>) -> Pict
     with(figure, seen, |_| true)
 }
 
-/// Like [`with_all`], where only some messages matter.
+/// A figure with the traces of the messages that `matters` accepts, and with its stale answers marked.
 pub fn with<P: Protocol>(
     figure: Picture,
     seen: &Observation<'_, P>,

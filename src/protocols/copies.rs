@@ -5,7 +5,7 @@ use super::parts::{self, row};
 use crate::model::history::History;
 use crate::model::ids::{NodeId, NodeSet};
 use crate::model::operation::{Operation, Text};
-use crate::model::picture::{CellState, Group, Part, Row, Tally, Tile};
+use crate::model::picture::{CellState, Group, Part, Row, StoredValue, Tally, Tile};
 use stdx::worded;
 
 /// The most characters of a row.
@@ -29,14 +29,15 @@ pub fn shown_keys<'a>(
     keys
 }
 
-/// A node's copy of a key; without a value, the key is deleted. The version is left out if it is too long.
-pub fn copy(key: &str, value: Option<&str>, version: &str, colour: u64, is_stale: bool) -> Row {
-    let text = format!("{key} = {}", value.unwrap_or("∅"));
+/// The row of a node's copy of a key. The version is left out if the row would be too long.
+pub fn copy(value: &StoredValue, is_stale: bool) -> Row {
+    let mut row = value.row(CellState::Settled);
     if is_stale {
-        return row(&text, "stale", colour, CellState::Bad);
+        (row.note, row.state) = ("stale".to_owned(), CellState::Bad);
+    } else if row.text.chars().count() + row.note.chars().count() > ROW_CHARS_MAX {
+        row.note.clear();
     }
-    let fits = text.chars().count() + version.chars().count() <= ROW_CHARS_MAX;
-    row(&text, if fits { version } else { "" }, colour, CellState::Settled)
+    row
 }
 
 /// The row of a key that a node does not have. It is stale if another node has a value.
@@ -69,7 +70,41 @@ pub(crate) struct Round<'a> {
     pub is_forgotten: bool,
 }
 
-impl Round<'_> {
+impl<'a> Round<'a> {
+    /// An open round without answers.
+    pub fn new(
+        coordinator: NodeId,
+        number: u32,
+        operation: &'a Operation,
+        reads: bool,
+        needed: u32,
+    ) -> Self {
+        let answered_by = NodeSet::default();
+        Round {
+            coordinator,
+            number,
+            operation,
+            reads,
+            answered_by,
+            needed,
+            is_open: true,
+            is_forgotten: false,
+        }
+    }
+
+    /// The round after the answer that ended it.
+    pub fn ended(mut self, last_answer: Option<NodeId>, is_forgotten: bool) -> Self {
+        if let Some(id) = last_answer {
+            self.answered_by.insert(id);
+        }
+        Round { is_open: false, is_forgotten, ..self }
+    }
+
+    pub fn tally(&self) -> Tally {
+        let name = if self.reads { "replies" } else { "acks" };
+        Tally { colour: self.colour(), ..Tally::new(name, self.needed, self.answered_by) }
+    }
+
     fn colour(&self) -> u64 {
         if self.reads { READ_COLOUR } else { WRITE_COLOUR }
     }
@@ -110,10 +145,7 @@ pub fn replica(id: NodeId, role: &str, table: Part, rounds: &[Round<'_>]) -> Til
         (false, true) => "coordinated the read",
         (false, false) => "coordinated the write",
     };
-    let name = if round.reads { "replies" } else { "acks" };
-    let tally =
-        Tally { colour: round.colour(), ..Tally::new(name, round.needed, round.answered_by) };
-    parts::tile(id, 0, status, vec![table, tally.into()])
+    parts::tile(id, 0, status, vec![table, round.tally().into()])
 }
 
 /// The write quorum and the read quorum among `replicas` nodes, each once it has a member.

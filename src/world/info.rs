@@ -163,7 +163,12 @@ impl World {
     /// A node's card on the stage.
     pub fn node_card(&self, node: NodeId) -> Card {
         let owner = Owner { node, nodes: self.config.nodes, settings: &self.config.settings };
-        self.machine.card(&owner, self.disk_seen(node), self.nodes[node.index()].node())
+        self.machine.card(
+            owner,
+            self.rules_of(node),
+            self.disk_seen(node),
+            self.nodes[node.index()].node(),
+        )
     }
 
     /// The log that scenarios speak of, where a view may hold its end alone.

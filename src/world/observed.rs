@@ -85,6 +85,10 @@ impl Observed for World {
         self.rules_of(id)
     }
 
+    fn violation(&self) -> Option<&str> {
+        self.violations().iter().find(|it| it.step == self.step()).map(|it| &*it.why)
+    }
+
     fn touched(&self) -> Option<NodeId> {
         self.last.touched
     }

@@ -15,12 +15,14 @@ macro_rules! picture_types {
     )*};
 }
 
+mod node;
 mod panels;
 mod parts;
 pub(crate) mod shorter;
 
 pub(crate) use super::figure::{Arrangement, CellState};
 use super::ids::{Endpoint, NodeId};
+pub(crate) use node::*;
 pub(crate) use panels::*;
 pub(crate) use parts::*;
 
@@ -46,6 +48,8 @@ picture_types! {
         pub(crate) clients: Vec<Client>,
         /// The callouts of the present note that still hold, in both languages.
         pub(crate) callouts: Vec<Callout>,
+        /// The nodes at which this step has violated a property; by default the node that acted.
+        pub(crate) blamed: Vec<u16>,
         /// True if space is kept for groups, also while there are none.
         pub(crate) has_groups: bool,
         /// The present state in a sentence.
@@ -81,7 +85,7 @@ picture_types! {
         pub node: u16,
         /// In a line, tier 0 stands apart. Lanes are ordered by tier.
         pub tier: u16,
-        /// The protocol's text below the name; `None` for the activity on the node's card.
+        /// The protocol's text below the name; `None` for the node's activity.
         #[serde(skip)]
         pub activity: Option<String>,
         /// The alternatives for the text below the name, the preferred one first. A protocol gives only

@@ -1,7 +1,7 @@
 //! The parts of tiles, and the parts that span several tiles.
 
 use super::{CellState, Label, Matrix, NodeRing, Race, Ring, Tree};
-use crate::model::ids::NodeSet;
+use crate::model::ids::{NodeId, NodeSet};
 use crate::model::operation::Operation;
 
 macro_rules! parts {
@@ -108,6 +108,8 @@ picture_types! {
         pub text: String,
         /// Shorter texts, which keep the entry's value.
         pub shorter: Vec<String>,
+        /// The value of an entry that a source gives as a plain number, such as a count.
+        pub number: Option<u16>,
         pub note: String,
         /// The parts of the note.
         pub note_lines: Vec<String>,
@@ -127,6 +129,9 @@ picture_types! {
         /// Zero while nothing is counted.
         pub slots: u32,
         pub count: u32,
+        /// The count that the node waits for; zero if the node does not wait.
+        #[serde(skip)]
+        pub needed: u32,
         /// Empty if only the count is known.
         pub voters: Vec<u16>,
         pub is_reached: bool,
@@ -287,7 +292,16 @@ impl Tally {
     #[inline(never)]
     pub fn new(name: &str, slots: u32, voters: NodeSet) -> Self {
         let (count, voters) = (voters.len(), numbers(voters));
-        Tally { name: name.to_owned(), slots, count, voters, ..Tally::default() }
+        Tally { name: name.to_owned(), slots, count, needed: slots, voters, ..Tally::default() }
+    }
+
+    /// Counts a voter, at most once.
+    pub fn add(&mut self, voter: NodeId) {
+        let mut voters = NodeSet::of(voter);
+        for other in &self.voters {
+            voters.insert(NodeId(*other));
+        }
+        (self.count, self.voters) = (voters.len(), numbers(voters));
     }
 }
 

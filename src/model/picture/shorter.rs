@@ -20,6 +20,7 @@ fn is_number(text: &str) -> bool {
 /// behind an operation's sign.
 pub(crate) fn parse_entry(entry: &mut Entry) {
     let Some(last) = pieces(&entry.text).pop() else { return };
+    entry.number = entry.text.parse().ok();
     entry.is_no_op = last == "no-op";
     let value = match last.split_once(['=', '+', '←', '→']) {
         Some((key, value)) if !key.is_empty() => value.trim_ascii(),

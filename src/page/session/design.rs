@@ -10,6 +10,7 @@ use crate::model::ids::NodeId;
 use crate::model::view::Field;
 use crate::page::fields::Fields;
 use crate::protocol::ChoiceMade;
+use crate::protocols::written::blamed_in;
 use stdx::meter::Meter;
 
 /// How many steps back printed lines are looked for.
@@ -50,13 +51,6 @@ pub(crate) struct OpenChoice {
     options: Vec<String>,
     /// The number of all its outcomes.
     count: u32,
-}
-
-/// The nodes that the reason against a property blames. A violation keeps only its reason.
-pub(super) fn blamed_in(reason: &str) -> Vec<u16> {
-    let names = reason.split('.').find_map(|sentence| sentence.strip_prefix(" This fails at "));
-    let node = |word: &str| word.strip_prefix('n')?.parse::<u16>().ok()?.checked_sub(1);
-    names.unwrap_or_default().split([' ', ',']).filter_map(node).collect()
 }
 
 impl Session {

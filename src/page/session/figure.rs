@@ -83,6 +83,11 @@ impl Session {
             tiles::complete_parts(&mut picture);
             traffic::complete(&mut picture, world);
         }
+        if let Some(node) = world.violation().and(world.touched())
+            && picture.blamed.is_empty()
+        {
+            picture.blamed.push(node.0);
+        }
         self.add_callouts(&mut picture);
         picture
     }

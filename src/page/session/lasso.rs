@@ -2,8 +2,8 @@
 
 use serde::Serialize;
 
-use super::design::blamed_in;
 use super::{ANSWER_WORK_MAX, Session};
+use crate::protocols::written::blamed_in;
 use stdx::meter::Meter;
 
 /// The loop of the present branch.

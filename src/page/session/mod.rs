@@ -334,7 +334,8 @@ impl Session {
         let names = |set: crate::model::ids::RuleSet| {
             set.iter().filter_map(|rule| Some(sheet.rules.get(usize::from(rule.0))?.id)).collect()
         };
-        // The figure has usually kept the world before, which saves a replay from the last checkpoint.
+        // Describing an action needs the previous step's world. The figure's cache usually has that world;
+        // otherwise the run is replayed from a checkpoint.
         let before = self.recent_worlds().iter().rfind(|it| it.step() == index - 1);
         let text = match before.zip(self.timeline.action(branch, index - 1)) {
             Some((before, action)) => before.describe(&action.kind),

@@ -1,22 +1,34 @@
 //! ABD's figure: lanes with the two rounds of each operation, and cards with the registers and their tags.
 
 use super::rules::{self, Quorum};
-use super::state::{Disk, Node};
 use super::{Abd, Phase};
-use crate::model::card::Card;
 use crate::model::figure::{Cell, CellState};
-use crate::model::ids::{NodeId, NodeSet, RuleSet};
-use crate::model::initial_data::Owner;
+use crate::model::ids::NodeSet;
 use crate::model::lanes::{LaneAdditions, LaneMark, LaneMarkKind};
 use crate::model::operation::Text;
-use crate::model::picture::{Arrangement, Picture, Row};
-use crate::model::view::LogCell;
-use crate::protocol::observation::Observation;
+use crate::model::picture::{Arrangement, NodePicture, Picture, StoredValue};
+use crate::protocol::observation::{LocalState, Observation};
 use crate::protocols::copies::{self, Round};
 use crate::protocols::parts;
 use stdx::worded;
 
 type Seen<'a> = Observation<'a, Abd>;
+
+pub fn node_picture(local: &LocalState<'_, Abd>) -> NodePicture {
+    let mut picture = match open(local).last() {
+        None => NodePicture::new("replica", local.node.map_or("", |_| "keeps a copy")),
+        Some(round) => {
+            let verb = if round.operation.is_read() { "reads" } else { "writes" };
+            NodePicture::new("replica", &worded!("{0} {1}", verb, round.operation.key()))
+                .with_tally(round.tally())
+        }
+    };
+    for (index, (key, version)) in (1..).zip(&local.disk.registers) {
+        let value = StoredValue::new(index, key, &version.value, version.tag.counter);
+        picture.values.push(StoredValue { note: worded!("tag {0}", version.tag), ..value });
+    }
+    picture
+}
 
 pub fn figure(seen: &Seen<'_>) -> Picture {
     let size = seen.keys().max(1);
@@ -25,8 +37,13 @@ pub fn figure(seen: &Seen<'_>) -> Picture {
     let keys: Vec<_> = keys.iter().map(|key| (key, latest(seen, key))).collect();
     let (rounds, mut figure) = (rounds(seen), Picture::new(Arrangement::Lanes));
     for id in seen.ids() {
-        let rows = keys.iter().map(|(key, latest)| copy(seen, id, key, *latest)).collect();
-        figure.tiles.push(copies::replica(id, "replica", parts::table(size, rows), &rounds));
+        let own = node_picture(&seen.local(id));
+        let row = |(key, latest): &(&&Text, NodeSet)| match own.value(key) {
+            Some(value) => copies::copy(value, !latest.contains(id)),
+            None => copies::no_copy(key, !latest.is_empty()),
+        };
+        let rows = keys.iter().map(row).collect();
+        figure.tiles.push(copies::replica(id, &own.status, parts::table(size, rows), &rounds));
     }
     for id in in_both_quorums(&rounds).unwrap_or_default().iter() {
         let tile = &mut figure.tiles[id.index()];
@@ -50,7 +67,7 @@ fn latest(seen: &Seen<'_>, key: &Text) -> NodeSet {
 
 /// On a node's lane: the round that it coordinates, and each value that it stores.
 pub fn lane_additions(seen: &Seen<'_>) -> LaneAdditions {
-    let round = |seen: &Seen<'_>, id| match open(seen, id).first() {
+    let round = |seen: &Seen<'_>, id| match open(&seen.local(id)).first() {
         None => Cell::new(String::new(), 0, CellState::Missing),
         Some(round) => {
             let stores = if round.operation.is_read() { "write back" } else { "store" };
@@ -65,7 +82,7 @@ pub fn lane_additions(seen: &Seen<'_>) -> LaneAdditions {
     for id in seen.ids() {
         let now = round(seen, id);
         if before.as_ref().map_or(now.state != CellState::Missing, |it| round(it, id) != now) {
-            let numbers = match &open(seen, id)[..] {
+            let numbers = match &open(&seen.local(id))[..] {
                 [only] => vec![only.needed.into()],
                 _ => Vec::new(),
             };
@@ -98,50 +115,31 @@ fn in_both_quorums(rounds: &[Round<'_>]) -> Option<NodeSet> {
     Some(read.answered_by.intersection(write.answered_by))
 }
 
-fn copy(seen: &Seen<'_>, id: NodeId, key: &Text, latest: NodeSet) -> Row {
-    let Some(own) = seen.disk(id).registers.get(key) else {
-        return copies::no_copy(key, !latest.is_empty());
-    };
-    let tag = worded!("tag {0}", own.tag);
-    copies::copy(key, Some(&own.value), &tag, own.tag.counter, !latest.contains(id))
-}
-
 /// The answers that a node needs in a query, or in a store.
-fn needed(seen: &Seen<'_>, id: NodeId, reads: bool) -> u32 {
-    quorum(seen.node_count(), seen.settings(), reads).size(seen.rules(id))
+fn needed(local: &LocalState<'_, Abd>, reads: bool) -> u32 {
+    let (query, store) = Quorum::of(local.owner.nodes, local.owner.settings);
+    if reads { query } else { store }.size(local.rules)
 }
 
-fn quorum(nodes: u16, settings: &[u32], reads: bool) -> Quorum {
-    let (query, store) = Quorum::of(nodes, settings);
-    if reads { query } else { store }
-}
-
-fn open<'a>(seen: &Seen<'a>, id: NodeId) -> Vec<Round<'a>> {
+/// The rounds that a node coordinates, the latest first.
+fn open<'a>(local: &LocalState<'a, Abd>) -> Vec<Round<'a>> {
     let mut rounds = Vec::new();
-    for open in seen.node(id).map_or(&[][..], |node| &node.operations).iter().rev() {
-        let reads = matches!(open.phase, Phase::Query { .. });
-        let (number, operation, answered_by) = (open.number, &open.request.operation, open.heard);
-        let needed = needed(seen, id, reads);
-        rounds.push(Round {
-            coordinator: id,
-            number,
-            operation,
-            reads,
-            answered_by,
-            needed,
-            is_open: true,
-            is_forgotten: false,
-        });
+    for open in local.node.map_or(&[][..], |node| &node.operations).iter().rev() {
+        let (operation, reads) =
+            (&open.request.operation, matches!(open.phase, Phase::Query { .. }));
+        let round =
+            Round::new(local.owner.node, open.number, operation, reads, needed(local, reads));
+        rounds.push(Round { answered_by: open.heard, ..round });
     }
     rounds
 }
 
 /// The open rounds, then those that have ended, from the latest back.
 fn rounds<'a>(seen: &Seen<'a>) -> Vec<Round<'a>> {
-    let mut rounds: Vec<Round<'a>> = seen.ids().flat_map(|id| open(seen, id)).collect();
+    let mut rounds: Vec<Round<'a>> = seen.ids().flat_map(|id| open(&seen.local(id))).collect();
     for (before, after, id) in seen.changes() {
         let Some((earlier, node)) = before.node(id).zip(after.node(id)) else { continue };
-        let (waited, waiting) = (open(&before, id), open(&after, id));
+        let (waited, waiting) = (open(&before.local(id)), open(&after.local(id)));
         let is_among = |all: &[Round<'_>], number, reads| {
             all.iter().any(|round| (round.number, round.reads) == (number, reads))
         };
@@ -155,52 +153,15 @@ fn rounds<'a>(seen: &Seen<'a>) -> Vec<Round<'a>> {
                 answer.version.is_some() && after.rules(id).contains(rules::READ_WRITE_BACK);
             let reads = operation.is_read() && !writes_back;
             if !is_among(&waited, number, reads) {
-                let (answered_by, needed) = (NodeSet::of(id), needed(&after, id, reads));
-                rounds.push(Round {
-                    coordinator: id,
-                    number,
-                    operation,
-                    reads,
-                    answered_by,
-                    needed,
-                    is_open: false,
-                    is_forgotten: seen.has_crashed_since(id, &after),
-                });
+                let round =
+                    Round::new(id, number, operation, reads, needed(&after.local(id), reads));
+                rounds.push(round.ended(Some(id), seen.has_crashed_since(id, &after)));
             }
         }
-        for mut round in waited.into_iter().filter(|it| !is_among(&waiting, it.number, it.reads)) {
-            if let Some((from, _)) = after.received(id) {
-                round.answered_by.insert(from);
-            }
-            rounds.push(Round {
-                is_open: false,
-                is_forgotten: seen.has_crashed_since(id, &after),
-                ..round
-            });
+        for round in waited.into_iter().filter(|it| !is_among(&waiting, it.number, it.reads)) {
+            let sender = after.received(id).map(|(from, _)| from);
+            rounds.push(round.ended(sender, seen.has_crashed_since(id, &after)));
         }
     }
     rounds
-}
-
-/// The card of a running node, or of the disk that a crashed one has left.
-pub fn card(owner: &Owner<'_>, disk: &Disk, node: Option<&Node>) -> Card {
-    let registers = (1..).zip(&disk.registers).map(|(index, (key, version))| LogCell {
-        index,
-        period: version.tag.counter,
-        text: format!("{key}={}", version.value),
-        committed: false,
-    });
-    let card = match node.map(|node| node.operations.first()) {
-        None => Card::default(),
-        Some(None) => Card::of("keeps a copy"),
-        Some(Some(open)) => {
-            let verb = if open.request.operation.is_read() { "reads" } else { "writes" };
-            let activity = worded!("{0} {1}", verb, open.request.operation.key());
-            let reads = matches!(open.phase, Phase::Query { .. });
-            // A card is not told which rules are off.
-            let needed = quorum(owner.nodes, owner.settings, reads).size(RuleSet(!0));
-            Card::counting(activity, open.heard.len(), needed)
-        }
-    };
-    card.with_data(registers.collect())
 }

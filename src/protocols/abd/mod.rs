@@ -57,14 +57,13 @@ pub use invariants::Ghost;
 pub use message::Message;
 pub use state::{Disk, Known, Node, Operation, Phase, Put, Round, Tag, Version};
 
-use crate::model::card::Card;
 use crate::model::ids::{NodeId, RuleSet, TimerId};
 use crate::model::initial_data::{Owner, Remembered};
 use crate::model::lanes::LaneAdditions;
 use crate::model::operation::{self, GET, PUT, Text};
-use crate::model::picture::Picture;
+use crate::model::picture::{NodePicture, Picture};
 use crate::model::view::{Formula, MessageLabel, NodeView};
-use crate::protocol::observation::Observation;
+use crate::protocol::observation::{LocalState, Observation};
 use crate::protocol::symmetry::Symmetry;
 use crate::protocol::tolerance::{FaultKind, Tolerance};
 use crate::protocol::{
@@ -230,8 +229,8 @@ impl Protocol for Abd {
         view::disk_view(disk)
     }
 
-    fn card(&self, owner: &Owner<'_>, disk: &Disk, node: Option<&Node>) -> Card {
-        figure::card(owner, disk, node)
+    fn node_picture(&self, local: &LocalState<'_, Self>) -> Option<NodePicture> {
+        Some(figure::node_picture(local))
     }
 
     fn figure(&self, seen: &Observation<'_, Self>) -> Picture {

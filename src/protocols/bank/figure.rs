@@ -1,11 +1,14 @@
 //! What the figures of the commit protocols share: a participant's tile, and the state of a transaction.
 
 use super::{Record, Shard, State, Tx};
-use crate::model::card::Card;
+use crate::model::card::{Card, cells_of};
 use crate::model::history::History;
 use crate::model::ids::{NodeId, NodeSet};
 use crate::model::operation::{Operation, Text};
-use crate::model::picture::{CellState, Outcome, Part, Row, Tile, Trace, TraceKind};
+use crate::model::picture::{
+    CellState, NodePicture, Outcome, Part, Row, StoredValue, Tile, Trace, TraceKind,
+};
+use crate::model::view::{LOG_CELLS_MAX, LogCell};
 use crate::protocols::arrows;
 use crate::protocols::parts::{self, row};
 use stdx::worded;
@@ -32,7 +35,7 @@ pub fn tile(id: NodeId, tx: Option<Tx>, status: &str, parts: Vec<Part>) -> Tile 
 }
 
 /// What a transaction does, as the client asked for it.
-pub fn purpose(record: Option<&Record>) -> String {
+fn purpose(record: Option<&Record>) -> String {
     let request = record.and_then(|record| record.request.as_ref());
     request.map_or_else(|| "idle".to_owned(), |request| in_words(&request.operation))
 }
@@ -56,6 +59,51 @@ pub fn outcome(state: State) -> Option<Outcome> {
     }
 }
 
+/// The picture of a node with a shard. A crashed node has no `reads`.
+pub fn node_picture(id: NodeId, shard: &Shard, reads: Option<&super::Reads>) -> NodePicture {
+    let (status, activity) = match id {
+        super::COORDINATOR => {
+            (purpose(shown(shard).map(|it| it.1)), known_outcome(shard).to_owned())
+        }
+        _ => (status(reads).to_owned(), progress(shard)),
+    };
+    NodePicture::new(&status, reads.map_or("", |_| &activity)).with_values(values(shard))
+}
+
+/// A shard's accounts, or without accounts the states of its last transactions.
+fn values(shard: &Shard) -> Vec<StoredValue> {
+    let mut values = Vec::new();
+    for (index, name) in (1..).zip(shard.accounts.keys()) {
+        values.push(account(shard, index, name));
+    }
+    if values.is_empty() {
+        for (tx, record) in
+            shard.records.iter().skip(shard.records.len().saturating_sub(LOG_CELLS_MAX))
+        {
+            let value = StoredValue::new(tx.0.into(), "", record.state.word(), tx.0.into());
+            values.push(StoredValue { is_committed: record.state == State::Committed, ..value });
+        }
+    }
+    values
+}
+
+/// A balance, in the colour of the transaction that has locked the account or else has written it last.
+fn account(shard: &Shard, index: u64, name: &Text) -> StoredValue {
+    let has_written = |record: &Record| {
+        record.state == State::Committed && record.writes.iter().any(|it| it.account == *name)
+    };
+    let mut recent = shard.records.iter().rev().take(LOG_CELLS_MAX);
+    let writer = recent.find(|(_, record)| has_written(record)).map(|(tx, _)| *tx);
+    let (lock, balance) = (shard.lock_on(name), shard.accounts.get(name));
+    let text = balance.map(u64::to_string).unwrap_or_default();
+    StoredValue {
+        note: lock.map(|tx| worded!("locked by {0}", tx)).unwrap_or_default(),
+        is_committed: lock.is_none() && writer.is_some(),
+        is_absent: balance.is_none(),
+        ..StoredValue::new(index, name, &text, lock.or(writer).map_or(0, |tx| tx.0.into()))
+    }
+}
+
 /// The table of a shard's accounts. A scenario with many `keys` gets space for two.
 pub fn accounts(shard: &Shard, keys: u64) -> Part {
     let rows = account_rows(shard);
@@ -64,15 +112,11 @@ pub fn accounts(shard: &Shard, keys: u64) -> Part {
 
 /// A shard's accounts, the locked ones last.
 pub fn account_rows(shard: &Shard) -> Vec<Row> {
-    let account = |name: &Text| -> Row {
-        let text = shard
-            .accounts
-            .get(name)
-            .map_or_else(|| name.to_string(), |it| format!("{name} = {it}"));
-        match shard.lock_on(name) {
-            Some(tx) => row(&text, &worded!("locked by {0}", tx), tx.0.into(), CellState::Locked),
-            None => row(&text, "", 0, CellState::Settled),
-        }
+    let account = |name: &Text| match account(shard, 0, name) {
+        value if value.is_absent => row(name, &value.note, value.colour, CellState::Locked),
+        value if shard.lock_on(name).is_some() => value.row(CellState::Locked),
+        // Among rows, only a lock has a colour.
+        value => Row { colour: 0, ..value.row(CellState::Settled) },
     };
     let free = shard.accounts.keys().filter(|name| shard.lock_on(name).is_none());
     let locks = shard.undecided().filter(|(_, record)| !record.early);
@@ -85,7 +129,7 @@ pub fn account_rows(shard: &Shard) -> Vec<Row> {
 }
 
 /// A participant's status: who waits for its locks.
-pub fn status(reads: Option<&super::Reads>) -> &'static str {
+fn status(reads: Option<&super::Reads>) -> &'static str {
     match reads.map_or(0, |reads| reads.waiting.len()) {
         0 => "participant",
         1 => "a read is blocked",
@@ -129,19 +173,32 @@ pub fn summary(shards: &[&Shard]) -> String {
     }
 }
 
-/// A shard's activity: its first open transaction, and how far that is.
-pub fn activity(shard: &Shard) -> Card {
+/// A participant's first open transaction, and the state of that transaction.
+fn progress(shard: &Shard) -> String {
     match shard.undecided().next() {
-        Some((tx, record)) if record.state == State::Prepared => {
-            Card::of(worded!("voted yes on {0}", tx))
-        }
-        Some((tx, record)) => Card::of(worded!("{0} {1}", tx, record.state.word())),
-        None => Card::of("keeps accounts"),
+        Some((tx, record)) if record.state == State::Prepared => worded!("voted yes on {0}", tx),
+        Some((tx, record)) => worded!("{0} {1}", tx, record.state.word()),
+        None => "keeps accounts".to_owned(),
     }
 }
 
 /// The outcome that a coordinator knows, which another node may have decided.
-pub fn coordinator_activity(shard: &Shard) -> Card {
+fn known_outcome(shard: &Shard) -> &'static str {
     let state = shown(shard).map(|(_, record)| record.state);
-    Card::of(state.filter(|state| state.is_decided()).map_or("coordinates", State::word))
+    state.filter(|state| state.is_decided()).map_or("coordinates", State::word)
+}
+
+/// A card with a participant's activity.
+pub fn activity(shard: &Shard) -> Card {
+    Card::of(progress(shard))
+}
+
+/// A card with a coordinator's activity.
+pub fn coordinator_activity(shard: &Shard) -> Card {
+    Card::of(known_outcome(shard))
+}
+
+/// The cells of a shard's card.
+pub fn cells(shard: &Shard) -> Vec<LogCell> {
+    cells_of(&values(shard))
 }

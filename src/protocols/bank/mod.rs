@@ -23,10 +23,10 @@ mod shard;
 mod view;
 
 pub use desk::{Reads, Register, place_of, reply_all};
-pub use figure::{activity, coordinator_activity};
+pub use figure::{activity, cells, coordinator_activity};
 pub use invariants::{Ghost, INVARIANTS};
 pub use shard::{Record, Refusal, Shard, State, Vote, Write};
-pub use view::{cells, disk_view, fact, tx_list, whole_log};
+pub use view::{disk_view, fact, tx_list, whole_log};
 
 use std::fmt;
 

@@ -20,36 +20,6 @@ fn account_badges(shard: &Shard) -> Vec<String> {
     shard.accounts.iter().take(BADGES_MAX).map(badge).collect()
 }
 
-/// A shard's card: its balances, each with the transaction that has locked it, or that it is
-/// from; where there are none, the transactions.
-pub fn cells(shard: &Shard) -> Vec<LogCell> {
-    let recent = || shard.records.iter().rev().take(LOG_CELLS_MAX);
-    let balance = |(index, (account, balance)): (u64, (&crate::model::operation::Text, &u64))| {
-        let writes = |record: &super::Record| record.writes.iter().any(|it| it.account == *account);
-        let lock = shard.lock_on(account);
-        let from = recent().find(|(_, record)| record.state == State::Committed && writes(record));
-        LogCell {
-            index,
-            period: lock.or(from.map(|(tx, _)| *tx)).map_or(0, |tx| tx.0.into()),
-            text: format!("{account}={balance}"),
-            committed: lock.is_none() && from.is_some(),
-        }
-    };
-    if !shard.accounts.is_empty() {
-        return (1..).zip(&shard.accounts).map(balance).collect();
-    }
-    let mut cells: Vec<LogCell> = recent()
-        .map(|(tx, record)| LogCell {
-            index: tx.0.into(),
-            period: tx.0.into(),
-            text: record.state.word().to_owned(),
-            committed: record.state == State::Committed,
-        })
-        .collect();
-    cells.reverse();
-    cells
-}
-
 /// The balances, then the locks.
 fn account_fields(shard: &Shard) -> Vec<Field> {
     let mut fields: Vec<Field> =

@@ -2,16 +2,15 @@
 
 use std::cmp::Ordering;
 
-use super::state::{Disk, Node};
+use super::state::Node;
 use super::{Gossip, Version, rules};
-use crate::model::card::Card;
 use crate::model::ids::{NodeId, NodeSet};
 use crate::model::operation::Text;
 use crate::model::picture::{
-    Arrangement, Edge, Part, Picture, Row, StepState, Trace, TraceKind, Tree,
+    Arrangement, Edge, NodePicture, Part, Picture, Row, StepState, StoredValue, Trace, TraceKind,
+    Tree,
 };
-use crate::model::view::LogCell;
-use crate::protocol::observation::Observation;
+use crate::protocol::observation::{LocalState, Observation};
 use crate::protocols::{arrows, copies, parts};
 use stdx::worded;
 
@@ -21,6 +20,21 @@ type Seen<'a> = Observation<'a, Gossip>;
 const ROUNDS_SHOWN: u64 = 3;
 /// From this many nodes on, a tree of who told whom says more than their cards.
 const TREE_FROM: usize = 7;
+
+pub fn node_picture(local: &LocalState<'_, Gossip>) -> NodePicture {
+    let activity = |node: &Node| if node.hot.is_empty() { "listens" } else { "spreads news" };
+    let mut picture = NodePicture::new("", local.node.map_or("", activity));
+    for (index, (key, version)) in (1..).zip(&local.disk.items) {
+        let (text, note) = match version.value() {
+            Some(value) => (&**value, worded!("version {0}", version.stamp)),
+            None => ("∅", "deleted".to_owned()),
+        };
+        picture
+            .values
+            .push(StoredValue { note, ..StoredValue::new(index, key, text, version.stamp.time) });
+    }
+    picture
+}
 
 pub fn figure(seen: &Seen<'_>) -> Picture {
     let (mut figure, current) = (Picture::default(), up_to_date(seen));
@@ -34,7 +48,8 @@ pub fn figure(seen: &Seen<'_>) -> Picture {
         let standing = if current.contains(id) { "up to date" } else { "behind" };
         let (status, told) = news(seen, id, &keys).unwrap_or_default();
         figure.traces.extend(told);
-        let rows = keys.iter().map(|key| copy(seen, id, key)).collect();
+        let own = node_picture(&seen.local(id));
+        let rows = keys.iter().map(|key| copy(seen, id, &own, key)).collect();
         let mut tile = parts::tile(
             id,
             0,
@@ -98,7 +113,7 @@ fn tree(seen: &Seen<'_>) -> Tree {
                 .and_then(|step| Some((round(&step)?, step.received(id)?.0)));
             let (number, from) = told.unwrap_or((0, id));
             holders.push((number, from, id));
-            title = copy(seen, id, key).text;
+            title = copy(seen, id, &node_picture(&seen.local(id)), key).text;
         }
     }
     let (mut levels, mut edges, mut next) = (Vec::new(), Vec::new(), Some(0));
@@ -146,13 +161,9 @@ fn has(seen: &Seen<'_>, id: NodeId, key: &Text, newest: Option<&Version>) -> boo
     }
 }
 
-fn copy(seen: &Seen<'_>, id: NodeId, key: &Text) -> Row {
+fn copy(seen: &Seen<'_>, id: NodeId, own: &NodePicture, key: &Text) -> Row {
     let is_stale = !has_newest(seen, id, key);
-    let Some(own) = seen.disk(id).items.get(key) else { return copies::no_copy(key, is_stale) };
-    let value = own.value().map(|value| &**value);
-    let version =
-        if value.is_some() { worded!("version {0}", own.stamp) } else { "deleted".to_owned() };
-    copies::copy(key, value, &version, own.stamp.time, is_stale)
+    own.value(key).map_or_else(|| copies::no_copy(key, is_stale), |it| copies::copy(it, is_stale))
 }
 
 /// The origin of a node's latest copy, unless the node has crashed since; and the trace of the message that
@@ -182,20 +193,4 @@ fn news(seen: &Seen<'_>, id: NodeId, keys: &[&Text]) -> Option<(Option<String>, 
         }?;
         Some(((!seen.has_crashed_since(id, &after)).then_some(status), trace))
     })
-}
-
-/// The card of a running node, or of the disk that a crashed one has left.
-pub fn card(disk: &Disk, node: Option<&Node>) -> Card {
-    let items = (1..).zip(&disk.items).map(|(index, (key, version))| LogCell {
-        index,
-        period: version.stamp.time,
-        text: format!("{key}={}", version.value().map_or("∅", |value| value)),
-        committed: false,
-    });
-    let card = match node {
-        None => Card::default(),
-        Some(node) if node.hot.is_empty() => Card::of("listens"),
-        Some(_) => Card::of("spreads news"),
-    };
-    card.with_data(items.collect())
 }

@@ -54,13 +54,12 @@ pub use invariants::Ghost;
 pub use message::Message;
 pub use state::{Content, Disk, Items, Node, Rumor, Stamp, Version, Written};
 
-use crate::model::card::Card;
 use crate::model::ids::{NodeId, RuleSet, TimerId};
 use crate::model::initial_data::{Owner, Remembered};
 use crate::model::operation::{DELETE, GET, Operation, PUT, Text};
-use crate::model::picture::Picture;
+use crate::model::picture::{NodePicture, Picture};
 use crate::model::view::{Formula, MessageLabel, Meter, NodeView};
-use crate::protocol::observation::Observation;
+use crate::protocol::observation::{LocalState, Observation};
 use crate::protocol::symmetry::Symmetry;
 use crate::protocol::tolerance::{FaultKind, Tolerance};
 use crate::protocol::{Cluster, CommandKind, Context, Protocol, Request, Sheet, TimerKind};
@@ -259,8 +258,8 @@ impl Protocol for Gossip {
         view::disk_view(disk)
     }
 
-    fn card(&self, _owner: &Owner<'_>, disk: &Disk, node: Option<&Node>) -> Card {
-        figure::card(disk, node)
+    fn node_picture(&self, local: &LocalState<'_, Self>) -> Option<NodePicture> {
+        Some(figure::node_picture(local))
     }
 
     fn figure(&self, seen: &Observation<'_, Self>) -> Picture {

@@ -1,40 +1,55 @@
 //! The figure of Multi-Paxos: the slots of all nodes aligned. Each is decided by itself, so there are holes.
 
 use super::state::Disk;
-use super::{Command, MultiPaxos, Node, Role};
-use crate::model::card::Card;
+use super::{Command, MultiPaxos, Node, Role, rules};
 use crate::model::ids::{NodeId, NodeSet};
 use crate::model::picture::{
-    Arrangement, CellState, Entry, Group, Log, Mark, Part, Picture, Tally, Tile,
+    Arrangement, CellState, Entry, Group, Log, Mark, NodePicture, Part, Picture, Tally, Tile,
 };
-use crate::protocol::observation::Observation;
-use crate::protocols::parts::{self, LOG_CELLS_MAX};
+use crate::protocol::observation::{LocalState, Observation};
+use crate::protocols::parts;
 use stdx::worded;
 
 type Seen<'a> = Observation<'a, MultiPaxos>;
 
+pub fn node_picture(local: &LocalState<'_, MultiPaxos>) -> NodePicture {
+    let (disk, node, picture) = (local.disk, local.node, NodePicture::new);
+    let role = match node.map(|node| (node, &node.role)) {
+        None => picture("acceptor", ""),
+        Some((node, Role::Replica)) => match node.leader {
+            Some(leader) => picture("acceptor", &worded!("follows {0}", leader)),
+            None => picture("acceptor", "waits for a leader"),
+        },
+        Some((node, Role::Candidate(own))) => {
+            let sizes = [node.quorums.phase_1, node.quorums.phase_2];
+            let must_intersect = local.rules.contains(rules::QUORUMS_INTERSECT);
+            let needed = parts::promises_needed(local.owner.nodes, sizes, must_intersect);
+            picture("phase 1: prepare", "wants to lead").with_tally(Tally::new(
+                "promises",
+                needed,
+                own.promised,
+            ))
+        }
+        Some((_, Role::Leader(_))) => picture("leader, in phase 2", "leads"),
+    };
+    let last = disk.accepted.last().max(node.map_or(0, |node| node.decided.last()));
+    role.with_log(last, parts::last_entries(last, &|slot| Some(known_entry(disk, node, slot))))
+}
+
 pub fn figure(seen: &Seen<'_>) -> Picture {
     let mut figure = Picture::new(Arrangement::Rows);
     for id in seen.ids() {
-        let (disk, node) = (seen.disk(id), seen.node(id));
-        let last = last_slot(disk, node);
+        let own = node_picture(&seen.local(id));
         let mut cells = Vec::new();
-        for slot in last.saturating_sub(LOG_CELLS_MAX) + 1..=last {
-            if is_filled_hole(seen, id, slot) {
-                cells.push(Entry::new(slot, "hole".to_owned(), 0, CellState::Gone));
+        for entry in own.entries {
+            if is_filled_hole(seen, id, entry.first) {
+                cells.push(Entry::new(entry.first, "hole".to_owned(), 0, CellState::Gone));
             }
-            cells.push(cell(seen, id, slot));
+            cells.push(compared(seen, id, entry));
         }
-        let log = Log::new("slot", cells).into();
-        let status = match node.map(|node| &node.role) {
-            Some(Role::Candidate(_)) => "phase 1: prepare",
-            Some(Role::Leader(_)) => "leader, in phase 2",
-            _ => "acceptor",
-        };
-        let promises = node.and_then(promises).unwrap_or_default().into();
-        let is_hub = node.and_then(Node::own_ballot).is_some();
-        let activity = Some(status.to_owned());
-        figure.tiles.push(Tile { is_hub, activity, ..Tile::of(id, vec![promises, log]) });
+        let parts = vec![own.tally.into(), Log::new("slot", cells).into()];
+        let is_hub = seen.node(id).and_then(Node::own_ballot).is_some();
+        figure.tiles.push(Tile { is_hub, activity: Some(own.status), ..Tile::of(id, parts) });
     }
     let running = || seen.ids().filter_map(|id| Some((id, seen.node(id)?)));
     let executed = running().map(|(_, node)| node.executed).max().unwrap_or(0);
@@ -55,11 +70,6 @@ pub fn figure(seen: &Seen<'_>) -> Picture {
     figure
 }
 
-fn promises(node: &Node) -> Option<Tally> {
-    let Role::Candidate(own) = &node.role else { return None };
-    Some(Tally::new("promises", node.quorums.phase_1, own.promised))
-}
-
 /// True if a no-op stands where the node has lately had a hole.
 fn is_filled_hole(seen: &Seen<'_>, id: NodeId, slot: u64) -> bool {
     let is_hole = |past: Seen<'_>| {
@@ -70,37 +80,35 @@ fn is_filled_hole(seen: &Seen<'_>, id: NodeId, slot: u64) -> bool {
         && seen.backwards().any(is_hole)
 }
 
-fn last_slot(disk: &Disk, node: Option<&Node>) -> u64 {
-    disk.accepted.last().max(node.map_or(0, |node| node.decided.last()))
+/// The command that a node has decided for a slot, or else accepted.
+fn command_at<'a>(disk: &'a Disk, node: Option<&'a Node>, slot: u64) -> Option<&'a Command> {
+    let decided = node.and_then(|node| node.decided.get(slot));
+    decided.or(disk.accepted.get(slot).map(|own| &own.command)).map(|command| &**command)
 }
 
-/// A slot as its node knows it, and the command in it.
-fn known_entry<'a>(
-    disk: &'a Disk,
-    node: Option<&'a Node>,
-    slot: u64,
-) -> (Entry, Option<&'a Command>) {
-    let (decided, accepted) =
-        (node.and_then(|node| node.decided.get(slot)), disk.accepted.get(slot));
-    let Some(command) = decided.or(accepted.map(|own| &own.command)) else {
-        return (Entry::new(slot, "hole".to_owned(), 0, CellState::Missing), None);
+/// A slot as its node knows it.
+fn known_entry(disk: &Disk, node: Option<&Node>, slot: u64) -> Entry {
+    let Some(command) = command_at(disk, node, slot) else {
+        return Entry::new(slot, "hole".to_owned(), 0, CellState::Missing);
     };
-    let state = if decided.is_some() { CellState::Settled } else { CellState::Open };
-    let mut entry = match &**command {
+    let is_decided = node.is_some_and(|node| node.decided.get(slot).is_some());
+    let state = if is_decided { CellState::Settled } else { CellState::Open };
+    let mut entry = match command {
         Command::Request(request) => Entry::of_operation(slot, &request.operation, 0, state),
         Command::NoOp => Entry::no_op(slot, 0, state),
     };
-    match accepted.filter(|own| own.command == *command) {
+    match disk.accepted.get(slot).filter(|own| *own.command == *command) {
         Some(own) => entry.colour = own.ballot.number(),
         // A decision carries no ballot.
         None => entry.note.push_str("learned"),
     }
-    (entry, Some(command))
+    entry
 }
 
 /// A slot, marked if some node has decided another command for it.
-fn cell(seen: &Seen<'_>, id: NodeId, slot: u64) -> Entry {
-    let (entry, command) = known_entry(seen.disk(id), seen.node(id), slot);
+fn compared(seen: &Seen<'_>, id: NodeId, entry: Entry) -> Entry {
+    let slot = entry.first;
+    let command = command_at(seen.disk(id), seen.node(id), slot);
     let mut decisions = seen.ids().filter_map(|id| seen.node(id)?.decided.get(slot));
     match (entry.state, decisions.any(|other| Some(&**other) != command)) {
         (CellState::Settled, true) => Entry { state: CellState::Bad, ..entry },
@@ -123,21 +131,4 @@ fn acceptors(seen: &Seen<'_>, node: &Node) -> Option<Part> {
     let name = worded!("accepted by {0} of {1}", nodes.len(), seen.node_count());
     let group = parts::quorum(&name, nodes, node.quorums.phase_2, "a quorum: chosen");
     (!nodes.is_empty()).then(|| Group { index: Some(*slot), ..group }.into())
-}
-
-/// The card of a running node, or of the disk that a crashed one has left.
-pub fn card(disk: &Disk, node: Option<&Node>) -> Card {
-    node.map_or_else(Card::default, activity)
-        .with_entries(last_slot(disk, node), &|slot| Some(known_entry(disk, node, slot).0))
-}
-
-fn activity(node: &Node) -> Card {
-    match &node.role {
-        Role::Replica => match node.leader {
-            Some(leader) => Card::of(worded!("follows {0}", leader)),
-            None => Card::of("waits for a leader"),
-        },
-        Role::Candidate(_) => Card::of("wants to lead").with_tally(promises(node)),
-        Role::Leader(_) => Card::of("leads"),
-    }
 }

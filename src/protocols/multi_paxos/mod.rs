@@ -54,13 +54,12 @@ pub use message::Message;
 pub use pvalue::{Ballot, Command, Pvalue, Slots};
 pub use state::{Candidate, Disk, Leader, Node, Proposal, Quorums, Role};
 
-use crate::model::card::Card;
 use crate::model::ids::{ClientId, NodeId, RuleSet, TimerId};
 use crate::model::initial_data::{Owner, Remembered};
 use crate::model::operation::Operation;
-use crate::model::picture::Picture;
+use crate::model::picture::{NodePicture, Picture};
 use crate::model::view::{Formula, MessageLabel, NodeView, WholeLog};
-use crate::protocol::observation::Observation;
+use crate::protocol::observation::{LocalState, Observation};
 use crate::protocol::tolerance::{FaultKind, Tolerance};
 use crate::protocol::{
     Cluster, Context, Protocol, Request, SESSION_BEFORE_THE_RUN, Sheet, TimerKind,
@@ -262,8 +261,8 @@ impl Protocol for MultiPaxos {
         Some(view::whole_log(disk, node))
     }
 
-    fn card(&self, _owner: &Owner<'_>, disk: &Disk, node: Option<&Node>) -> Card {
-        figure::card(disk, node)
+    fn node_picture(&self, local: &LocalState<'_, Self>) -> Option<NodePicture> {
+        Some(figure::node_picture(local))
     }
 
     fn figure(&self, seen: &Observation<'_, Self>) -> Picture {

@@ -1,13 +1,11 @@
 //! Paxos's figure: proposers above, acceptors below, and the quorums of the two phases around the acceptors.
 
-use super::state::Disk;
-use super::{Attempt, Ballot, Message, Node, Paxos, Proposal, Sizes};
-use crate::model::card::Card;
-use crate::model::ids::{NodeId, NodeSet};
-use crate::model::initial_data::Owner;
-use crate::model::picture::{CellState, Group, Part, Picture, StepState, Tally, Tile};
-use crate::model::view::LogCell;
-use crate::protocol::observation::Observation;
+use super::{Attempt, Ballot, Message, Node, Paxos, Proposal, Sizes, rules};
+use crate::model::ids::NodeId;
+use crate::model::picture::{
+    CellState, Group, NodePicture, Part, Picture, StepState, StoredValue, Tally, Tile,
+};
+use crate::protocol::observation::{LocalState, Observation};
 use crate::protocols::parts::{self, row};
 use stdx::worded;
 
@@ -18,14 +16,65 @@ const ACCEPTORS: u16 = 1;
 const DOWN: [u16; 2] = [PROPOSERS, ACCEPTORS];
 const UP: [u16; 2] = [ACCEPTORS, PROPOSERS];
 
+pub fn node_picture(local: &LocalState<'_, Paxos>) -> NodePicture {
+    let sizes = sizes_at(local);
+    let learned = local.node.and_then(|node| node.learned.as_ref());
+    let accepted = local.disk.accepted.as_ref();
+    let mut picture =
+        local.node.map_or_else(|| NodePicture::new("crashed", ""), |node| attempt(node, sizes));
+    if let Some(value) = learned.or(accepted.map(|it| &it.value)) {
+        let ballot = accepted.filter(|it| it.value == *value).map_or(0, |it| it.ballot.number());
+        picture.values.push(StoredValue {
+            is_committed: learned.is_some(),
+            ..StoredValue::new(1, "", value, ballot)
+        });
+    }
+    picture
+}
+
+/// The sizes of the quorums under a node's rules.
+fn sizes_at(local: &LocalState<'_, Paxos>) -> Sizes {
+    let sizes = Sizes::of(local.owner.nodes, local.owner.settings);
+    let must_intersect = local.rules.contains(rules::QUORUMS_INTERSECT);
+    let phase_1 =
+        parts::promises_needed(sizes.acceptors, [sizes.phase_1, sizes.phase_2], must_intersect);
+    Sizes { phase_1, ..sizes }
+}
+
+/// A running node, with the status of its proposer's tile.
+fn attempt(node: &Node, sizes: Sizes) -> NodePicture {
+    let picture = NodePicture::new;
+    let tally = |name, needed, nodes| Tally {
+        colour: node.disk.attempted.number(),
+        ..Tally::new(name, needed, nodes)
+    };
+    match &node.attempt {
+        Attempt::Waiting => picture("rejected, backs off", "will try again"),
+        Attempt::Preparing { promised, .. } => picture("phase 1", "asks for promises")
+            .with_tally(tally("promises", sizes.phase_1, *promised)),
+        Attempt::Accepting { proposal } => {
+            let accepted = sizes.acceptors().filter(|id| node.has_heard(*id, proposal)).collect();
+            let value = &proposal.value;
+            picture(&worded!("phase 2: “{0}”", value), &worded!("proposes {0}", value))
+                .with_tally(tally("accepted", sizes.phase_2, accepted))
+        }
+        Attempt::Idle if node.learned.is_some() => {
+            picture(&learned(Some(node), ""), "knows the choice")
+        }
+        Attempt::Idle if node.disk.accepted.is_some() => picture("idle", "has accepted"),
+        Attempt::Idle if node.disk.promised.number() > 0 => picture("idle", "has promised"),
+        Attempt::Idle => picture("idle", "listens"),
+    }
+}
+
 pub fn figure(seen: &Seen<'_>) -> Picture {
-    let sizes = Sizes::of(seen.node_count(), seen.settings());
+    let sizes = sizes_at(&seen.local(NodeId(0)));
     let has_learners = seen.node_count() > sizes.acceptors.max(sizes.proposers);
     let top = if has_learners { "Proposers, learners" } else { "Proposers" };
     let mut figure = parts::tiers(&[top, "Acceptors"], &[DOWN, UP, DOWN, UP, UP, DOWN]);
     for id in seen.ids() {
         figure.tiles.push(if id.0 < sizes.proposers {
-            proposer(seen, id, sizes)
+            proposer(seen, id, sizes_at(&seen.local(id)))
         } else if sizes.is_acceptor(id) {
             acceptor(seen, id, &learned(seen.node(id), ""))
         } else {
@@ -54,11 +103,7 @@ fn proposer(seen: &Seen<'_>, id: NodeId, sizes: Sizes) -> Tile {
         None | Some(Attempt::Idle) if ballot == Ballot::NONE && sizes.is_acceptor(id) => {
             String::new()
         }
-        None => "crashed".to_owned(),
-        Some(Attempt::Idle) => learned(node, "idle"),
-        Some(Attempt::Waiting) => "rejected, backs off".to_owned(),
-        Some(Attempt::Preparing { .. }) => "phase 1".to_owned(),
-        Some(Attempt::Accepting { proposal }) => worded!("phase 2: “{0}”", proposal.value),
+        _ => node_picture(&seen.local(id)).status,
     };
     let mut tile =
         parts::tile(id, PROPOSERS, &status, tallies(seen, id, sizes).map(Part::from).into());
@@ -93,46 +138,29 @@ fn tallies(seen: &Seen<'_>, id: NodeId, sizes: Sizes) -> [Tally; 2] {
     else {
         return Default::default();
     };
-    let ballot = node.disk.attempted;
-    let tally = |name, needed, nodes: Option<NodeSet>| {
-        nodes.map_or_else(Tally::default, |nodes| Tally {
-            colour: ballot.number(),
-            ..Tally::new(name, needed, nodes)
-        })
-    };
+    let count = |is_phase_1| phase_tally(seen, id, sizes, is_phase_1).unwrap_or_default();
     let is_preparing = matches!(node.attempt, Attempt::Preparing { .. });
-    [
-        tally("promises", sizes.phase_1, promises(seen, id, ballot)),
-        tally("accepted", sizes.phase_2, acceptances(seen, id, ballot).filter(|_| !is_preparing)),
-    ]
+    [count(true), if is_preparing { Tally::default() } else { count(false) }]
 }
 
-/// The promises that a proposer has counted. It forgets them with the one that completes the quorum.
-fn promises(seen: &Seen<'_>, id: NodeId, of: Ballot) -> Option<NodeSet> {
-    let (mut nodes, after) = seen.remembered(id, |past| match past.node(id)?.attempt {
-        Attempt::Preparing { ballot, promised, .. } if ballot == of => Some(promised),
-        _ => None,
+/// The tally of one phase of a proposer's latest ballot. The proposer drops its tally with the answer that
+/// completes the quorum, so that answer is added here.
+fn phase_tally(seen: &Seen<'_>, id: NodeId, sizes: Sizes, is_phase_1: bool) -> Option<Tally> {
+    let (node, after) = seen.remembered(id, |past| {
+        let node = past.node(id).filter(|node| node.ballot() == Some(seen.disk(id).attempted))?;
+        (matches!(node.attempt, Attempt::Preparing { .. }) == is_phase_1).then_some(node)
     })?;
-    if let Some((from, Message::Promise { .. })) = after.and_then(|after| after.received(id)) {
-        nodes.insert(from);
+    let mut tally = attempt(node, sizes).tally;
+    match (&node.attempt, after.and_then(|after| after.received(id))) {
+        (Attempt::Preparing { .. }, Some((from, Message::Promise { .. }))) => tally.add(from),
+        (Attempt::Accepting { proposal: own }, Some((from, Message::Accepted { proposal })))
+            if proposal == own =>
+        {
+            tally.add(from)
+        }
+        _ => {}
     }
-    Some(nodes)
-}
-
-/// The acceptances of its own proposal that a proposer has counted.
-fn acceptances(seen: &Seen<'_>, id: NodeId, of: Ballot) -> Option<NodeSet> {
-    let ((node, own), after) = seen.remembered(id, |past| {
-        let node = past.node(id)?;
-        let Attempt::Accepting { proposal } = &node.attempt else { return None };
-        (proposal.ballot == of).then_some((node, proposal))
-    })?;
-    let mut nodes: NodeSet = seen.ids().filter(|other| node.has_heard(*other, own)).collect();
-    if let Some((from, Message::Accepted { proposal })) = after.and_then(|after| after.received(id))
-        && proposal == own
-    {
-        nodes.insert(from);
-    }
-    Some(nodes)
+    Some(tally)
 }
 
 fn acceptor(seen: &Seen<'_>, id: NodeId, status: &str) -> Tile {
@@ -191,38 +219,4 @@ fn quorums(seen: &Seen<'_>, sizes: Sizes) -> (Vec<Group>, String) {
         groups.push(group(&name, highest, nodes, sizes.phase_1, "quorum of phase 1"));
     }
     (groups, summary)
-}
-
-/// The card of a running node, or of the disk that a crashed one has left.
-pub fn card(owner: &Owner<'_>, disk: &Disk, node: Option<&Node>) -> Card {
-    let learned = node.and_then(|node| node.learned.as_ref());
-    let accepted = disk.accepted.as_ref();
-    let value = learned.or(accepted.map(|it| &it.value));
-    let ballot = accepted.filter(|it| Some(&it.value) == value).map_or(0, |it| it.ballot.number());
-    let cell = |value: &crate::model::operation::Text| LogCell {
-        index: 1,
-        period: ballot,
-        text: value.to_string(),
-        committed: learned.is_some(),
-    };
-    let card = node.map_or_else(Card::default, |node| activity(owner, node));
-    card.with_data(value.map(cell).into_iter().collect())
-}
-
-fn activity(owner: &Owner<'_>, node: &Node) -> Card {
-    let sizes = Sizes::of(owner.nodes, owner.settings);
-    match &node.attempt {
-        Attempt::Waiting => Card::of("will try again"),
-        Attempt::Preparing { promised, .. } => {
-            Card::counting("asks for promises", promised.len(), sizes.phase_1)
-        }
-        Attempt::Accepting { proposal } => {
-            let accepted = node.heard.values().filter(|it| *it == proposal).count();
-            Card::counting(worded!("proposes {0}", proposal.value), accepted as u32, sizes.phase_2)
-        }
-        Attempt::Idle if node.learned.is_some() => Card::of("knows the choice"),
-        Attempt::Idle if node.disk.accepted.is_some() => Card::of("has accepted"),
-        Attempt::Idle if node.disk.promised.number() > 0 => Card::of("has promised"),
-        Attempt::Idle => Card::of("listens"),
-    }
 }

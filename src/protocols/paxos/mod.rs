@@ -54,13 +54,12 @@ pub use message::Message;
 pub use sizes::Sizes;
 pub use state::{Attempt, Disk, Node};
 
-use crate::model::card::Card;
 use crate::model::ids::{NodeId, RuleSet, TimerId};
 use crate::model::initial_data::{Owner, Remembered};
 use crate::model::operation::{PROPOSE, TEXT_BYTES_MAX, Text};
-use crate::model::picture::Picture;
+use crate::model::picture::{NodePicture, Picture};
 use crate::model::view::{Formula, MessageLabel, Meter, NodeView};
-use crate::protocol::observation::Observation;
+use crate::protocol::observation::{LocalState, Observation};
 use crate::protocol::symmetry::{Renaming, Symmetry};
 use crate::protocol::tolerance::{FaultKind, Tolerance};
 use crate::protocol::{Cluster, CommandKind, Context, Protocol, Request, Sheet, TimerKind};
@@ -253,8 +252,8 @@ impl Protocol for Paxos {
         view::disk_view(disk)
     }
 
-    fn card(&self, owner: &Owner<'_>, disk: &Disk, node: Option<&Node>) -> Card {
-        figure::card(owner, disk, node)
+    fn node_picture(&self, local: &LocalState<'_, Self>) -> Option<NodePicture> {
+        Some(figure::node_picture(local))
     }
 
     fn figure(&self, seen: &Observation<'_, Self>) -> Picture {

@@ -2,19 +2,16 @@
 //! instance of Paxos, and at the end of each row what the node knows of the transaction.
 
 use super::message::{PHASE_2A, PHASE_2B};
-use super::state::{Disk, Node, acceptor_count};
+use super::state::acceptor_count;
 use super::{Ballot, PaxosCommit};
-use crate::model::card::Card;
 use crate::model::ids::{NodeId, NodeSet};
 use crate::model::picture::{
-    Arrangement, CellState, Entry, Group, Headings, Label, Log, Mark, MarkState, Part, Picture,
-    Row, Tile,
+    Arrangement, CellState, Entry, Group, Headings, Label, Log, Mark, MarkState, NodePicture, Part,
+    Picture, Row, Tile,
 };
-use crate::protocol::observation::Observation;
+use crate::protocol::observation::{LocalState, Observation};
 use crate::protocols::bank::figure as bank;
-use crate::protocols::bank::{
-    COORDINATOR, Shard, State, Tx, Vote, cells, participants_of_a_transfer,
-};
+use crate::protocols::bank::{COORDINATOR, Shard, State, Tx, Vote, participants_of_a_transfer};
 use crate::protocols::parts::{self, row};
 use stdx::worded;
 
@@ -30,6 +27,18 @@ struct Instance {
     is_overturned: bool,
     /// The acceptors that hold the chosen vote now.
     holders: NodeSet,
+}
+
+pub fn node_picture(local: &LocalState<'_, PaxosCommit>) -> NodePicture {
+    let reads = local.node.map(|node| &node.reads);
+    let mut picture = bank::node_picture(local.owner.node, &local.disk.shard, reads);
+    let Some(node) = local.node else { return picture };
+    match node.leading.keys().next() {
+        Some(_) if node.coordinates => picture.activity = "counts votes".to_owned(),
+        Some(tx) => picture.activity = worded!("wants to end {0}", tx),
+        None => {}
+    }
+    picture
 }
 
 pub fn figure(seen: &Seen<'_>) -> Picture {
@@ -151,7 +160,7 @@ fn head(
     successor: Option<NodeId>,
     only_accepts: bool,
 ) -> Tile {
-    let node = seen.node(id);
+    let (node, own) = (seen.node(id), node_picture(&seen.local(id)));
     let ballot = || Some(node?.leading.get(&tx?)?.ballot).filter(|it| *it != Ballot::ZERO);
     let has_led = || seen.remembered(id, |past| past.node(id)?.leading.get(&tx?)).is_some();
     let promised = tx.and_then(|tx| Some(seen.disk(id).acceptors.get(&tx)?.promised));
@@ -164,7 +173,7 @@ fn head(
         (true, false) => "old leader",
         (false, true) => "new leader",
         _ if only_accepts => "acceptor",
-        _ => bank::status(node.map(|node| &node.reads)),
+        _ => &own.status,
     };
     let status = ballot().map_or_else(|| role.to_owned(), |it| worded!("leads ballot {0}", it));
     let is_hub = successor.unwrap_or(COORDINATOR) == id;
@@ -229,18 +238,4 @@ fn knows_choice(seen: &Seen<'_>, id: NodeId, instance: &Instance, vote: Vote) ->
         || count.is_some_and(|((counted, nodes), _)| {
             *counted == vote && nodes.len() > acceptor_count(seen.settings()) / 2
         })
-}
-
-/// The card of a running node, or of the disk that a crashed one has left.
-pub fn card(disk: &Disk, node: Option<&Node>) -> Card {
-    node.map_or_else(Card::default, activity).with_data(cells(&disk.shard))
-}
-
-fn activity(node: &Node) -> Card {
-    match node.leading.keys().next() {
-        Some(_) if node.coordinates => Card::of("counts votes"),
-        Some(tx) => Card::of(worded!("wants to end {0}", tx)),
-        None if node.coordinates => bank::coordinator_activity(&node.disk.shard),
-        None => bank::activity(&node.disk.shard),
-    }
 }

@@ -1,13 +1,13 @@
 //! The figure of primary-backup: the five steps, the view service beside the primary, and the backups below.
 
 use super::{Disk, Node, Primary, PrimaryBackup, Role, Round, VIEW_SERVICE, rules, view};
-use crate::model::card::{CARD_CELLS_MAX, Card};
 use crate::model::ids::NodeId;
 use crate::model::operation::Operation;
 use crate::model::picture::{
-    CellState, KindStyle, Part, Picture, Row, Step, StepState, Tally, Tile, Trace, TraceKind,
+    CellState, Entry, KindStyle, NodePicture, Part, Picture, Row, Step, StepState, Tally, Tile,
+    Trace, TraceKind,
 };
-use crate::protocol::observation::Observation;
+use crate::protocol::observation::{LocalState, Observation};
 use crate::protocols::arrows;
 use crate::protocols::parts::{self, row};
 use stdx::worded;
@@ -25,6 +25,29 @@ const STEPS: [(&str, &str); 5] = [
 ];
 /// The number of the step of each kind of message.
 const NUMBERS: [u16; 7] = [0, 0, 1, 4, 5, 0, 0];
+
+pub fn node_picture(local: &LocalState<'_, PrimaryBackup>) -> NodePicture {
+    let (id, disk) = (local.owner.node, local.disk);
+    let (status, activity) = match disk.view.primary {
+        Some(primary) if id == VIEW_SERVICE => ("view service", worded!("lets {0} lead", primary)),
+        None if id == VIEW_SERVICE => ("view service", "picks a leader".to_owned()),
+        Some(primary) if primary == id => ("primary", "leads".to_owned()),
+        _ if !disk.view.backups.contains(id) => ("idle", "stands by".to_owned()),
+        Some(primary) if disk.is_acknowledged() => ("backup", worded!("copies {0}", primary)),
+        _ => ("backup, uninitialised", "waits for a copy".to_owned()),
+    };
+    let stable = local.node.map_or(0, |node| view::stable(&node.role));
+    let entries = parts::last_entries(disk.history.last(), &|index| {
+        let update = disk.history.after(index - 1, 1).pop()?;
+        let state = if index <= stable { CellState::Settled } else { CellState::Open };
+        Some(Entry::new(index, update.change.brief(), update.view, state))
+    });
+    NodePicture::new(status, local.node.map_or("", |_| &activity))
+        .with_tally(
+            local.node.and_then(|node| acks(node, local.owner.settings)).unwrap_or_default(),
+        )
+        .with_log(disk.history.last(), entries)
+}
 
 pub fn figure(seen: &Seen<'_>) -> Picture {
     let primaries =
@@ -87,29 +110,24 @@ fn service(seen: &Seen<'_>) -> Tile {
         named("backups", (!backups.is_empty()).then(|| backups.to_string())),
     ];
     let table = if is_known { Vec::new() } else { vec![parts::fields(rows)] };
-    Tile { leads: Some(false), ..tile(VIEW_SERVICE, disk, 0, "view service", table) }
+    let status = node_picture(&seen.local(VIEW_SERVICE)).status;
+    Tile { leads: Some(false), ..tile(VIEW_SERVICE, disk, 0, &status, table) }
 }
 
 fn server(seen: &Seen<'_>, id: NodeId, latest: Option<NodeId>) -> Tile {
-    let disk = seen.disk(id);
-    let table = parts::table(UPDATES, updates(seen, id, latest));
+    let (disk, own) = (seen.disk(id), node_picture(&seen.local(id)));
+    let table = parts::table(UPDATES, updates(seen, id, &own.entries, latest));
     if disk.view.primary == Some(id) {
         let is_deposed = seen.disk(VIEW_SERVICE).view.primary.is_some_and(|other| other != id)
             && seen.disk(VIEW_SERVICE).view.number > disk.view.number;
-        let status = if is_deposed { "thinks it is primary" } else { "primary" };
-        let tally = seen.node(id).and_then(|node| acks(node, seen.settings()));
-        return tile(id, disk, 0, status, vec![table, tally.unwrap_or_default().into()]);
+        let status = if is_deposed { "thinks it is primary" } else { &own.status };
+        return tile(id, disk, 0, status, vec![table, own.tally.into()]);
     }
-    let status = match (disk.view.backups.contains(id), disk.is_acknowledged()) {
-        (true, true) => "backup",
-        (true, false) => "backup, uninitialised",
-        (false, _) => "idle",
-    };
-    tile(id, disk, 1, status, vec![table])
+    tile(id, disk, 1, &own.status, vec![table])
 }
 
 /// A server's last updates beside those of the latest primary.
-fn updates(seen: &Seen<'_>, id: NodeId, latest: Option<NodeId>) -> Vec<Row> {
+fn updates(seen: &Seen<'_>, id: NodeId, entries: &[Entry], latest: Option<NodeId>) -> Vec<Row> {
     let (history, theirs) = (&seen.disk(id).history, seen.disk(latest.unwrap_or(id)));
     let last = history.last().max(if theirs.view.backups.contains(id) {
         theirs.history.last()
@@ -119,10 +137,10 @@ fn updates(seen: &Seen<'_>, id: NodeId, latest: Option<NodeId>) -> Vec<Row> {
     let (own, primary) = (seen.disk(id).view, seen.node(id).and_then(primary_of));
     let cell = |place: u64| {
         let version = format!("v{place}");
-        let Some(update) = history.after(place - 1, 1).pop() else {
+        let Some(update) = entries.iter().find(|entry| entry.first == place) else {
             return row(&version, "not here yet", 0, CellState::Missing);
         };
-        let is_of_view = update.view == own.number;
+        let is_of_view = update.colour == own.number;
         let mut waiting = primary.into_iter().flat_map(|it| &it.waiting);
         let is_awaited = waiting.any(|it| it.place == place && !it.request.operation.is_read());
         // Only the primary counts acknowledgements, and a crash erases its count.
@@ -145,7 +163,7 @@ fn updates(seen: &Seen<'_>, id: NodeId, latest: Option<NodeId>) -> Vec<Row> {
         } else {
             (None, "", CellState::Settled)
         };
-        Row { version, step, ..row(&update.change.brief(), note, update.view, state) }
+        Row { version, step, ..row(&update.text, note, update.colour, state) }
     };
     (last.saturating_sub(UPDATES) + 1..=last).map(cell).collect()
 }
@@ -157,8 +175,12 @@ fn acks(node: &Node, settings: &[u32]) -> Option<Tally> {
     let (place, round) = awaited.unwrap_or((disk.history.last(), Round::default()));
     let needed = rules::needed(settings, disk.view.backups.len(), primary.is_alone.0);
     let holders = primary.holders(disk.view.backups, place, round);
-    (needed > 0 && primary.detected.is_some())
-        .then(|| Tally { colour: disk.view.number, ..Tally::new("acks", needed, holders) })
+    let tally = Tally {
+        colour: disk.view.number,
+        needed: awaited.map_or(0, |_| needed),
+        ..Tally::new("acks", needed, holders)
+    };
+    (needed > 0 && primary.detected.is_some()).then_some(tally)
 }
 
 /// The step that the latest primary is at.
@@ -200,29 +222,4 @@ fn steps(seen: &Seen<'_>, node: Option<&Node>) -> Vec<Step> {
         }
     }
     steps
-}
-
-/// The card of a running node, or of the disk that a crashed one has left.
-pub fn card(settings: &[u32], disk: &Disk, node: Option<&Node>) -> Card {
-    let stable = node.map_or(0, |node| view::stable(&node.role));
-    let cells = view::last_cells(&disk.history, stable, CARD_CELLS_MAX, |it| it.change.brief());
-    node.map_or_else(Card::default, |node| activity(node, settings))
-        .with_log(disk.history.last(), cells)
-}
-
-fn activity(node: &Node, settings: &[u32]) -> Card {
-    let (disk, view) = (&node.disk, node.disk.view);
-    match (&node.role, view.primary) {
-        (Role::Service(_), Some(primary)) => Card::of(worded!("lets {0} lead", primary)),
-        (Role::Service(_), None) => Card::of("picks a leader"),
-        (Role::Primary(primary), _) if !primary.waiting.is_empty() => {
-            Card::of("leads").with_tally(acks(node, settings))
-        }
-        (Role::Primary(_), _) => Card::of("leads"),
-        (Role::Backup, Some(primary)) if disk.is_acknowledged() => {
-            Card::of(worded!("copies {0}", primary))
-        }
-        (Role::Backup, _) => Card::of("waits for a copy"),
-        (Role::Idle, _) => Card::of("stands by"),
-    }
 }

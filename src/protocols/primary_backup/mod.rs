@@ -65,15 +65,14 @@ pub use state::{Disk, Held, Node, Primary, Role, Round, Service, View, Waiting};
 
 use std::sync::Arc;
 
-use crate::model::card::Card;
 use crate::model::ids::{ClientId, NodeId, RuleSet, TimerId};
 use crate::model::initial_data::{Owner, Remembered};
 use crate::model::operation::{
     APPEND, CAS, DELETE, DEQUEUE, ENQUEUE, GET, LOCK, Operation, PUT, STAMP, TRANSFER, UNLOCK,
 };
-use crate::model::picture::Picture;
+use crate::model::picture::{NodePicture, Picture};
 use crate::model::view::{Formula, MessageLabel, Meter, NodeView, WholeLog};
-use crate::protocol::observation::Observation;
+use crate::protocol::observation::{LocalState, Observation};
 use crate::protocol::tolerance::{FaultKind, Tolerance};
 use crate::protocol::{
     Cluster, CommandKind, Context, Protocol, Request, SESSION_BEFORE_THE_RUN, Sheet, TimerKind,
@@ -322,8 +321,8 @@ impl Protocol for PrimaryBackup {
         matches!(node.role, Role::Primary(_) | Role::Backup)
     }
 
-    fn card(&self, owner: &Owner<'_>, disk: &Disk, node: Option<&Node>) -> Card {
-        figure::card(owner.settings, disk, node)
+    fn node_picture(&self, local: &LocalState<'_, Self>) -> Option<NodePicture> {
+        Some(figure::node_picture(local))
     }
 
     fn figure(&self, seen: &Observation<'_, Self>) -> Picture {

@@ -150,24 +150,18 @@ pub fn stable(role: &Role) -> u64 {
 }
 
 fn log_view(history: &History, stable: u64) -> LogView {
-    let cells = last_cells(history, stable, LOG_CELLS_MAX, |it| it.change.to_string());
+    let cells = last_cells(history, stable);
     LogView { title: "updates", durable: true, skipped: history.last() - cells.len() as u64, cells }
 }
 
-/// The last updates, for the inspector and for the card.
-pub fn last_cells(
-    history: &History,
-    stable: u64,
-    most: usize,
-    text: fn(&super::Update) -> String,
-) -> Vec<LogCell> {
+fn last_cells(history: &History, stable: u64) -> Vec<LogCell> {
     let cell = |(index, update): (u64, &std::sync::Arc<super::Update>)| LogCell {
         index,
         period: update.view,
-        text: text(update),
+        text: update.change.to_string(),
         committed: index <= stable,
     };
-    history.iter().skip((history.last() as usize).saturating_sub(most)).map(cell).collect()
+    history.iter().skip((history.last() as usize).saturating_sub(LOG_CELLS_MAX)).map(cell).collect()
 }
 
 /// The distance of the copies from the primary of the latest view that has one.

@@ -1,16 +1,14 @@
 //! The figure of the quorum store: each node's copies, and the write quorum that the read quorum should meet.
 
 use super::ring::Sizes;
-use super::state::{Disk, Node};
 use super::version::{Version, add, has_all, stamps, values};
 use super::{Message, Operation, Phase, Quorum};
-use crate::model::card::Card;
 use crate::model::ids::{NodeId, NodeSet};
-use crate::model::initial_data::Owner;
 use crate::model::operation::{Operation as Asked, Text};
-use crate::model::picture::{CellState, Group, LinkLabel, Overlap, Part, Picture, Row, TraceKind};
-use crate::model::view::LogCell;
-use crate::protocol::observation::Observation;
+use crate::model::picture::{
+    CellState, Group, LinkLabel, NodePicture, Overlap, Part, Picture, Row, StoredValue, TraceKind,
+};
+use crate::protocol::observation::{LocalState, Observation};
 use crate::protocols::arrows;
 use crate::protocols::copies::{self, Round};
 use crate::protocols::parts::{self, row};
@@ -24,6 +22,41 @@ const READ: u8 = 0;
 const READ_REPLY: u8 = 1;
 /// The kind of `Message::Write`.
 const WRITE: u8 = 2;
+
+pub fn node_picture(local: &LocalState<'_, Quorum>) -> NodePicture {
+    let (id, disk) = (local.owner.node, local.disk);
+    let (status, idle) = if disk.hints.is_empty() {
+        ("replica", "keeps a copy")
+    } else {
+        ("keeps a hint", "stands in")
+    };
+    let mut picture = NodePicture::new(status, local.node.map_or("", |_| idle));
+    if let Some(operation) = local.node.and_then(|node| node.operations.first()) {
+        let round = round_of(id, operation, &Sizes::of(local.owner.nodes, local.owner.settings));
+        let verb = match operation.phase {
+            Phase::Reading(_) => "reads",
+            Phase::Repairing(_) | Phase::WritingBack { .. } => "repairs",
+            Phase::Writing { .. } => "writes",
+        };
+        picture.activity = worded!("{0} {1}", verb, round.operation.key());
+        picture.tally = round.tally();
+    }
+    let mut add = |index, key: &str, versions: &[Version], hint_for| {
+        for version in versions {
+            let text = values(std::slice::from_ref(version));
+            let value = StoredValue::new(index, key, &text, version.stamp.period());
+            let (note, is_absent) = (version.stamp.to_string(), version.value.is_none());
+            picture.values.push(StoredValue { note, is_absent, hint_for, ..value });
+        }
+    };
+    for (index, (key, versions)) in (1..).zip(&disk.data) {
+        add(index, key, versions, None);
+    }
+    for (index, ((home, key), versions)) in (disk.data.len() as u64 + 1..).zip(&disk.hints) {
+        add(index, key, versions, Some(*home));
+    }
+    picture
+}
 
 pub fn figure(seen: &Seen<'_>) -> Picture {
     let sizes = Sizes::of(seen.node_count(), seen.settings());
@@ -39,14 +72,11 @@ pub fn figure(seen: &Seen<'_>) -> Picture {
         size,
     );
     for id in seen.ids() {
-        let rows = keys.iter().map(|key| copy(seen, &sizes, id, key)).collect();
-        let role = if !seen.disk(id).hints.is_empty() {
-            "keeps a hint"
-        } else if keys.is_empty() || keys.iter().any(|key| sizes.homes(key).contains(&id)) {
-            "replica"
-        } else {
-            "not a replica"
-        };
+        let own = node_picture(&seen.local(id));
+        let rows = keys.iter().map(|key| copy(seen, &sizes, id, &own, key)).collect();
+        let is_home = keys.is_empty() || keys.iter().any(|key| sizes.homes(key).contains(&id));
+        let role =
+            if is_home || !seen.disk(id).hints.is_empty() { &own.status } else { "not a replica" };
         figure.tiles.push(copies::replica(id, role, parts::table(size, rows), &rounds));
     }
     let mut quorums = copies::quorums(&rounds, sizes.n);
@@ -174,31 +204,39 @@ fn label_reply<'a>(
     Some(())
 }
 
-fn copy(seen: &Seen<'_>, sizes: &Sizes, id: NodeId, key: &Text) -> Row {
+/// The versions of a key at a node, as one value.
+fn siblings(picture: &NodePicture, key: &str) -> Option<StoredValue> {
+    let first = picture.value(key)?;
+    let versions = || picture.values.iter().filter(|value| value.index == first.index);
+    let texts: Vec<&str> = versions().map(|value| &*value.text).collect();
+    let (text, note) = match texts.len() {
+        _ if versions().all(|value| value.is_absent) => ("∅".to_owned(), "tombstone"),
+        1 => (first.text.clone(), &*first.note),
+        _ => (texts.join("|"), "siblings"),
+    };
+    let colour = versions().map(|value| value.colour).max()?;
+    Some(StoredValue { key: key.to_owned(), text, note: note.to_owned(), colour, ..*first })
+}
+
+/// A node's copy of a key, compared with the copies of all other nodes.
+fn copy(seen: &Seen<'_>, sizes: &Sizes, id: NodeId, picture: &NodePicture, key: &Text) -> Row {
     let mut newest = Vec::new();
     for version in seen.ids().flat_map(|other| seen.disk(other).known(key)) {
         add(&mut newest, &version);
     }
     let disk = seen.disk(id);
     let hint = disk.hints.iter().find(|((_, of), _)| of == key);
-    let Some(own) = disk.data.get(key).or(hint.map(|(_, it)| it)).filter(|own| !own.is_empty())
-    else {
+    let own = disk.data.get(key).or(hint.map(|(_, it)| it)).filter(|own| !own.is_empty());
+    let Some((own, value)) = own.zip(siblings(picture, key)) else {
         if !sizes.homes(key).contains(&id) {
             return row(key, "not its key", 0, CellState::Missing);
         }
         return copies::no_copy(key, newest.iter().any(|version| version.value.is_some()));
     };
-    let value = own.iter().any(|version| version.value.is_some()).then(|| values(own));
-    let version = match (own.len(), &value) {
-        (_, None) => "tombstone".to_owned(),
-        (1, _) => stamps(own),
-        _ => "siblings".to_owned(),
-    };
-    let colour = own.iter().map(|version| version.stamp.period()).max().unwrap_or(0);
     let is_superseded =
         own.iter().all(|version| !newest.iter().any(|it| it.stamp == version.stamp));
-    let mut cell = copies::copy(key, value.as_deref(), &version, colour, is_superseded);
-    if let Some(((home, _), _)) = hint.filter(|_| !disk.data.contains_key(key)) {
+    let mut cell = copies::copy(&value, is_superseded);
+    if let Some(home) = value.hint_for {
         (cell.note, cell.state) = (worded!("hint for {0}", home), CellState::Open);
     } else if !is_superseded && !has_all(own, &newest) {
         (cell.note, cell.state) = ("concurrent".to_owned(), CellState::Open);
@@ -206,38 +244,31 @@ fn copy(seen: &Seen<'_>, sizes: &Sizes, id: NodeId, key: &Text) -> Row {
     cell
 }
 
-/// The round that an operation waits in; `None` once its client has the answer.
-fn open<'a>(id: NodeId, operation: &'a Operation, sizes: &Sizes) -> Option<Round<'a>> {
-    let (reads, answered_by): (bool, NodeSet) = match &operation.phase {
-        Phase::Reading(replies) => (true, replies.iter().map(|(who, _)| *who).collect()),
-        Phase::WritingBack { found, replies } => (
-            true,
-            replies.iter().filter(|(_, told)| has_all(told, found)).map(|(who, _)| *who).collect(),
-        ),
-        Phase::Writing { holders, is_answered: false, .. } => {
-            (false, holders.iter().map(|(_, holder)| *holder).collect())
-        }
-        Phase::Writing { .. } | Phase::Repairing(_) => return None,
+/// The present round of an operation. The round is open until the client has its answer.
+fn round_of<'a>(id: NodeId, operation: &'a Operation, sizes: &Sizes) -> Round<'a> {
+    let (reads, needed, is_open) = match &operation.phase {
+        Phase::Reading(_) | Phase::WritingBack { .. } => (true, sizes.r, true),
+        Phase::Repairing(_) => (true, sizes.n, false),
+        Phase::Writing { is_answered, .. } => (false, sizes.w, !is_answered),
     };
-    let (number, operation) = (operation.number, &operation.request.operation);
-    let needed = if reads { sizes.r } else { sizes.w };
-    Some(Round {
-        coordinator: id,
-        number,
-        operation,
-        reads,
-        answered_by,
-        needed,
-        is_open: true,
-        is_forgotten: false,
-    })
+    let answered_by: NodeSet = match &operation.phase {
+        Phase::Reading(replies) | Phase::Repairing(replies) => {
+            replies.iter().map(|(who, _)| *who).collect()
+        }
+        Phase::WritingBack { found, replies } => {
+            replies.iter().filter(|(_, told)| has_all(told, found)).map(|(who, _)| *who).collect()
+        }
+        Phase::Writing { holders, .. } => holders.iter().map(|(_, holder)| *holder).collect(),
+    };
+    let round = Round::new(id, operation.number, &operation.request.operation, reads, needed);
+    Round { answered_by, is_open, ..round }
 }
 
 /// The open rounds, then those that ended with an answer to the client, from the latest back.
 fn rounds<'a>(seen: &Seen<'a>, sizes: &Sizes) -> Vec<Round<'a>> {
     let open_at = |step: &Seen<'a>, id| {
         let operations = step.node(id).map_or(&[][..], |node| &node.operations);
-        operations.iter().rev().filter_map(move |operation| open(id, operation, sizes))
+        operations.iter().rev().map(move |it| round_of(id, it, sizes)).filter(|round| round.is_open)
     };
     let mut rounds: Vec<Round<'a>> = seen.ids().flat_map(|id| open_at(seen, id)).collect();
     for (before, after, id) in seen.changes() {
@@ -250,61 +281,13 @@ fn rounds<'a>(seen: &Seen<'a>, sizes: &Sizes) -> Vec<Round<'a>> {
         let reads = operation.is_read();
         let waited =
             open_at(&before, id).find(|round| round.number == number && round.reads == reads);
-        // Without a wait, the coordinator's own copy was enough.
-        let mut answered_by = waited.map_or(NodeSet::of(id), |round| round.answered_by);
-        if let Some((from, _)) = after.received(id).filter(|_| waited.is_some()) {
-            answered_by.insert(from);
-        }
         let needed = if reads { sizes.r } else { sizes.w };
-        rounds.push(Round {
-            coordinator: id,
-            number,
-            operation,
-            reads,
-            answered_by,
-            needed,
-            is_open: false,
-            is_forgotten: seen.has_crashed_since(id, &after),
-        });
+        let (round, last_answer) = match waited {
+            Some(round) => (round, after.received(id).map(|(from, _)| from)),
+            // Without a wait, the coordinator's own copy was enough.
+            None => (Round::new(id, number, operation, reads, needed), Some(id)),
+        };
+        rounds.push(round.ended(last_answer, seen.has_crashed_since(id, &after)));
     }
     rounds
-}
-
-/// The card of a running node, or of the disk that a crashed one has left.
-pub fn card(owner: &Owner<'_>, disk: &Disk, node: Option<&Node>) -> Card {
-    let mut cells = Vec::new();
-    let mut put = |index, key: &str, versions: &[Version], home: &str| {
-        // Siblings stand side by side under one index.
-        cells.extend(versions.iter().map(|version| LogCell {
-            index,
-            period: version.stamp.period(),
-            text: worded!("{0}={1}{2}", key, values(std::slice::from_ref(version)), home),
-            committed: false,
-        }));
-    };
-    for (index, (key, versions)) in (1..).zip(&disk.data) {
-        put(index, key, versions, "");
-    }
-    for (index, ((home, key), versions)) in (disk.data.len() as u64 + 1..).zip(&disk.hints) {
-        put(index, key, versions, &format!("→{home}"));
-    }
-    let card = match node {
-        None => Card::default(),
-        Some(node) => match node.operations.first() {
-            Some(open) => activity(open, &Sizes::of(owner.nodes, owner.settings)),
-            None if !disk.hints.is_empty() => Card::of("stands in"),
-            None => Card::of("keeps a copy"),
-        },
-    };
-    card.with_data(cells)
-}
-
-fn activity(open: &Operation, sizes: &Sizes) -> Card {
-    let (verb, heard, needed) = match &open.phase {
-        Phase::Reading(replies) => ("reads", replies.len(), sizes.r),
-        Phase::Repairing(replies) => ("repairs", replies.len(), sizes.n),
-        Phase::WritingBack { replies, .. } => ("repairs", replies.len(), sizes.r),
-        Phase::Writing { holders, .. } => ("writes", holders.len(), sizes.w),
-    };
-    Card::counting(worded!("{0} {1}", verb, open.request.operation.key()), heard as u32, needed)
 }

@@ -62,13 +62,12 @@ pub use message::Message;
 pub use state::{Answered, Disk, Made, Node, Operation, Phase, Round};
 pub use version::{Stamp, Version};
 
-use crate::model::card::Card;
 use crate::model::ids::{NodeId, RuleSet, TimerId};
 use crate::model::initial_data::{Owner, Remembered};
 use crate::model::operation::{DELETE, GET, PUT, Text};
-use crate::model::picture::Picture;
+use crate::model::picture::{NodePicture, Picture};
 use crate::model::view::{Formula, MessageLabel, Meter, NodeView};
-use crate::protocol::observation::Observation;
+use crate::protocol::observation::{LocalState, Observation};
 use crate::protocol::symmetry::Symmetry;
 use crate::protocol::tolerance::{FaultKind, Tolerance};
 use crate::protocol::{Cluster, Context, Protocol, Request, Sheet, TimerKind};
@@ -282,8 +281,8 @@ impl Protocol for Quorum {
         Sizes::of(owner.nodes, owner.settings).homes(key).contains(&owner.node)
     }
 
-    fn card(&self, owner: &Owner<'_>, disk: &Disk, node: Option<&Node>) -> Card {
-        figure::card(owner, disk, node)
+    fn node_picture(&self, local: &LocalState<'_, Self>) -> Option<NodePicture> {
+        Some(figure::node_picture(local))
     }
 
     fn figure(&self, seen: &Observation<'_, Self>) -> Picture {

@@ -3,14 +3,14 @@
 
 use super::log::Command;
 use super::race::race;
-use super::state::{Disk, Role};
+use super::state::Role;
 use super::{Node, Raft};
-use crate::model::card::Card;
 use crate::model::ids::{NodeId, NodeSet};
 use crate::model::picture::{
-    Arrangement, CellState, Entry, Group, LinkLabel, Log, Mark, Part, Picture, Tally, Tile,
+    Arrangement, CellState, Entry, Group, LinkLabel, Log, Mark, NodePicture, Part, Picture, Tally,
+    Tile,
 };
-use crate::protocol::observation::Observation;
+use crate::protocol::observation::{LocalState, Observation};
 use stdx::worded;
 
 type Seen<'a> = Observation<'a, Raft>;
@@ -28,10 +28,70 @@ const GONE_STEPS: usize = 12;
 const HEARTBEATS: [u8; 2] = [4, 5];
 /// The kind of `Message::RequestVoteReply`.
 const VOTE: u8 = 3;
+/// The label of the trace that a counted vote leaves.
+const YES: &str = "vote yes";
 const LEGENDS: [&str; 2] = [
     "dashed: not known to be committed; red: conflicts with the leader",
     "dashed: not known to be committed",
 ];
+
+pub fn node_picture(local: &LocalState<'_, Raft>) -> NodePicture {
+    let (log, commit) = (&local.disk.log, local.node.map_or(0, |node| node.commit));
+    let first = log.last_index().saturating_sub(ENTRIES_MAX).max(log.base()) + 1;
+    let entry = |index| Some(cell_of(index, log.get(index)?, known_state(index, commit)));
+    let entries = (first..=log.last_index()).filter_map(entry).collect();
+    local.node.map(role).unwrap_or_default().with_log(log.last_index(), entries)
+}
+
+/// Only a plain follower or leader has a status, which is the paper's name for its role.
+fn role(node: &Node) -> NodePicture {
+    let configuration = &**node.configuration_up_to(u64::MAX).1;
+    let picture = NodePicture::new;
+    match &node.role {
+        Role::Follower if configuration.electorate().contains(node.id) => {
+            match (node.leader, node.disk.voted_for) {
+                (Some(leader), _) if leader != node.id => {
+                    picture("follower", &worded!("follows {0}", leader))
+                }
+                (_, Some(other)) if other != node.id => {
+                    picture("follower", &worded!("voted for {0}", other))
+                }
+                _ => picture("follower", "waits for a leader"),
+            }
+        }
+        Role::Follower if configuration.learners.contains(node.id) => picture("", "learns the log"),
+        Role::Follower => picture("", "is no member"),
+        Role::PreCandidate { granted } => {
+            picture("", "could it win?").with_tally(tally(node, "pre-votes", *granted))
+        }
+        Role::Candidate { granted } => {
+            let votes = Tally { answer: YES, ..tally(node, "votes", *granted) };
+            picture("", "wants to lead").with_tally(votes)
+        }
+        Role::Leader(leader) => match leader.transferee {
+            Some(target) => picture("", &worded!("hands over to {0}", target)),
+            None => picture("leader", "leads"),
+        },
+    }
+}
+
+/// A tally with a slot for each voter, of which a majority is needed.
+fn tally(node: &Node, name: &str, granted: NodeSet) -> Tally {
+    let voters = node.configuration_up_to(u64::MAX).1.electorate().len();
+    Tally { needed: voters / 2 + 1, ..Tally::new(name, voters, granted) }
+}
+
+fn known_state(index: u64, commit: u64) -> CellState {
+    if index <= commit { CellState::Settled } else { CellState::Open }
+}
+
+fn cell_of(index: u64, entry: &super::Entry, state: CellState) -> Entry {
+    match &entry.command {
+        Command::Blank => Entry::no_op(index, entry.term, state),
+        Command::Request(it) => Entry::of_operation(index, &it.operation, entry.term, state),
+        Command::Configuration(it) => Entry::new(index, it.to_string(), entry.term, state),
+    }
+}
 
 pub fn figure(seen: &Seen<'_>) -> Picture {
     let (leading, mut commit) = (leading(seen), 0);
@@ -45,16 +105,23 @@ pub fn figure(seen: &Seen<'_>) -> Picture {
     }
     let has_data = seen.keys() > 0 || !seen.history().records().is_empty();
     for id in seen.ids() {
-        let votes = votes(seen, id);
+        let own = node_picture(&seen.local(id));
+        let votes = match own.tally.count {
+            0 => winning_votes(seen, id)
+                .unwrap_or_else(|| Tally::new("votes", 0, NodeSet::default())),
+            _ => own.tally,
+        };
         if !has_data && !votes.answer.is_empty() {
             for kind in HEARTBEATS {
                 figure.kind(kind).is_background = true;
             }
         }
         let mut tile = Tile::of(id, vec![votes.into()]);
-        tile.activity = plain_role(seen, id, leading).map(str::to_owned);
+        // Outside the leader's term the activity says more, such as which other leader the node follows.
+        let is_in_term = leading.is_some_and(|leader| leader.disk.term == seen.disk(id).term);
+        tile.activity = Some(own.status).filter(|status| is_in_term && !status.is_empty());
         if has_data {
-            let mut entries = Log::new("index", log(seen, id, leader));
+            let mut entries = Log::new("index", log(seen, id, own.entries, leader));
             if let Some(node) = seen.node(id).filter(|node| node.disk.log.last_index() > 1) {
                 entries.summary = worded!(
                     "{0} entries, commit index {1}",
@@ -123,18 +190,6 @@ fn leading<'a>(seen: &Seen<'a>) -> Option<&'a Node> {
     leader
 }
 
-/// The paper's name for a node's role, unless its card has more to tell: another leader, or a handover.
-fn plain_role(seen: &Seen<'_>, id: NodeId, leading: Option<&Node>) -> Option<&'static str> {
-    let (node, leading) = (seen.node(id)?, leading?);
-    let is_voter = node.configuration_up_to(u64::MAX).1.electorate().contains(id);
-    match &node.role {
-        _ if node.disk.term != leading.disk.term => None,
-        Role::Follower if is_voter => Some("follower"),
-        Role::Leader(state) if state.transferee.is_none() => Some("leader"),
-        _ => None,
-    }
-}
-
 fn summary(seen: &Seen<'_>, leader: Option<NodeId>) -> String {
     let term_of = |id| seen.disk(id).term;
     let mut candidate = None;
@@ -159,63 +214,45 @@ fn summary(seen: &Seen<'_>, leader: Option<NodeId>) -> String {
     }
 }
 
-/// The votes that a node has counted. A leader has forgotten them, but the steps before tell.
-fn votes(seen: &Seen<'_>, id: NodeId) -> Tally {
-    let (mut name, mut voters) = ("votes", NodeSet::default());
-    // The votes leave traces during the election and a little longer.
-    let mut has_traces = false;
-    match seen.node(id).map(|node| &node.role) {
-        Some(Role::PreCandidate { granted }) => (name, voters) = ("pre-votes", *granted),
-        Some(Role::Candidate { granted }) => (has_traces, voters) = (true, *granted),
-        Some(Role::Leader(_)) => {
-            let counted = |past: &Seen<'_>| match past.node(id)?.role {
-                Role::Candidate { granted } => Some(granted),
-                _ => None,
-            };
-            if let Some((granted, Some(won))) = seen.latest(counted) {
-                (has_traces, voters) = (seen.steps_since(&won) < GONE_STEPS, granted);
-                if let Some(last) = won.sender() {
-                    voters.insert(last);
-                }
-            }
-        }
-        _ => {}
+/// The votes that elected a leader. The leader has forgotten them, but the steps before tell.
+fn winning_votes(seen: &Seen<'_>, id: NodeId) -> Option<Tally> {
+    seen.node(id).filter(|node| node.is_leader())?;
+    let ((candidate, mut voters), won) = seen.latest(|past| match past.node(id)?.role {
+        Role::Candidate { granted } => Some((past.node(id)?, granted)),
+        _ => None,
+    })?;
+    let won = won?;
+    if let Some(last) = won.sender() {
+        voters.insert(last);
     }
-    let node = seen.node(id).filter(|_| !voters.is_empty());
-    let all = node.map_or(0, |node| node.configuration_up_to(u64::MAX).1.electorate().len());
-    let answer = if has_traces { "vote yes" } else { "" };
-    Tally { is_won: node.is_some_and(Node::is_leader), answer, ..Tally::new(name, all, voters) }
+    let answer = if seen.steps_since(&won) < GONE_STEPS { YES } else { "" };
+    Some(Tally { is_won: true, answer, ..tally(candidate, "votes", voters) })
 }
 
-/// A node's log, followed by the entries that it has just lost.
-fn log(seen: &Seen<'_>, id: NodeId, leader: Option<NodeId>) -> Vec<Entry> {
+/// Extends a node's last entries by folds of the earlier ones, and by the entries that the node has just
+/// lost. Entries that differ from the leader's are marked.
+fn log(seen: &Seen<'_>, id: NodeId, mut cells: Vec<Entry>, leader: Option<NodeId>) -> Vec<Entry> {
     let log = &seen.disk(id).log;
     let commit = seen.node(id).map_or(log.base(), |node| node.commit);
-    let leading = leader.filter(|leader| seen.disk(*leader).term >= seen.disk(id).term);
-    let mut cells = Vec::new();
-    let mut index = log.last_index();
-    while index > 0 {
-        let entry =
-            known_entry(seen.disk(id), seen.node(id), index).filter(|_| cells.len() < CELLS_MAX);
-        let Some(mut cell) = entry else {
-            let text = if index <= log.base() { "snapshot" } else { "…" };
-            cells.push(Entry::sealed(index, text));
-            break;
-        };
-        let theirs = leading.and_then(|leader| seen.disk(leader).log.term_at(index));
-        if theirs.is_some_and(|term| term != cell.colour) {
-            cell.state = if index <= commit { CellState::Bad } else { CellState::Conflict };
-        }
-        let is_folded = index + ENTRIES_MAX <= log.last_index();
-        if is_folded {
-            let floor = if index > commit { commit } else { log.base() };
-            cell.first = log.first_index_of_run(index).max(floor + 1);
-            (cell.text, cell.shorter, cell.is_no_op) = Default::default();
-        }
-        index = cell.first - 1;
-        cells.push(cell);
+    let mut index = log.last_index() - cells.len() as u64;
+    while let Some(entry) = log.get(index).filter(|_| cells.len() < CELLS_MAX) {
+        let floor = if index > commit { commit } else { log.base() };
+        let first = log.first_index_of_run(index).max(floor + 1);
+        let fold = Entry::new(index, String::new(), entry.term, known_state(index, commit));
+        cells.insert(0, Entry { first, ..fold });
+        index = first - 1;
     }
-    cells.reverse();
+    if let Some(theirs) = leader.map(|it| seen.disk(it)).filter(|it| it.term >= seen.disk(id).term)
+    {
+        for cell in &mut cells {
+            if theirs.log.term_at(cell.last).is_some_and(|term| term != cell.colour) {
+                cell.state = if cell.last <= commit { CellState::Bad } else { CellState::Conflict };
+            }
+        }
+    }
+    if index > 0 {
+        cells.insert(0, Entry::sealed(index, if index <= log.base() { "snapshot" } else { "…" }));
+    }
     if let Some(earlier) =
         seen.backwards().take(GONE_STEPS).map(|past| &past.disk(id).log).find(|old| {
             old.last_index() > log.base() && log.term_at(old.last_index()) != Some(old.last_term())
@@ -296,47 +333,4 @@ fn copies(seen: &Seen<'_>, leader: &Node, parts: &mut Vec<Part>) {
         parts.push(Tally::new(&name, majority, counted).into());
     }
     parts.push(group.into());
-}
-
-/// The card of a running node, or of the disk that a crashed one has left.
-pub fn card(disk: &Disk, node: Option<&Node>) -> Card {
-    node.map_or_else(Card::default, activity)
-        .with_entries(disk.log.last_index(), &|index| known_entry(disk, node, index))
-}
-
-/// An entry as its node knows it; `None` if a snapshot has replaced it.
-fn known_entry(disk: &Disk, node: Option<&Node>, index: u64) -> Option<Entry> {
-    let entry = disk.log.get(index)?;
-    let is_committed = node.is_some_and(|node| index <= node.commit);
-    let state = if is_committed { CellState::Settled } else { CellState::Open };
-    Some(cell_of(index, entry, state))
-}
-
-fn cell_of(index: u64, entry: &super::Entry, state: CellState) -> Entry {
-    match &entry.command {
-        Command::Blank => Entry::no_op(index, entry.term, state),
-        Command::Request(it) => Entry::of_operation(index, &it.operation, entry.term, state),
-        Command::Configuration(it) => Entry::new(index, it.to_string(), entry.term, state),
-    }
-}
-
-fn activity(node: &Node) -> Card {
-    let configuration = &**node.configuration_up_to(u64::MAX).1;
-    let electorate = configuration.electorate();
-    let majority = electorate.len() / 2 + 1;
-    match &node.role {
-        Role::Follower if configuration.learners.contains(node.id) => Card::of("learns the log"),
-        Role::Follower if !electorate.contains(node.id) => Card::of("is no member"),
-        Role::Follower => match (node.leader, node.disk.voted_for) {
-            (Some(leader), _) if leader != node.id => Card::of(worded!("follows {0}", leader)),
-            (_, Some(other)) if other != node.id => Card::of(worded!("voted for {0}", other)),
-            _ => Card::of("waits for a leader"),
-        },
-        Role::PreCandidate { granted } => Card::counting("could it win?", granted.len(), majority),
-        Role::Candidate { granted } => Card::counting("wants to lead", granted.len(), majority),
-        Role::Leader(leader) => match leader.transferee {
-            Some(target) => Card::of(worded!("hands over to {0}", target)),
-            None => Card::of("leads"),
-        },
-    }
 }

@@ -116,8 +116,11 @@ fn entry_from(word: &str, nodes: u16) -> Result<Entry, String> {
 fn configuration_from(text: &str, nodes: u16) -> Result<Configuration, String> {
     let (voters, learners) = text.split_once('+').unwrap_or((text, ""));
     let names = |list: &str| -> Result<NodeSet, String> {
-        let names = list.split(',').filter(|name| !name.is_empty());
-        names.map(|name| node_name(Some(&name), nodes, "in a configuration")).collect()
+        let mut set = NodeSet::default();
+        for name in list.split(',').filter(|name| !name.is_empty()) {
+            set.insert(node_name(Some(&name), nodes, "in a configuration")?);
+        }
+        Ok(set)
     };
     let configuration =
         Configuration { voters: names(voters)?, learners: names(learners)?, ..Default::default() };

@@ -63,12 +63,11 @@ pub use message::{AppendResult, Message};
 pub use snapshot::Snapshot;
 pub use state::{Disk, Leader, Node, Role};
 
-use crate::model::card::Card;
 use crate::model::ids::{NodeId, RuleId, RuleSet, TimerId};
 use crate::model::initial_data::{Owner, Remembered};
-use crate::model::picture::Picture;
+use crate::model::picture::{NodePicture, Picture};
 use crate::model::view::{Formula, MessageLabel, NodeView, WholeLog};
-use crate::protocol::observation::Observation;
+use crate::protocol::observation::{LocalState, Observation};
 use crate::protocol::symmetry::Symmetry;
 use crate::protocol::tolerance::{FaultKind, Tolerance};
 use crate::protocol::{Cluster, Context, Protocol, Request, Sheet, TimerKind};
@@ -335,8 +334,8 @@ impl Protocol for Raft {
         node.configuration_up_to(u64::MAX).1.members().contains(owner.node)
     }
 
-    fn card(&self, _owner: &Owner<'_>, disk: &Disk, node: Option<&Node>) -> Card {
-        figure::card(disk, node)
+    fn node_picture(&self, local: &LocalState<'_, Self>) -> Option<NodePicture> {
+        Some(figure::node_picture(local))
     }
 
     fn figure(&self, seen: &Observation<'_, Self>) -> Picture {

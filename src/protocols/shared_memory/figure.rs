@@ -2,14 +2,14 @@
 
 use super::state::{Disk, joined};
 use super::{MEMORY, Node, SharedMemory, Step, Task, WRITER, Work, rules, view};
-use crate::model::card::Card;
 use crate::model::ids::{ClientId, NodeId, NodeSet};
 use crate::model::operation::{Operation, Outcome, Text};
 use crate::model::picture::CellState::{Bad, Locked, Missing, Open, Settled};
 use crate::model::picture::StepState::{Current, Done, Pending, Stuck};
-use crate::model::picture::{Chip, Group, Part, Picture, Row, TableStyle, Tile, TraceKind};
-use crate::model::view::LogCell;
-use crate::protocol::observation::Observation;
+use crate::model::picture::{
+    Chip, Group, NodePicture, Part, Picture, Row, StoredValue, TableStyle, Tile, TraceKind,
+};
+use crate::protocol::observation::{LocalState, Observation};
 use crate::protocols::parts::{self, row};
 use crate::protocols::{arrows, copies};
 use stdx::worded;
@@ -18,6 +18,54 @@ type Seen<'a> = Observation<'a, SharedMemory>;
 
 /// The memory shows several registers only while they have at most so many words together.
 const WORDS_MAX: u64 = 3;
+
+pub fn node_picture(local: &LocalState<'_, SharedMemory>) -> NodePicture {
+    let picture = NodePicture::new;
+    if local.owner.node == MEMORY {
+        return picture("memory", local.node.map_or("", |_| "holds the data"))
+            .with_values(words(local.disk));
+    }
+    let Some(node) = local.node else { return picture("idle", "") };
+    let mut thread = match node.task.as_ref().map(|task| (task.step, &task.work)) {
+        None => picture("idle", "is idle"),
+        Some((Step::Spin, _)) => picture("spins", "waits its turn"),
+        Some((_, Work::Read(reads))) => {
+            let read = &reads[0].operation;
+            picture(&read.to_string(), &worded!("reads {0}", read.key()))
+        }
+        Some((_, Work::Write(write))) => {
+            let write = &write.request.operation;
+            picture(&write.to_string(), &worded!("writes {0}", write.key()))
+        }
+        Some((_, Work::Mend)) => picture("recovers", "tidies up"),
+    };
+    for (index, (key, copy)) in (1..).zip(&node.copies) {
+        let value =
+            StoredValue::new(index, key, &copy.outcome.to_string(), copy.write.unwrap_or(0));
+        thread.values.push(StoredValue { is_committed: !copy.is_torn, ..value });
+    }
+    thread
+}
+
+/// The memory's words by address. The words of a register are committed if all are from one write.
+pub fn words(disk: &Disk) -> Vec<StoredValue> {
+    let mut words = Vec::new();
+    for (key, register) in &disk.memory.registers {
+        let write = |index: usize| register[index].as_ref().map(|word| word.write);
+        let is_committed = (1..register.len()).all(|index| write(index) == write(0));
+        for (index, word) in register.iter().enumerate() {
+            let (text, colour) = word.as_ref().map_or(("-", 0), |word| (&word.value, word.write));
+            let value =
+                StoredValue::new(words.len() as u64 + 1, &address(key, index), text, colour);
+            words.push(StoredValue { is_committed, is_absent: word.is_none(), ..value });
+        }
+    }
+    words
+}
+
+fn address(key: &str, word: usize) -> String {
+    format!("{key}[{word}]")
+}
 
 pub fn figure(seen: &Seen<'_>) -> Picture {
     let setting = |place: u8| seen.settings()[usize::from(place)];
@@ -44,11 +92,10 @@ pub fn figure(seen: &Seen<'_>) -> Picture {
     };
     let is_guarded = guard.state == Locked;
     let mut cells = Vec::new();
-    let mut status = "memory".to_owned();
+    let own = node_picture(&seen.local(MEMORY));
+    let mut status = own.status.clone();
     for key in keys {
-        let word = |place: usize| memory.registers.get(key)?.get(place)?.as_ref();
-        let write = |place| word(place).map(|word| word.write);
-        let is_whole = (1..words as usize).all(|place| write(place) == write(0));
+        let is_whole = own.value(&address(key, 0)).is_none_or(|word| word.is_committed);
         if !is_whole {
             status = worded!("{0} is half written", key);
         }
@@ -59,10 +106,10 @@ pub fn figure(seen: &Seen<'_>) -> Picture {
             (false, false) => Bad,
         };
         for place in 0..words as usize {
-            let address = format!("{key}[{place}]");
-            cells.push(match word(place) {
+            let address = address(key, place);
+            cells.push(match own.value(&address).filter(|word| !word.is_absent) {
                 // A bare value might be a word that the page translates.
-                Some(word) => row(&format!("“{}”", word.value), &address, word.write, state),
+                Some(word) => row(&format!("“{}”", word.text), &address, word.colour, state),
                 None => row("∅", &address, 0, Missing),
             });
         }
@@ -118,13 +165,7 @@ fn torn(seen: &Seen<'_>, node: &Node) -> Vec<ClientId> {
 fn thread(seen: &Seen<'_>, id: NodeId, has_counter: bool, words: u64) -> Tile {
     let node = seen.node(id);
     let task = node.and_then(|node| node.task.as_ref());
-    let status = match task.map(|task| (task.step, &task.work)) {
-        None => "idle".to_owned(),
-        Some((Step::Spin, _)) => "spins".to_owned(),
-        Some((_, Work::Read(reads))) => reads[0].operation.to_string(),
-        Some((_, Work::Write(write))) => write.request.operation.to_string(),
-        Some((_, Work::Mend)) => "recovers".to_owned(),
-    };
+    let status = node_picture(&seen.local(id)).status;
     let rows = node.and_then(|node| value(node, words)).into_iter().collect();
     let mut parts = vec![track(seen, id, task, has_counter, words), parts::table(1, rows)];
     // While others are at work, a thread that has had none stays small.
@@ -194,29 +235,4 @@ fn value(node: &Node, words: u64) -> Option<Row> {
         _ => "∅",
     };
     Some(cell(operation.key(), text, &answered.seen, note, Settled))
-}
-
-/// The card of a running node, or of the disk that a crashed one has left.
-pub fn card(disk: &Disk, node: Option<&Node>) -> Card {
-    let Some(node) = node else { return Card::default().with_data(view::cells(disk)) };
-    if node.me == MEMORY {
-        return Card::of("holds the data").with_data(view::cells(disk));
-    }
-    let seen = (1..).zip(&node.copies).map(|(index, (key, seen))| LogCell {
-        index,
-        period: seen.write.unwrap_or(0),
-        text: format!("{key}={}", seen.outcome),
-        committed: !seen.is_torn,
-    });
-    activity(node).with_data(seen.collect())
-}
-
-fn activity(node: &Node) -> Card {
-    let Some(task) = &node.task else { return Card::of("is idle") };
-    Card::of(match (task.step, &task.work) {
-        (Step::Spin, _) => "waits its turn".to_owned(),
-        (_, Work::Read(reads)) => worded!("reads {0}", reads[0].operation.key()),
-        (_, Work::Write(write)) => worded!("writes {0}", write.request.operation.key()),
-        (_, Work::Mend) => "tidies up".to_owned(),
-    })
 }

@@ -62,13 +62,12 @@ pub use invariants::Ghost;
 pub use message::{Access, AccessId, Content, Message, Place};
 pub use state::{Answered, Disk, Memory, Node, Seen, Step, Task, Word, Work, Write};
 
-use crate::model::card::Card;
 use crate::model::ids::{NodeId, RuleSet, TimerId};
 use crate::model::initial_data::{Owner, Remembered};
 use crate::model::operation::{GET, Operation, PUT, Text};
-use crate::model::picture::Picture;
+use crate::model::picture::{NodePicture, Picture};
 use crate::model::view::{Formula, MessageLabel, Meter, NodeView, WholeLog};
-use crate::protocol::observation::Observation;
+use crate::protocol::observation::{LocalState, Observation};
 use crate::protocol::tolerance::{FaultKind, Tolerance};
 use crate::protocol::{Cluster, Context, Protocol, Request, Sheet, TimerKind};
 use stdx::Phrase;
@@ -216,8 +215,8 @@ impl Protocol for SharedMemory {
         owner.node == MEMORY
     }
 
-    fn card(&self, _owner: &Owner<'_>, disk: &Disk, node: Option<&Node>) -> Card {
-        figure::card(disk, node)
+    fn node_picture(&self, local: &LocalState<'_, Self>) -> Option<NodePicture> {
+        Some(figure::node_picture(local))
     }
 
     fn figure(&self, seen: &Observation<'_, Self>) -> Picture {

@@ -1,7 +1,8 @@
 //! The view of a node for a person.
 
-use super::state::{Disk, Node, Step, Task, Word, Work, joined};
+use super::state::{Disk, Node, Step, Task, Work, joined};
 use super::{MEMORY, WRITER};
+use crate::model::card::cells_of;
 use crate::model::view::{Field, LOG_CELLS_MAX, LogCell, LogView, NodeView, Shape, WholeLog};
 use stdx::{Phrase, phrase, worded};
 
@@ -100,23 +101,8 @@ fn disk_fields(disk: &Disk, is_memory: bool) -> NodeView {
     view
 }
 
-/// The memory's words one after the other; those of a register that is whole are marked as agreed.
-pub fn cells(disk: &Disk) -> Vec<LogCell> {
-    let mut cells = Vec::new();
-    for (key, register) in &disk.memory.registers {
-        let write = |word: &Option<Word>| word.as_ref().map(|word| word.write);
-        let is_whole = register.windows(2).all(|pair| write(&pair[0]) == write(&pair[1]));
-        for (place, word) in register.iter().enumerate() {
-            let value = word.as_ref().map_or("-", |word| &word.value);
-            cells.push(LogCell {
-                index: cells.len() as u64 + 1,
-                period: write(word).unwrap_or_default(),
-                text: format!("{key}[{place}]={value}"),
-                committed: is_whole,
-            });
-        }
-    }
-    cells
+fn cells(disk: &Disk) -> Vec<LogCell> {
+    cells_of(&super::figure::words(disk))
 }
 
 /// The writes that all words are from; and the last word of a register that is whole.

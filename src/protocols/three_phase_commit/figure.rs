@@ -1,13 +1,12 @@
 //! The figure of three-phase commit: the three phases, every site's state, and who counts whom.
 
-use super::state::{Disk, Node, sites};
+use super::state::sites;
 use super::{Message, Quorums, ThreePhaseCommit};
-use crate::model::card::Card;
 use crate::model::ids::{NodeId, NodeSet};
 use crate::model::picture::CellState::{Missing, Open, Settled};
-use crate::model::picture::{Part, Picture, Row, StepState, Tally, Tile};
-use crate::protocol::observation::Observation;
-use crate::protocols::bank::{COORDINATOR, Record, Shard, State, Tx, cells, figure as bank};
+use crate::model::picture::{NodePicture, Part, Picture, Row, StepState, Tally, Tile};
+use crate::protocol::observation::{LocalState, Observation};
+use crate::protocols::bank::{COORDINATOR, Record, Shard, State, Tx, figure as bank};
 use crate::protocols::parts;
 use stdx::worded;
 
@@ -17,6 +16,20 @@ type Seen<'a> = Observation<'a, ThreePhaseCommit>;
 const SIDE_COLOUR: u64 = 2;
 const COMMIT_COLOUR: u64 = 3;
 const ABORT_COLOUR: u64 = 5;
+
+pub fn node_picture(local: &LocalState<'_, ThreePhaseCommit>) -> NodePicture {
+    let reads = local.node.map(|node| &node.reads);
+    let mut picture = bank::node_picture(local.owner.node, &local.disk.shard, reads);
+    let Some(node) = local.node else { return picture };
+    if let Some((tx, voting)) = node.voting.iter().next() {
+        let votes = node.disk.shard.records.get(tx).map(|record| yes_votes(record, voting.yes));
+        (picture.activity, picture.tally) =
+            ("asks for votes".to_owned(), votes.unwrap_or_default());
+    } else if let Some(tx) = node.heard.keys().next() {
+        picture.activity = worded!("wants to end {0}", tx);
+    }
+    picture
+}
 
 pub fn figure(seen: &Seen<'_>) -> Picture {
     let mut figure = parts::tiers(&["Coordinator", "Participants"], &[]);
@@ -69,7 +82,7 @@ fn phases(seen: &Seen<'_>, tx: Option<Tx>) -> Part {
 
 fn site(seen: &Seen<'_>, id: NodeId) -> Tile {
     let (shard, node) = (&seen.disk(id).shard, seen.node(id));
-    let shown = bank::shown(shard);
+    let (shown, status) = (bank::shown(shard), node_picture(&seen.local(id)).status);
     let (tx, record) = shown.unzip();
     let state = record.map(|record| record.state);
     let own = parts::fields(vec![state_row(state)]);
@@ -77,7 +90,7 @@ fn site(seen: &Seen<'_>, id: NodeId) -> Tile {
     if id == COORDINATOR {
         let counted = heard.or_else(|| shown.and_then(|(tx, record)| votes(seen, tx, record)));
         let parts = vec![own, counted.unwrap_or_default().into()];
-        return bank::tile(id, tx, &bank::purpose(record), parts);
+        return bank::tile(id, tx, &status, parts);
     }
     let has_counted = heard.is_some() && state.is_some_and(State::is_decided);
     let mut heard = heard.unwrap_or_default();
@@ -88,7 +101,7 @@ fn site(seen: &Seen<'_>, id: NodeId) -> Tile {
     let status = match (takes_over, has_counted) {
         (true, _) => "takes over",
         (false, true) => "took over",
-        (false, false) => bank::status(node.map(|node| &node.reads)),
+        (false, false) => &status,
     };
     let leads = (takes_over || has_counted) && seen.node(COORDINATOR).is_none();
     let parts = vec![own, bank::accounts(shard, seen.keys()), heard.into()];
@@ -145,21 +158,4 @@ fn heard(seen: &Seen<'_>, id: NodeId, tx: Tx, record: &Record) -> Option<Tally> 
         nodes.insert(from);
     }
     Some(Tally::new(name, needed, nodes))
-}
-
-/// The card of a running node, or of the disk that a crashed one has left.
-pub fn card(disk: &Disk, node: Option<&Node>) -> Card {
-    node.map_or_else(Card::default, activity).with_data(cells(&disk.shard))
-}
-
-fn activity(node: &Node) -> Card {
-    let shard = &node.disk.shard;
-    if let Some((tx, voting)) = node.voting.iter().next() {
-        let votes = shard.records.get(tx).map(|record| yes_votes(record, voting.yes));
-        return Card::of("asks for votes").with_tally(votes);
-    }
-    if let Some(tx) = node.heard.keys().next() {
-        return Card::of(worded!("wants to end {0}", tx));
-    }
-    if node.coordinates { bank::coordinator_activity(shard) } else { bank::activity(shard) }
 }

@@ -55,12 +55,11 @@ pub use message::Message;
 pub use state::{Disk, Node, Quorums, Voting};
 
 use super::bank::{self, COORDINATOR, State};
-use crate::model::card::Card;
 use crate::model::ids::{NodeId, RuleSet, TimerId};
 use crate::model::initial_data::{Owner, Remembered};
-use crate::model::picture::Picture;
+use crate::model::picture::{NodePicture, Picture};
 use crate::model::view::{Formula, MessageLabel, Meter, NodeView, Quorum, WholeLog};
-use crate::protocol::observation::Observation;
+use crate::protocol::observation::{LocalState, Observation};
 use crate::protocol::tolerance::{FaultKind, Tolerance};
 use crate::protocol::{Answer, Cluster, Context, Protocol, Request, Sheet, TimerKind};
 use consistency::Model;
@@ -259,8 +258,8 @@ impl Protocol for ThreePhaseCommit {
         false // Each account is at one shard alone.
     }
 
-    fn card(&self, _owner: &Owner<'_>, disk: &Disk, node: Option<&Node>) -> Card {
-        figure::card(disk, node)
+    fn node_picture(&self, local: &LocalState<'_, Self>) -> Option<NodePicture> {
+        Some(figure::node_picture(local))
     }
 
     fn figure(&self, seen: &Observation<'_, Self>) -> Picture {

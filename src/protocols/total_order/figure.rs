@@ -3,13 +3,12 @@
 //! fill them.
 
 use super::state::Disk;
-use super::{Node, Role, TotalOrder, rules, view};
-use crate::model::card::{CARD_CELLS_MAX, Card};
+use super::{Node, Role, TotalOrder, rules};
 use crate::model::ids::{NodeId, NodeSet};
 use crate::model::picture::{
-    Arrangement, CellState, Entry, Group, Log, Mark, Picture, Tally, Tile,
+    Arrangement, CellState, Entry, Group, Log, Mark, NodePicture, Picture, Tally, Tile,
 };
-use crate::protocol::observation::Observation;
+use crate::protocol::observation::{LocalState, Observation};
 use crate::protocols::parts::{self, LOG_CELLS_MAX};
 use stdx::worded;
 
@@ -17,6 +16,55 @@ type Seen<'a> = Observation<'a, TotalOrder>;
 
 /// The most numbers that fit below a node's name.
 const ARRIVALS_MAX: u64 = 3;
+
+pub fn node_picture(local: &LocalState<'_, TotalOrder>) -> NodePicture {
+    let (disk, node, picture) = (local.disk, local.node, NodePicture::new);
+    let role = match node.map(|node| (node, &node.role)) {
+        None => picture("replica", ""),
+        Some((_, Role::Replica)) if disk.epoch == 0 => picture("replica", "waits for a leader"),
+        Some((node, Role::Replica)) => {
+            picture("replica", &worded!("follows {0}", node.sequencer()))
+        }
+        Some((node, Role::Collector(own))) => {
+            let (_, needed) = rules::quorums(node.count, local.owner.settings);
+            picture("collects logs", "wants to lead")
+                .with_tally(Tally::new("logs", needed, own.heard))
+        }
+        Some((_, Role::Sequencer { .. })) => picture("sequencer", "sets the order"),
+        Some((_, Role::Recovering(_))) => picture("recovering", "catches up"),
+    };
+    let entries =
+        parts::last_entries(disk.log.len(), &|number| Some(known_entry(disk, node, number)));
+    role.with_log(disk.log.len(), entries)
+}
+
+/// The message with a number, in the log or among those that came early.
+fn received<'a>(
+    disk: &'a Disk,
+    node: Option<&'a Node>,
+    number: u64,
+) -> Option<&'a super::log::Entry> {
+    disk.log.get(number).or_else(|| node?.early.get(&number)).map(|entry| &**entry)
+}
+
+/// An entry is settled once its node knows that the message is stable.
+fn known_entry(disk: &Disk, node: Option<&Node>, number: u64) -> Entry {
+    let Some(entry) = received(disk, node, number) else {
+        return Entry::new(number, "gap".to_owned(), 0, CellState::Missing);
+    };
+    let is_stable = node.is_some_and(|node| number <= node.stable);
+    let state = if is_stable { CellState::Settled } else { CellState::Open };
+    let value = entry.fixed.as_deref().or(entry.cast.request.operation.brief_value());
+    Entry::new(number, entry_text(entry), entry.epoch, state).with_value(value)
+}
+
+/// A message in a few characters.
+pub fn entry_text(entry: &super::log::Entry) -> String {
+    match &entry.fixed {
+        Some(value) => format!("{}={value}", entry.cast.request.operation.key()),
+        None => entry.cast.request.operation.brief(),
+    }
+}
 
 pub fn figure(seen: &Seen<'_>) -> Picture {
     let arrangement = if seen.is_manual() { Arrangement::Lanes } else { Arrangement::Rows };
@@ -26,15 +74,9 @@ pub fn figure(seen: &Seen<'_>) -> Picture {
     let sequencer =
         running().filter(|(_, node)| node.is_sequencer()).max_by_key(|(_, it)| it.disk.epoch);
     for id in seen.ids() {
-        let activity = Some(match seen.node(id).map(|node| &node.role) {
-            Some(Role::Collector(_)) => "collects logs".to_owned(),
-            Some(Role::Sequencer { .. }) => "sequencer".to_owned(),
-            Some(Role::Recovering(_)) => "recovering".to_owned(),
-            _ => arrivals(seen, id).unwrap_or_else(|| "replica".to_owned()),
-        });
-        let tally =
-            seen.node(id).and_then(|node| collected(node, seen.settings())).unwrap_or_default();
-        let log = Log::new("number", sequence(seen, id, sequencer.map(|it| it.1)));
+        let NodePicture { status, tally, entries, .. } = node_picture(&seen.local(id));
+        let activity = Some(arrivals(seen, id).unwrap_or(status));
+        let log = Log::new("number", sequence(seen, id, entries, sequencer.map(|it| it.1)));
         // The lane of the first sequencer lies between the others, so that its messages leave to both sides.
         let tier = u16::from(seen.is_manual() && !(1..=seen.node_count() / 2).contains(&id.0));
         figure.tiles.push(Tile { tier, activity, ..Tile::of(id, vec![tally.into(), log.into()]) });
@@ -59,23 +101,16 @@ pub fn figure(seen: &Seen<'_>) -> Picture {
     figure
 }
 
-/// The logs that a candidate for sequencer has collected.
-fn collected(node: &Node, settings: &[u32]) -> Option<Tally> {
-    let Role::Collector(own) = &node.role else { return None };
-    Some(Tally::new("logs", rules::quorums(node.count, settings).1, own.heard))
-}
-
-/// The order in which the numbers of a short sequence have reached a node, if each came in a step of its own.
+/// The order in which the numbers of a short sequence have reached a replica, if each came in its own step.
 fn arrivals(seen: &Seen<'_>, id: NodeId) -> Option<String> {
     let log = &seen.disk(id).log;
-    if !(2..=ARRIVALS_MAX).contains(&log.len()) || !seen.node(id)?.early.is_empty() {
+    let node = seen.node(id).filter(|node| matches!(node.role, Role::Replica))?;
+    if !(2..=ARRIVALS_MAX).contains(&log.len()) || !node.early.is_empty() {
         return None;
     }
     let age = |number: u64| {
-        let has = |past: &Seen<'_>| {
-            let early = || past.node(id)?.early.get(&number);
-            past.disk(id).log.get(number).or_else(early) == log.get(number)
-        };
+        let logged = received(seen.disk(id), None, number);
+        let has = |past: &Seen<'_>| received(past.disk(id), past.node(id), number) == logged;
         seen.since_start(id).take_while(has).count()
     };
     let ages: Vec<usize> = (1..=log.len()).map(age).collect();
@@ -86,20 +121,27 @@ fn arrivals(seen: &Seen<'_>, id: NodeId) -> Option<String> {
     (!order.iter().any(String::is_empty)).then(|| worded!("received {0}", order.join(", ")))
 }
 
-/// What a node has received, with the gaps before what came early.
-fn sequence(seen: &Seen<'_>, id: NodeId, sequencer: Option<&Node>) -> Vec<Entry> {
+/// Extends a node's entries by those that came early, and shows each as delivered or held back.
+fn sequence(
+    seen: &Seen<'_>,
+    id: NodeId,
+    mut cells: Vec<Entry>,
+    sequencer: Option<&Node>,
+) -> Vec<Entry> {
     let (disk, node) = (seen.disk(id), seen.node(id));
-    let early = node.and_then(|node| node.early.keys().next_back().copied());
-    let last = disk.log.len().max(early.unwrap_or(0));
+    let last_early = node.and_then(|node| node.early.keys().next_back().copied()).unwrap_or(0);
+    let early = |number| (number > disk.log.len()).then(|| known_entry(disk, node, number));
+    cells.retain(|cell| cell.first + LOG_CELLS_MAX > last_early);
+    cells.append(&mut parts::last_entries(last_early, &early));
     let sequencer = sequencer.filter(|sequencer| sequencer.disk.epoch >= disk.epoch);
-    let cell = |number: u64| {
-        let Some(entry) = disk.log.get(number).or_else(|| node?.early.get(&number)) else {
-            return Entry::new(number, "gap".to_owned(), 0, CellState::Missing);
-        };
-        // It overtook a lower number: this node received in another order than it delivers.
+    for cell in &mut cells {
+        let number = cell.first;
+        let Some(entry) = received(disk, node, number) else { continue };
+        // The message overtook a lower number: this node received in another order than it delivers.
         let came_early = seen
             .since_start(id)
-            .any(|past| past.node(id).is_some_and(|it| it.early.get(&number) == Some(entry)));
+            .filter_map(|past| past.node(id)?.early.get(&number))
+            .any(|early| **early == *entry);
         let (note, mut state) = match node {
             None => ("on disk", CellState::Open),
             Some(node)
@@ -115,35 +157,7 @@ fn sequence(seen: &Seen<'_>, id: NodeId, sequencer: Option<&Node>) -> Vec<Entry>
         {
             state = CellState::Bad;
         }
-        let value = entry.fixed.as_deref().or(entry.cast.request.operation.brief_value());
-        let cell = Entry::new(number, entry_text(entry), entry.epoch, state).with_value(value);
-        Entry { note: note.to_owned(), ..cell }
-    };
-    (last.saturating_sub(LOG_CELLS_MAX) + 1..=last).map(cell).collect()
-}
-
-/// The card of a running node, or of the disk that a crashed one has left.
-pub fn card(settings: &[u32], disk: &Disk, node: Option<&Node>) -> Card {
-    let stable = node.map_or(0, |node| node.stable);
-    let cells = view::last_cells(&disk.log, stable, CARD_CELLS_MAX, entry_text);
-    node.map_or_else(Card::default, |node| activity(node).with_tally(collected(node, settings)))
-        .with_log(disk.log.len(), cells)
-}
-
-/// A message in a few characters.
-pub fn entry_text(entry: &super::log::Entry) -> String {
-    match &entry.fixed {
-        Some(value) => format!("{}={value}", entry.cast.request.operation.key()),
-        None => entry.cast.request.operation.brief(),
+        (cell.note, cell.state) = (note.to_owned(), state);
     }
-}
-
-fn activity(node: &Node) -> Card {
-    match &node.role {
-        Role::Replica if node.disk.epoch == 0 => Card::of("waits for a leader"),
-        Role::Replica => Card::of(worded!("follows {0}", node.sequencer())),
-        Role::Collector(_) => Card::of("wants to lead"),
-        Role::Sequencer { .. } => Card::of("sets the order"),
-        Role::Recovering(_) => Card::of("catches up"),
-    }
+    cells
 }

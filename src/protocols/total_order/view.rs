@@ -88,17 +88,16 @@ pub fn whole_log(disk: &Disk, node: Option<&Node>) -> WholeLog {
 }
 
 fn log_view(title: &'static str, durable: bool, log: &Log, stable: u64) -> LogView {
-    let cells = last_cells(log, stable, LOG_CELLS_MAX, Entry::to_string);
+    let cells = last_cells(log, stable);
     LogView { title, durable, skipped: log.len() - cells.len() as u64, cells }
 }
 
-/// The end of a log, for the inspector and for the card.
-pub fn last_cells(log: &Log, stable: u64, most: usize, text: fn(&Entry) -> String) -> Vec<LogCell> {
+fn last_cells(log: &Log, stable: u64) -> Vec<LogCell> {
     let cell = |entry: &std::sync::Arc<Entry>| LogCell {
         index: entry.number,
         period: entry.epoch,
-        text: text(entry),
+        text: entry.to_string(),
         committed: entry.number <= stable,
     };
-    log.iter().skip((log.len() as usize).saturating_sub(most)).map(cell).collect()
+    log.iter().skip((log.len() as usize).saturating_sub(LOG_CELLS_MAX)).map(cell).collect()
 }

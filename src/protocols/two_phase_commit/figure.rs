@@ -1,21 +1,38 @@
 //! The figure of two-phase commit: the coordinator with its votes and its log, and the participants with
 //! their locks.
 
-use super::state::{Disk, Node};
+use super::state::Voting;
 use super::{Message, TwoPhaseCommit};
-use crate::model::card::Card;
 use crate::model::ids::NodeId;
 use crate::model::operation::Outcome;
 use crate::model::picture::StepState::{Current, Done, Failed, Lost, Pending, Stuck};
-use crate::model::picture::{Chip, Part, Picture, StepState, Tally, Tile};
-use crate::protocol::observation::Observation;
+use crate::model::picture::{Chip, NodePicture, Part, Picture, StepState, Tally, Tile};
+use crate::protocol::observation::{LocalState, Observation};
 use crate::protocols::bank::{
-    COORDINATOR, Record, Shard, State, Tx, accounts_of, cells, figure as bank, shard_of,
+    COORDINATOR, Record, Shard, State, Tx, accounts_of, figure as bank, shard_of,
 };
 use crate::protocols::parts;
 use stdx::worded;
 
 type Seen<'a> = Observation<'a, TwoPhaseCommit>;
+
+pub fn node_picture(local: &LocalState<'_, TwoPhaseCommit>) -> NodePicture {
+    let reads = local.node.map(|node| &node.reads);
+    let mut picture = bank::node_picture(local.owner.node, &local.disk.shard, reads);
+    let Some(node) = local.node else { return picture };
+    if let Some(voting) = node.voting.values().next() {
+        (picture.activity, picture.tally) = ("asks for votes".to_owned(), yes_votes(voting));
+    } else if let Some(tx) = node.in_doubt.keys().next() {
+        picture.activity = worded!("in doubt on {0}", tx);
+    } else if node.disk.commits.contains_key(&Tx(node.disk.register.last)) {
+        picture.activity = "committed".to_owned();
+    }
+    picture
+}
+
+fn yes_votes(voting: &Voting) -> Tally {
+    Tally::new("yes votes", voting.participants.len(), voting.yes)
+}
 
 pub fn figure(seen: &Seen<'_>) -> Picture {
     let mut figure = parts::tiers(&["Coordinator", "Participants"], &[]);
@@ -52,7 +69,7 @@ fn coordinator(seen: &Seen<'_>) -> Tile {
     let voting_end = found.as_ref().and_then(|(_, after)| after.as_ref());
     let has_crashed = voting_end.is_some_and(|end| seen.has_crashed_since(COORDINATOR, end));
     if let Some((voting, after)) = found {
-        let mut yes = voting.yes;
+        let mut yes = yes_votes(voting);
         match after {
             None => steps[0].1 = Current,
             Some(after) if after.node(COORDINATOR).is_none() => steps[0].1 = Lost,
@@ -60,7 +77,7 @@ fn coordinator(seen: &Seen<'_>) -> Tile {
                 if let Some((from, Message::Vote { vote: Ok(()), .. })) =
                     after.received(COORDINATOR)
                 {
-                    yes.insert(from);
+                    yes.add(from);
                 }
                 let answer = after.disk(COORDINATOR).register.answered.earlier(&voting.request);
                 let commit = answer == Some(&Outcome::Done);
@@ -68,7 +85,7 @@ fn coordinator(seen: &Seen<'_>) -> Tile {
                 steps[1] = if commit { ("commit", Done) } else { ("abort", Failed) };
             }
         }
-        votes = Tally::new("yes votes", voting.participants.len(), yes).into();
+        votes = yes.into();
     }
     let otherwise = if tx.is_some() { "waits for acks" } else { "idle" };
     let mut status = purpose.clone().unwrap_or_else(|| otherwise.to_owned());
@@ -107,12 +124,12 @@ fn coordinator(seen: &Seen<'_>) -> Tile {
 }
 
 fn participant(seen: &Seen<'_>, id: NodeId) -> Tile {
-    let (disk, node) = (seen.disk(id), seen.node(id));
+    let (disk, node, own) = (seen.disk(id), seen.node(id), node_picture(&seen.local(id)));
     let (tx, record) = bank::shown(&disk.shard).unzip();
     let is_in_doubt = node.zip(tx).is_some_and(|(node, tx)| node.in_doubt.contains_key(&tx));
     let status = match tx.and_then(|tx| disk.by_hand.0.get(&tx)) {
         Some(_) => "ended by an operator",
-        None => bank::status(node.map(|node| &node.reads)),
+        None => &own.status,
     };
     let track = track(record, id, seen.node_count(), is_in_doubt);
     bank::tile(id, tx, status, vec![track, bank::accounts(&disk.shard, seen.keys())])
@@ -147,23 +164,4 @@ fn track(record: Option<&Record>, id: NodeId, nodes: u16, is_in_doubt: bool) -> 
         _ => ("prepared", Pending),
     };
     parts::track(&[vote, between, outcome])
-}
-
-/// The card of a running node, or of the disk that a crashed one has left.
-pub fn card(disk: &Disk, node: Option<&Node>) -> Card {
-    node.map_or_else(Card::default, activity).with_data(cells(&disk.shard))
-}
-
-fn activity(node: &Node) -> Card {
-    if let Some(voting) = node.voting.values().next() {
-        return Card::counting("asks for votes", voting.yes.len(), voting.participants.len());
-    }
-    if let Some(tx) = node.in_doubt.keys().next() {
-        return Card::of(worded!("in doubt on {0}", tx));
-    }
-    if !node.coordinates {
-        return bank::activity(&node.disk.shard);
-    }
-    let is_committed = node.disk.commits.contains_key(&Tx(node.disk.register.last));
-    Card::of(if is_committed { "committed" } else { "coordinates" })
 }

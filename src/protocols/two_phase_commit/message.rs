@@ -103,7 +103,7 @@ impl Message {
         MessageLabel { short: worded!("{0} {1}", self.tx(), self.word()), fields }
     }
 
-    /// The label without its transaction.
+    /// The message's name, such as `prepare`. A full label puts the transaction's id before the name.
     pub(super) fn word(&self) -> &'static str {
         match self {
             Message::Prepare { .. } => "prepare",

@@ -236,7 +236,12 @@ impl Observed for MappedStep<'_> {
     }
 
     fn rules(&self, _: NodeId) -> RuleSet {
-        unreachable!("Raft's figure reads no rule")
+        // A module has none of Raft's switches.
+        RuleSet(!0)
+    }
+
+    fn violation(&self) -> Option<&str> {
+        self.inner.violation()
     }
 
     fn touched(&self) -> Option<NodeId> {

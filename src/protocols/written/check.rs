@@ -189,7 +189,7 @@ impl<'a> Checked<'a> {
             Some(_) => Phrase::Plain(words + "."),
         };
         let sentence = match has_culprit {
-            // `blamed_in` (src/page/session/design.rs) reads the names back.
+            // `blamed_in` reads the names back.
             true => phrase!("{0} This fails at {1}.", promise, self.names(&blamed)),
             false => phrase!("{0} This is false for the cluster as a whole.", promise),
         };
@@ -231,4 +231,11 @@ fn facts(code: &Code, fields: &[usize], id: NodeId, state: &Graph) -> String {
         facts if facts.is_empty() => id.to_string(),
         facts => worded!("{0}: {1}", id, facts.join(", ")),
     }
+}
+
+/// The nodes that the reason against a property blames. A violation keeps only its reason.
+pub(crate) fn blamed_in(reason: &str) -> Vec<u16> {
+    let names = reason.split('.').find_map(|sentence| sentence.strip_prefix(" This fails at "));
+    let node = |word: &str| word.strip_prefix('n')?.parse::<u16>().ok()?.checked_sub(1);
+    names.unwrap_or_default().split([' ', ',']).filter_map(node).collect()
 }

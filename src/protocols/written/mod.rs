@@ -35,6 +35,7 @@ use consistency::Model;
 use stdx::{Phrase, phrase};
 
 use check::Checked;
+pub(crate) use check::blamed_in;
 use event::happen;
 pub use examples::{DESIGNS, EXAMPLES, UNLISTED};
 pub use read::faults;
@@ -245,7 +246,8 @@ impl Protocol for Written {
     }
 
     fn figure(&self, seen: &Observation<'_, Self>) -> Picture {
-        figure::with_arrows(figure::figure(seen), seen)
+        let blamed = seen.violation().map(blamed_in).unwrap_or_default();
+        Picture { blamed, ..figure::with_arrows(figure::figure(seen), seen) }
     }
 
     fn lane_additions(

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use crate::model::action::ActionKind;
+use crate::model::card::Card;
 use crate::model::ids::NodeId;
 use crate::model::picture::StepState::{Done, Failed, Lost, Pending};
 use crate::model::picture::{
@@ -231,6 +232,67 @@ fn the_released_card_counts_as_the_tile_does() {
     let mut session = Session::from_text(read).unwrap();
     seek(&mut session, END);
     assert_eq!(session.card(NodeId(0)).tally.unwrap().needed, 4);
+}
+
+fn card_after(text: &str, node: u16) -> Card {
+    let mut session = Session::from_text(&format!("protocol {text}")).unwrap();
+    seek(&mut session, END);
+    session.card(NodeId(node))
+}
+
+#[test]
+fn a_card_counts_what_its_node_waits_for() {
+    let count = |text: &str| card_after(text, 0).tally.map(|it| (it.count, it.needed));
+    let read = "invoke A get x to n1\ndeliver A->n1";
+    assert_eq!(count(&format!("abd\nnodes 6\npace manual\n{read}")), Some((1, 4)));
+    assert_eq!(
+        count(&format!("abd\nnodes 6\npace manual\nwithout majority-quorums\n{read}")),
+        Some((1, 3))
+    );
+    // n2 has replied, but does not have the value yet.
+    let write_back = format!(
+        "quorum\nnodes 3\npace manual\nset repair before-answer\ndisk n1 1.n1:x=new\n{read}\n\
+         deliver n1->n2 Read\ndeliver n2->n1 ReadReply"
+    );
+    assert_eq!(count(&write_back), Some((1, 2)));
+}
+
+#[test]
+fn a_tally_has_the_slots_of_the_quorum_that_decides() {
+    let counts = |picture: Picture| -> Vec<_> {
+        let parts = picture.tiles.iter().flat_map(|tile| &tile.parts);
+        parts
+            .filter_map(|it| match it {
+                Part::Tally(tally) if tally.count > 0 => Some((tally.count, tally.slots)),
+                _ => None,
+            })
+            .collect()
+    };
+    assert_eq!(counts(shipped("paxos/quorums-made-to-meet", 34)), [(3, 3), (2, 2), (2, 3)]);
+    // The leader was elected before the other servers were removed.
+    assert_eq!(counts(shipped("raft/down-to-one-server", 45)), [(2, 3)]);
+    for (rule, needed) in [("", 3), ("without quorums-intersect", 2)] {
+        let text = format!(
+            "multi_paxos\nnodes 4\npace manual\nset phase-1-quorum 2\nset phase-2-quorum 2\n{rule}\n\
+             timeout n1 election"
+        );
+        assert_eq!(counts(after(&text)), [(1, needed)]);
+    }
+}
+
+#[test]
+fn the_released_card_has_the_log_or_the_values_of_its_node() {
+    let cells = |card: &Card| -> Vec<_> {
+        card.cells.iter().map(|it| (it.index, it.period, it.text.clone(), it.committed)).collect()
+    };
+    let raft = "raft\npace manual\ndisk n1 term 2 snapshot 1 commit 2 log 1 1:x=a 2";
+    let card = card_after(raft, 0);
+    assert_eq!((&*card.activity, card.skipped), ("waits for a leader", 1));
+    assert_eq!(cells(&card), [(2, 1, "x=a".into(), true), (3, 2, "no-op".into(), false)]);
+    let card = card_after(&format!("{raft}\ncrash n1"), 0);
+    assert_eq!((&*card.activity, card.cells[0].committed), ("", false));
+    let card = card_after(&transfer("two_phase_commit", 30), 1);
+    assert_eq!(cells(&card), [(1, 1, "a=70".into(), true)]);
 }
 
 #[test]
