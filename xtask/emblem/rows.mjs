@@ -27,7 +27,7 @@ export const entriesOf = (tile) => partOf(tile, "log")?.entries ?? [];
 
 /** Each node's counts as bars, below their sum. @type {Variant} */
 export function counters({ scene, figure: { tiles } }) {
-  const counts = tiles.map((tile) => entriesOf(tile).map(({ text }) => Number(text)));
+  const counts = tiles.map((tile) => entriesOf(tile).map(({ number }) => number ?? NaN));
   const max = Math.max(...counts.flat());
   if (!(max > 0)) return false;
   grid(inflate(BOUNDS, 2, 1), 1, tiles.length, 6)[0].forEach((card, node) => {

@@ -4,6 +4,7 @@ import { centreOf, curve, inflate, polar, range, rectAround } from "../../www/dr
 import { trimToBoxes } from "../../www/drawing/layouts/routes.js";
 import { addCrown } from "../../www/drawing/parts/symbols.js";
 import { periodColour } from "../../www/drawing/scene.js";
+import { estimatedText } from "../../www/drawing/font-metrics.js";
 import { EMBLEM } from "../../www/features/scenarios/thumbnails.js";
 import "../../www/ui/more-icons.js";
 
@@ -36,11 +37,14 @@ export function grid(area, rows, columns, gap, maxHeight = Infinity) {
   );
 }
 
-/** The number or letter that makes up a text. Words would be too small, and in one language. @param {{text: string}} cell */
-export const signOf = ({ text }) => /^#?(\d\d?|[A-Za-z])$/.exec(text)?.[1] ?? "";
+const SIGN_FONT = { size: 12, weight: 700 };
+
+/** A text no wider than two digits, or else nothing. Words would be too small. @param {{text: string}} cell */
+export const signOf = ({ text }) =>
+  estimatedText.width(text, SIGN_FONT) <= estimatedText.width("00", SIGN_FONT) ? text : "";
 
 /** @type {(scene: SceneBuilder, sign: string, centre: Point, size: number) => void} */
-export const addSign = (scene, sign, centre, size) => scene.text(sign, centre, { size, weight: 700, align: "center" });
+export const addSign = (scene, sign, centre, size) => scene.text(sign, centre, { ...SIGN_FONT, size, align: "center" });
 
 /** @type {(scene: SceneBuilder, from: Rect, to: Rect, stroke?: Colour) => void} */
 export const addArrow = (scene, from, to, stroke = "ink") =>
