@@ -92,7 +92,7 @@ async function boot() {
   loadOverlaysAtFirstSign();
   // The first run leaves a corner free for a hint; another run or a panel may need it.
   part("hint").hidden = Boolean(location.search + location.hash);
-  for (const event of ["pointerdown", "keydown", "popstate"])
+  for (const event of ["pointerdown", "keydown", "popstate", "drop"])
     addEventListener(event, () => (part("hint").hidden = true), true);
 
   app.on("open", () => document.body.classList.add("ready"));

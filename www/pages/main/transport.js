@@ -111,6 +111,7 @@ export function createTransport(host, app, overlays, controls, timeControls) {
     if (!app.playback.playing) showPlaying();
     const ahead = wordsAhead(app);
     fill(next, ahead ? [app.t("bar.next"), h("b", null, ahead)] : []);
+    next.title = ahead;
   };
   const countRules = () => {
     const count = app.run.frame.notableRulesOff ?? 0;
