@@ -31,6 +31,6 @@ export function addCardFigure(context, { router = curvedRouter(context), groups,
   addCallouts(context, { avoid: [...avoid, ...outlines] });
   const barriers = addCuts(context, network);
   addMessages(context, network, { barriers, hasColourKey });
-  addTraces(context, traces);
+  addTraces(context, traces, barriers);
   return context;
 }

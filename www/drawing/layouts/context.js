@@ -29,7 +29,7 @@ import { canSeatClients, clientColumn, clientRows } from "./clients.js";
  * @property {boolean} [showsIdleClients]
  * @property {Selection} [selection]
  * @property {Target | null} [hover]
- * @property {number[]} [blamed] the nodes at which a property fails, if not the node of the last action
+ * @property {number[]} [blamed] the nodes at which a design fails, in place of the figure's
  * @property {((context: Context) => void) | null} [overlay] adds the marks that a panel asks for
  * @property {any} [data] the result of the layout's `query`
  * @property {any} [state] the `state` of the last clicked target of type "state", such as an open fold
@@ -141,13 +141,13 @@ export function createContext(space, placement) {
 export const boxOf = ({ tiles, clients }, port) => (port >= CLIENT_BASE ? clients[port - CLIENT_BASE] : tiles[port]);
 
 /** How a node is highlighted. @param {Input} input @param {number} node */
-export function focusOf({ frame: { last }, selection, hover, blamed, next, isPlaying }, node) {
+export function focusOf({ frame: { last }, figure, selection, hover, blamed = figure.blamed, next, isPlaying }, node) {
   return {
     isSelected: selection?.type === "node" && selection.node === node,
     isHovered: hover?.type === "node" && hover.node === node,
     /** The last action happened at the node. */
     isTouched: !isPlaying && last.touched === node,
-    isBlamed: blamed ? blamed.includes(node) : last.violated.length > 0 && last.touched === node,
+    isBlamed: blamed.includes(node),
     /** A timer of the node fires next. */
     isNext: next?.node === node,
   };

@@ -111,7 +111,8 @@ export function addPill(context, scene, flight, message, { point, positions, avo
     positions,
     avoid,
     gap: MESSAGE_SIZE.gap,
-    sideMargin: sideMargin(context),
+    // The ring stays on the stage, unless the layout has already squeezed the label to make it fit.
+    sideMargin: sideMargin(context) + (isWanted && !message.style ? MESSAGE_SIZE.ring : 0),
     displaces: true,
     ...(isWanted && { anchor: rectAround(point), maxDistance: 5 * em }),
     ...(isNext && { priority: "required", caption: t("stage.next", { what: texts[0], from, to }) }),

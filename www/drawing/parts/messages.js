@@ -89,8 +89,13 @@ export function addMessages(context, network, options = {}) {
       placePill(context, scene, traveller, isWanted && texts.length === 1);
     }
     for (const traveller of labelled) {
-      const { pill, message } = traveller;
-      if (!pill && !message.isWanted && message.route.maySpill) placePill(context, scene, traveller, true);
+      const { flight, pill, message, queue } = traveller;
+      if (pill || message.isWanted) continue;
+      // Where time passes, equally advanced messages have no order that a label must keep.
+      if (!context.isManual)
+        traveller.queue = queue.filter((it) => it === traveller || it.flight.progress !== flight.progress);
+      const { maySpill } = message.route;
+      if (maySpill || traveller.queue.length < queue.length) placePill(context, scene, traveller, maySpill);
     }
     for (const traveller of travellers) {
       const { flight, message, pill } = traveller;
@@ -102,7 +107,7 @@ export function addMessages(context, network, options = {}) {
 
 /** A lost message stops at its cause: a partition, or a crashed node. @type {(context: Context, flight: Flight, route: Route, barriers: Point[][]) => number} */
 function lostStop(context, flight, { points, labelRange: [min, max] = [0, 1] }, barriers) {
-  const crossing = context.frame.cuts[flight.from]?.includes(flight.to) && firstCrossing(points, barriers);
+  const crossing = barrierStop(context, flight, points, barriers);
   if (crossing) return crossing;
   return isUnheard(context, flight) ? Math.max(0, 1 - ROUTE.endGap / lengthOf(points)) : mix(min, max, LOST_STOP);
 }
@@ -186,7 +191,10 @@ function placeDot(context, scene, traveller, avoidsLabels) {
   if (avoidsLabels && !(hasEnded && isUnheard(context, flight))) {
     const freeWithin = (/** @type {[number, number]} */ within) =>
       scene.placer.first(wanted, positionsOnRoute(route, fraction, wanted, within), { gap: 0, displaces: true });
-    rect = freeWithin(limits) ?? (traveller.queue.length > 1 ? freeWithin([0, stop]) : undefined) ?? wanted;
+    // On a full route a dot steps off the label that it would cover. The search is too slow for every frame.
+    const beside = () =>
+      context.isPlaying ? undefined : scene.placer.nearest(wanted, wanted, { gap: 0 }, MESSAGE_SIZE.minHeight)?.rect;
+    rect = freeWithin(limits) ?? (traveller.queue.length > 1 ? freeWithin([0, stop]) : undefined) ?? beside() ?? wanted;
     scene.displace(rect);
     scene.placer.reserve(rect, { yields: isSmall });
   }
@@ -232,8 +240,12 @@ function addPoints({ next, selection, hover }, scene, flights, routeOf) {
   return flights.filter(({ id }) => wanted.includes(id));
 }
 
-/** The fraction of a path at which it first meets a barrier. @param {Point[]} points @param {Point[][]} barriers */
-function firstCrossing(points, barriers) {
+/**
+ * The fraction of a cut link's path at which the path first meets a barrier.
+ * @type {(context: Context, link: {from: number, to: number}, points: Point[], barriers: Point[][]) => number | undefined}
+ */
+export function barrierStop({ frame }, { from, to }, points, barriers) {
+  if (!frame.cuts[from]?.includes(to)) return undefined;
   let travelled = 0;
   for (let index = 1; index < points.length; index++) {
     const [a, b] = [points[index - 1], points[index]];

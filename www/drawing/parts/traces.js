@@ -6,6 +6,7 @@ import { flightsAt } from "../flights.js";
 import { angleOf, crossesRect, inflate, polar, rectAround, segmentsCross, slicePath } from "../geometry.js";
 import { LAYER } from "../scene.js";
 import { pillStyle, sideMargin } from "./message.js";
+import { barrierStop } from "./messages.js";
 import { positionsOnRoute } from "./route-labels.js";
 
 /**
@@ -78,7 +79,8 @@ export function visibleTraces(context, network, traces = context.figure.traces) 
   return [...traces, ...answerTraces(context)].flatMap((trace) => {
     const link = { ...trace, kind: trace.messageKind };
     const route = trace.from !== trace.to && (budget > 0 || !isPast(trace)) && network.routeOf(link);
-    if (!route || (route.isDrawn && trace.kind === "delivered")) return [];
+    // On a layout's own arrow a trace is only a label, which could be confused with the messages in flight.
+    if (!route || (route.isDrawn && trace.kind === "delivered" && network.active.length > 0)) return [];
     if (trace.kind !== "lost" && isPast(trace) && lostRoutes.includes(route)) return [];
     if (route.isDetour && isMereLink(trace, isNarrow)) return [];
     const ports = network.portsOf(link);
@@ -108,11 +110,16 @@ function clashes(trace, line) {
   );
 }
 
-/** Call after `addMessages`, so that the labels of traces yield to messages. @param {Context} context @param {RoutedTrace[]} traces */
-export function addTraces(context, traces) {
+/**
+ * Call after `addMessages`, so that the labels of traces yield to messages.
+ * @type {(context: Context, traces: RoutedTrace[], barriers: Point[][]) => void}
+ */
+export function addTraces(context, traces, barriers) {
   const { scene, isNarrow } = context;
   for (const trace of traces) {
-    const { kind, points, route } = trace;
+    const { kind, route } = trace;
+    const stop = kind === "lost" ? barrierStop(context, trace, route.points, barriers) : undefined;
+    const points = stop ? slicePath(route.points, 0, stop) : trace.points;
     const [key, style, end] = [`trace ${trace.ports}`, STYLES[kind], points[points.length - 1]];
     scene.group({ key, role: "trace", layer: LAYER.paths }, () => {
       if (!route.isDrawn) scene.path(points, { ...style, arrow: !endsShort(trace) });
@@ -132,19 +139,19 @@ export function addTraces(context, traces) {
     if (kind === "blocked" && !endsShort(trace)) continue;
     // A label on two arrows could belong to either.
     const avoid = traces.filter((other) => other !== trace && !route.labelRange).map((other) => other.points);
-    const request = { ...labelOf(context, trace), key: `${key} label`, avoid };
+    const request = { ...labelOf(context, trace, stop), key: `${key} label`, avoid };
     context.moving.push((frame) => frame.label(request));
   }
 }
 
-/** @type {(context: Context, trace: RoutedTrace) => Omit<import("../label-box.js").LabelRequest, "key">} */
-function labelOf(context, trace) {
+/** @type {(context: Context, trace: RoutedTrace, stop?: number) => Omit<import("../label-box.js").LabelRequest, "key">} */
+function labelOf(context, trace, stop) {
   const { kind, route, label } = trace;
   const { stroke } = STYLES[kind];
   const step = trace.step ?? context.figure.kinds[trace.messageKind ?? -1]?.step;
   // A numbered step is the subject of its figure, so its text is not greyed.
   const colour = step && stroke === "soft" ? "ink" : stroke;
-  const [min, max] = route.labelRange ?? [0, endsShort(trace) ? SHORT_END : 1];
+  const [min, max] = stop ? [0, stop] : (route.labelRange ?? [0, endsShort(trace) ? SHORT_END : 1]);
   const pill = pillStyle(context);
   const emphasis = kind === "lost" && { weight: 600, lineWidth: 1.8 };
   return {

@@ -21,6 +21,7 @@ export const figureOf = ({ nodes, clients }) => ({
   messages: [],
   clients: [],
   callouts: [],
+  blamed: [],
   commands: [],
   summary: "",
   hasGroups: false,

@@ -52,9 +52,10 @@ export function addDiscFigure(context, colours, bendOf, avoid = []) {
   context.figure.tiles.forEach((tile) => groupTile(context, tile, () => addDisc(context, tile, colours[tile.node])));
   addClients(context);
   addCallouts(context, { avoid: [...network.busyPaths, ...avoid], anchorOf: ({ node }) => tiles[node] });
-  addMessages(context, network, { barriers: addCuts(context, network) });
+  const barriers = addCuts(context, network);
+  addMessages(context, network, { barriers });
   const losses = context.figure.traces.filter(({ kind }) => kind === "lost");
-  addTraces(context, visibleTraces(context, network, losses));
+  addTraces(context, visibleTraces(context, network, losses), barriers);
   return context;
 }
 

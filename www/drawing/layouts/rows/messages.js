@@ -34,7 +34,7 @@ export function addRowMessages(context, network, barriers) {
  * @param {Appearance} message
  * @returns {Partial<Appearance>}
  */
-function fitToGutter(context, { texts: all, step }) {
+function fitToGutter(context, { texts: all, step, isWanted }) {
   const { measurer, block, bounds, small, em, isNarrow } = context;
   const isShort = (/** @type {string} */ text) =>
     measurer.width(text, { size: small, weight: 600 }) <= block.x - bounds.x - em;
@@ -43,7 +43,7 @@ function fitToGutter(context, { texts: all, step }) {
   const maxWidth = block.x - MESSAGE_SIZE.gap - (isNarrow ? LABEL.edgeMargin + sideMargin(context) : bounds.x);
   const usual = { ...pillStyle(context), weight: 600, step };
   const { w, h } = textBox(measurer, shortest, usual);
-  if (w <= maxWidth) return { texts };
+  if (w + (isWanted ? MESSAGE_SIZE.ring : 0) <= maxWidth) return { texts };
   const paddingX = ROWS_ROUTE.tightPadding;
   const lineWidth = maxWidth - textBox(measurer, "", { ...usual, paddingX }).w;
   // One line is tried first, because a client's route has more space outside the gutter.

@@ -65,7 +65,7 @@ function layout(space) {
     placementOf: ([start]) => partitionPlacement(context, start, constraints),
   });
   addRowMessages(context, network, barriers);
-  addTraces(context, traces);
+  addTraces(context, traces, barriers);
   return context;
 }
 
