@@ -115,6 +115,9 @@ test("the end of a run without clients asks for no request", async () => {
   const { page } = await open(browser, server.address, "?lang=en&scenario=written/late-holder&at=999", LAPTOP);
   await stepForward(page);
   assert.match(await page.locator(".toast").innerText(), /^Nothing is left to happen\. Click a node/);
+  await page.evaluate(() => probe.seek(1));
+  await idle(page);
+  assert.equal(await page.locator(".toast").count(), 0, "the remark ends with its step");
   await page.close();
 });
 

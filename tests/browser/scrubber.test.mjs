@@ -131,3 +131,12 @@ test("an embed's slider has the accent-color that the host page gives its part",
   await page.waitForFunction(isPainted, [slider, "rgb(4, 5, 6)"]);
   await page.close();
 });
+
+test("on a phone a toast stands above the scrubber", async () => {
+  const { page } = await open(browser, server.address, "?scenario=written/late-holder&at=999", STILL);
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.locator(".play + button").click();
+  const [toast, scrubber] = [await page.locator(".toast").boundingBox(), await scrubberOf(page).boundingBox()];
+  assert.ok(toast.y + toast.height <= scrubber.y, JSON.stringify({ toast, scrubber }));
+  await page.close();
+});

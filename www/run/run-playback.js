@@ -236,7 +236,7 @@ export class RunPlayback extends Playback {
     if (limit) reportCut(page, limit);
     // The buttons of actions say what may happen next.
     else if (page.run.byHand || !page.run.frame.figure?.commands.includes("action"))
-      page.toast(page.t(page.run.byHand ? "toast.endByHand" : "toast.end"));
+      page.toast(page.t(page.run.byHand ? "toast.endByHand" : "toast.end"), "of-step");
   }
 
   /** @param {number} passedMs */
