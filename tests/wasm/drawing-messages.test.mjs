@@ -1,7 +1,7 @@
-// Messages, traces and violations in the layouts with cards.
+// Messages, traces, partitions and violations in the layouts with cards.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { centreOf, distanceToPath } from "../../www/drawing/geometry.js";
+import { centreOf, distanceToPath, segmentsCross } from "../../www/drawing/geometry.js";
 import { openPlayground, openText } from "../../xtask/picture.mjs";
 import { LAPTOP, PHONE, at, draw, textsOf, withRole } from "./drawn.mjs";
 
@@ -47,4 +47,32 @@ test("a violation outlines the nodes that its reason names, or else the node tha
     assert.deepEqual(playground.picture().blamed, expected, id);
     assert.equal(withRole(draw(playground, LAPTOP).scene, "violation").length, expected.length, id);
   }
+});
+
+function sceneAfter(protocol, steps) {
+  const playground = openText(`protocol ${protocol}\npace manual\n${steps}`);
+  playground.seek(0, playground.cursor().length);
+  return draw(playground, LAPTOP).scene;
+}
+
+test("a node is in both quorums only once both are complete", () => {
+  const steps = "invoke A put x 1 to n1\nsettle\ninvoke A get x to n1\ndeliver A->n1";
+  const hasRemark = (more) => textsOf(sceneAfter("quorum\nnodes 3", steps + more)).some((it) => it.includes("in both"));
+  assert.deepEqual(["", "\ndeliver n1->n3\ndeliver n3->n1"].map(hasRemark), [false, true]);
+});
+
+test("a partition names a side that is scattered", () => {
+  const named = (side) =>
+    textsOf(sceneAfter("multi_paxos\nnodes 5", `partition ${side}`)).filter((it) => it.startsWith("one side"));
+  assert.deepEqual(["n2 n4", "n1 n2"].map(named), [["one side: n2 n4"], []]);
+});
+
+test("a proposer that only answers a client is on its node's side of a partition", () => {
+  const steps = "invoke A propose tea to n1\nsettle\npartition n2 n3\ninvoke A propose milk to n2\ndeliver A->n2";
+  const scene = sceneAfter("paxos\nnodes 5", steps);
+  const placeholder = centreOf(shapesOf(scene, "placeholder", "rect")[0]);
+  const acceptor = centreOf(withRole(scene, "card").find(({ target }) => target.node === 1).shapes[0]);
+  const separates = ({ points }) =>
+    points.slice(1).some((end, index) => segmentsCross(placeholder, acceptor, points[index], end));
+  assert.equal(shapesOf(scene, "partition", "path").some(separates), false);
 });

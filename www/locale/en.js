@@ -39,6 +39,7 @@ export default {
   "stage.partition": "partition",
   "stage.heal": "click to heal",
   "stage.next": "Next: “{what}” from {from} to {to}.",
+  "stage.oneSide": "one side: {nodes}",
   "stage.inBoth": "in both quorums",
   "stage.of": "{count} of {of}",
   "stage.outside": "outside the chain",

@@ -36,6 +36,7 @@ export default {
   "stage.partition": "分区",
   "stage.heal": "点击恢复",
   "stage.next": "下一条消息：{from} 发给 {to} 的“{what}”。",
+  "stage.oneSide": "同一侧：{nodes}",
   "stage.inBoth": "同属两个法定人数",
   "stage.of": "{count}/{of}",
   "stage.outside": "链之外",

@@ -29,7 +29,7 @@ export function addCardFigure(context, { router = curvedRouter(context), groups,
   const avoid = [...network.busyPaths, ...(context.isPlaying ? [] : traces.map(({ points }) => points))];
   const outlines = addGroups(context, { ...groups, avoid });
   addCallouts(context, { avoid: [...avoid, ...outlines] });
-  const barriers = addCuts(context, network);
+  const barriers = addCuts(context, network, { usedPorts });
   addMessages(context, network, { barriers, hasColourKey });
   addTraces(context, traces, barriers);
   return context;

@@ -12,6 +12,7 @@ import { partitionLines } from "./partition-lines.js";
  */
 
 const MARK_RADIUS = 10;
+const NAMED_MAX = 4;
 
 /**
  * Splits the cuts into a partition and further links.
@@ -52,16 +53,16 @@ export function classifyCuts(cuts) {
 /**
  * @param {Context} context
  * @param {Pick<import("./network.js").Network, "routeOf"> & {busyPaths?: Point[][]}} network
- * @param {{linesOf?: (sides: number[][]) => Point[][],
+ * @param {{usedPorts?: number[], linesOf?: (sides: number[][]) => Point[][],
  *   placementOf?: (line: Point[]) => Partial<import("../label-box.js").LabelRequest>}} [options]
- *   `linesOf` replaces the usual lines of a partition; the
- *   label stands near the start of the first line
+ *   `usedPorts` has the unused tiles that are drawn nevertheless; `linesOf` replaces the usual lines of a partition;
+ *   the label stands near the start of the first line
  * @returns {Point[][]} the lines of the partition
  */
 export function addCuts(
   context,
   network,
-  { linesOf = (sides) => linesBetweenTiles(context, sides), placementOf } = {},
+  { usedPorts = [], linesOf = (sides) => linesBetweenTiles(context, sides, usedPorts), placementOf } = {},
 ) {
   const { scene, frame, hover, small, t } = context;
   const { sides, links } = classifyCuts(frame.cuts);
@@ -79,10 +80,19 @@ export function addCuts(
       scene.path(points, { stroke: "bad", lineWidth: hover?.key === key ? 3.5 : 2.5, dash: DASH.partition });
   });
   const title = t("stage.partition");
+  const texts = context.isInteractive
+    ? [`${title} · ${t("stage.heal")}`, { title, text: t("stage.heal") }, title]
+    : [title];
+  const [minority] = sides.toSorted((a, b) => a.length - b.length);
+  // Several lines do not show which nodes are on one side.
+  if (sides.length === 2 && lines.length > 2 && minority.length > 1 && minority.length <= NAMED_MAX) {
+    const nodes = minority.map((node) => frame.nodes[node].name).join(" ");
+    texts.unshift({ title, text: t("stage.oneSide", { nodes }) }, { title, text: nodes });
+  }
   scene.label({
     key: "partition label",
     target,
-    texts: context.isInteractive ? [`${title} · ${t("stage.heal")}`, { title, text: t("stage.heal") }, title] : [title],
+    texts,
     style: { size: small, colour: "bad", fill: "bg", radius: NOTE.radius, paddingX: NOTE.padding, paddingY: 2 },
     anchor: rectAround(lines[0][0]),
     gap: NOTE.padding,
@@ -92,11 +102,11 @@ export function addCuts(
   return lines;
 }
 
-/** @param {Context} context @param {number[][]} sides */
-function linesBetweenTiles({ figure, tiles, bounds }, sides) {
+/** @param {Context} context @param {number[][]} sides @param {number[]} usedPorts */
+function linesBetweenTiles({ figure, tiles, bounds }, sides, usedPorts) {
   const boxes = tiles.flatMap(({ x, y, w, h }, tile) => {
     const { node = tile, isUnused = false } = figure.tiles[tile] ?? {};
-    return isUnused && tiles.length === figure.tiles.length
+    return isUnused && !usedPorts.includes(tile) && tiles.length === figure.tiles.length
       ? []
       : { x, y, w, h, side: sides.findIndex((side) => side.includes(node)) };
   });

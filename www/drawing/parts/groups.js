@@ -86,7 +86,8 @@ function addOverlap(context, [first, second], { overlapAnchor, isStaggered, avoi
     for (const tile of shared)
       scene.rect(tiles[tile], { radius: CARD.radius, stroke: "ink", lineWidth: isStaggered ? 3 : 7 });
   });
-  if (shared.length !== 1) return;
+  // An open group is no quorum yet.
+  if (shared.length !== 1 || (!second.overlap && (first.isOpen || second.isOpen))) return;
   const remark = second.overlap ?? { title: t("stage.inBoth"), text: "" };
   const [card, kept] = [tiles[shared[0]], overlapAnchor?.(shared[0])];
   const label = { key: "overlap remark", role: "group-name" };
