@@ -169,6 +169,11 @@ impl Formula {
     }
 }
 
+/// The smallest quorum of at least `size` nodes that shares a node with every quorum of `other_size` nodes.
+pub(crate) fn intersecting_quorum(nodes: u16, size: u32, other_size: u32) -> u32 {
+    size.max((u32::from(nodes) + 1).saturating_sub(other_size))
+}
+
 /// The complaint about a quorum that is set larger than its cluster.
 pub fn larger_than_cluster(name: &str, size: u32, nodes: u16) -> Option<String> {
     (size > u32::from(nodes)).then(|| {

@@ -9,9 +9,9 @@ use crate::model::picture::{
 /// The most cells of a log.
 pub const LOG_CELLS_MAX: u64 = 24;
 
-/// The last entries of a log. `entry` gives the entry at an index, unless a snapshot has replaced it.
-pub fn last_entries(length: u64, entry: &dyn Fn(u64) -> Option<Entry>) -> Vec<Entry> {
-    (length.saturating_sub(LOG_CELLS_MAX) + 1..=length).filter_map(entry).collect()
+/// The last `count` entries of a log, without the indexes for which `entry` gives `None`.
+pub fn last_entries(length: u64, count: u64, entry: &dyn Fn(u64) -> Option<Entry>) -> Vec<Entry> {
+    (length.saturating_sub(count) + 1..=length).filter_map(entry).collect()
 }
 
 /// A figure in these tiers, without tiles yet.
@@ -73,12 +73,6 @@ pub fn track(steps: &[(&str, StepState)]) -> Part {
 /// A track of any steps.
 pub fn track_of(steps: Vec<Step>) -> Part {
     Track { steps, ..Track::default() }.into()
-}
-
-/// The promises that a Paxos proposer waits for. Quorums that must intersect may need more than configured.
-pub fn promises_needed(acceptors: u16, [phase_1, phase_2]: [u32; 2], must_intersect: bool) -> u32 {
-    let intersecting = (u32::from(acceptors) + 1).saturating_sub(phase_2);
-    if must_intersect { phase_1.max(intersecting) } else { phase_1 }
 }
 
 /// A group that has its note once it is a quorum.

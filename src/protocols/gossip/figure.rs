@@ -113,6 +113,8 @@ fn tree(seen: &Seen<'_>) -> Tree {
                 .and_then(|step| Some((round(&step)?, step.received(id)?.0)));
             let (number, from) = told.unwrap_or((0, id));
             holders.push((number, from, id));
+        }
+        if let Some(&(.., id)) = holders.last() {
             title = copy(seen, id, &node_picture(&seen.local(id)), key).text;
         }
     }

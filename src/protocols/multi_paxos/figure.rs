@@ -6,6 +6,7 @@ use crate::model::ids::{NodeId, NodeSet};
 use crate::model::picture::{
     Arrangement, CellState, Entry, Group, Log, Mark, NodePicture, Part, Picture, Tally, Tile,
 };
+use crate::model::view::intersecting_quorum;
 use crate::protocol::observation::{LocalState, Observation};
 use crate::protocols::parts;
 use stdx::worded;
@@ -21,19 +22,18 @@ pub fn node_picture(local: &LocalState<'_, MultiPaxos>) -> NodePicture {
             None => picture("acceptor", "waits for a leader"),
         },
         Some((node, Role::Candidate(own))) => {
-            let sizes = [node.quorums.phase_1, node.quorums.phase_2];
-            let must_intersect = local.rules.contains(rules::QUORUMS_INTERSECT);
-            let needed = parts::promises_needed(local.owner.nodes, sizes, must_intersect);
-            picture("phase 1: prepare", "wants to lead").with_tally(Tally::new(
-                "promises",
-                needed,
-                own.promised,
-            ))
+            let mut needed = node.quorums.phase_1;
+            if local.rules.contains(rules::QUORUMS_INTERSECT) {
+                needed = intersecting_quorum(local.owner.nodes, needed, node.quorums.phase_2);
+            }
+            let promises = Tally::new("promises", needed, own.promised);
+            picture("phase 1: prepare", "wants to lead").with_tally(promises)
         }
         Some((_, Role::Leader(_))) => picture("leader, in phase 2", "leads"),
     };
     let last = disk.accepted.last().max(node.map_or(0, |node| node.decided.last()));
-    role.with_log(last, parts::last_entries(last, &|slot| Some(known_entry(disk, node, slot))))
+    let entry = |slot| Some(known_entry(disk, node, slot));
+    role.with_log(last, parts::last_entries(last, parts::LOG_CELLS_MAX, &entry))
 }
 
 pub fn figure(seen: &Seen<'_>) -> Picture {
@@ -86,7 +86,7 @@ fn command_at<'a>(disk: &'a Disk, node: Option<&'a Node>, slot: u64) -> Option<&
     decided.or(disk.accepted.get(slot).map(|own| &own.command)).map(|command| &**command)
 }
 
-/// A slot as its node knows it.
+/// The entry for a slot, from the node's own state: decided, only accepted, or a hole.
 fn known_entry(disk: &Disk, node: Option<&Node>, slot: u64) -> Entry {
     let Some(command) = command_at(disk, node, slot) else {
         return Entry::new(slot, "hole".to_owned(), 0, CellState::Missing);

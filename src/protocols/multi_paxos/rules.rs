@@ -2,7 +2,7 @@
 //! it, and the quantities that may be adjusted.
 
 use super::Quorums;
-use crate::model::view::{self, Formula};
+use crate::model::view::{self, Formula, intersecting_quorum};
 use crate::protocol::SettingRange;
 use crate::protocol::sheet_macros::{rules, settings};
 use stdx::worded;
@@ -120,7 +120,7 @@ pub fn formulas(nodes: u16, settings: &[u32]) -> Vec<Formula> {
         },
     );
     // An election waits for as many as share a node with every phase-2 quorum, however few are set.
-    let promises = phase_1.max(u32::from(nodes) + 1 - phase_2);
+    let promises = intersecting_quorum(nodes, phase_1, phase_2);
     vec![meet, Formula::nodes_down(nodes, promises.max(phase_2))]
 }
 

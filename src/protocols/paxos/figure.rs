@@ -5,6 +5,7 @@ use crate::model::ids::NodeId;
 use crate::model::picture::{
     CellState, Group, NodePicture, Part, Picture, StepState, StoredValue, Tally, Tile,
 };
+use crate::model::view::intersecting_quorum;
 use crate::protocol::observation::{LocalState, Observation};
 use crate::protocols::parts::{self, row};
 use stdx::worded;
@@ -34,11 +35,11 @@ pub fn node_picture(local: &LocalState<'_, Paxos>) -> NodePicture {
 
 /// The sizes of the quorums under a node's rules.
 fn sizes_at(local: &LocalState<'_, Paxos>) -> Sizes {
-    let sizes = Sizes::of(local.owner.nodes, local.owner.settings);
-    let must_intersect = local.rules.contains(rules::QUORUMS_INTERSECT);
-    let phase_1 =
-        parts::promises_needed(sizes.acceptors, [sizes.phase_1, sizes.phase_2], must_intersect);
-    Sizes { phase_1, ..sizes }
+    let mut sizes = Sizes::of(local.owner.nodes, local.owner.settings);
+    if local.rules.contains(rules::QUORUMS_INTERSECT) {
+        sizes.phase_1 = intersecting_quorum(sizes.acceptors, sizes.phase_1, sizes.phase_2);
+    }
+    sizes
 }
 
 /// A running node, with the status of its proposer's tile.

@@ -2,7 +2,7 @@
 
 use super::rules;
 use crate::model::ids::NodeId;
-use crate::model::view::{Formula, Quorum};
+use crate::model::view::{Formula, Quorum, intersecting_quorum};
 use stdx::worded;
 
 /// The numbers of a cluster.
@@ -84,7 +84,7 @@ pub fn formulas(nodes: u16, settings: &[u32]) -> Vec<Formula> {
     let (count, q1, q2) = (u32::from(sizes.acceptors), sizes.phase_1, sizes.phase_2);
     let meets = sizes.meet(q1);
     // The number of promises that share an acceptor with every phase-2 quorum.
-    let needed = (count + 1).saturating_sub(q2).max(q1);
+    let needed = intersecting_quorum(sizes.acceptors, q1, q2);
     let crashes = count.saturating_sub(needed.max(q2));
     let quorums =
         || vec![Quorum { name: "phase 1", size: q1 }, Quorum { name: "phase 2", size: q2 }];

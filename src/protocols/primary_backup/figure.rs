@@ -37,7 +37,7 @@ pub fn node_picture(local: &LocalState<'_, PrimaryBackup>) -> NodePicture {
         _ => ("backup, uninitialised", "waits for a copy".to_owned()),
     };
     let stable = local.node.map_or(0, |node| view::stable(&node.role));
-    let entries = parts::last_entries(disk.history.last(), &|index| {
+    let entries = parts::last_entries(disk.history.last(), parts::LOG_CELLS_MAX, &|index| {
         let update = disk.history.after(index - 1, 1).pop()?;
         let state = if index <= stable { CellState::Settled } else { CellState::Open };
         Some(Entry::new(index, update.change.brief(), update.view, state))

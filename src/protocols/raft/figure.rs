@@ -11,6 +11,7 @@ use crate::model::picture::{
     Tile,
 };
 use crate::protocol::observation::{LocalState, Observation};
+use crate::protocols::parts::last_entries;
 use stdx::worded;
 
 type Seen<'a> = Observation<'a, Raft>;
@@ -37,9 +38,8 @@ const LEGENDS: [&str; 2] = [
 
 pub fn node_picture(local: &LocalState<'_, Raft>) -> NodePicture {
     let (log, commit) = (&local.disk.log, local.node.map_or(0, |node| node.commit));
-    let first = log.last_index().saturating_sub(ENTRIES_MAX).max(log.base()) + 1;
     let entry = |index| Some(cell_of(index, log.get(index)?, known_state(index, commit)));
-    let entries = (first..=log.last_index()).filter_map(entry).collect();
+    let entries = last_entries(log.last_index(), ENTRIES_MAX, &entry);
     local.node.map(role).unwrap_or_default().with_log(log.last_index(), entries)
 }
 

@@ -33,8 +33,9 @@ pub fn node_picture(local: &LocalState<'_, TotalOrder>) -> NodePicture {
         Some((_, Role::Sequencer { .. })) => picture("sequencer", "sets the order"),
         Some((_, Role::Recovering(_))) => picture("recovering", "catches up"),
     };
-    let entries =
-        parts::last_entries(disk.log.len(), &|number| Some(known_entry(disk, node, number)));
+    let entries = parts::last_entries(disk.log.len(), LOG_CELLS_MAX, &|number| {
+        Some(known_entry(disk, node, number))
+    });
     role.with_log(disk.log.len(), entries)
 }
 
@@ -58,7 +59,7 @@ fn known_entry(disk: &Disk, node: Option<&Node>, number: u64) -> Entry {
     Entry::new(number, entry_text(entry), entry.epoch, state).with_value(value)
 }
 
-/// A message in a few characters.
+/// The short text of a log entry, such as `x=1`.
 pub fn entry_text(entry: &super::log::Entry) -> String {
     match &entry.fixed {
         Some(value) => format!("{}={value}", entry.cast.request.operation.key()),
@@ -132,7 +133,7 @@ fn sequence(
     let last_early = node.and_then(|node| node.early.keys().next_back().copied()).unwrap_or(0);
     let early = |number| (number > disk.log.len()).then(|| known_entry(disk, node, number));
     cells.retain(|cell| cell.first + LOG_CELLS_MAX > last_early);
-    cells.append(&mut parts::last_entries(last_early, &early));
+    cells.append(&mut parts::last_entries(last_early, LOG_CELLS_MAX, &early));
     let sequencer = sequencer.filter(|sequencer| sequencer.disk.epoch >= disk.epoch);
     for cell in &mut cells {
         let number = cell.first;
