@@ -70,7 +70,8 @@ pub fn with_chosen<P: Protocol>(
     })
 }
 
-/// Like [`with_chosen`], where `label` gives the text of each trace, or `None` for no trace.
+/// Adds the traces of recent messages to a figure, and marks stale answers. `label` gives the text of a
+/// message's trace, or `None` to leave the message out.
 pub fn with_labelled<P: Protocol>(
     mut figure: Picture,
     seen: &Observation<'_, P>,

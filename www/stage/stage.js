@@ -147,7 +147,7 @@ export class Stage {
 
   #onCode = (/** @type {unknown} */ error) => {
     if (error) this.page.reportNotFetched(error);
-    // A layout that lacked its code has left its labels to the caption.
+    // While the layout's module was loading, required labels stood in the caption. They can now be drawn.
     this.#omitted.clear();
     // An iframe outside the viewport gets no animation frames, but must load all its code to be printable.
     if (!this.page.isEmpty) this.page.guard(() => this.render());

@@ -7,9 +7,10 @@ use crate::model::ids::NodeId;
 /// A protocol's description of one node.
 #[derive(Default)]
 pub struct NodePicture {
-    /// The text below the node's name in a figure, where tiers and parts give the context.
+    /// The text below the node's name on its tile, such as `participant`.
     pub(crate) status: String,
-    /// The text without that context, as in a large cluster or in Why. Empty for a crashed node.
+    /// A summary that needs no tile, such as `voted yes on T1`, for large clusters and for Why. Empty for a
+    /// crashed node.
     pub(crate) activity: String,
     pub(crate) tally: Tally,
     /// The end of the log.

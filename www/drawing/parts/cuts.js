@@ -55,7 +55,7 @@ export function classifyCuts(cuts) {
  * @param {Pick<import("./network.js").Network, "routeOf"> & {busyPaths?: Point[][]}} network
  * @param {{usedPorts?: number[], linesOf?: (sides: number[][]) => Point[][],
  *   placementOf?: (line: Point[]) => Partial<import("../label-box.js").LabelRequest>}} [options]
- *   `usedPorts` has the unused tiles that are drawn nevertheless; `linesOf` replaces the usual lines of a partition;
+ *   `usedPorts` lists the tiles at which a route ends; `linesOf` replaces the usual lines of a partition;
  *   the label stands near the start of the first line
  * @returns {Point[][]} the lines of the partition
  */
@@ -84,7 +84,7 @@ export function addCuts(
     ? [`${title} · ${t("stage.heal")}`, { title, text: t("stage.heal") }, title]
     : [title];
   const [minority] = sides.toSorted((a, b) => a.length - b.length);
-  // Several lines do not show which nodes are on one side.
+  // With three or more lines, two sides look like many, so the label names the smaller side's nodes.
   if (sides.length === 2 && lines.length > 2 && minority.length > 1 && minority.length <= NAMED_MAX) {
     const nodes = minority.map((node) => frame.nodes[node].name).join(" ");
     texts.unshift({ title, text: t("stage.oneSide", { nodes }) }, { title, text: nodes });

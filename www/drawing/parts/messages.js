@@ -91,7 +91,7 @@ export function addMessages(context, network, options = {}) {
     for (const traveller of labelled) {
       const { flight, pill, message, queue } = traveller;
       if (pill || message.isWanted) continue;
-      // Where time passes, equally advanced messages have no order that a label must keep.
+      // In a timed run, the labels of messages with equal progress may stand in any order.
       if (!context.isManual)
         traveller.queue = queue.filter((it) => it === traveller || it.flight.progress !== flight.progress);
       const { maySpill } = message.route;
@@ -180,7 +180,7 @@ function placePill(context, scene, traveller, spills) {
 function placeDot(context, scene, traveller, avoidsLabels) {
   const { flight, message } = traveller;
   const { route, stop, isFaint } = message;
-  // A travelling cross would seem to belong to the routes that it passes.
+  // A faint lost message stays at its end point, because its moving cross would seem to mark other routes.
   const hasEnded = isFaint && flight.lost;
   const limits = limitsOf(traveller);
   const fraction = hasEnded ? stop : clamp(flight.progress, ...limits);
@@ -191,7 +191,7 @@ function placeDot(context, scene, traveller, avoidsLabels) {
   if (avoidsLabels && !(hasEnded && isUnheard(context, flight))) {
     const freeWithin = (/** @type {[number, number]} */ within) =>
       scene.placer.first(wanted, positionsOnRoute(route, fraction, wanted, within), { gap: 0, displaces: true });
-    // On a full route a dot steps off the label that it would cover. The search is too slow for every frame.
+    // If its route has no free position, a dot goes beside the route. That search is too slow during playback.
     const beside = () =>
       context.isPlaying ? undefined : scene.placer.nearest(wanted, wanted, { gap: 0 }, MESSAGE_SIZE.minHeight)?.rect;
     rect = freeWithin(limits) ?? (traveller.queue.length > 1 ? freeWithin([0, stop]) : undefined) ?? beside() ?? wanted;

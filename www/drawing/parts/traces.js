@@ -79,7 +79,7 @@ export function visibleTraces(context, network, traces = context.figure.traces) 
   return [...traces, ...answerTraces(context)].flatMap((trace) => {
     const link = { ...trace, kind: trace.messageKind };
     const route = trace.from !== trace.to && (budget > 0 || !isPast(trace)) && network.routeOf(link);
-    // On a layout's own arrow a trace is only a label, which could be confused with the messages in flight.
+    // On a permanent arrow, such as a chain's link, a trace is only a label and would look like a message in flight.
     if (!route || (route.isDrawn && trace.kind === "delivered" && network.active.length > 0)) return [];
     if (trace.kind !== "lost" && isPast(trace) && lostRoutes.includes(route)) return [];
     if (route.isDetour && isMereLink(trace, isNarrow)) return [];

@@ -58,9 +58,9 @@ export const STEP_AXIS = {
   edgeSteps: 3,
   maxStretch: 4,
   minSpanMs: 60,
-  /** Time counts less if so many consecutive steps would lie within this length. A longer run is dense on any axis. */
+  /** An axis is too crowded if `steps` consecutive steps lie within `lengthEm`. Runs beyond `maxRunSteps` are not checked. */
   bunch: { steps: 8, lengthEm: 10, maxRunSteps: 40 },
-  /** With more steps, the scale changes only by whole powers of the ratio. */
+  /** In a run with more steps than this, the scale of the axis changes only by factors of `coarseRatio`. */
   coarseFrom: 100,
   coarseRatio: 1.1,
   /** Fractions of the axis: for all time together, for one pause, and for a long wait before the first event. */

@@ -36,7 +36,7 @@ export async function addDesignBar(controls) {
   stage.host.append(root);
   /** The data that each element last showed, as text. @type {Map<HTMLElement, string>} */
   const filled = new Map();
-  /** The last run shown. The output row keeps its height during a run, so that the figure does not move. */
+  /** The run and branch of the previous update. Once a run has output, its row stays, so that the figure does not move. */
   let seen = { playground: /** @type {unknown} */ (null), hasOutput: false, branch: "" };
   /** @type {unknown[]} */
   let shown = [];

@@ -3,7 +3,7 @@
 import { hitTest } from "../../drawing/backends/hit-test.js";
 import { boundsOf, centreOf, contains, distance, inflate } from "../../drawing/geometry.js";
 
-/** A node that is dragged this far outwards is isolated. */
+/** Dragging a node this many pixels away from the cluster cuts its links. */
 const ISOLATION_DISTANCE = 24;
 const TOLERANCE = 6;
 

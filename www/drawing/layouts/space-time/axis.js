@@ -148,8 +148,8 @@ function axisToScale(context, { gaps, lead, tail }, times) {
 }
 
 /**
- * The distance of each step from the first, not to scale. Until the steps fit, time counts ever less, and then the
- * preferred gaps shrink. The result may still be longer than the lanes.
+ * The distance of each step from the first, not to scale. Until the steps fit, the weight of elapsed time is
+ * lowered, and then the preferred gaps shrink. The result may still be longer than the lanes.
  * @param {Context} context
  * @param {Demands} demands
  */

@@ -38,7 +38,7 @@ export const stampKey = ({ diagram }, { content, step, node, slot }) =>
 /** @param {Context["diagram"]} diagram */
 export const hasManyStamps = ({ phases, stamps }) => !phases && stamps.length > STAMP.many;
 
-/** The font grows with the distance between lanes. A long text of success stays small, so that its box still fits. @param {Context} context @param {Stamp} stamp */
+/** The font grows with the distance between lanes. A long text on a success stamp keeps the small font. @param {Context} context @param {Stamp} stamp */
 function fontOf({ chart, scene, spacing, em, small, diagram }, { tone, text }) {
   const font = { size: small, weight: 700 };
   const isLong = tone === "success" && scene.measurer.width(text, font) > STAMP.longEm * em;
@@ -194,7 +194,8 @@ export function addNote(context, stamp, rect, avoid) {
   const { text, colour } = noteOf(context, stamp);
   const visibility = noteVisibility(context, stamp);
   if (text === "" || visibility === "never") return;
-  // A fill would cut a hole into a tinted region. On vertical lanes, a note needs the fill to hide its lifeline.
+  // Over a tinted region, such as the causal past, a note has no background. On vertical lanes the background stays,
+  // because the lane's line would otherwise run through the text.
   const isOnRegion = !chart.isVertical && (diagram.cone || diagram.sum || diagram.cycle);
   // A refusal is the outcome of its diagram and gets a large note, except in a loop, where refusals recur.
   const sizes = kind === "refusal" && !diagram.cycle ? [fontOf(context, stamp).size, small] : [small];
