@@ -63,6 +63,7 @@ pub mod protocols;
 mod released;
 #[doc(hidden)]
 pub mod scenario;
+mod sentence;
 #[doc(hidden)]
 pub mod timeline;
 #[doc(hidden)]

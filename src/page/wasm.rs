@@ -16,6 +16,7 @@ mod judging;
 mod lanes;
 mod modules;
 mod opening;
+mod sentence;
 mod why;
 mod writing;
 
@@ -102,8 +103,9 @@ pub fn protocol_loaded(id: &str) {
 
 /// The parts of the module that are fetched when they are asked for, in the order of `PARTS` in
 /// xtask/src/pkg.rs.
-const PARTS: [&str; 11] = [
+const PARTS: [&str; 12] = [
     "more", "judge", "explore", "course", "why", "qr", "bands", "lanes", "design", "code", "input",
+    "sentence",
 ];
 
 /// Tells that the code that judges histories is there from now on.
@@ -546,11 +548,6 @@ impl Playground {
     #[wasm_bindgen(js_name = notableRulesOff)]
     pub fn notable_rules_off(&self) -> usize {
         self.session.notable_rules_off()
-    }
-
-    /// The recorded action that comes next, in a few words.
-    pub fn upcoming(&self) -> String {
-        self.session.upcoming()
     }
 
     /// The diagram's records of the actions `from..to`, nine numbers each.

@@ -21,6 +21,7 @@ use crate::protocol::cluster::{Cluster, ClusterState};
 use crate::protocol::observation::{LocalState, Observation, RecentSteps};
 use crate::protocol::symmetry::Renaming;
 use crate::protocol::tolerance::{FaultKind, Tolerance};
+use crate::protocol::wording::{NodeStep, Wording};
 use crate::protocol::{
     Context, Definition, Fault, Opaque, Protocol, Request, Source, Surroundings, seen,
 };
@@ -147,6 +148,8 @@ pub(crate) trait Machine: Send + Sync {
     ) -> Option<LaneAdditions>;
     /// A mistake in the source of the figure that shows in the last of the steps.
     fn figure_failure(&self, recent: RecentSteps<'_>) -> Option<(NodeId, super::Fault)>;
+    /// The protocol's own words for a step.
+    fn wording(&self, step: &NodeStep<'_>) -> Option<Wording>;
     /// Turns the values of a view into words for a reader.
     fn put_in_words(&self, view: &mut NodeView, disk: &dyn Any, node: Option<&Opaque>, nodes: u16);
     /// The same for the fields of a message.
@@ -413,6 +416,10 @@ impl<P: Protocol> Machine for Typed<P> {
 
     fn put_fields_in_words(&self, fields: &mut [Field], message: &Opaque, nodes: u16) {
         P::default().put_fields_in_words(fields, seen(&**message), nodes);
+    }
+
+    fn wording(&self, step: &NodeStep<'_>) -> Option<Wording> {
+        P::default().wording(step)
     }
 
     fn is_safety_rule(&self, rule: RuleId, settings: &[u32]) -> Option<bool> {

@@ -19,6 +19,7 @@ pub(crate) mod sheet_macros;
 pub(crate) mod source_code;
 pub mod symmetry;
 pub mod tolerance;
+pub(crate) mod wording;
 
 use std::any::Any;
 use std::fmt::Debug;
@@ -284,6 +285,12 @@ pub trait Protocol: Clone + Default + Send + Sync + 'static {
     /// A mistake in the source of the figure that shows in the last of the steps, and at which node.
     #[doc(hidden)] // For user-defined protocols alone.
     fn figure_failure(&self, _seen: &Observation<'_, Self>) -> Option<(NodeId, Fault)> {
+        None
+    }
+
+    /// The protocol's own words for a step; `None` for the generic sentence.
+    #[doc(hidden)] // For the built-in protocols alone.
+    fn wording(&self, _step: &wording::NodeStep<'_>) -> Option<wording::Wording> {
         None
     }
 

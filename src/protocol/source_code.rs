@@ -53,6 +53,8 @@ pub(crate) trait SourceCode: Send + Sync {
     ) -> Result<Tolerance, String>;
     /// The schedule of transactions, if the source shows one.
     fn schedule(&self, cluster: ClusterState<'_>) -> Option<Result<Schedule, &'static str>>;
+    /// The error of the function that `show(sentence = …)` names, at a step.
+    fn sentence_failure(&self, step: &super::wording::NodeStep<'_>) -> Option<super::Fault>;
     /// The lines that a search can reach.
     fn handler_lines(&self) -> Vec<u32>;
     /// See [`Program::untested_asserts`].

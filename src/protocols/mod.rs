@@ -26,6 +26,7 @@ use std::marker::PhantomData;
 
 use crate::lazy_modules;
 use crate::protocol::machine::{Machine, Typed};
+use crate::protocol::wording::{NodeStep, Wording};
 use crate::protocol::{Definition, Fault, Protocol, Sheet, Source};
 use crate::world::{Config, SetupError, World};
 
@@ -156,4 +157,9 @@ pub const WRITTEN: &str = written::Written::SHEET.id;
 pub fn find(id: &str) -> Option<(u8, Entry)> {
     let place = REGISTRY.iter().position(|entry| entry.id == id)?;
     Some((place as u8, REGISTRY[place]))
+}
+
+/// The protocol's own words for the step that led to a world.
+pub(crate) fn wording(world: &World, step: &NodeStep<'_>) -> Option<Wording> {
+    world.wording(step)
 }

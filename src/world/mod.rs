@@ -22,6 +22,7 @@ mod lying;
 mod members;
 mod network;
 mod node;
+mod node_step;
 mod observed;
 mod refusal;
 pub mod repair;

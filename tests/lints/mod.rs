@@ -465,6 +465,7 @@ fn every_sentence_with_a_template_is_said_in_chinese() {
         table["words"].as_object().into_iter().flatten().map(|(key, _)| key.clone()).collect()
     };
     let common = keys("common");
+    let of_sentences = ["src/sentence/", "src/protocol/wording.rs"];
     let of_modules = ["crates/sandbox/", "src/protocol/node_module.rs"];
     let (mut missing, mut count) = (Vec::new(), 0);
     let is_core = |source: &&Source| {
@@ -475,6 +476,10 @@ fn every_sentence_with_a_template_is_said_in_chinese() {
         let protocol =
             source.path.strip_prefix("src/protocols/").and_then(|rest| rest.split('/').next());
         let own = match protocol {
+            _ if source.is_below(&of_sentences) => keys("sentence"),
+            Some(protocol) if source.path.ends_with("/wording.rs") => {
+                &keys(protocol) | &keys("sentence")
+            }
             Some(protocol) => keys(protocol),
             None if source.is_below(&["src/why/"]) => keys("why"),
             None if source.is_below(&of_modules) => keys("wasm"),

@@ -173,6 +173,10 @@ const PARTS: &[Part] = &[
     },
     Part { id: "code", exports: &["playground_code"] },
     Part { id: "input", exports: &["fileKind", "repairedAddress", "routeOf"] },
+    Part {
+        id: "sentence",
+        exports: &["playground_lastSignificant", "playground_sentence", "playground_upcoming"],
+    },
 ];
 
 /// File names, with `/` after a folder, and their bytes.

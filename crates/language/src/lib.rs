@@ -43,6 +43,7 @@ pub use event::{
     Surroundings, Verdict,
 };
 pub use problem::{Problem, Spot, Suggestion, perhaps};
+pub use program::sentence::{EventFields, SentenceInputs};
 pub use program::{
     Design, Handler, MessageKind, NAMES_MAX, NodeField, NodeNumbers, Program, SHOWN,
     SOURCE_BYTES_MAX, VERSION,

@@ -7,6 +7,7 @@ mod labels;
 mod node_numbers;
 mod projection;
 mod read;
+pub(crate) mod sentence;
 mod show;
 mod usage;
 

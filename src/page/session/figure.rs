@@ -53,7 +53,13 @@ impl Session {
                 Some(before) => timeline.world_from(before, branch, step),
                 None => timeline.world_at(branch, step),
             };
-            if let Some((node, fault)) = world.figure_failure(before.as_ref()) {
+            let in_sentence = || {
+                let step =
+                    world.node_step(before.as_ref()?, &timeline.action(branch, step - 1)?.kind)?;
+                Some((step.node, world.config().code()?.sentence_failure(&step)?))
+            };
+            if let Some((node, fault)) = world.figure_failure(before.as_ref()).or_else(in_sentence)
+            {
                 let message = worded!("{0} (at {1}, step {2})", fault.message, node, step);
                 return Some(TextProblem { line: fault.line, column: fault.column, message });
             }
@@ -90,6 +96,26 @@ impl Session {
         }
         self.add_callouts(&mut picture);
         picture
+    }
+
+    /// The pictures of the previous and the present step, with complete tiles; `None` without tiles.
+    pub(super) fn last_two_pictures(&mut self) -> Option<[Picture; 2]> {
+        if self.world().config().nodes > TILED_NODES_MAX {
+            return None;
+        }
+        let new = self.figure_of_protocol();
+        let recent = self.recent.as_ref()?;
+        let (after, earlier) = recent.worlds.split_last()?;
+        let before = earlier.last()?;
+        let steps: Vec<&dyn Observed> = earlier.iter().map(|world| world as _).collect();
+        let is_manual = self.timeline.scenario().pace == Pace::ByHand;
+        let old = before.figure(RecentSteps { steps: &steps, keys: recent.keys, is_manual });
+        Some([(old, before), (new, after)].map(|(mut picture, world)| {
+            let _meter = Meter::start(ACTION_WORK_MAX);
+            tiles::resolve(&mut picture, world, &mut self.picture_cache.defaults);
+            tiles::complete_parts(&mut picture);
+            picture
+        }))
     }
 
     /// The protocol's description of the present step. It does not depend on the steps shown before.

@@ -27,6 +27,8 @@ pub(super) mod leaders;
 mod opening;
 mod prevention;
 #[cfg(any(test, target_arch = "wasm32"))]
+pub(super) mod sentence;
+#[cfg(any(test, target_arch = "wasm32"))]
 pub(super) mod setup;
 mod stage;
 #[cfg(any(test, target_arch = "wasm32"))]
@@ -528,33 +530,6 @@ impl Session {
             // There is an action, so the moment before it exists.
             Some(action) => self.timeline.world_at(branch, index).describe(&action.kind),
             None => String::new(),
-        }
-    }
-
-    /// The recorded action that comes next. A request, a command and a lie are in words;
-    /// other lines of a scenario speak for themselves.
-    #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
-    pub(crate) fn upcoming(&self) -> String {
-        use crate::model::action::ActionKind::{Command, Invoke, Lie};
-        let (Moment { branch, index }, world) = (self.timeline.cursor(), self.world());
-        let Some(action) = self.timeline.action(branch, index) else { return String::new() };
-        match &action.kind {
-            Invoke { client, node, operation } => {
-                let to = node.or(world.client(*client).map(|client| client.contact));
-                worded!("{0} sends “{1}” to {2}", client, operation, to.unwrap_or(NodeId(0)))
-            }
-            Command { node, command, argument } => {
-                let Some(kind) = world.sheet().commands.get(usize::from(*command)) else {
-                    return world.describe(&action.kind);
-                };
-                let name = kind.name;
-                match node == argument || argument.0 >= world.config().nodes {
-                    true => worded!("{0}: {1}", node, name),
-                    false => worded!("{0}: {1} → {2}", node, name, argument),
-                }
-            }
-            Lie { node, to, claim } => worded!("{0} sends “{1}” to {2}", node, claim, to),
-            other => world.describe(other),
         }
     }
 

@@ -30,6 +30,7 @@ use crate::model::operation::Text;
 use crate::model::picture::Picture;
 use crate::model::view::{Field, MessageLabel, Meter, NodeView, WholeLog};
 use crate::protocol::observation::Observation;
+use crate::protocol::wording::{NodeStep, Wording};
 use crate::protocol::{Cluster, Context, Definition, Fault, Protocol, Request, Sheet, Source};
 use consistency::Model;
 use stdx::{Phrase, phrase};
@@ -61,6 +62,15 @@ fn code_of(disk: &Disk) -> Option<Arc<Code>> {
         usual.disk.downcast_ref::<Disk>()?.code.clone()
     };
     disk.code.clone().or_else(usual)
+}
+
+/// The parts of a client's operation as values of the language.
+fn request_arguments(request: &Request) -> Vec<Value> {
+    let argument = |(name, text): (&&str, String)| match (*name, text.parse()) {
+        ("amount", Ok(amount)) => Value::Int(amount),
+        _ => Value::text(&text),
+    };
+    request.operation.kind().parts.iter().zip(request.operation.parts()).map(argument).collect()
 }
 
 impl Protocol for Written {
@@ -112,12 +122,7 @@ impl Protocol for Written {
         let kind = request.operation.kind();
         let operations = node.code.sheet.operations;
         let Some(operation) = operations.iter().position(|known| *known == kind) else { return };
-        let argument = |(name, text): (&&str, String)| match (*name, text.parse()) {
-            ("amount", Ok(amount)) => Value::Int(amount),
-            _ => Value::text(&text),
-        };
-        let arguments: Vec<Value> =
-            kind.parts.iter().zip(request.operation.parts()).map(argument).collect();
+        let arguments = request_arguments(request);
         let client = [
             i64::from(request.client.0),
             i64::from(request.session),
@@ -260,6 +265,10 @@ impl Protocol for Written {
 
     fn figure_failure(&self, seen: &Observation<'_, Self>) -> Option<(NodeId, Fault)> {
         figure::failure::first(seen)
+    }
+
+    fn wording(&self, step: &NodeStep<'_>) -> Option<Wording> {
+        figure::sentence::wording(step)
     }
 
     fn put_in_words(&self, view: &mut NodeView, disk: &Disk, node: Option<&Node>, nodes: u16) {

@@ -13,6 +13,7 @@ use crate::model::view::Field;
 use crate::protocol::cluster::ClusterState;
 use crate::protocol::source_code::{GhostVariables, SourceCode};
 use crate::protocol::tolerance::{FaultKind, Tolerance};
+use crate::protocol::wording::NodeStep;
 use crate::protocol::{Cluster, Opaque, seen};
 use stdx::stable_hash::hash_of;
 
@@ -88,6 +89,10 @@ impl SourceCode for Code {
 
     fn schedule(&self, cluster: ClusterState<'_>) -> Option<Result<Schedule, &'static str>> {
         super::figure::schedule::of(self, &Cluster::new(cluster))
+    }
+
+    fn sentence_failure(&self, step: &NodeStep<'_>) -> Option<crate::protocol::Fault> {
+        super::figure::sentence::failure(step)
     }
 
     fn handler_lines(&self) -> Vec<u32> {

@@ -93,8 +93,14 @@ impl Program {
 
     fn checked_word(&mut self, name: &Name, value: &Expression) -> Checked<Value> {
         let (word, spot) = (&*name.text, name.spot);
-        let words =
-            || SHOWN.into_iter().chain(DRAWN).chain(ON_LANES).chain(OF_VERSIONS).chain(["message"]);
+        let words = || {
+            SHOWN
+                .into_iter()
+                .chain(DRAWN)
+                .chain(ON_LANES)
+                .chain(OF_VERSIONS)
+                .chain(["message", "sentence"])
+        };
         if !words().any(|known| known == word) {
             return unknown(word, &words().collect::<Vec<_>>(), spot);
         }
@@ -131,6 +137,7 @@ impl Program {
                 return unknown(text, &ARRANGEMENTS, spot);
             }
             "arrange" | "name" => {}
+            "sentence" => self.check_sentence(text, spot)?,
             "setting" if !self.settings.iter().any(|it| it.0 == *text) => {
                 let names: Vec<&str> = self.settings.iter().map(|it| &*it.0).collect();
                 return unknown(text, &names, spot);

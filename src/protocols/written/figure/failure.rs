@@ -8,8 +8,8 @@ use crate::model::ids::NodeId;
 use crate::protocol::Fault;
 use stdx::meter::Meter;
 
-/// The words whose texts name no function of a node.
-const PLAIN: [&str; 5] = ["arrange", "name", "during", "message", "label"];
+/// The words whose texts name no function of a node's state alone.
+const PLAIN: [&str; 6] = ["sentence", "arrange", "name", "during", "message", "label"];
 /// The words whose functions are asked at a message's sender.
 const AT_SENDER: [&str; 2] = ["main", "phase"];
 

@@ -9,6 +9,7 @@ pub(super) mod label;
 pub(super) mod lanes;
 mod panel;
 pub(super) mod schedule;
+pub(super) mod sentence;
 mod sources;
 mod summary;
 #[cfg(test)]

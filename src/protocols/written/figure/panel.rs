@@ -135,8 +135,13 @@ pub fn chips(panel: &Part, tiles: &mut [Tile]) {
 fn arc(Ring { ticks, members, .. }: &Ring, node: u16) -> Option<(String, u64)> {
     let own = members.iter().find(|it| it.node == node && owner(members, it.tick) == it.colour)?;
     let from = members.iter().map(|it| it.tick).max_by_key(|from| (*from < own.tick, *from))?;
-    let [from, to] = [from, own.tick].map(|tick| &ticks[tick as usize].text);
-    Some((worded!("owns ({0}, {1}]", from, to), own.colour))
+    let [first, last] = [from + 1, own.tick].map(|tick| &ticks[tick as usize % ticks.len()].text);
+    let text = match first == last {
+        _ if from == own.tick => "owns all keys".to_owned(),
+        true => worded!("owns {0}", last),
+        false => worded!("owns {0}–{1}", first, last),
+    };
+    Some((text, own.colour))
 }
 
 /// The journeys of tokens. A table row in the colour of a node's number shows that this node's token has come

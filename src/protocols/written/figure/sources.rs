@@ -40,8 +40,8 @@ impl<'a> Call<'a> {
 pub struct Sources<'a> {
     pub seen: &'a Seen<'a>,
     pub program: &'a Program,
-    states: Vec<Arc<Graph>>,
-    setup: Setup,
+    pub(super) states: Vec<Arc<Graph>>,
+    pub(super) setup: Setup,
 }
 
 impl<'a> Sources<'a> {

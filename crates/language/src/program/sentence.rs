@@ -1,0 +1,89 @@
+//! The call of the function that `show(sentence = …)` names.
+
+use std::sync::Arc;
+
+use super::{NODE, Program};
+use crate::event::{Message, Node, Surroundings};
+use crate::problem::{Checked, Problem, Spot, problem};
+use crate::run::Run;
+use crate::value::{Graph, Object, Value};
+use stdx::worded;
+
+/// The inputs that such a function may have, in any order.
+const INPUTS: [&str; 4] = ["event", "before", "sent", "nodes"];
+
+/// An event or a message, which the function gets as a dictionary.
+#[doc(hidden)]
+pub struct EventFields<'a> {
+    pub entries: Vec<(&'a str, Value)>,
+    /// Adds its kind and its fields. A field whose name is taken gets a trailing underscore.
+    pub message: Option<&'a Message>,
+}
+
+/// The step that a sentence describes.
+#[doc(hidden)]
+pub struct SentenceInputs<'a> {
+    pub event: EventFields<'a>,
+    pub before: &'a Node,
+    pub after: &'a Node,
+    pub sent: Vec<EventFields<'a>>,
+    pub nodes: &'a [Arc<Node>],
+}
+
+impl Program {
+    pub(super) fn check_sentence(&self, name: &str, spot: Spot) -> Checked<()> {
+        let function = self.functions.iter().find(|function| *function.name == *name);
+        if function.is_some_and(|it| it.inputs.iter().all(|input| INPUTS.contains(&&*input.text))) {
+            return Ok(());
+        }
+        problem(spot, worded!("expected “def {0}({1}):”", name, INPUTS.join(", ")))
+    }
+
+    /// The function's result as the one root of a graph; `None` if there is no such function.
+    #[doc(hidden)]
+    pub fn evaluate_sentence<'a>(
+        &'a self,
+        name: &str,
+        step: &SentenceInputs<'_>,
+        surroundings: Surroundings<'a>,
+    ) -> Option<Result<Graph, Box<Problem>>> {
+        let number = self.functions.iter().position(|function| *function.name == *name)?;
+        let mut run = Run::new(self, surroundings);
+        (run.may_act, run.is_drawing) = (false, true);
+        run.my = run.heap.load(step.after);
+        let mut inputs = Vec::new();
+        for input in &self.functions[number].inputs {
+            inputs.push(match &*input.text {
+                "event" => self.dictionary(&mut run, &step.event),
+                "before" => {
+                    let fields = run.heap.load(step.before);
+                    run.heap.make(Object::Record(NODE, fields))
+                }
+                "sent" => {
+                    let all = step.sent.iter().map(|it| self.dictionary(&mut run, it)).collect();
+                    run.heap.make(Object::List(all))
+                }
+                _ => run.nodes(step.nodes.iter().map(|node| (&**node, true))),
+            });
+        }
+        let value = run.call(number as u16, inputs);
+        Some(value.map(|value| run.heap.graph(&[value])))
+    }
+
+    fn dictionary(&self, run: &mut Run<'_>, fields: &EventFields<'_>) -> Value {
+        let mut pairs: Vec<_> =
+            fields.entries.iter().map(|(key, value)| (Value::text(key), value.clone())).collect();
+        if let Some(message) = fields.message {
+            let kind = &self.messages[usize::from(message.kind)];
+            pairs.push((Value::text("kind"), Value::text(&kind.name)));
+            for (name, value) in kind.fields.iter().zip(run.heap.load(&message.fields)) {
+                let mut key = name.to_string();
+                while pairs.iter().any(|(taken, _)| *taken == Value::text(&key)) {
+                    key.push('_');
+                }
+                pairs.push((Value::text(&key), value));
+            }
+        }
+        run.heap.make(Object::Dict(pairs))
+    }
+}

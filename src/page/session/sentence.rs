@@ -1,0 +1,154 @@
+//! The sentences of steps, for captions and the event log.
+
+use serde::Serialize;
+
+use super::Session;
+use super::opening::SLICE_WORK;
+use crate::model::ids::RuleId;
+#[cfg(test)]
+use crate::model::phrase::declared;
+use crate::sentence::difference::differences;
+use crate::sentence::{Transition, upcoming};
+use crate::world::{Status, World};
+use stdx::Phrase;
+
+/// The most steps that are searched for a significant one.
+const SEARCHED_MAX: u64 = 256;
+
+/// The description of one step.
+#[derive(Debug, PartialEq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct StepSentence {
+    /// The number of actions up to the end of the step.
+    pub index: u64,
+    #[cfg_attr(test, ts(as = "declared::Phrase"))]
+    pub text: Phrase,
+    /// The main change, which is a part of `text`.
+    #[cfg_attr(test, ts(as = "Option<declared::Phrase>"))]
+    pub marked: Option<Phrase>,
+    /// The rules that decided something, after the missed ones.
+    pub rules: Vec<CitedRule>,
+    /// The acting node's changed cells, the main one first. Empty unless the step is the present one.
+    pub changes: Vec<CellChange>,
+    /// False for heartbeats, waits and other routine.
+    pub is_significant: bool,
+    /// The reason why an invariant became false in this step.
+    #[cfg_attr(test, ts(as = "Option<declared::Phrase>"))]
+    pub violation: Option<Phrase>,
+}
+
+#[derive(Debug, PartialEq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct CitedRule {
+    pub id: &'static str,
+    /// True if the rule is off, and would have decided something.
+    pub is_missed: bool,
+}
+
+#[derive(Debug, PartialEq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub(crate) struct CellChange {
+    /// The id of a row, entry, tally, track or tile of the picture; or `TILE.chip`, or `MATRIX.ROW.COLUMN`.
+    pub id: String,
+    /// Empty for a new cell.
+    #[cfg_attr(test, ts(as = "declared::Phrase"))]
+    pub old: Phrase,
+    #[cfg_attr(test, ts(as = "declared::Phrase"))]
+    pub new: Phrase,
+}
+
+impl Session {
+    /// The sentence of the step that led to `index` on the present branch.
+    pub(crate) fn sentence(&mut self, index: u64) -> Option<StepSentence> {
+        let cursor = self.timeline.cursor();
+        let action = &self.timeline.action(cursor.branch, index.checked_sub(1)?)?.kind;
+        let before = &self.world_after(index - 1, None);
+        let after = &self.world_after(index, Some(before));
+        let transition = Transition { before, action, after };
+        let (sentence, is_significant) = (transition.sentence(), transition.is_significant());
+        let changes =
+            (index == cursor.index).then(|| self.cell_changes(before, sentence.marked.as_ref()));
+        Some(StepSentence {
+            index,
+            text: sentence.text(),
+            marked: sentence.marked,
+            rules: self.cited_rules(after),
+            changes: changes.flatten().unwrap_or_default(),
+            is_significant,
+            violation: after
+                .violations()
+                .iter()
+                .find(|it| it.step == index)
+                .map(|it| it.said.clone()),
+        })
+    }
+
+    /// The latest significant step with `from < index <= to`. Only the end of a long range is searched.
+    pub(crate) fn last_significant(&self, from: u64, to: u64) -> Option<u64> {
+        let branch = self.timeline.cursor().branch;
+        let to = to.min(self.timeline.length(branch));
+        // Replaying costly actions would hold up a frame.
+        let affordable = SLICE_WORK * self.world().step().max(1) / self.world().work().max(1);
+        let mut worlds = Vec::new();
+        for index in from.max(to.saturating_sub(affordable.clamp(1, SEARCHED_MAX)))..=to {
+            worlds.push(self.world_after(index, worlds.last()));
+        }
+        worlds.windows(2).rev().find_map(|pair| {
+            let (before, after) = (&pair[0], &pair[1]);
+            let action = &self.timeline.action(branch, before.step())?.kind;
+            Transition { before, action, after }.is_significant().then_some(after.step())
+        })
+    }
+
+    /// The next action in a few words; empty if none is recorded or due.
+    pub(crate) fn upcoming(&self) -> String {
+        let next = self.timeline.next();
+        next.map(|it| upcoming::upcoming(self.world(), &it.kind).english()).unwrap_or_default()
+    }
+
+    fn world_after(&self, index: u64, earlier: Option<&World>) -> World {
+        let branch = self.timeline.cursor().branch;
+        let cached = self.recent_worlds().iter().rfind(|it| it.step() <= index);
+        match cached.into_iter().chain(earlier).max_by_key(|it| it.step()) {
+            Some(nearest) => self.timeline.world_from(nearest, branch, index),
+            None => self.timeline.world_at(branch, index),
+        }
+    }
+
+    /// A scenario may leave out an optimisation to be simpler. Such a rule is not cited as missed.
+    fn cited_rules(&self, world: &World) -> Vec<CitedRule> {
+        let at_start = self.timeline.scenario().config.rules;
+        let cite = |rule: RuleId, is_missed| {
+            Some(CitedRule { id: world.sheet().rules.get(usize::from(rule.0))?.id, is_missed })
+        };
+        let missed = world
+            .last()
+            .missed
+            .iter()
+            .filter(|it| at_start.contains(*it) || world.is_safety_rule(*it));
+        let applied = world.last().applied.iter().filter_map(|rule| cite(rule, false));
+        missed.filter_map(|rule| cite(rule, true)).chain(applied).collect()
+    }
+
+    fn cell_changes(&mut self, before: &World, marked: Option<&Phrase>) -> Option<Vec<CellChange>> {
+        let after = self.world();
+        let node = after.last().touched.filter(|node| {
+            [before, after].iter().all(|world| world.status(*node) == Status::Up)
+                && before.fields_hash(*node) != after.fields_hash(*node)
+        })?;
+        let [old, new] = self.last_two_pictures()?;
+        let mut found = differences(&old, &new, node);
+        let marked = marked.map(Phrase::english).unwrap_or_default();
+        if let Some(main) = found.iter().position(|it| marked.contains(&it.new.english())) {
+            found.swap(0, main);
+        }
+        Some(
+            found
+                .into_iter()
+                .map(|it| CellChange { id: it.id, old: it.old, new: it.new })
+                .collect(),
+        )
+    }
+}

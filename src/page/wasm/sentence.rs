@@ -1,0 +1,25 @@
+//! The exports for the sentences of steps.
+
+use wasm_bindgen::prelude::*;
+
+use super::{Playground, count, plain};
+
+#[wasm_bindgen]
+impl Playground {
+    /// The `StepSentence` (see `sentence.d.ts`) of the step that led to `index`, or null. For our page only.
+    #[wasm_bindgen(skip_typescript)]
+    pub fn sentence(&mut self, index: f64) -> Result<JsValue, JsValue> {
+        plain(&self.session.sentence(count(index)))
+    }
+
+    /// The latest significant step with `from < index <= to`, or null. For our page only.
+    #[wasm_bindgen(js_name = lastSignificant, skip_typescript)]
+    pub fn last_significant(&self, from: f64, to: f64) -> Result<JsValue, JsValue> {
+        plain(&self.session.last_significant(count(from), count(to)))
+    }
+
+    /// The action that comes next, in a few words.
+    pub fn upcoming(&self) -> String {
+        self.session.upcoming()
+    }
+}

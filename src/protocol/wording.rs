@@ -1,0 +1,146 @@
+//! A protocol's own words for a step. They are derived afterwards from the states before and after the step,
+//! so handlers and searches do no work for them.
+
+use super::observation::Observed;
+use super::{Opaque, Protocol, Reply, Request, seen};
+use crate::model::ids::{ClientId, NodeId, RuleId, RuleSet, TimerId};
+use stdx::{Phrase, Say, phrase};
+
+/// The most members that a list names.
+const LISTED_MAX: usize = 6;
+
+/// The cause of a step at a node.
+pub(crate) enum Event<'a, M> {
+    Message(NodeId, &'a M),
+    Timer(TimerId),
+    Request(&'a Request),
+    /// The index of a command, and its argument.
+    Command(u8, NodeId),
+    Restart,
+    Crash,
+}
+
+/// A step at one node, before the protocol's types are known.
+pub struct NodeStep<'a> {
+    pub(crate) node: NodeId,
+    pub(crate) event: Event<'a, Opaque>,
+    pub(crate) before: &'a dyn Observed,
+    pub(crate) after: &'a dyn Observed,
+    /// Messages with their receivers, including messages that wait for the disk.
+    pub(crate) sent: Vec<(NodeId, &'a Opaque)>,
+    pub(crate) replies: Vec<(ClientId, &'a Reply)>,
+    pub(crate) applied: RuleSet,
+    pub(crate) missed: RuleSet,
+}
+
+impl<'a> NodeStep<'a> {
+    pub(crate) fn event<P: Protocol>(&self) -> Event<'a, P::Message> {
+        match self.event {
+            Event::Message(from, message) => Event::Message(from, seen(&**message)),
+            Event::Timer(timer) => Event::Timer(timer),
+            Event::Request(request) => Event::Request(request),
+            Event::Command(command, argument) => Event::Command(command, argument),
+            Event::Restart => Event::Restart,
+            Event::Crash => Event::Crash,
+        }
+    }
+
+    /// The node before and after the step; `None` for a crash or a restart.
+    pub(crate) fn states<P: Protocol>(&self) -> Option<(&'a P::Node, &'a P::Node)> {
+        Some((seen(&**self.before.node(self.node)?), seen(&**self.after.node(self.node)?)))
+    }
+
+    /// The node's disk before and after the step.
+    pub(crate) fn disks<P: Protocol>(&self) -> (&'a P::Disk, &'a P::Disk) {
+        (seen(self.before.disk(self.node)), seen(self.after.disk(self.node)))
+    }
+
+    pub(crate) fn sent<P: Protocol>(&self) -> impl Iterator<Item = &'a P::Message> {
+        self.sent.iter().map(|(_, message)| seen(&***message))
+    }
+
+    /// True if the node has sent nothing, neither to a node nor to a client.
+    pub(crate) fn is_silent(&self) -> bool {
+        self.sent.is_empty() && self.replies.is_empty()
+    }
+
+    /// True if a rule has decided something in this step.
+    pub(crate) fn applied(&self, rule: RuleId) -> bool {
+        self.applied.contains(rule)
+    }
+
+    /// True if a rule would have decided something, had it been on.
+    pub(crate) fn missed(&self, rule: RuleId) -> bool {
+        self.missed.contains(rule)
+    }
+}
+
+/// A protocol's contribution to the sentence of a step.
+pub struct Wording {
+    pub(crate) form: Form,
+    /// True for a step that a playing run need not report, such as a heartbeat.
+    pub(crate) is_routine: bool,
+}
+
+pub(crate) enum Form {
+    /// The change is taken from the figure.
+    Generic,
+    /// Clauses whose subject is the node, such as "locks account a". The last one is the main change.
+    Does(Vec<Phrase>),
+    /// The reason why the node refuses a message, a request or a command.
+    Refuses(Phrase),
+    /// The reason why the event has no effect.
+    Ignores(Phrase),
+    /// The whole sentence, without its full stop.
+    Says(Phrase),
+}
+
+impl Wording {
+    pub(crate) fn routine(self) -> Self {
+        self.routine_if(true)
+    }
+
+    pub(crate) fn routine_if(self, is_routine: bool) -> Self {
+        Wording { is_routine, ..self }
+    }
+}
+
+pub(crate) fn does(clause: Phrase) -> Wording {
+    does_all(vec![clause])
+}
+
+/// Without clauses, the sentence names only the event and the messages sent.
+pub(crate) fn does_all(clauses: Vec<Phrase>) -> Wording {
+    Wording { form: Form::Does(clauses), is_routine: false }
+}
+
+pub(crate) fn refuses(reason: Phrase) -> Wording {
+    Wording { form: Form::Refuses(reason), is_routine: false }
+}
+
+pub(crate) fn ignores(reason: Phrase) -> Wording {
+    Wording { form: Form::Ignores(reason), is_routine: true }
+}
+
+/// A list such as "n1, n2 and n3".
+pub(crate) fn listed<T: Say>(members: impl IntoIterator<Item = T>) -> Phrase {
+    join(&members.into_iter().map(|member| member.said()).collect::<Vec<_>>())
+}
+
+fn join(members: &[Phrase]) -> Phrase {
+    match members {
+        [] => phrase!("nobody"),
+        [only] => only.clone(),
+        [first, second] => phrase!("{0} and {1}", *first, *second),
+        [first, second, rest @ ..] if members.len() > LISTED_MAX => {
+            phrase!("{0}, {1} and {2} others", *first, *second, rest.len())
+        }
+        // Chinese lists have a comma of their own, so this template must differ from that of `Phrase::list`.
+        [first, rest @ ..] => phrase!("{1}, {0}", join(rest), *first),
+    }
+}
+
+/// A client's text in quotation marks, which also keep it from being translated.
+pub(crate) fn quoted(text: impl std::fmt::Display) -> Phrase {
+    Phrase::Plain(format!("“{text}”"))
+}

@@ -1,0 +1,166 @@
+//! The cells of one node that differ between two pictures.
+
+use crate::model::ids::NodeId;
+use crate::model::picture::{
+    CellState, Chip, Entry, Log, Matrix, Part, Picture, Row, StepState, Table, Tile, Track,
+};
+use stdx::{Phrase, Say, phrase};
+
+#[cfg_attr(
+    not(any(test, target_arch = "wasm32")),
+    expect(dead_code, reason = "only the page marks cells")
+)]
+pub(crate) struct Difference {
+    /// Empty in a picture that the session has not completed.
+    pub id: String,
+    pub old: Phrase,
+    pub new: Phrase,
+    /// The difference as a clause whose subject is the node, if the picture tells what it means.
+    pub clause: Option<Phrase>,
+}
+
+/// The differences in a node's tiles and in its row of a matrix. Data comes before counts and status.
+pub(crate) fn differences(old: &Picture, new: &Picture, node: NodeId) -> Vec<Difference> {
+    let mut found = Differences(Vec::new());
+    for parts in old.parts.iter().zip(&new.parts) {
+        if let (Part::Matrix(old), Part::Matrix(new)) = parts {
+            found.matrix(old, new, node);
+        }
+    }
+    for (old, new) in old.tiles.iter().zip(&new.tiles) {
+        if [old.node, new.node] == [node.0; 2] {
+            found.tile(old, new);
+        }
+    }
+    found.0
+}
+
+struct Differences(Vec<Difference>);
+
+impl Differences {
+    fn add(&mut self, id: &str, old: &dyn Say, new: &dyn Say, clause: Option<Phrase>) {
+        let (old, new) = (old.said(), new.said());
+        if old != new {
+            self.0.push(Difference { id: id.to_owned(), old, new, clause });
+        }
+    }
+
+    fn tile(&mut self, old: &Tile, new: &Tile) {
+        for parts in old.parts.iter().zip(&new.parts) {
+            match parts {
+                (Part::Table(old), Part::Table(new)) => self.table(old, new),
+                (Part::Log(old), Part::Log(new)) => self.log(old, new),
+                (Part::Track(old), Part::Track(new)) => self.track(old, new),
+                (Part::Tally(old), Part::Tally(new)) if new.count > old.count => {
+                    let clause = (!new.name.is_empty() && new.count <= new.slots).then(|| {
+                        phrase!("counts {0} of {1} ({2})", new.count, new.slots, new.name)
+                    });
+                    self.add(
+                        &new.id,
+                        &if old.name == new.name { old.count } else { 0 },
+                        &new.count,
+                        clause,
+                    );
+                }
+                _ => {}
+            }
+        }
+        let [was, is] =
+            [old, new].map(|it| it.activity.as_ref().or(it.status.first()).map_or("", |text| text));
+        if was != is && !is.is_empty() {
+            self.add(&new.id, &was, &is, Some(phrase!("is now “{0}”", is)));
+        } else if let (Chip::Text { texts: was, .. }, Chip::Text { texts: is, .. }) =
+            (&old.chip, &new.chip)
+        {
+            self.add(&format!("{}.chip", new.id), &was[0], &is[0], None);
+        }
+    }
+
+    fn table(&mut self, old: &Table, new: &Table) {
+        let is_in = |table: &Table, row: &Row| {
+            table
+                .rows
+                .iter()
+                .any(|it| (&it.version, &it.text, &it.note) == (&row.version, &row.text, &row.note))
+        };
+        for (index, row) in new.rows.iter().enumerate() {
+            // A row that has only moved is no change.
+            if is_in(old, row) || matches!(row.state, CellState::Missing | CellState::Gone) {
+                continue;
+            }
+            let former = old.rows.iter().find(|it| subject(it) == subject(row) && !is_in(new, it));
+            let is_replaced =
+                |it: &&Row| !is_in(new, it) && !it.text.contains('=') && !row.text.contains('=');
+            let former = former.or(old.rows.get(index).filter(is_replaced));
+            let clause = Some(match row.note.is_empty() {
+                true if row.text.contains(" = ") => phrase!("now has {0}", row.text),
+                true => phrase!("now has “{0}”", row.text),
+                false => phrase!("now has “{0}” ({1})", row.text, row.note),
+            });
+            match former {
+                Some(it) if it.text != row.text => self.add(&row.id, &it.text, &row.text, clause),
+                Some(it) if it.note != row.note => self.add(&row.id, &it.note, &row.note, clause),
+                Some(it) => self.add(&row.id, &it.version, &row.version, clause),
+                None => self.add(&row.id, &"", &row.text, clause),
+            }
+        }
+    }
+
+    fn log(&mut self, old: &Log, new: &Log) {
+        let is_held = |it: &&Entry| !matches!(it.state, CellState::Missing | CellState::Gone);
+        let count = |log: &Log, text: &str| {
+            log.entries.iter().filter(is_held).filter(|it| it.text == text).count()
+        };
+        for entry in new
+            .entries
+            .iter()
+            .rev()
+            .filter(is_held)
+            .filter(|it| it.first == it.last && it.text != "…")
+        {
+            let former = old
+                .entries
+                .iter()
+                .filter(is_held)
+                .find(|it| (it.first..=it.last).contains(&entry.first));
+            // An entry that has come out of a fold, or that an insertion has moved, is no change.
+            if former.is_some_and(|it| it.first < it.last)
+                || count(new, &entry.text) <= count(old, &entry.text)
+            {
+                continue;
+            }
+            let replaced = former
+                .filter(|it| it.text == entry.text || count(new, &it.text) < count(old, &it.text));
+            let clause = phrase!("stores “{0}”", entry.text);
+            self.add(&entry.id, &replaced.map_or("", |it| &it.text), &entry.text, Some(clause));
+        }
+    }
+
+    fn track(&mut self, old: &Track, new: &Track) {
+        let [was, is] =
+            [old, new].map(|it| it.steps.iter().find(|step| step.state == StepState::Current));
+        if let Some(is) = is {
+            self.add(
+                &new.id,
+                &was.map_or("", |it| &it.text),
+                &is.text,
+                Some(phrase!("goes on to “{0}”", is.text)),
+            );
+        }
+    }
+
+    fn matrix(&mut self, old: &Matrix, new: &Matrix, node: NodeId) {
+        let Some((was, is)) = old.rows.iter().zip(&new.rows).nth(node.index()) else { return };
+        for (other, (was, is)) in (0..).map(NodeId).zip(was.cells.iter().zip(&is.cells)) {
+            if let Some((was, is)) = was.texts.first().zip(is.texts.first()) {
+                let id = format!("{}.{}.{}", new.id, node.0, other.0);
+                self.add(&id, was, is, Some(phrase!("now regards {0} as “{1}”", other, is)));
+            }
+        }
+    }
+}
+
+/// The name in a row such as `x = 1` or `T1: prepared`, or else the whole text.
+fn subject(row: &Row) -> &str {
+    row.text.split(['=', ':']).next().unwrap_or_default().trim_end()
+}

@@ -1,0 +1,130 @@
+//! The changes at a node whose protocol has no words of its own for a step.
+
+use super::Transition;
+use super::difference::differences;
+use crate::model::figure::{CellState, TILED_NODES_MAX};
+use crate::model::ids::NodeId;
+use crate::model::lanes::LaneMarkKind;
+use crate::model::view::{Field, NodeView};
+use crate::protocol::observation::RecentSteps;
+use crate::protocol::wording::{Event, NodeStep, quoted};
+use crate::world::World;
+use stdx::{Phrase, phrase};
+
+/// The longest value that a clause spells out, in characters.
+const VALUE_CHARS_MAX: usize = 24;
+/// The rows that a figure reserves for keys.
+const KEYS: u64 = 3;
+
+/// True if any field of the node has changed.
+pub(super) fn has_changed(transition: Transition<'_>, node: NodeId) -> bool {
+    transition.before.fields_hash(node) != transition.after.fields_hash(node)
+}
+
+/// At most two changes, the main one last.
+pub(super) fn clauses(transition: Transition<'_>, step: &NodeStep<'_>) -> Vec<Phrase> {
+    let (Transition { before, after, .. }, node) = (transition, step.node);
+    let has_disk = after
+        .config()
+        .code()
+        .is_none_or(|it| it.program().fields.iter().any(|field| field.is_durable));
+    match step.event {
+        Event::Crash if has_disk => return vec![phrase!("keeps only what is on its disk")],
+        Event::Crash => return vec![phrase!("loses all its state")],
+        Event::Restart if has_disk => return vec![phrase!("reads its state from its disk")],
+        Event::Restart => return vec![phrase!("begins with its initial state")],
+        _ if !has_changed(transition, node) => return Vec::from_iter(lane_mark(transition, node)),
+        _ => {}
+    }
+    let [old, new] = [before, after].map(|world| world.node_in_words(node));
+    let mut found = Vec::new();
+    if old.role != new.role && !new.role.is_empty() {
+        found.push(phrase!("is now “{0}”", new.role));
+    }
+    if old.period != new.period && !after.sheet().period.is_empty() {
+        found.push(phrase!("moves to {0} {1}", after.sheet().period, new.period));
+    }
+    for clause in in_figure(transition, node) {
+        if !found.contains(&clause) {
+            found.push(clause);
+        }
+    }
+    if found.is_empty() {
+        found.extend(lane_mark(transition, node).or_else(|| in_view(&old, &new)));
+    }
+    found.truncate(2);
+    found.reverse();
+    found
+}
+
+/// The pictures are made without earlier steps, so that they differ only where the state does.
+fn in_figure(Transition { before, after, .. }: Transition<'_>, node: NodeId) -> Vec<Phrase> {
+    if after.config().nodes > TILED_NODES_MAX {
+        return Vec::new();
+    }
+    let picture =
+        |world: &World| world.figure(RecentSteps { steps: &[world], keys: KEYS, is_manual: false });
+    differences(&picture(before), &picture(after), node)
+        .into_iter()
+        .filter_map(|it| it.clause)
+        .collect()
+}
+
+/// A stamp or a span that the step puts on the node's lane.
+fn lane_mark(Transition { before, after, .. }: Transition<'_>, node: NodeId) -> Option<Phrase> {
+    if after.config().nodes > TILED_NODES_MAX {
+        return None;
+    }
+    let mark = after.lane_additions(Some(before), &[])?.marks.into_iter().find(|mark| {
+        matches!(mark.kind, LaneMarkKind::Stamp | LaneMarkKind::Span)
+            && mark.node == node.0
+            && mark.cell.state != CellState::Missing
+            && !mark.cell.text.is_empty()
+    })?;
+    Some(phrase!("shows “{0}”", mark.cell.text))
+}
+
+fn in_view(old: &NodeView, new: &NodeView) -> Option<Phrase> {
+    fn changed<'a>(old: &[Field], new: &'a [Field]) -> Option<&'a Field> {
+        new.iter().find(|field| !old.contains(field))
+    }
+    let fits = |text: &str| (1..=VALUE_CHARS_MAX).contains(&text.chars().count());
+    if let Some(field) = changed(&old.data, &new.data).filter(|it| fits(&it.value)) {
+        return Some(phrase!(
+            "now has {0}",
+            quoted(format_args!("{} = {}", field.name, field.value))
+        ));
+    }
+    for (old, new) in old.logs.iter().zip(&new.logs) {
+        let Some(last) = new.cells.last() else { continue };
+        if old.cells.last().is_none_or(|it| it.index < last.index && it.text != last.text)
+            && fits(&last.text)
+        {
+            return Some(phrase!("stores “{0}”", last.text));
+        }
+    }
+    let field =
+        changed(&old.durable, &new.durable).or_else(|| changed(&old.volatile, &new.volatile))?;
+    Some(match fits(&field.value) {
+        true => phrase!("sets “{0}” to {1}", field.name, field.value),
+        false => phrase!("updates “{0}”", field.name),
+    })
+}
+
+/// A change of the node's timers, other than the end of the timer that has fired.
+pub(super) fn timer(
+    Transition { before, after, .. }: Transition<'_>,
+    step: &NodeStep<'_>,
+) -> Option<Phrase> {
+    let [old, new] = [before, after].map(|world| world.timers(step.node));
+    let fired = if let Event::Timer(timer) = step.event { Some(timer) } else { None };
+    if let Some(armed) = new.iter().find(|it| !old.contains(it) || Some(it.timer) == fired) {
+        let name = after.sheet().timers[usize::from(armed.timer.0)].name;
+        return Some(match old.iter().any(|it| it.timer == armed.timer) {
+            true => phrase!("restarts its {0} timer", name),
+            false => phrase!("starts its {0} timer", name),
+        });
+    }
+    let stopped = old.iter().find(|it| !new.contains(it) && Some(it.timer) != fired)?;
+    Some(phrase!("stops its {0} timer", after.sheet().timers[usize::from(stopped.timer.0)].name))
+}

@@ -1,0 +1,123 @@
+//! The sentence of a step in which no handler runs: a fault, a repair, a change of rules, or passing time.
+
+use super::{Transition, label, sends, series};
+use crate::model::action::ActionKind;
+use crate::model::command::Command;
+use crate::model::ids::{Endpoint, NodeSet, RuleId};
+use crate::protocol::wording::{listed, quoted};
+use crate::world::{MessageInfo, Status, World};
+use stdx::{Phrase, Say, phrase};
+
+pub(super) fn sentence(transition: Transition<'_>) -> Phrase {
+    let Transition { before, action, after } = transition;
+    let event = event(before, action);
+    let consequence = match action {
+        ActionKind::Wait => return phrase!("{0} ms pass", after.now_ms() - before.now_ms()),
+        ActionKind::Drop(id) => before.message(*id).and_then(|it| reason_for_loss(before, &it)),
+        ActionKind::Pause(_) => {
+            Some(phrase!("it keeps its memory, but its messages and timers wait"))
+        }
+        ActionKind::HoldDisk(_) => {
+            Some(phrase!("a crash would lose whatever it writes from now on"))
+        }
+        ActionKind::LoseDisk(_) => Some(phrase!("it will restart without its data")),
+        ActionKind::Corrupt(_) => {
+            Some(phrase!("it no longer follows the protocol and can forge messages"))
+        }
+        ActionKind::SyncDisk(node) => match sends::clauses(transition, *node, false) {
+            sends if sends.is_empty() => None,
+            sends => return phrase!("{0}: it {1}", event, series(&sends)),
+        },
+        ActionKind::Lie { node, to, claim } => {
+            let label =
+                after.last().sent.first().map_or_else(|| quoted(claim), |id| label(after, *id));
+            return phrase!("The Byzantine node {0} sends a forged {1} to {2}", node, label, to);
+        }
+        _ => None,
+    };
+    match consequence {
+        Some(consequence) => phrase!("{0}: {1}", event, consequence),
+        None => event,
+    }
+}
+
+/// An action without its consequences, in the world before it.
+pub(super) fn event(world: &World, action: &ActionKind) -> Phrase {
+    use ActionKind::*;
+    if let Some(message) = action.message().and_then(|id| world.message(id)) {
+        let (from, label, to) = (message.from, label(world, message.id), message.to);
+        return match action {
+            Drop(_) if message.lost => phrase!("{0}’s {1} to {2} is lost", from, label, to),
+            Drop(_) => phrase!("{0}’s {1} to {2} is dropped", from, label, to),
+            Duplicate(_) => phrase!("{0}’s {1} to {2} is duplicated", from, label, to),
+            Delay { by_ms, .. } => {
+                phrase!("{0}’s {1} to {2} is delayed by {3} ms", from, label, to, by_ms)
+            }
+            _ => phrase!("{0}’s {1} reaches {2}", from, label, to),
+        };
+    }
+    let name = |rule: &RuleId| world.sheet().rules[usize::from(rule.0)].id;
+    let names = |nodes: &NodeSet| listed(nodes.iter());
+    match (action, self::Command::of(action)) {
+        (Pause(node), _) => phrase!("{0} pauses", node),
+        (Resume(node), _) => phrase!("{0} resumes where it paused", node),
+        (LoseDisk(node), _) => phrase!("{0} loses its disk", node),
+        (HoldDisk(node), _) => phrase!("{0}’s disk stalls", node),
+        (SyncDisk(node), _) => phrase!("{0}’s writes reach its disk", node),
+        (Corrupt(node), _) => phrase!("{0} turns Byzantine", node),
+        (Cut { from, to }, _) => phrase!("{0} can no longer reach {1}", names(from), names(to)),
+        (Heal { from, to }, _) => phrase!("{0} can reach {1} again", names(from), names(to)),
+        (Partition(side), _) => {
+            let others = NodeSet::all(world.config().nodes).without(**side);
+            phrase!("A partition separates {0} from {1}", names(side), names(&others))
+        }
+        (HealAll, _) => phrase!("All links work again"),
+        (SetClockRate { node, rate_permille }, _) => {
+            let percent = format!("{}.{}", rate_permille / 10, rate_permille % 10);
+            phrase!(
+                "{0}’s clock now runs at {1}% of true speed",
+                node,
+                percent.trim_end_matches(".0")
+            )
+        }
+        (JumpClock { node, ahead_ms }, _) => {
+            phrase!("{0}’s clock jumps {1} ms ahead", node, ahead_ms)
+        }
+        (SetRule { rule, on: true }, _) => phrase!("The rule “{0}” is switched on", name(rule)),
+        (SetRule { rule, .. }, _) => phrase!("The rule “{0}” is switched off", name(rule)),
+        (SetRuleAt { node, rule, on: true }, _) => {
+            phrase!("{0} follows the rule “{1}” from now on", node, name(rule))
+        }
+        (SetRuleAt { node, rule, .. }, _) => {
+            phrase!("{0} no longer follows the rule “{1}”", node, name(rule))
+        }
+        (ActionKind::Command { node, .. }, Some(self::Command::Choice(outcome))) => {
+            phrase!("{0} will take option {1} at a coming choice", node, outcome + 1)
+        }
+        (ActionKind::Command { node, .. }, Some(self::Command::InitialChoice(outcome))) => {
+            phrase!("The run starts anew, and {0} takes option {1} at its start", node, outcome + 1)
+        }
+        (_, Some(self::Command::Loop)) => phrase!("The rest of the run repeats for ever"),
+        _ => world.describe(action).said(),
+    }
+}
+
+/// `None` for a message that would have arrived.
+fn reason_for_loss(world: &World, message: &MessageInfo) -> Option<Phrase> {
+    match (message.from, message.to) {
+        (_, Endpoint::Node(to)) if world.status(to) == Status::Down => {
+            Some(phrase!("{0} is down", to))
+        }
+        (Endpoint::Node(from), Endpoint::Node(to)) if world.cuts()[from.index()].contains(to) => {
+            Some(phrase!("the link is cut"))
+        }
+        (Endpoint::Node(from), _)
+            if message.lost
+                && world.status(from) == Status::Down
+                && world.config().crash_loses_messages() == Some(true) =>
+        {
+            Some(phrase!("{0} is down", from))
+        }
+        _ => message.lost.then(|| phrase!("the network is unreliable")),
+    }
+}

@@ -1,0 +1,145 @@
+//! The sentence of a step at a node: a message, a timer, a request, a command, a restart or a crash.
+
+use super::{Sentence, Transition, effects, label, sends, series};
+use crate::model::command::Command;
+use crate::model::ids::NodeId;
+use crate::model::view::Shape;
+use crate::protocol::wording::{Event, Form, NodeStep, listed};
+use crate::protocols;
+use crate::world::World;
+use stdx::{Phrase, Say, phrase};
+
+/// A longer sentence loses the labels of several messages, and then its second change.
+const CHARS_MAX: usize = 130;
+/// The most choices of a step that are named.
+const CHOICES_MAX: usize = 3;
+
+pub(super) fn sentence(transition: Transition<'_>, step: &NodeStep<'_>) -> Sentence {
+    let form = protocols::wording(transition.after, step).map_or(Form::Generic, |it| it.form);
+    let last = transition.after.last();
+    let refusal = last.refusal.clone().or_else(|| last.refused.as_ref().map(Say::said));
+    match (form, refusal) {
+        (Form::Says(body), _) => body.into(),
+        (Form::Ignores(reason), _) => rejection(transition, step, reason, false),
+        (Form::Refuses(reason), _) | (_, Some(reason)) => rejection(transition, step, reason, true),
+        (Form::Does(clauses), _) => report(transition, step, clauses),
+        (Form::Generic, _) => report(transition, step, effects::clauses(transition, step)),
+    }
+}
+
+#[cfg(any(test, target_arch = "wasm32"))]
+pub(super) fn is_significant(transition: Transition<'_>, step: &NodeStep<'_>) -> bool {
+    if matches!(step.event, Event::Command(..) | Event::Restart | Event::Crash) {
+        return true;
+    }
+    match protocols::wording(transition.after, step) {
+        Some(wording) => !wording.is_routine,
+        None => {
+            matches!(step.event, Event::Request(_))
+                || !step.replies.is_empty()
+                || effects::has_changed(transition, step.node)
+        }
+    }
+}
+
+/// The event, the changes and the messages sent.
+fn report(transition: Transition<'_>, step: &NodeStep<'_>, changes: Vec<Phrase>) -> Sentence {
+    let opening = opening(transition, step);
+    let choices = transition.after.choices();
+    let choice = (1..=CHOICES_MAX).contains(&choices.len());
+    let choice = choice.then(|| phrase!("chooses {0}", listed(choices.iter().map(|it| &it.value))));
+    let compose = |changes: &[Phrase], is_brief| {
+        let mut clauses: Vec<Phrase> = choice.iter().chain(changes).cloned().collect();
+        clauses.extend(sends::clauses(transition, step.node, is_brief));
+        if clauses.is_empty() {
+            clauses.extend(effects::timer(transition, step));
+        }
+        match step.event {
+            _ if clauses.is_empty() && effects::has_changed(transition, step.node) => {
+                opening.clone()
+            }
+            _ if clauses.is_empty() => phrase!("{0}, which changes nothing", opening),
+            Event::Timer(_) => phrase!("{0}: it {1}", opening, series(&clauses)),
+            _ => {
+                clauses.insert(0, opening.clone());
+                series(&clauses)
+            }
+        }
+    };
+    let main = &changes[changes.len().saturating_sub(1)..];
+    let mut body = compose(&changes, false);
+    for shown in [&changes[..], main] {
+        if body.english().chars().count() >= CHARS_MAX {
+            body = compose(shown, true);
+        }
+    }
+    let is_fault = matches!(step.event, Event::Crash | Event::Restart);
+    Sentence { body, marked: if is_fault { Some(opening) } else { main.first().cloned() } }
+}
+
+fn opening(transition: Transition<'_>, step: &NodeStep<'_>) -> Phrase {
+    let (before, node) = (transition.before, step.node);
+    if let Some(message) = transition.action.message().and_then(|id| before.message(id)) {
+        let label = label(before, message.id);
+        return match message.from.node() == Some(node) {
+            true => phrase!("{0} receives its own {1}", node, label),
+            false => phrase!("{0} receives {1} from {2}", node, label, message.from),
+        };
+    }
+    match step.event {
+        Event::Timer(timer) => {
+            phrase!("{0}’s {1} timer fires", node, before.sheet().timers[usize::from(timer.0)].name)
+        }
+        Event::Command(index, argument) => command_opening(before, node, index, argument),
+        Event::Crash => match before.node_view(node) {
+            view if view.shape == Shape::Double => phrase!("{0} ({1}) crashes", node, view.role),
+            _ => phrase!("{0} crashes", node),
+        },
+        _ => phrase!("{0} restarts", node),
+    }
+}
+
+pub(super) fn command_opening(world: &World, node: NodeId, index: u8, argument: NodeId) -> Phrase {
+    let name = command_name(world, node, index, argument);
+    match Command::new(index, argument) {
+        Command::Action(_) => phrase!("{0} takes the action {1}", node, name),
+        _ => phrase!("{0} gets the command {1}", node, name),
+    }
+}
+
+fn command_name(world: &World, node: NodeId, index: u8, argument: NodeId) -> Phrase {
+    let name = world.sheet().commands[usize::from(index)].name;
+    match Command::new(index, argument) {
+        Command::About(_, other) if other != node => phrase!("“{0}” for {1}", name, other),
+        _ => phrase!("“{0}”", name),
+    }
+}
+
+/// An event that the node refuses or ignores, with the reason.
+fn rejection(
+    transition: Transition<'_>,
+    step: &NodeStep<'_>,
+    reason: Phrase,
+    is_refusal: bool,
+) -> Sentence {
+    let (before, node) = (transition.before, step.node);
+    let body = match (transition.action.message().and_then(|id| before.message(id)), &step.event) {
+        (Some(message), _) => {
+            let (label, from) = (label(before, message.id), message.from);
+            match is_refusal {
+                true => phrase!("{0} refuses {1} from {2}: {3}", node, label, from, reason),
+                false => phrase!("{0} ignores {1} from {2}: {3}", node, label, from, reason),
+            }
+        }
+        (_, &Event::Command(index, argument)) => {
+            phrase!(
+                "{0} does not carry out {1}: {2}",
+                node,
+                command_name(before, node, index, argument),
+                reason
+            )
+        }
+        _ => phrase!("{0}, but {1}", opening(transition, step), reason),
+    };
+    Sentence { body, marked: Some(reason) }
+}

@@ -1,0 +1,68 @@
+//! The last step of a world as one node saw it, for the sentence that describes the step.
+
+use std::hash::Hasher;
+
+use super::{Payload, World};
+use crate::model::action::ActionKind;
+use crate::model::command::Command;
+use crate::model::ids::{Endpoint, NodeId};
+use crate::protocol::wording::{Event, NodeStep, Wording};
+use stdx::stable_hash::StableHasher;
+
+impl World {
+    /// The step from `before` to this world; `None` unless a handler ran or a node crashed.
+    pub(crate) fn node_step<'a>(
+        &'a self,
+        before: &'a World,
+        action: &ActionKind,
+    ) -> Option<NodeStep<'a>> {
+        let event = match action {
+            ActionKind::Deliver(id) => {
+                let envelope = before.envelope(*id)?;
+                match &envelope.payload {
+                    Payload::Protocol(message) => Event::Message(envelope.from.node()?, message),
+                    Payload::Request(request) | Payload::RepeatedRequest(request) => {
+                        Event::Request(request)
+                    }
+                    Payload::Reply(_) => return None,
+                }
+            }
+            ActionKind::Fire { timer, .. } => Event::Timer(*timer),
+            ActionKind::Command { argument, .. } => {
+                Event::Command(Command::of(action)?.place()?, *argument)
+            }
+            ActionKind::Restart(_) => Event::Restart,
+            ActionKind::Crash(_) => Event::Crash,
+            _ => return None,
+        };
+        let (node, mut sent, mut replies) = (self.last.touched?, Vec::new(), Vec::new());
+        let in_flight = self.last.sent.iter().filter_map(|id| self.envelope(*id));
+        let withheld = self.newly_withheld(before, node).iter().map(|(to, payload)| (*to, payload));
+        for output in in_flight.map(|it| (it.to, &it.payload)).chain(withheld) {
+            match output {
+                (Endpoint::Node(to), Payload::Protocol(message)) => sent.push((to, message)),
+                (Endpoint::Client(to), Payload::Reply(reply)) => replies.push((to, reply)),
+                _ => {}
+            }
+        }
+        let (applied, missed) = (self.last.applied, self.last.missed);
+        Some(NodeStep { node, event, before, after: self, sent, replies, applied, missed })
+    }
+
+    /// The messages of the last step that wait for a node's disk.
+    pub(crate) fn newly_withheld(&self, before: &World, node: NodeId) -> &[(Endpoint, Payload)] {
+        let earlier = before.nodes[node.index()].withheld.len();
+        self.nodes[node.index()].withheld.get(earlier..).unwrap_or_default()
+    }
+
+    pub(crate) fn wording(&self, step: &NodeStep<'_>) -> Option<Wording> {
+        self.machine.wording(step)
+    }
+
+    /// A hash of a node's fields, without its timers; `None` if the node is down.
+    pub(crate) fn fields_hash(&self, node: NodeId) -> Option<u64> {
+        let mut hasher = StableHasher::default();
+        self.machine.hash_node(self.nodes[node.index()].node()?, &mut hasher);
+        Some(hasher.finish())
+    }
+}
