@@ -25,6 +25,7 @@ export default {
   "code.with": "with {variables}",
   "code.see": "see line {lines}",
   "code.skipped": "after {count|unrecorded line|unrecorded lines}",
+  "code.because": "{result}, because {reason}",
   "code.ruleIsOn": "the rule is on",
   "code.ruleIsOff": "the rule is off",
 

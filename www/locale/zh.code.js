@@ -26,6 +26,7 @@ export default {
   "code.with": "此时 {variables}",
   "code.see": "见第 {lines} 行",
   "code.skipped": "此前有 {count} 行未记录",
+  "code.because": "{result}，因为{reason}",
   "code.ruleIsOn": "规则已开启",
   "code.ruleIsOff": "规则已关闭",
 

@@ -41,10 +41,13 @@ function membersOf(value) {
 export const effectWords = (page, { kind, text, detail }) =>
   page.t(`code.effect.${kind}`, { text, detail: detail ?? "" });
 
+/** A reason is the relation that is true, such as 1 ≥ 1 for a false `a < b`. @type {(page: Page, result: string, reason: string | null | false) => string} */
+const because = (page, result, reason) => (reason ? page.t("code.because", { result, reason }) : result);
+
 /** @param {Page} page @param {CodeCondition} condition */
 export function conditionWords(page, { holds, detail, rule }) {
   const reason = rule ? page.t(rule.on ? "code.ruleIsOn" : "code.ruleIsOff") : detail;
-  return (holds ? "True" : "False") + (reason ? `: ${reason}` : "");
+  return because(page, holds ? "True" : "False", reason);
 }
 
 /** @param {CodeLine["variables"]} variables */
@@ -64,8 +67,7 @@ export function notesOf(page, { record, isPlainBranch, ordinal, count }, isAbrid
   if (record.skipped > 0) add(page.t("code.skipped", { count: record.skipped }), "soft");
   if (kind === "branch" && taken !== null) {
     const detail = isPlainBranch && record.conditions[0].detail;
-    const reason = detail ? page.t("page.colon") + detail : "";
-    add(page.t(taken ? "code.taken" : "code.notTaken") + reason, taken ? "ok" : "soft");
+    add(because(page, page.t(taken ? "code.taken" : "code.notTaken"), detail), taken ? "ok" : "soft");
   }
   if (kind === "assert" && taken) add(page.t("code.holds"), "ok");
   if (kind === "loop" && taken === false) add(page.t(count > 0 ? "code.loopEnds" : "code.noTurn"), "soft");
