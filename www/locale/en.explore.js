@@ -1,8 +1,15 @@
 // The words of exploring, in English.
 
 export default {
-  "explore.heading": "Explore every run",
   "explore.headingHint": "for a counterexample: a run that goes wrong",
+  "explore.ask": "Ask a question",
+  "explore.askHint": "A search starts afresh, tries many orders of events, and plays the run that it finds.",
+  "explore.ask.rule": "What goes wrong without the rule “{rule}”?",
+  "explore.ask.allOn": "Can “{name}” happen with all rules on?",
+  "explore.ask.violation": "Can an invariant be violated with the rules as they are now?",
+  "explore.ask.linearizable": "Can a client get a result that a single server would never give?",
+  "explore.ask.answered-unrepaired": "Can a fault leave a client without an answer?",
+  "explore.heading": "Ask your own question",
   "explore.goal": "Look for",
   "explore.goal.violation": "a violation of an invariant or another declared property",
   "explore.goal.leaders": "two leaders at once",
@@ -169,7 +176,8 @@ export default {
   "explore.digits": "The digits on the right identify the state after each step: equal digits mean equal states.",
   "explore.stateNumber": "The state it leads to; equal digits are the same state.",
   "explore.breaks": "violates {what}",
-  "explore.known": "A rule and its known counterexample",
+  "explore.known": "What does each rule prevent?",
+  "explore.known.setup": "Setup of this search",
   "explore.known.rule": "Without",
   "explore.known.areOff": "off here",
   "explore.known.areOn": "on here",

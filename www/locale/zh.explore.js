@@ -2,8 +2,15 @@
 
 /** @satisfies {import("./keys.js").Chinese<typeof import("./en.explore.js").default>} */
 export default {
-  "explore.heading": "探索所有运行",
   "explore.headingHint": "寻找反例：会出问题的运行",
+  "explore.ask": "提一个问题",
+  "explore.askHint": "搜索从头开始，尝试事件的各种顺序，并播放找到的运行。",
+  "explore.ask.rule": "没有规则“{rule}”会出什么问题？",
+  "explore.ask.allOn": "所有规则都生效时，会出现“{name}”吗？",
+  "explore.ask.violation": "按现在的规则，不变式会被违反吗？",
+  "explore.ask.linearizable": "客户端会得到单台服务器绝不会给出的结果吗？",
+  "explore.ask.answered-unrepaired": "故障会让客户端得不到答复吗？",
+  "explore.heading": "自己提问",
   "explore.goal": "寻找",
   "explore.goal.violation": "不变式或其他已声明性质的违反",
   "explore.goal.leaders": "同时有两个领导者",
@@ -166,7 +173,8 @@ export default {
   "explore.digits": "右侧的数字代表该步骤所到达的状态：数字相同，状态也相同。",
   "explore.stateNumber": "所到达的状态；数字相同即为同一状态。",
   "explore.breaks": "违反 {what}",
-  "explore.known": "一条规则及其已知反例",
+  "explore.known": "每条规则防止了什么？",
+  "explore.known.setup": "这次搜索的设置",
   "explore.known.rule": "关闭",
   "explore.known.areOff": "此处已关闭",
   "explore.known.areOn": "此处有效",

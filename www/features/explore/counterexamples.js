@@ -4,11 +4,11 @@
 import { callCoreAsync } from "../../core/engine.js";
 import { translate } from "../../i18n/i18n.js";
 import { h } from "../../lib/dom.js";
-import { button, buttons, heading, joined, options, quiet, withValue } from "../../ui/components.js";
+import { button, buttons, details, heading, joined, options, quiet, withValue } from "../../ui/components.js";
 import { guard, html, render } from "../../ui/html.js";
 import { plain } from "../../core/names.js";
 import { budgetWords } from "../../ui/search-words.js";
-import { propertyWords, subjectOf } from "./parts.js";
+import { counterexampleName, propertyWords, subjectOf } from "./parts.js";
 
 /** @typedef {import("../../run/app.js").App} App */
 /** @typedef {import("../../../src/page/types.js").KnownCounterexample} Counterexample */
@@ -16,8 +16,8 @@ import { propertyWords, subjectOf } from "./parts.js";
 /**
  * @param {App} app
  * @param {object} explorer
- * @param {(form: Counterexample["form"]) => void} explorer.searchFor fills in the form and searches from the present step
- * @param {(rule: string) => void} explorer.searchWithout searches from the start, if no counterexample is known
+ * @param {(form: Counterexample["form"], origin: HTMLElement) => void} explorer.searchFor fills in the form and searches from the present step
+ * @param {(rule: string, origin: HTMLElement) => void} explorer.searchWithout searches from the start, if no counterexample is known
  * @param {() => void} explorer.clear removes the last search
  */
 export function createCounterexamples(app, { searchFor, searchWithout, clear }) {
@@ -48,7 +48,7 @@ export function createCounterexamples(app, { searchFor, searchWithout, clear }) 
     const { text = app.t("explore.known.allOnText"), without } = ruleOf(app, rule) ?? {};
     const others = withAllRules().map((id) => ({
       value: id,
-      words: app.t("explore.known.noRule", { name: nameOf(app, id) }),
+      words: app.t("explore.known.noRule", { name: counterexampleName(app, id) }),
     }));
     const view = html`
       <div>${heading(app.t("explore.known"))}</div>
@@ -59,18 +59,18 @@ export function createCounterexamples(app, { searchFor, searchWithout, clear }) 
       <div>
         <p>${text}</p>
         ${without && quiet(html`<b>${app.t("rules.without")}</b>${without}`)}
-        ${guard([known, rule, app.language], () => known.filter((one) => one.entry.rule === rule).map((one) => describe(app, one)))}
-        ${buttons(button(app.t("explore.known.go"), search, { look: "strong", name: "search" }))}
+        ${buttons(button(app.t("explore.known.go"), () => search(root), { look: "strong", name: "search" }))}
+        ${guard([known, rule, app.language], () => known.filter((one) => one.entry.rule === rule).map((one) => details(app.t("explore.known.setup"), describe(app, one))))}
       </div>`;
     render(view, root);
   }
 
-  /** Opens the counterexample's start, and searches from its last step. */
-  async function search() {
+  /** Opens the counterexample's start, and searches from its last step. @param {HTMLElement} origin the result is shown below this element */
+  async function search(origin) {
     const [hadWork, formerNodes] = [app.run.isModified, app.run.about.nodes];
     isChosen = true;
     const counterexample = known.find((one) => one.entry.rule === rule);
-    if (!counterexample) return searchWithout(rule);
+    if (!counterexample) return searchWithout(rule, origin);
     clear();
     try {
       const text = await callCoreAsync(() => scenarioOf(app, counterexample));
@@ -90,11 +90,17 @@ export function createCounterexamples(app, { searchFor, searchWithout, clear }) 
       others.length > 0 && app.t("explore.known.alsoOff", { names: others.join(app.t("page.and")) }),
     ].filter(Boolean);
     if (changes.length > 0) app.toast(changes.join(" "));
-    searchFor(counterexample.form);
+    searchFor(counterexample.form, origin);
   }
 
   return {
     root,
+    withAllRules,
+    /** @param {string} id a rule, or one of `withAllRules` @param {HTMLElement} origin */
+    find(id, origin) {
+      choose(id);
+      void search(origin);
+    },
     /** The name of a counterexample that has the last step's violation with all rules on; empty if none is known. */
     ofViolation() {
       const { violated } = app.run.frame.last;
@@ -112,7 +118,7 @@ export function createCounterexamples(app, { searchFor, searchWithout, clear }) 
       root.hidden = rule === "";
       if (!root.hidden) show();
       if (!wanted) return;
-      if (startsNow) return void search();
+      if (startsNow) return void search(root);
       /** @type {HTMLElement | null} */ (root.querySelector('[data-do="search"]'))?.focus({ preventScroll: true });
       root.scrollIntoView({ block: "nearest" });
     },
@@ -122,12 +128,9 @@ export function createCounterexamples(app, { searchFor, searchWithout, clear }) 
 /** @param {App} app @param {string} id */
 const ruleOf = (app, id) => app.run.sheet.rules.find((rule) => rule.id === id);
 
-/** The name of a counterexample that needs no rule off. @param {App} app @param {string} id */
-const nameOf = (app, id) => app.say(id.replaceAll("-", " "));
-
 /** The scenario that a counterexample starts from, with a title. @param {App} app @param {Counterexample} counterexample */
 function scenarioOf(app, { entry: { rule, text } }) {
-  const name = ruleOf(app, rule) ? plain(rule, app.run.sheet) : nameOf(app, rule);
+  const name = ruleOf(app, rule) ? plain(rule, app.run.sheet) : counterexampleName(app, rule);
   const key = ruleOf(app, rule) ? "explore.known.title" : "explore.known.allOn";
   const title = (/** @type {"en" | "zh"} */ language) => translate(language, key, { rule: name });
   const without = ruleOf(app, rule)?.without ?? "";

@@ -1,5 +1,5 @@
-// The explorer's panel: known counterexamples, the search form, a search's progress and result, and the successors of
-// the present state. The search itself runs in workers.
+// The explorer's panel: questions, known counterexamples, the search form, a search's progress and result, and the
+// successors of the present state. The search itself runs in workers.
 
 import { Search } from "../../core/search/search.js";
 import { h } from "../../lib/dom.js";
@@ -11,6 +11,7 @@ import { captionOf } from "./caption.js";
 import { createCounterexamples } from "./counterexamples.js";
 import { createForm } from "./form.js";
 import { progressView, statusWords } from "./progress.js";
+import { questionsView } from "./questions.js";
 import { play } from "./result.js";
 import { createSuccessors } from "./successors.js";
 
@@ -31,16 +32,19 @@ export function create(host, app) {
   let announced = { state: "", atMs: 0 };
   const form = createForm(app, (request) => start(request, form.root));
   const known = createCounterexamples(app, {
-    searchFor: (values) => form.searchFor(values, (request) => start(request, known.root)),
-    searchWithout: (rule) => form.searchFromStart((request) => start(request, known.root), rule),
+    searchFor: (values, origin) => form.searchFor(values, (request) => start(request, origin)),
+    searchWithout: (rule, origin) => form.searchFromStart((request) => start(request, origin), { rule }),
     clear,
   });
+  const questions = h("section", { class: "explore-questions" });
   const successors = createSuccessors(app);
   const progress = h("div", { class: "explore-progress" });
   const status = h("p", { class: "unseen", role: "status", "aria-live": "polite" });
   const draft = h("p", { class: "warn", hidden: true });
   // Each part is rendered on its own: the progress is moved below the one that started the search.
-  host.append(h("div", { class: "panel explore" }, draft, known.root, form.root, progress, status, successors.root));
+  host.append(
+    h("div", { class: "panel explore" }, draft, questions, known.root, form.root, progress, status, successors.root),
+  );
   const showSoon = throttle(show, () => (search?.isOpen ? SHOW_EVERY_MS : 0));
 
   /**
@@ -78,6 +82,15 @@ export function create(host, app) {
     announced.state = status.textContent = "";
   }
 
+  function showQuestions() {
+    const view = questionsView(app, {
+      withAllRules: known.withAllRules(),
+      searchKnown: (id) => known.find(id, questions),
+      searchFromStart: (goal) => form.searchFromStart((request) => start(request, questions), { goal }),
+    });
+    render(view, questions);
+  }
+
   function show() {
     if (!search) return;
     const hadFocus = progress.contains(document.activeElement);
@@ -105,6 +118,7 @@ export function create(host, app) {
       draft.textContent = app.t("explore.draft");
       const wanted = without || (startsNow ? known.ofViolation() : "");
       known.update(wanted, startsNow);
+      showQuestions();
       form.update();
       successors.update();
       if (startsNow && !wanted) form.searchFromStart((request) => start(request, form.root, true));

@@ -221,9 +221,9 @@ export function createForm(app, onStart) {
       reset(form);
       submit(start, true);
     },
-    /** Searches for any violation from the start of the run. @param {Start} start @param {string} [rule] to switch off */
-    searchFromStart(start, rule) {
-      reset(app.run.playground.searchForm(true));
+    /** Searches from the start of the run. @param {Start} start @param {{rule?: string, goal?: string}} [question] the rule is switched off */
+    searchFromStart(start, { rule, goal = "violation" } = {}) {
+      reset({ ...app.run.playground.searchForm(true), goal, isOnly: goal !== "violation" });
       submit(start, false, app.run.playground.searchStart(rule));
     },
     /** The user's values stay as long as the protocol does. */

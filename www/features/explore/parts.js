@@ -44,3 +44,6 @@ export function propertyWords(app, word) {
     lookUp(app.language, `explore.property.${word}`) ?? app.t("explore.property", { model: plain(word, app.run.sheet) })
   );
 }
+
+/** The name of a counterexample that needs no rule off. @param {App} app @param {string} id */
+export const counterexampleName = (app, id) => app.say(id.replaceAll("-", " "));

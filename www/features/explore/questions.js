@@ -1,0 +1,38 @@
+// Questions in plain words, each of which starts a search.
+
+import { plain } from "../../core/names.js";
+import { button, heading, icon } from "../../ui/components.js";
+import { html } from "../../ui/html.js";
+import { counterexampleName } from "./parts.js";
+
+/** The list of all rules follows the questions. */
+const RULES_MAX = 2;
+const CLIENT_PROPERTIES = /** @type {const} */ (["linearizable", "answered-unrepaired"]);
+
+/**
+ * @param {import("../../run/app.js").App} app
+ * @param {object} explorer
+ * @param {string[]} explorer.withAllRules the known counterexamples that need no rule off
+ * @param {(id: string) => void} explorer.searchKnown takes a rule, or one of `withAllRules`
+ * @param {(goal: string) => void} explorer.searchFromStart
+ */
+export function questionsView(app, { withAllRules, searchKnown, searchFromStart }) {
+  const { sheet, frame, about } = app.run;
+  const off = sheet.rules
+    .filter(({ id }) => frame.rules.some((rule) => rule.id === id && !rule.on))
+    .sort((one, other) => other.protects.length - one.protects.length);
+  const rules = frame.notableRulesOff
+    ? off.slice(0, Math.min(RULES_MAX, frame.notableRulesOff))
+    : sheet.rules.slice(0, 1);
+  const properties = about.clients > 0 && sheet.operations.length > 0 ? CLIENT_PROPERTIES : [];
+  /** @param {string} words @param {() => void} search */
+  const question = (words, search) => html`<li>${button([icon("search", 15), words], search)}</li>`;
+  return html`
+    ${heading(app.t("explore.ask"), app.t("explore.askHint"))}
+    <ul>
+      ${rules.map(({ id }) => question(app.t("explore.ask.rule", { rule: plain(id, sheet) }), () => searchKnown(id)))}
+      ${withAllRules.map((id) => question(app.t("explore.ask.allOn", { name: counterexampleName(app, id) }), () => searchKnown(id)))}
+      ${question(app.t("explore.ask.violation"), () => searchFromStart("violation"))}
+      ${properties.map((id) => question(app.t(`explore.ask.${id}`), () => searchFromStart(`property ${id}`)))}
+    </ul>`;
+}
