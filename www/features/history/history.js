@@ -7,8 +7,9 @@ import { addStyles } from "../../lib/workers.js";
 import { buttons, fileButton, heading, quiet } from "../../ui/components.js";
 import { html, render } from "../../ui/html.js";
 import { whyButton } from "../../ui/why-button.js";
+import { boundaryView } from "./boundary.js";
 import { evidence } from "./evidence.js";
-import { mapOf, titleOf } from "./map.js";
+import { availabilityOf, legendOf, mapOf, titleOf } from "./map.js";
 import { limitFields, progress, subjectOf } from "./options.js";
 import { Overlay } from "./overlay.js";
 import { Record } from "./record.js";
@@ -67,8 +68,8 @@ export function create(host, app) {
       <div class="panel consistency" @pointerover=${highlightTarget} @focusin=${highlightTarget}
         @pointerleave=${() => highlight(-1)} @focusout=${() => highlight(-1)}>
         <div>
-          ${head()}${summary()}${progress(app, record, (id) => capital(nameOf(app, id)))}
-          ${models && allModels(models)}
+          ${summary()}${progress(app, record, (id) => capital(nameOf(app, id)))}
+          ${head()}${models && allModels(models)}
         </div>
         <div>
           ${limitFields(app, record)}
@@ -88,9 +89,7 @@ export function create(host, app) {
   function defaultModel(all) {
     if (record.state === "running" && !record.shown?.isWhole) return selected;
     const { strongest, weakest } = verdictsOf(all);
-    const isNextTo = (/** @type {string} */ id) =>
-      all.implications.some(([from, to]) => from === id && strongest.includes(to));
-    return weakest.find(isNextTo) ?? weakest[0] ?? strongest[0] ?? selected;
+    return weakest[0] ?? strongest[0] ?? selected;
   }
 
   function head() {
@@ -115,7 +114,10 @@ export function create(host, app) {
     // While the first check runs, what is known so far would read like the verdict.
     if (state === "running" && record.former.size === 0)
       return line("verdict-line", "status", app.t("history.checking"));
-    const said = verdictsOf(models).sentence(app, false);
+    const verdicts = verdictsOf(models);
+    if (verdicts.strongest.length + verdicts.weakest.length > 0)
+      return boundaryView(app, verdicts, state === "running");
+    const said = verdicts.sentence(app, false);
     return line("verdict-line", "status", said ?? app.t("consistency.nothingYet"));
   }
 
@@ -131,11 +133,12 @@ export function create(host, app) {
       ${
         model &&
         html`
-          ${heading(titleOf(app, model), app.t(`consistency.available.${model.availability}`))}
+          ${heading(titleOf(app, model), availabilityOf(app, model))}
           <p>${lookUp(app.language, `definition.${selected}`) ?? model.definition} <span class="quiet">${model.source}</span></p>
           ${record.verdict(selected)?.state === "violated" && buttons(whyButton(app, selected))}
           ${evidence(app, { record, overlay, jump }, selected)}`
-      }`;
+      }
+      ${legendOf(app)}`;
   }
 
   /** Goes to an operation in the run. @param {number} index */

@@ -70,21 +70,28 @@ export function mapOf(app, record, models, selected, choose) {
     return html`
       <button type="button" class="model ${availability} ${state}" data-key="model-${id}"
         data-former=${record.isFormer(id) && "yes"} aria-pressed=${String(id === selected)}
-        aria-label="${title}: ${app.t(`consistency.state.${state}`)}; ${app.t(`consistency.available.${availability}`)}"
+        aria-label="${title}: ${app.t(`consistency.state.${state}`)}"
         .style=${`left: ${x * 33.33}%; top: ${(y / ROWS) * 100}%`} @click=${() => choose(id)}>
         <span class="title">${icon(SIGNS[state], 13)}${title}</span>
-        <small>${app.t(`consistency.short.${availability}`)}</small>
       </button>`;
   });
+  return html`
+    <div class="model-map" role="group" aria-label=${app.t("consistency.map")}>
+      <svg viewBox="0 0 300 ${ROWS * 100}" preserveAspectRatio="none" aria-hidden="true">${arrows}</svg>
+      ${buttons}
+    </div>`;
+}
+
+/** @param {App} app @param {Models["models"][number]} model */
+export const availabilityOf = (app, { availability }) =>
+  app.t("consistency.price", { availability: app.t(`consistency.available.${availability}`) });
+
+/** @param {App} app */
+export function legendOf(app) {
   const legend = /** @type {const} */ (["none", "sticky", "total"]).map(
     (kind) => html`<li class=${kind}><i></i>${app.t(`consistency.available.${kind}`)}</li>`,
   );
   return html`
-    <p class="model-legend">${app.t("consistency.availability")}</p>
-    <div class="model-map" role="group" aria-label=${app.t("consistency.map")}>
-      <svg viewBox="0 0 300 ${ROWS * 100}" preserveAspectRatio="none" aria-hidden="true">${arrows}</svg>
-      ${buttons}
-    </div>
     <ul class="model-legend" aria-label=${app.t("consistency.legend")}>
       <li>${app.t("consistency.reading")}</li>${legend}
     </ul>`;

@@ -29,6 +29,11 @@ export class Verdicts {
     const [holding, violated] = [this.withState("holds"), this.withState("violated")];
     this.strongest = holding.filter((id) => !holding.some((other) => implies(other, id)));
     this.weakest = violated.filter((id) => !violated.some((other) => implies(id, other)));
+    const isDecided = (/** @type {string} */ id) =>
+      holding.some((other) => other === id || implies(other, id)) ||
+      violated.some((other) => other === id || implies(id, other));
+    /** The models that no verdict settles. Of those that do not apply, only the strongest of all is listed. */
+    this.undecided = ids.filter((id) => !isDecided(id) && (of(id)?.state !== "not-applicable" || id === ids[0]));
     /** The violated model that the sentence is about. @type {string | undefined} */
     this.broken = FAMILIAR.find((id) => violated.includes(id)) ?? this.weakest[0];
   }
