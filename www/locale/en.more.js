@@ -13,6 +13,7 @@ export default {
   "rules.offAt": "off at {nodes}",
   "rules.keptAt": "Kept at: ",
   "rules.protects": "protects {what}",
+  "rules.rest": "Invariants and the other rules",
   "rules.others": "Rules for progress",
   "rules.ofText": "The rules in this source code",
   "rules.ofModule": "The rules of this module",

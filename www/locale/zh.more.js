@@ -14,6 +14,7 @@ export default {
   "rules.offAt": "在 {nodes} 已关闭",
   "rules.keptAt": "遵守它的节点：",
   "rules.protects": "保护：{what}",
+  "rules.rest": "不变式与其他规则",
   "rules.others": "帮助它继续工作的规则",
   "rules.ofText": "这份源代码中的规则",
   "rules.ofModule": "这个模块的规则",

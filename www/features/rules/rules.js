@@ -1,5 +1,5 @@
-// The panel of rules: each invariant with the rules that protect it, as switches. A rule shows when it would have
-// applied, and leads to the counterexample that it prevents.
+// The panel of rules, as switches: first the rules that are off, then each invariant with the rules that protect it.
+// A rule shows when it would have applied, and leads to the counterexample that it prevents.
 
 import { formatMs } from "../../lib/duration.js";
 import { addStyles } from "../../lib/workers.js";
@@ -21,11 +21,15 @@ const NODES_MAX = 9;
 export function create(host, app) {
   /** The rules off and the invariants violated at the last update. Sections unfold only when this changes. */
   let lastState = "";
+  /** The rules that were off when the panel opened. The list is fixed, so that no switch moves when pressed. @type {string[] | null} */
+  let leading = null;
+  app.on(["panel", "open"], () => (leading = null));
   const seek = (/** @type {number} */ index) => () => app.playback.seek(app.run.frame.cursor.branch, index);
   const namesOf = (/** @type {string[]} */ ids) => ids.map((id) => plain(id, app.run.sheet)).join(app.t("page.and"));
   const switchWords = (/** @type {boolean} */ isOn) => app.t(isOn ? "rules.switchOff" : "rules.switchOn");
 
-  function update() {
+  /** @param {import("../../run/panels.js").PanelRequest} [request] */
+  function update(request) {
     const { sheet, frame, playground, hasSource } = app.run;
     const invariants = invariantsOf(app);
     const offCount = frame.rules.filter(({ on }) => !on).length;
@@ -38,11 +42,16 @@ export function create(host, app) {
     const state = [sheet.id, changed, invariants.filter(({ violated }) => violated).map(({ id }) => id)].join(" ");
     const isNew = state !== lastState;
     lastState = state;
+    if (!leading) host.scrollTop = 0;
+    const first = (leading ??= changed);
+    const offRules = sheet.rules
+      .filter(({ id }) => first.includes(id))
+      .sort((one, other) => other.protects.length - one.protects.length);
     /** @type {Missed[]} */
     const missed = playground.missed();
     // A rule is listed under the first invariant that it protects.
     const rulesOf = (/** @type {string | undefined} */ invariant) =>
-      sheet.rules.filter(({ protects }) => protects[0] === invariant);
+      sheet.rules.filter(({ id, protects }) => protects[0] === invariant && !first.includes(id));
     const list = (/** @type {Rule[]} */ rules) =>
       html`<ul class="rule-list">${rules.map((rule) =>
         ruleRow(
@@ -56,7 +65,9 @@ export function create(host, app) {
 
     const section = (/** @type {import("./violation.js").Invariant} */ { id, text, violated }) => {
       const rules = rulesOf(id);
-      const also = namesOf(sheet.rules.filter(({ protects }) => protects.indexOf(id) > 0).map((rule) => rule.id));
+      const also = namesOf(
+        sheet.rules.filter((rule) => rule.protects.includes(id) && !rules.includes(rule)).map((rule) => rule.id),
+      );
       const since =
         violated &&
         link(app.t("checks.violated", { index: violated.index, ms: formatMs(violated.atMs) }), seek(violated.index));
@@ -82,6 +93,7 @@ export function create(host, app) {
     const view = html`
       <div class="panel rules">
         ${heading(app.t("rules.heading", { title: sheet.title }), offWords.join(" · ") || app.t("rules.allOn"))}
+        ${offRules.length > 0 && [list(offRules), html`<p class="quiet rules-rest">${app.t("rules.rest")}</p>`]}
         ${repeat(invariants, ({ id }) => id, section)}
         ${others.length > 0 && otherSection()}
         <div class="guarantee-actions">
@@ -90,6 +102,16 @@ export function create(host, app) {
         </div>
       </div>`;
     render(view, host);
+    if (request?.rule) reveal(request.rule);
+  }
+
+  /** Unfolds a rule, scrolls to it and gives it the focus. @param {string} id */
+  function reveal(id) {
+    const row = host.querySelector(`[data-key="rule-${CSS.escape(id)}"]`);
+    if (!(row instanceof HTMLElement)) return;
+    for (const folded of [row.closest("details"), row.querySelector("details")]) if (folded) folded.open = true;
+    host.scrollTop += row.getBoundingClientRect().top - host.getBoundingClientRect().top;
+    row.focus({ preventScroll: true });
   }
 
   /** @param {Rule} rule @param {Missed} [missed] */
@@ -101,26 +123,30 @@ export function create(host, app) {
       html`<span class="tag ${look}">${words}</span>`;
     const protectedText = (/** @type {string} */ invariant) =>
       app.run.sheet.invariants.find((one) => one.id === invariant)?.text;
+    const consequence = without && html`<p class="rule-without"><b>${app.t("rules.without")}</b>${without}</p>`;
     const more = details(
       [source, protects.length > 0 && html`<span> · ${app.t("rules.protects", { what: namesOf(protects) })}</span>`],
       html`
-        <p><b>${app.t("rules.without")}</b>${without}</p>
+        ${on && consequence}
         ${nodes.length <= NODES_MAX && nodeSwitches(id, on, offAt)}
         ${protects.map((one) => quiet(html`<b>${namesOf([one])}</b>${app.t("page.colon")}${protectedText(one)}`))}`,
     );
     const explore = app.t("rules.explore");
     return html`
-      <li class="rule${isApplied ? " lit" : ""}${isMissed ? " missed" : ""}${on ? "" : " off"}" data-key="rule-${id}">
+      <li class="rule${isApplied ? " lit" : ""}${isMissed ? " missed" : ""}${on ? "" : " off"}" data-key="rule-${id}"
+        tabindex="-1">
         <button type="button" role="switch" class="switch" aria-checked=${String(on)} aria-labelledby="rule-text-${id}"
           title=${switchWords(on)} @click=${() => app.run.act({ type: "rule", rule: id, on: !on })}>
           <span aria-hidden="true"></span>
         </button>
         <div class="rule-body">
+          <b class="rule-name">${namesOf([id])}</b>
           ${isApplied && tag("lit", app.t("rules.applied"))}
           ${isMissed && tag("missed", app.t("rules.missed"))}
           ${!on && tag("off", app.t("rules.isOff"))}
           ${offAt.length > 0 && tag("off", app.t("rules.offAt", { nodes: offAt.map((node) => nodes[node]?.name).join(" ") }))}
           <p id="rule-text-${id}">${text}</p>
+          ${!on && consequence}
           ${missed && missedSteps(missed)}
           ${more}
         </div>
