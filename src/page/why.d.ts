@@ -3,28 +3,53 @@
 /**
  * A message that arrives or is lost at `step`. `spacing` is the distance of that step from the previous one.
  */
-export type Arrow = { from: number, to: number, sentStep: number, sentAt: number, step: number, at: number, spacing: number, text: string, period: number, isLost: boolean, isRelevant: boolean, isDecisive: boolean,
+export type Arrow = { from: number, to: number, sentStep: number, sentAt: number, step: number, at: number, spacing: number, text: string, period: number, isLost: boolean, isDecisive: boolean,
 };
 
 export type Callout = { at: number, lane: number | null, text: string,
 };
 
-/**
- * The `caption` replaces a `text` that does not fit beside the curve.
- */
-export type CurveLabel = { step: number, at: number, percent: number, text: string, caption: string,
+export type CurveLabel = { at: number, text: string,
 };
 
 /**
- * A step with a mark of its own. Causes of the violation and jumps of the curve are relevant.
+ * A step with a mark of its own. Causes of the violation and decisive steps are relevant; of the other
+ * steps, only faults are shown.
  */
 export type Event = { step: number, at: number, lane: number | null, text: string, isFault: boolean, isRelevant: boolean, isDecisive: boolean,
 };
 
 /**
- * `stops` are the intervals in which a node is crashed or paused.
+ * `stops` are the intervals in which a node is crashed or paused, and `epochs` the intervals of its terms,
+ * ballots or views.
  */
-export type Lane = { name: string, isNode: boolean, stops: Array<[number, number]>,
+export type Lane = { name: string, isNode: boolean, stops: Array<[number, number]>, epochs: Array<[number, number, number]>,
+};
+
+/**
+ * A rule with which a replay of the run avoids the violation.
+ */
+export type Remedy = {
+/**
+ * The rule's id.
+ */
+rule: string,
+/**
+ * The rule's statement.
+ */
+text: string,
+/**
+ * The number of steps after which the replay switches the rule on.
+ */
+from: number,
+/**
+ * The step that the rule would have decided, if the run has such a step.
+ */
+step: number | null,
+/**
+ * The result of the replay, in a sentence or two.
+ */
+outcome: string,
 };
 
 /**
@@ -34,9 +59,22 @@ export type Tick = { at: number, lane: number | null, isFault: boolean, isReleva
 };
 
 /**
- * The share of failing futures and the lanes of a run, on one axis. Only `columns` is not translated.
+ * The answer, the causal past in lanes, and the share of failing futures on the same axis. All texts but
+ * those of `columns` are translated.
  */
-export type WhyDiagram = { title: string, sample: string, rarity: string | null, axisName: string, axisLength: number, steps: number,
+export type WhyDiagram = { headline: string,
+/**
+ * The names of the rule and of the decisive step, as the headline has them.
+ */
+keywords: Array<string>, decisiveStep: number | null,
+/**
+ * The step of the curve's largest jump.
+ */
+turningStep: number | null, remedy: Remedy | null,
+/**
+ * Why the property is false.
+ */
+reason: string, title: string, sample: string, rarity: string | null, axisName: string, axisLength: number, steps: number,
 /**
  * The steps that can be selected, each with its position and its description in English.
  */
@@ -48,11 +86,11 @@ numbers: Array<[number, number, boolean]>,
 /**
  * Positions with their share in per cent.
  */
-curve: Array<[number, number]>, jumps: Array<CurveLabel>, noEscape: CurveLabel | null, distances: Array<[number, WhyDistance]>, lanes: Array<Lane>, events: Array<Event>, ticks: Array<Tick>, arrows: Array<Arrow>, violation: Callout, missingRules: Array<Callout>,
+curve: Array<[number, number]>,
 /**
- * The paragraphs below the lanes, each with whether it reports a failure.
+ * Steps with their position and the share after the jump.
  */
-notes: Array<[string, boolean]>,
+jumps: Array<[number, number, number]>, noEscape: CurveLabel | null, distances: Array<[number, WhyDistance]>, lanes: Array<Lane>, events: Array<Event>, ticks: Array<Tick>, arrows: Array<Arrow>, violation: Callout, missingRule: Callout | null, method: string,
 };
 
 /**

@@ -13,6 +13,7 @@ mod futures;
 pub mod picture;
 mod reduction;
 pub mod report;
+mod rules;
 mod run;
 mod script;
 mod shown;
@@ -21,6 +22,7 @@ mod shown;
 pub(crate) use failure::violated_goal;
 pub use failure::violated_property;
 pub use report::{Escape, Events, Report, RunReport};
+pub use rules::Remedy;
 pub(crate) use shown::ShownViolation;
 
 use crate::explore::{difference, expect_no_answer};
@@ -238,6 +240,27 @@ impl Analysis {
     /// The steps and messages of the run at this place of [`Report::runs`].
     pub fn events(&self, run: usize) -> &Events {
         &self.runs[run].events
+    }
+
+    /// The rule with which a replay of that run avoids the violation.
+    pub fn remedy(&self, run: usize) -> Option<&Remedy> {
+        self.runs[run].remedy.as_ref()
+    }
+
+    /// The term, ballot or view of the acting node after each step of that run; empty for a long run.
+    #[cfg(any(test, target_arch = "wasm32"))]
+    pub(crate) fn epochs(&self, run: usize) -> Vec<u64> {
+        let Run { timeline, events, futures, .. } = &self.runs[run];
+        if futures.length > curve::DENSE_STEPS_MAX {
+            return Vec::new();
+        }
+        let mut world = timeline.world_at(BranchId(0), 0);
+        let epoch = |event: &report::Event| {
+            world = timeline.world_from(&world, BranchId(0), world.step() + 1);
+            let node = event.lane.filter(|lane| *lane < events.nodes && !event.is_stopped);
+            node.map_or(0, |it| world.node_view(crate::model::ids::NodeId(it as u16)).period)
+        };
+        events.steps.iter().map(epoch).collect()
     }
 
     /// The scenario of that run.

@@ -3,24 +3,20 @@
 use super::Options;
 use super::curve::{Curve, DENSE_STEPS_MAX, is_jump};
 use super::distance::{Distances, SEARCH_MODEL};
-use super::events::{effect, events};
-use super::failure::Failure;
+use super::events::events;
 use super::futures::Futures;
 use super::report::{Events, Jump, MissingRule, RunReport, Share};
+use super::rules::{self, Remedy};
 use crate::model::action::ActionKind;
-use crate::model::ids::{RuleId, RuleSet};
-use crate::timeline::{BranchId, Moment, Timeline};
+use crate::timeline::{BranchId, Timeline};
 use stdx::{compact_sort, worded};
 
 /// The work of a curve, for each future that a step should get. A long run gets less: its futures are long,
 /// and its reduction says more.
 const FUTURE_WORK: u64 = 1_000_000;
 const LONG_RUN_FUTURE_WORK: u64 = 250_000;
-/// The most jumps and rules that are named.
+/// The most jumps that are named.
 const JUMPS_MAX: usize = 4;
-const RULES_MAX: usize = 3;
-/// A jump is named with its effect if both have at most so many characters.
-const JUMP_CHARS_MAX: usize = 50;
 /// Failures are rare if at most so many per cent of the futures fail, for two thirds of the run.
 const RARE_PERCENT: u32 = 1;
 /// Fewer futures than these cannot show that.
@@ -32,6 +28,7 @@ pub(super) struct Run {
     pub events: Events,
     pub curve: Curve,
     pub distances: Option<Distances>,
+    pub remedy: Option<Remedy>,
     missing_rules: Vec<MissingRule>,
     reason: String,
     is_reduced: bool,
@@ -59,13 +56,14 @@ impl Run {
         let each = if length <= DENSE_STEPS_MAX { FUTURE_WORK } else { LONG_RUN_FUTURE_WORK };
         let work_max = each * u64::from(options.futures.max(100));
         let curve = Curve::new(&timeline, length, options.seed, options.futures, work_max);
-        let missing_rules = missing_rules(&timeline, &futures.failure, &events);
+        let (remedy, missing_rules) = rules::examine(&timeline, &futures, &events);
         Run {
             timeline,
             futures,
             events,
             curve,
             distances: None,
+            remedy,
             missing_rules,
             reason,
             is_reduced: roots.is_none(),
@@ -124,7 +122,7 @@ impl Run {
             step: it[1].step,
             before: it[0].percent(),
             after: it[1].percent(),
-            text: String::new(),
+            text: self.text_of(it[1].step).to_owned(),
         };
         let mut jumps: Vec<Jump> = rises.map(jump).collect();
 
@@ -132,20 +130,14 @@ impl Run {
             !compact_sort::pair(it.after - it.before, it.step)
         });
         jumps.truncate(JUMPS_MAX);
-        for jump in &mut jumps {
-            let before = self.timeline.world_at(BranchId(0), u64::from(jump.step) - 1);
-            let after = self.timeline.world_from(&before, BranchId(0), jump.step.into());
-            let event = &self.events.steps[jump.step as usize - 1];
-            let fits =
-                |effect: &str| event.text.chars().chain(effect.chars()).count() <= JUMP_CHARS_MAX;
-            jump.text = match effect(&before, &after).filter(|it| !event.is_fault && fits(it)) {
-                Some(effect) => worded!("{0} ({1})", event.text, effect),
-                None => event.text.clone(),
-            };
-        }
         jumps
     }
 
+    fn text_of(&self, step: u32) -> &str {
+        &self.events.steps[step as usize - 1].text
+    }
+
+    /// The answer: the missing rule with its step, or else the largest jump; and the violation.
     fn summary(&self, largest: Option<&Jump>, curve: &[Share]) -> String {
         let Futures { failure, length, .. } = &self.futures;
         let what = match failure.is_liveness() {
@@ -154,19 +146,35 @@ impl Run {
                 worded!("“{0}” is violated at step {1}.", failure.id(self.timeline.world()), length)
             }
         };
+        if let Some(Remedy { rule, step, .. }) = &self.remedy {
+            let Some(step) = *step else {
+                return worded!("The rule “{0}” is missing. {1}", rule, what);
+            };
+            let what = match u64::from(step) == *length && !failure.is_liveness() {
+                true => worded!("This violates “{0}”.", failure.id(self.timeline.world())),
+                false => what,
+            };
+            let text = self.text_of(step);
+            return worded!(
+                "Without the rule “{0}”, at step {1}, {2}. {3}",
+                rule,
+                step,
+                text,
+                what
+            );
+        }
         // A costly run may have no sample of its start.
         let is_doomed = curve.first().is_some_and(|share| share.step == 0)
             && curve.iter().all(|share| share.failed == share.futures);
         match largest {
-            Some(Jump { step, before, after, .. }) => {
-                worded!(
-                    "{0} The odds turned at step {1}, from {2}% to {3}%.",
-                    what,
-                    step,
-                    before,
-                    after
-                )
-            }
+            Some(Jump { step, before, after, text }) => worded!(
+                "The odds of failure rise from {0}% to {1}% at step {2}, when {3}. {4}",
+                before,
+                after,
+                step,
+                text,
+                what
+            ),
             _ if !self.curve.is_done || *length == 0 => what,
             _ if self.is_rare(curve) => {
                 worded!("{0} Random futures almost never end in this way.", what)
@@ -246,48 +254,4 @@ impl Run {
             curve,
         }
     }
-}
-
-/// The rules with which a replay keeps the invariant. Without such a replay, those that would have decided a
-/// step of the causal past, each at the last such step.
-fn missing_rules(timeline: &Timeline, failure: &Failure, events: &Events) -> Vec<MissingRule> {
-    let (mut found, mut left) = (Vec::<(RuleId, u64)>::new(), RuleSet(u64::MAX));
-    if let Failure::Invariant(invariant, _) = *failure {
-        left = timeline.suspected_rules(invariant);
-        let preventions = timeline.preventions(invariant, left);
-        // A rule that no handler asks for shows at a fault, or else only in the violation.
-        let fault = events.steps.iter().rposition(|it| it.is_cause && it.is_fault);
-        let unasked = |from: u64| {
-            if from > 0 { from + 1 } else { fault.map_or(u64::MAX, |it| it as u64 + 1) }
-        };
-        found.extend(preventions.iter().map(|it| (it.rule, it.at.unwrap_or(unasked(it.from)))));
-    }
-    if found.is_empty() {
-        let mut missed = timeline.missed(Moment { branch: BranchId(0), index: u64::MAX });
-        if failure.is_liveness() {
-            // The first chance to make progress is the one that was lost.
-            missed.reverse();
-        } else {
-            missed.retain(|(step, _)| {
-                events.steps.get(*step as usize - 1).is_some_and(|it| it.is_cause)
-            });
-        }
-        for (step, rules) in missed.iter().rev() {
-            found.extend(RuleSet(rules.0 & left.0).iter().map(|rule| (rule, *step)));
-            left.0 &= !rules.0;
-        }
-    }
-    if found.is_empty() {
-        let at_start = timeline.world_at(BranchId(0), 0).coverage().missed();
-        found.extend(RuleSet(at_start.0 & left.0).iter().map(|rule| (rule, 0)));
-    }
-    let named = |(rule, step): (RuleId, u64)| {
-        let rule = &timeline.world().sheet().rules[usize::from(rule.0)];
-        MissingRule {
-            step: step.min(timeline.cursor().index) as u32,
-            rule: rule.id.to_owned(),
-            text: rule.text.to_owned(),
-        }
-    };
-    found.into_iter().take(RULES_MAX).map(named).collect()
 }

@@ -11,8 +11,9 @@ fn the_text_and_the_picture_state_the_sample_and_the_missing_rule() {
     let text = ends(0, &["why", LATE_ACCEPT, "--svg", svg.path()], None);
     let picture = std::fs::read_to_string(svg.path()).unwrap();
     assert!(picture.starts_with("<svg") && text.contains("a sample, not a proof"));
-    for words in ["turned at step 10", "400 random futures a step", "no new faults", "Missing rule"]
-    {
+    let answer = "Without the rule “accept-only-at-promised-ballot”, at step 16, n2 ";
+    assert!(text.starts_with(answer) && text.contains("“one-value-chosen” is not violated"));
+    for words in [answer, "400 random futures a step", "no new faults"] {
         assert!(text.contains(words) && picture.contains(words), "{words}: {text}");
     }
 }

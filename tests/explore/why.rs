@@ -300,7 +300,26 @@ fn a_sweep_that_ends_in_a_deadlock_names_the_rule_that_was_missed_at_the_start()
     let run = &analysis.report().runs[0];
     assert!(run.jumps[0].text.ends_with("is lost"), "{run:?}");
     assert_eq!((run.missing_rules[0].step, &*run.missing_rules[0].rule), (0, "repeat"));
-    assert!(picture::svg(run, analysis.events(0)).contains("Missing rule"));
+    assert!(picture::svg(run, analysis.events(0)).contains("Switched off"));
+}
+
+#[test]
+fn a_rule_is_blamed_only_if_a_replay_with_it_avoids_the_violation() {
+    let source = "memory(level=0, noise=0)\ndef command_add():\n    if not rule('quiet'):\n        \
+        my.noise += 1\n    if my.level == 0 or not rule('cap'):\n        my.level += 1\n\
+        def command_force():\n    my.level += 2\ndef always_low(nodes):\n    return nodes[0].level < 2\n";
+    let blamed = |last: &str| {
+        let steps =
+            format!("nodes 1\npace by-hand\nwithout quiet cap\ncommand n1 add\ncommand n1 {last}");
+        let analysis = analysed(&written(&steps, source), 20);
+        (analysis.remedy(0).map(|it| (it.rule.clone(), it.step)), given(&analysis).summary)
+    };
+    let (remedy, summary) = blamed("add");
+    assert_eq!(remedy, Some(("cap".to_owned(), Some(2))));
+    assert!(summary.starts_with("Without the rule “cap”, at step 2, "), "{summary}");
+    let (remedy, summary) = blamed("force");
+    assert_eq!(remedy, None);
+    assert!(summary.starts_with("The odds of failure rise from 0% to 100% at step 2"), "{summary}");
 }
 
 #[test]

@@ -7,7 +7,7 @@ use clap::Args;
 use consensus_playground::scenario::link::{self, Link};
 use consensus_playground::scenario::{Scenario, text};
 use consensus_playground::why::{
-    Analysis, Escape, Events, FUTURES_MAX, Options, Report, RunReport, picture,
+    Analysis, Escape, Events, FUTURES_MAX, Options, Remedy, Report, RunReport, picture,
 };
 use files::Kind;
 use serde_json::{Value, json};
@@ -114,6 +114,7 @@ fn to_json(analysis: &Analysis, results: &Report, escape: Option<(Escape, String
     let mut object = json!(results);
     for index in 0..results.runs.len() {
         object["runs"][index]["events"] = json!(analysis.events(index));
+        object["runs"][index]["remedy"] = json!(analysis.remedy(index));
         object["runs"][index]["link"] = json!(link_of(analysis.scenario(index).clone()));
     }
     object["escape"] = Value::Null;
@@ -133,7 +134,7 @@ fn print(analysis: &Analysis, results: &Report, escape: Option<(Escape, String)>
                 counted(run.length, "step")
             );
         }
-        print_run(run, analysis.events(index), index == 0);
+        print_run(run, analysis.events(index), analysis.remedy(index), index == 0);
         if run.is_reduced {
             say!("Replay: {}", replay_command(link_of(analysis.scenario(index).clone())));
         }
@@ -170,9 +171,13 @@ fn link_of(scenario: Scenario) -> String {
     link::encode(&Link { scenario, recorded: None })
 }
 
-fn print_run(run: &RunReport, events: &Events, has_table: bool) {
+fn print_run(run: &RunReport, events: &Events, remedy: Option<&Remedy>, has_table: bool) {
     say!("{}", run.summary);
     run.reason.lines().for_each(|line| say!("{line}"));
+    if let Some(remedy) = remedy {
+        say!("The rule: {}", remedy.text);
+        say!("{}", remedy.outcome);
+    }
     say!("Sample: {}. {}.", run.sample, run.fault_model);
     if run.is_rare {
         say!("For most of the run, random futures almost never fail.");
@@ -186,8 +191,8 @@ fn print_run(run: &RunReport, events: &Events, has_table: bool) {
     if let Some(step) = run.no_escape_from {
         say!("From step {step} on, no sampled future escapes. That is a sample, not a proof.");
     }
-    for missing in &run.missing_rules {
-        say!("Missing rule at step {}: {}. {}", missing.step, missing.rule, missing.text);
+    for missing in run.missing_rules.iter().skip(remedy.iter().len()) {
+        say!("Switched off at step {}: {}. {}", missing.step, missing.rule, missing.text);
     }
 }
 

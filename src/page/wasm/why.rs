@@ -97,7 +97,9 @@ fn answer(analysis: &mut Analysis, fields: Fields<'_>) -> Result<JsValue, JsValu
             let events = analysis.events(run);
             // Only the page asks for `diagram`, which is no stable interface.
             if request == "diagram" {
-                let diagram = WhyDiagram::new(report, events, number("width"), &translate);
+                let (remedy, epochs) = (analysis.remedy(run), analysis.epochs(run));
+                let diagram =
+                    WhyDiagram::new(report, events, remedy, &epochs, number("width"), &translate);
                 return plain(&(diagram, untranslated.take()));
             }
             let target = match fields.is_on("file") {

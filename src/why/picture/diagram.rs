@@ -4,19 +4,29 @@
 //! `at` is a position on the axis. `lane` is an index among the visible lanes, or `None` for the network.
 
 use serde::Serialize;
-use stdx::phrase;
+use stdx::{phrase, worded};
 
 use super::Scene;
 use super::axis::{Axis, BUCKET};
-use super::canvas::RED;
 use super::lanes::visible_lanes;
-use crate::why::report::{Distance, Events, Jump, Message, RunReport};
+use crate::why::Remedy;
+use crate::why::report::{Distance, Events, Message, RunReport};
 
-/// The share of failing futures and the lanes of a run, on one axis. Only `columns` is not translated.
+/// The answer, the causal past in lanes, and the share of failing futures on the same axis. All texts but
+/// those of `columns` are translated.
 #[derive(Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub(crate) struct WhyDiagram {
+    headline: String,
+    /// The names of the rule and of the decisive step, as the headline has them.
+    keywords: Vec<String>,
+    pub(super) decisive_step: Option<u32>,
+    /// The step of the curve's largest jump.
+    turning_step: Option<u32>,
+    remedy: Option<Remedy>,
+    /// Why the property is false.
+    reason: String,
     title: String,
     sample: String,
     rarity: Option<String>,
@@ -29,7 +39,8 @@ pub(crate) struct WhyDiagram {
     numbers: Vec<(u32, i32, bool)>,
     /// Positions with their share in per cent.
     curve: Vec<(i32, u32)>,
-    jumps: Vec<CurveLabel>,
+    /// Steps with their position and the share after the jump.
+    jumps: Vec<(u32, i32, u32)>,
     no_escape: Option<CurveLabel>,
     distances: Vec<(i32, Distance)>,
     pub(super) lanes: Vec<Lane>,
@@ -37,23 +48,19 @@ pub(crate) struct WhyDiagram {
     pub(super) ticks: Vec<Tick>,
     arrows: Vec<Arrow>,
     violation: Callout,
-    missing_rules: Vec<Callout>,
-    /// The paragraphs below the lanes, each with whether it reports a failure.
-    notes: Vec<(String, bool)>,
+    missing_rule: Option<Callout>,
+    method: String,
 }
 
-/// The `caption` replaces a `text` that does not fit beside the curve.
 #[derive(Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 struct CurveLabel {
-    step: u32,
     at: i32,
-    percent: u32,
     text: String,
-    caption: String,
 }
 
-/// `stops` are the intervals in which a node is crashed or paused.
+/// `stops` are the intervals in which a node is crashed or paused, and `epochs` the intervals of its terms,
+/// ballots or views.
 #[derive(Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
@@ -61,9 +68,11 @@ pub(super) struct Lane {
     name: String,
     is_node: bool,
     pub stops: Vec<(i32, i32)>,
+    pub epochs: Vec<(i32, i32, u64)>,
 }
 
-/// A step with a mark of its own. Causes of the violation and jumps of the curve are relevant.
+/// A step with a mark of its own. Causes of the violation and decisive steps are relevant; of the other
+/// steps, only faults are shown.
 #[derive(Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
@@ -103,7 +112,6 @@ struct Arrow {
     text: String,
     period: u64,
     is_lost: bool,
-    is_relevant: bool,
     is_decisive: bool,
 }
 
@@ -119,6 +127,8 @@ impl WhyDiagram {
     pub fn new(
         run: &RunReport,
         events: &Events,
+        remedy: Option<&Remedy>,
+        epochs: &[u64],
         axis_length: u32,
         translate: &dyn Fn(&str) -> String,
     ) -> Self {
@@ -134,9 +144,25 @@ impl WhyDiagram {
             Some(Callout { at: axis.x(step), lane: scene.lane_of(step)?, text })
         };
         let (marked, ticks) = scene.marks();
+        let turning_step = run.jumps.iter().max_by_key(|it| it.after - it.before).map(|it| it.step);
+        let decisive_step = remedy.map_or(turning_step, |it| it.step);
+        let rule_name = remedy.map(|it| worded!("“{0}”", it.rule));
+        let step_name = decisive_step.map(|step| worded!("step {0}", step));
+        let key =
+            phrase!("The lanes show the causal past of the violation, and other faults in grey.");
         WhyDiagram {
+            headline: scene.say(&run.summary),
+            keywords: rule_name.iter().chain(&step_name).map(|it| scene.say(it)).collect(),
+            decisive_step,
+            turning_step,
+            remedy: remedy.map(|it| Remedy {
+                text: scene.say(&it.text),
+                outcome: scene.say(&it.outcome),
+                ..it.clone()
+            }),
+            reason: scene.say(&run.reason),
             title: scene.title(),
-            sample: scene.say(&run.sample),
+            sample: scene.say(&worded!("{0}: a sample, not a proof", run.sample)),
             rarity: scene.rarity_note(),
             axis_name: scene.say(&phrase!("step").english()),
             axis_length: right,
@@ -148,10 +174,10 @@ impl WhyDiagram {
                 .map(|step| (step, axis.x(step), axis.key_steps.contains(&step)))
                 .collect(),
             curve: sampled.map(|share| (axis.x(share.step), share.percent())).collect(),
-            jumps: run.jumps.iter().map(|jump| scene.jump(jump)).collect(),
+            jumps: run.jumps.iter().map(|it| (it.step, axis.x(it.step), it.after)).collect(),
             no_escape: run.no_escape_from.map(|step| scene.no_escape(step)),
             distances: run.distances.iter().map(|it| (axis.x(it.step), *it)).collect(),
-            lanes: lanes.iter().map(|lane| scene.lane(*lane)).collect(),
+            lanes: lanes.iter().map(|lane| scene.lane(*lane, epochs)).collect(),
             events: marked,
             ticks,
             arrows: events.messages.iter().filter_map(|message| scene.arrow(message)).collect(),
@@ -160,32 +186,20 @@ impl WhyDiagram {
                 lane: scene.lane_of(steps).flatten(),
                 text: scene.violation_text(),
             },
-            missing_rules: run
-                .missing_rules
-                .iter()
-                .filter_map(|it| missing_rule(it.step))
-                .collect(),
-            notes: scene.notes().into_iter().map(|(text, colour)| (text, colour == RED)).collect(),
+            missing_rule: remedy.and_then(|it| missing_rule(it.step?)),
+            method: scene.method(key.english()),
         }
     }
 }
 
 impl Scene<'_> {
-    fn jump(&self, jump: &Jump) -> CurveLabel {
-        let (text, caption) = (self.say(&jump.text), self.jump_note(jump));
-        CurveLabel {
-            step: jump.step,
-            at: self.axis.x(jump.step),
-            percent: jump.after,
-            text,
-            caption,
-        }
+    fn is_relevant(&self, step: u32) -> bool {
+        self.event(step).is_cause || self.axis.key_steps.contains(&step)
     }
 
     fn no_escape(&self, step: u32) -> CurveLabel {
         let text = self.say(&phrase!("no sampled future escapes").english());
-        let caption = self.no_escape_note(step);
-        CurveLabel { step, at: self.axis.x(step), percent: 100, text, caption }
+        CurveLabel { at: self.axis.x(step), text }
     }
 
     fn visible_index(&self, lane: usize) -> Option<usize> {
@@ -200,7 +214,19 @@ impl Scene<'_> {
         }
     }
 
-    fn lane(&self, lane: usize) -> Lane {
+    fn epoch_spans(&self, lane: usize, epochs: &[u64]) -> Vec<(i32, i32, u64)> {
+        let mut spans = vec![(0, self.right, 0)];
+        for (step, epoch) in (1..).zip(epochs).filter(|it| self.event(it.0).lane == Some(lane)) {
+            if let Some(last) = spans.last_mut().filter(|last| last.2 != *epoch) {
+                last.1 = self.axis.x(step);
+                spans.push((self.axis.x(step), self.right, *epoch));
+            }
+        }
+        spans.retain(|(from, to, epoch)| from < to && *epoch > 0);
+        spans
+    }
+
+    fn lane(&self, lane: usize, epochs: &[u64]) -> Lane {
         let (mut stops, mut is_stopped) = (Vec::<(i32, i32)>::new(), false);
         for (step, event) in (1..).zip(&self.events.steps) {
             if event.lane != Some(lane) || event.is_stopped == is_stopped {
@@ -214,14 +240,20 @@ impl Scene<'_> {
                 _ => stops.push((at, self.right)),
             }
         }
-        Lane { name: self.events.lanes[lane].clone(), is_node: lane < self.events.nodes, stops }
+        Lane {
+            name: self.events.lanes[lane].clone(),
+            is_node: lane < self.events.nodes,
+            stops,
+            epochs: self.epoch_spans(lane, epochs),
+        }
     }
 
     fn marks(&self) -> (Vec<Event>, Vec<Tick>) {
         let (mut events, mut ticks) = (Vec::new(), Vec::<Tick>::new());
         for step in 1..=self.axis.length() {
-            let (is_fault, is_relevant) = (self.event(step).is_fault, self.is_lit(step));
-            let Some(lane) = self.lane_of(step).filter(|lane| is_fault || lane.is_some()) else {
+            let (is_fault, is_relevant) = (self.event(step).is_fault, self.is_relevant(step));
+            let is_shown = |lane: &Option<usize>| is_fault || (is_relevant && lane.is_some());
+            let Some(lane) = self.lane_of(step).filter(is_shown) else {
                 continue;
             };
             let at = self.axis.x(step);
@@ -244,7 +276,7 @@ impl Scene<'_> {
     fn arrow(&self, message: &Message) -> Option<Arrow> {
         let (axis, sent) = (&self.axis, message.sent);
         let is_drawn = |step: &u32| (1..=axis.length()).contains(step) && axis.is_detailed(*step);
-        let step = message.ended.filter(is_drawn)?;
+        let step = message.ended.filter(is_drawn).filter(|step| self.is_relevant(*step))?;
         let repeats_event = sent > 0 && self.event(sent).label == message.text;
         Some(Arrow {
             from: self.visible_index(message.from)?,
@@ -257,7 +289,6 @@ impl Scene<'_> {
             text: if repeats_event { String::new() } else { self.say(&message.text) },
             period: message.period,
             is_lost: message.is_lost,
-            is_relevant: self.is_lit(step),
             is_decisive: axis.key_steps.contains(&step),
         })
     }

@@ -217,18 +217,24 @@ impl Scene<'_> {
         bottom
     }
 
-    /// The missing rules, the violation, the key and the models.
+    /// The rules that were off, the violation, the key and the method.
     fn notes(&self) -> Vec<Note> {
         let mut notes = Vec::new();
         for rule in &self.run.missing_rules {
-            let text = self.say(&worded!("Missing rule: {0}", rule.text));
+            let text = self.say(&worded!("Switched off: {0}", rule.text));
             notes.push((self.at_step(rule.step, &text), RED));
         }
         // A reason may end with the whole state of the nodes.
         let reason = Font::plain(13, RED).truncated(&self.say(&self.run.reason), 1100);
         notes.push((self.at_step(self.run.length, &reason), RED));
-        let mut sentences =
-            vec![phrase!("Grey: not in the causal past of the violation.").english()];
+        let key = phrase!("Grey: not in the causal past of the violation.").english();
+        notes.push((self.method(key), SOFT));
+        notes
+    }
+
+    /// The key to the lanes, followed by the models of the futures and of the search.
+    fn method(&self, key: String) -> String {
+        let mut sentences = vec![key];
         if self.axis.is_dense {
             sentences.push(phrase!("The axis is stretched at the decisive steps.").english());
         }
@@ -241,8 +247,7 @@ impl Scene<'_> {
             sentences.push(worded!("Search: {0}.", self.run.search_model));
         }
         let sentences: Vec<String> = sentences.iter().map(|text| self.say(text)).collect();
-        notes.push((sentences.join(" "), SOFT));
-        notes
+        sentences.join(" ")
     }
 
     /// Spreads the lanes between two heights, or beyond if they need more room. Clients get less than nodes.

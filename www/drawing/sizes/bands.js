@@ -35,25 +35,24 @@ export const BANDS = {
 };
 
 export const WHY = {
-  /** The right margin of the widest variant holds the label of the violation. */
   variants: [
-    { minWidth: 1000, fontSize: 15, margin: 18, right: 150 },
+    { minWidth: 1000, fontSize: 15, margin: 18, right: 30 },
     { minWidth: 600, fontSize: 14, margin: 18, right: 30 },
     { minWidth: 0, fontSize: 12, margin: 10, right: 20 },
   ],
   maxHeight: 1100,
-  noteSize: 13,
   noteGap: 2,
   headWidthEm: 2.8,
   headGap: 10,
-  /** The curve's part of the height is smaller above many lanes. */
-  curve: { share: 0.31, crowdedShare: 0.24, crowdedAbove: 5, minHeight: 104, above: 20, below: 28, dot: 5 },
-  jumpShifts: [0, -7, 7, -13, 13, -23, 23, -30, 34, -46],
+  /** Distances need a higher chart than the shares alone. */
+  curve: { height: 50, heightWithDistances: 64, above: 20, below: 10, dot: 4 },
+  axisHeight: 24,
+  epochThickness: 12,
   /** Lanes are `minPitch` apart, plus their weight times a stretch that fills the height. */
   lanes: { minPitch: 28, nodeWeight: 5, clientWeight: 2, minHeight: 106, minStretch: 1.8, maxStretch: 20, network: 18 },
   /** Steps that are this far apart get larger marks, and labels on their messages. */
   wideStep: 24,
-  marks: { dot: 5, smallDot: 3.5, fault: 6, missingRule: 8, violation: 11, lossGap: 14 },
+  marks: { dot: 5, smallDot: 3.5, fault: 6, missingRule: 9, violation: 11, lossGap: 14 },
   lateMessage: { length: 260, steps: 4 },
   labelWidthEm: 14,
   calloutDistance: 50,

@@ -1,4 +1,4 @@
-// The controls above the picture: the choice of run, the ways to the code, progress, and Close.
+// The controls below the picture: the choice of run, the buttons to the code, progress and the download.
 
 import { whyOf } from "../../core/errors.js";
 import { button, icon } from "../../ui/components.js";
@@ -12,14 +12,7 @@ export function toolbar(view) {
   const { app, analysis, run } = view;
   const { state } = analysis;
   const isBad = state === "failed" || view.notice?.key === "why.noEscape";
-  /** @param {"download" | "close"} name @param {string} iconName @param {() => unknown} onclick */
-  const tool = (name, iconName, onclick) =>
-    button(icon(iconName), onclick, {
-      look: "plain square",
-      name,
-      label: app.t(`why.${name}`),
-      title: app.t(`why.${name}`),
-    });
+  const download = app.t("why.download");
   return html`
     <div class="why-bar">
       ${runButtons(view)}${codeButtons(view)}
@@ -34,8 +27,7 @@ export function toolbar(view) {
           )
         }
         ${state === "failed" && button(app.t("error.again"), () => app.emit("why", { property: view.property }))}
-        ${run && tool("download", "download", () => view.download().catch(analysis.fail))}
-        ${tool("close", "cross", () => view.close())}
+        ${run && button(icon("download"), () => view.download().catch(analysis.fail), { look: "plain square", name: "download", label: download, title: download })}
       </div>
     </div>`;
 }
@@ -73,7 +65,7 @@ function codeButtons(view) {
   const words = [icon("command", 14), app.t(key, { step: run.suspect })];
   return html`
     <div class="why-code">
-      ${button(words, () => view.showCode(run.suspect), { look: "primary with-icon", name: "code", title: texts.get(run.suspect) })}
+      ${button(words, () => view.showCode(run.suspect), { look: "edge with-icon", name: "code", title: texts.get(run.suspect) })}
       ${others.map((step) => button(step, () => view.showCode(step), { label: app.t(key, { step }), title: texts.get(step) }))}
       ${view.hasSource && button(app.t("why.violation"), () => view.showViolation(), { name: "violation" })}
     </div>`;

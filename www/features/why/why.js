@@ -11,8 +11,9 @@ import { fileName, saveFile } from "../../lib/save.js";
 import { prefersReducedMotion } from "../../lib/theme.js";
 import { throttle } from "../../lib/throttle.js";
 import { addStyles } from "../../lib/workers.js";
-import { render } from "../../ui/html.js";
+import { html, render } from "../../ui/html.js";
 import { Analysis } from "./analysis.js";
+import { headlineView, outcomeView } from "./answer.js";
 import { createPlot } from "./plot.js";
 import { RunPair } from "./run-pair.js";
 import { toolbar } from "./toolbar.js";
@@ -23,6 +24,8 @@ import { say } from "./words.js";
 
 const REDRAW_MS = 200;
 const WIDTH_MIN = 280;
+/** The picture's height in a narrow view, which scrolls as a whole. */
+const NARROW_HEIGHT = 400;
 
 /** Fetches what a view needs. English stands in for words that cannot be fetched. @param {App} app */
 export const prepare = (app) =>
@@ -31,11 +34,13 @@ export const prepare = (app) =>
 export class WhyView {
   /** The search for an escape, or its failure. @type {{key: "why.escaping" | "why.noEscape", step: number} | null} */
   notice = null;
+  /** @type {import("../../../src/page/why.js").WhyDiagram | null} */
+  diagram = null;
   isEnded = false;
   #host = h("section", { id: "why", tabindex: -1, hidden: true });
   #plot = createPlot(
     (column) => this.#describe(column),
-    (step) => void this.#playEscape(step).catch(this.analysis.fail),
+    (step) => this.playEscape(step),
   );
   #frame = h("div", { class: "why-frame" }, this.#plot.element);
   #updateSoon = throttle(
@@ -51,8 +56,8 @@ export class WhyView {
   /** True if Close has stopped the analysis, which then continues when it is shown again. */
   #isSuspended = false;
   /**
-   * The escapes that are branches already.
-   * @type {{run: number, step: number, branch: number, from: number, length: number, summary: string}[]}
+   * The escapes that are branches already. The replay with the missing rule has no step.
+   * @type {{run: number, step: number | null, branch: number, from: number, length: number, summary: string}[]}
    */
   #escapes = [];
   /** This view's headline, and the one that it covers. @type {{own: Headline | null, covered: Headline | null}} */
@@ -169,7 +174,7 @@ export class WhyView {
     } finally {
       this.#isSelecting = false;
     }
-    this.notice = null;
+    this.notice = this.diagram = null;
     this.#goToViolation();
     this.#update();
   }
@@ -198,28 +203,51 @@ export class WhyView {
   }
 
   /** @param {number} step */
-  async #playEscape(step) {
-    const { app, runIndex: run } = this;
-    let escape = this.#escapes.find((known) => known.run === run && known.step === step);
-    if (!escape) {
-      const notice = (this.notice = { key: /** @type {const} */ ("why.escaping"), step });
-      this.#update();
-      const found = await this.analysis.escape(run, step);
-      if (this.notice !== notice) return;
-      if (!found) {
-        this.notice = { key: "why.noEscape", step };
-        return this.#update();
-      }
-      app.run.playground.branchLike(found.text, found.from);
-      app.run.markModified();
-      const { branch, length } = app.run.playground.cursor();
-      escape = { ...found, run, step, branch, length };
-      this.#escapes.push(escape);
+  playEscape(step) {
+    if (!this.#playBranch(step)) this.#findEscape(step).catch(this.analysis.fail);
+  }
+
+  /** @param {import("../../../src/page/why.js").Remedy} remedy */
+  replayWith({ rule, from, outcome }) {
+    if (this.#playBranch(null)) return;
+    this.app.guard(() => {
+      this.app.run.playground.replayWith(rule, from);
+      this.#addBranch(null, from, outcome);
+    });
+  }
+
+  /** @param {number} step */
+  async #findEscape(step) {
+    const notice = (this.notice = { key: /** @type {const} */ ("why.escaping"), step });
+    this.#update();
+    const found = await this.analysis.escape(this.runIndex, step);
+    if (this.notice !== notice) return;
+    if (!found) {
+      this.notice = { key: "why.noEscape", step };
+      return this.#update();
     }
+    this.app.run.playground.branchLike(found.text, found.from);
+    this.#addBranch(step, found.from, found.summary);
+  }
+
+  /** Records the run's new branch as an escape, and plays it. @param {number | null} step @param {number} from @param {string} summary */
+  #addBranch(step, from, summary) {
+    this.app.run.markModified();
+    const { branch, length } = this.app.run.playground.cursor();
+    this.#escapes.push({ run: this.runIndex, step, branch, from, length, summary });
+    this.#playBranch(step);
+  }
+
+  /** False if the escape of this step is no branch yet. @param {number | null} step */
+  #playBranch(step) {
+    const { app } = this;
+    const escape = this.#escapes.find((known) => known.run === this.runIndex && known.step === step);
+    if (!escape) return false;
     this.#hide();
     app.playback.seek(escape.branch, escape.from);
     if (prefersReducedMotion()) app.playback.invite();
     else app.playback.play();
+    return true;
   }
 
   /** @param {import("../../../src/page/types.js").WhyColumn} column */
@@ -236,7 +264,7 @@ export class WhyView {
       .join(" · ");
   }
 
-  /** The summary of the picture or of the escape that is shown. */
+  /** The summary of the escape that is shown. */
   #showHeadline() {
     const { app } = this;
     const { headline, frame } = app.run;
@@ -248,11 +276,9 @@ export class WhyView {
       ({ run, branch, length }) =>
         run === this.runIndex && branch === frame.cursor.branch && frame.cursor.index <= length,
     );
-    const words = this.#host.hidden
-      ? !headlines.covered && escape && say(app, escape.summary)
-      : say(app, this.run?.summary ?? "") || app.t("why.ask");
+    const words = !headlines.covered && escape && say(app, escape.summary);
     if (words ? isOwn && headline.words === words : !isOwn) return;
-    headlines.own = words ? { words, mood: this.#host.hidden ? "ok" : "bad" } : null;
+    headlines.own = words ? { words, mood: "ok" } : null;
     app.run.setHeadline(headlines.own ?? headlines.covered);
   }
 
@@ -266,9 +292,14 @@ export class WhyView {
     }
     this.#host.setAttribute("aria-label", app.t("why.ask"));
     this.#plot.element.setAttribute("aria-label", app.t("why.plot"));
-    render([toolbar(this), this.#frame], this.#host);
+    this.#render();
     this.#showHeadline();
     this.#draw().catch(analysis.fail);
+  }
+
+  #render() {
+    const parts = [headlineView(this), this.#frame, outcomeView(this), toolbar(this)];
+    render(html`<div class="why-page">${parts}</div>`, this.#host);
   }
 
   async #draw() {
@@ -278,10 +309,13 @@ export class WhyView {
       this.#isOutdated = this.#isDrawing;
       if (this.#isDrawing) return;
       this.#isDrawing = true;
-      const size = { width: Math.max(WIDTH_MIN, this.#frame.clientWidth), height: this.#frame.clientHeight };
-      const target = { run: this.runIndex, width: axisLength(size.width) };
+      const width = Math.max(WIDTH_MIN, this.#frame.clientWidth);
+      const target = { run: this.runIndex, width: axisLength(width) };
       const diagram = await analysis.translated("diagram", target, (text) => say(app, text));
-      this.#plot.show(whyLayout(diagram, size, canvasText(app.language)));
+      this.diagram = target.run === this.runIndex ? diagram : null;
+      this.#render();
+      const height = getComputedStyle(this.#frame).overflowY === "auto" ? this.#frame.clientHeight : NARROW_HEIGHT;
+      this.#plot.show(whyLayout(diagram, { width, height }, canvasText(app.language)));
       this.#isDrawing = false;
       if (this.#isOutdated) this.#updateSoon();
     }

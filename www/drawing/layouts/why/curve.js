@@ -1,4 +1,4 @@
-// The upper half of Why: the share of failing futures with its jumps, the distances, and the step numbers.
+// The lower part of Why: the share of failing futures with its jumps, and the distances.
 
 import { boundsOf, centreOf, inflate, rectAround } from "../../geometry.js";
 import { LAYER } from "../../scene.js";
@@ -7,7 +7,6 @@ import { WHY } from "../../sizes/bands.js";
 
 /**
  * @import { CurveLabel } from "../../../../src/page/why.js"
- * @import { Size } from "../../geometry.js"
  * @import { Section } from "./why.js"
  */
 
@@ -22,35 +21,20 @@ export function addCurve(section) {
   addShares(section);
   addDistances(section);
   if (diagram.noEscape) labelNoEscape(section, diagram.noEscape);
-  for (const jump of diagram.jumps.toReversed()) labelJump(section, jump);
+  const isLargest = (/** @type {number[]} */ [step]) => Number(step === diagram.turningStep);
+  for (const jump of diagram.jumps.toSorted((one, other) => isLargest(other) - isLargest(one)))
+    labelJump(section, jump);
   chart.placeLabels();
 }
 
 /** @param {Section} section */
 function addAxes(section) {
-  const { diagram, chart, x } = section;
+  const { chart } = section;
   const style = /** @type {const} */ ({ size: Math.max(TEXT.minSize, chart.fontSize - 2), colour: "soft" });
-  for (const percent of [0, 50, 100]) {
+  for (const percent of [0, 100]) {
     chart.lane({ key: `grid ${percent}`, v: pointOf(section, 0, percent).y, label: { texts: [`${percent}%`], style } });
   }
   chart.placeLabels();
-  const y = chart.maxV + WHY.curve.below - WHY.headGap;
-  chart.label({
-    key: "axis",
-    texts: [diagram.axisName],
-    style,
-    gap: 0,
-    positions: ({ w }) => [{ x: chart.start - w / 2 - WHY.curve.dot, y }],
-  });
-  for (const [step, at, isDecisive] of diagram.numbers) {
-    chart.label({
-      key: `number ${step}`,
-      texts: [String(step)],
-      style: { ...style, ...(isDecisive ? { weight: 700, colour: "ink" } : { paddingX: 1.5 }) },
-      positions: ({ w }) => [{ x: Math.min(x(at), chart.scene.width - w / 2 - 2), y }],
-    });
-  }
-  chart.scene.placer.reserve({ x: 0, y: chart.maxV + 2, w: chart.scene.width, h: WHY.curve.below - 6 });
 }
 
 /** @param {Section} section */
@@ -65,10 +49,10 @@ function addShares(section) {
   const base = [stairs[stairs.length - 1], stairs[0]].map(({ x }) => ({ x, y: chart.maxV }));
   chart.group({ key: "curve" }, "curve", LAYER.paths, () => {
     scene.path([...stairs, ...base], { fill: "bad", fillOpacity: 0.13, closed: true });
-    scene.path(stairs, { stroke: "bad", lineWidth: 3 });
+    scene.path(stairs, { stroke: "bad", lineWidth: 2 });
   });
   stairs.slice(1).forEach((point, index) => scene.placer.reserve(inflate(boundsOf([stairs[index], point]), 1)));
-  for (const { step, at, percent } of diagram.jumps) {
+  for (const [step, at, percent] of diagram.jumps) {
     const { x: u, y: v } = pointOf(section, at, percent);
     scene.placer.reserve(
       chart.event({
@@ -109,65 +93,31 @@ function addDistances(section) {
 }
 
 /** @param {Section} section @param {CurveLabel} label */
-function labelNoEscape({ chart, x }, { at, text, caption }) {
+function labelNoEscape({ chart, x }, { at, text }) {
   const area = inflate(chart.area(x(at), chart.end), -WHY.curve.dot);
   chart.label({
     key: "no escape",
-    priority: "required",
     texts: [text],
-    caption,
-    style: { weight: 700, colour: "bad", wrap: [area.w] },
-    positions: ({ w, h }) => (w > area.w ? [] : [{ x: centreOf(area).x, y: area.y + Math.max(h / 2, area.h / 4) }]),
+    style: { size: Math.max(TEXT.minSize, chart.fontSize - 2), colour: "bad", wrap: [area.w] },
+    positions: ({ w, h }) => (w > area.w || h > area.h ? [] : [centreOf(area)]),
   });
 }
 
-/** The share stands next to the dot, and the step's description next to the share. @param {Section} section @param {CurveLabel} jump */
-function labelJump(section, { step, at, percent, text, caption }) {
-  const { chart } = section;
+/** @param {Section} section @param {number[]} jump */
+function labelJump(section, [step, at, percent]) {
+  const { diagram, chart } = section;
   const dot = pointOf(section, at, percent);
-  const textWidth = chart.scene.measurer.width(text, { size: chart.fontSize }) + WHY.headGap;
-  /** Positions with space for the description on their left come first. @param {Size} size */
-  const sharePositions = ({ w, h }) => {
-    const [left, right] = [-1, 1].map((side) =>
-      WHY.jumpShifts.map((dy) => ({ x: dot.x + side * (w / 2 + WHY.headGap), y: dot.y + dy })),
-    );
-    const spacious = left.filter(({ x, y }) =>
-      chart.scene.placer.isFree(rectAround({ x: x - textWidth / 2, y }, w + textWidth, h), { gap: 0 }),
-    );
-    return [...spacious, ...left, ...right];
-  };
-  const share = chart.label(
-    {
-      key: `jump ${step} share`,
-      texts: [`${percent}%`],
-      style: { weight: 700, colour: "bad" },
-      gap: 0,
-      positions: sharePositions,
-    },
-    (rect) => {
-      const { x, y } = centreOf(rect);
-      if (Math.abs(y - dot.y) > chart.fontSize)
-        chart.scene.path([dot, { x: dot.x + Math.sign(x - dot.x) * WHY.headGap, y }], { stroke: "bad" });
-    },
-  );
-  const anchor = share ?? rectAround(dot, 2 * WHY.headGap);
-  const isLeft = centreOf(anchor).x <= dot.x;
-  const space = isLeft ? anchor.x - chart.start : chart.scene.width - anchor.x - anchor.w;
-  const positions = (/** @type {Size} */ { w, h }) => {
-    const { x, y } = centreOf(anchor);
-    const slack = (h - anchor.h) / 2;
-    return h > 2.5 * anchor.h
-      ? []
-      : [-slack, 0, slack].map((dy) => ({ x: x + (isLeft ? -1 : 1) * ((anchor.w + w) / 2 + 1), y: y + dy }));
-  };
   chart.label({
-    key: `jump ${step} text`,
-    priority: "required",
-    texts: [text],
-    caption,
+    key: `jump ${step} share`,
+    texts: [`${percent}%`],
+    style: {
+      size: Math.max(TEXT.minSize, chart.fontSize - 2),
+      weight: step === diagram.turningStep ? 700 : 400,
+      colour: "bad",
+    },
     gap: 0,
-    // A fill hides the grid, but would cut a hole into the tint right of a jump.
-    style: { wrap: [space - WHY.headGap], paddingX: 4, fill: isLeft ? "bg" : undefined },
-    positions,
+    positions: ({ w, h }) => [{ x: dot.x - w / 2 - WHY.curve.dot - 1, y: dot.y - h / 2 - 2 }],
+    anchor: rectAround(dot, 2 * WHY.curve.dot),
+    maxDistance: 2 * chart.fontSize,
   });
 }

@@ -1,4 +1,4 @@
-// The lower half of Why: the run's lanes, with the causal past of the violation in ink and the rest in grey.
+// The lanes of Why: the causal past of the violation in ink, and other faults in grey.
 
 import { between, centreOf, curve, lengthOf, rectAround, slicePath } from "../../geometry.js";
 import { LAYER, periodColour } from "../../scene.js";
@@ -19,17 +19,14 @@ export function addRun(section) {
     lane === null ? chart.minV + WHY.lanes.network / 2 : chart.lanes[lane];
   const run = { ...section, y, isWide: diagram.axisLength >= WHY.wideStep * diagram.steps };
   diagram.lanes.forEach((_, index) => addLane(run, index));
-  for (const { step, at } of diagram.jumps) {
-    const lane =
-      diagram.arrows.find((it) => it.step === step)?.to ?? diagram.events.find((it) => it.step === step)?.lane;
-    if (lane !== undefined)
-      chart.rule({
-        key: `rule ${step}`,
-        u: x(at),
-        extent: [chart.minV, y(lane)],
-        style: { stroke: "bad", dash: DASH.dotted },
-      });
-  }
+  const turn = diagram.events.find(({ step }) => step === diagram.turningStep);
+  if (turn)
+    chart.rule({
+      key: "turning step",
+      u: x(turn.at),
+      extent: [y(turn.lane), chart.maxV],
+      style: { stroke: "client", dash: DASH.dotted },
+    });
   diagram.ticks.forEach((tick, index) => {
     const { colour, opacity } = toneOf(tick);
     const radius = tick.isFault ? WHY.marks.fault : WHY.marks.smallDot;
@@ -42,16 +39,16 @@ export function addRun(section) {
       style: { stroke: colour, opacity, lineWidth: 2 },
     });
   });
-  const darkPaths = diagram.arrows.filter(({ isRelevant }) => isRelevant).map((arrow) => pathOf(run, arrow));
+  const paths = diagram.arrows.map((arrow) => pathOf(run, arrow));
   // Labels are placed in the order of their items, and later steps are nearer to the violation.
   const items = [...diagram.events, ...diagram.arrows].sort((a, b) => rankOf(a) - rankOf(b) || b.step - a.step);
-  items.forEach((item, index) => ("from" in item ? addMessage(run, item, index) : addEvent(run, item, darkPaths)));
+  items.forEach((item, index) => ("from" in item ? addMessage(run, item, index) : addEvent(run, item, paths)));
   addViolation(run);
   chart.placeLabels();
 }
 
 /** @param {Event | Arrow} item */
-const rankOf = (item) => [item.isDecisive, "isFault" in item && item.isFault, item.isRelevant, true].indexOf(true);
+const rankOf = (item) => [item.isDecisive, "isFault" in item && item.isFault, true].indexOf(true);
 
 /** @param {Pick<Tick, "isRelevant"> & Partial<Tick>} item @returns {{colour: import("../../scene.js").Colour, opacity?: number}} */
 const toneOf = ({ isRelevant, isFault }) =>
@@ -61,9 +58,9 @@ const toneOf = ({ isRelevant, isFault }) =>
 const shortened = ({ chart }, text, size) =>
   chart.scene.measurer.truncate(text, { size, weight: 700 }, WHY.labelWidthEm * size);
 
-/** A lane's head, and its line, which is dotted while the node is stopped. @param {Run} run @param {number} index */
+/** A lane's head, and its line: dotted while the node is stopped, else in the colour of its term or ballot. @param {Run} run @param {number} index */
 function addLane({ diagram, chart, x, margin }, index) {
-  const { name, isNode, stops } = diagram.lanes[index];
+  const { name, isNode, stops, epochs } = diagram.lanes[index];
   const { scene, fontSize } = chart;
   const v = chart.lanes[index];
   const ends = [chart.start - WHY.headGap, ...stops.flat().map(x), chart.end];
@@ -76,6 +73,10 @@ function addLane({ diagram, chart, x, margin }, index) {
       style: piece % 2 ? { stroke: "client", dash: DASH.dotted } : { stroke: isNode ? "soft" : "line", opacity: 0.8 },
     }),
   );
+  chart.group({ key: `epochs ${index}` }, "span", LAYER.background, () => {
+    for (const [from, to, epoch] of epochs)
+      scene.rect(chart.band(x(from), x(to), v, WHY.epochThickness), { fill: periodColour(epoch) });
+  });
   const head = chart.band(margin, ends[0], v, (isNode ? 2 : 1.5) * fontSize);
   const colour = isNode ? "ink" : "soft";
   scene.placer.reserve(head);
@@ -104,24 +105,21 @@ function pathOf({ chart, x, y }, arrow) {
 /** @param {Run} run @param {Arrow} arrow @param {number} index */
 function addMessage(run, arrow, index) {
   const { diagram, chart, isWide } = run;
-  const { step, text, period, spacing, isLost, isRelevant, isDecisive } = arrow;
-  const { colour, opacity } = toneOf(arrow);
+  const { step, text, period, spacing, isLost, isDecisive } = arrow;
   const isLast = step === diagram.steps && !isLost;
   const path = pathOf(run, arrow);
   const tipGap = isLast ? WHY.marks.violation + 2 : WHY.marks.dot;
   const size = Math.max(TEXT.minSize, chart.fontSize - 2);
-  const isLabelled = isRelevant && (isDecisive || spacing >= WHY.wideStep);
+  const isLabelled = isDecisive || spacing >= WHY.wideStep;
   chart.arrow({
     key: `message ${index}`,
-    layer: isRelevant ? LAYER.paths : LAYER.background,
     points: isLost ? path : slicePath(path, 0, 1 - tipGap / lengthOf(path)),
     ending: isLost ? "cross" : "head",
-    crossColour: colour,
-    crossOpacity: opacity,
+    crossColour: "ink",
     style:
-      isLast && isRelevant
+      step === (diagram.decisiveStep ?? diagram.steps)
         ? { stroke: "bad", lineWidth: 3 }
-        : { stroke: colour, opacity, lineWidth: isRelevant && isWide ? 2 : 1 },
+        : { stroke: "ink", lineWidth: isWide ? 2 : 1 },
     label: {
       texts: isLabelled ? [shortened(run, text, size)] : [],
       style: { size, fill: periodColour(period), paddingY: 2 },
@@ -133,7 +131,7 @@ function addMessage(run, arrow, index) {
 /** A dot, or a diamond for a fault. @param {Run} run @param {Event} event @param {Point[][]} avoid */
 function addEvent(run, event, avoid) {
   const { diagram, chart, x, y, isWide } = run;
-  const { step, lane, text, isFault, isRelevant, isDecisive } = event;
+  const { step, lane, text, isFault, isDecisive } = event;
   if (step === diagram.steps) return;
   const { colour, opacity } = toneOf(event);
   const [u, v] = [x(event.at), y(lane)];
@@ -156,8 +154,11 @@ function addEvent(run, event, avoid) {
     radius: isFault ? WHY.marks.fault : WHY.marks[isWide ? "dot" : "smallDot"],
     style: { fill: colour, opacity },
     label: {
-      texts: isWide || isDecisive || isRelevant || isFault ? [shortened(run, text, size)] : [],
-      style: { size, colour, weight: isRelevant ? 700 : 400, fill: "bg", fillOpacity: 0.85, paddingX: 1, paddingY: -1 },
+      texts: [shortened(run, text, size)],
+      style:
+        step === diagram.turningStep
+          ? { size, weight: 700, fill: "mark", stroke: "client", radius: WHY.marks.dot, paddingX: 6, paddingY: 1 }
+          : { size, colour, weight: isDecisive ? 700 : 400, fill: "bg", fillOpacity: 0.85, paddingX: 1, paddingY: -1 },
       positions,
       avoid,
       displaces: true,
@@ -165,21 +166,21 @@ function addEvent(run, event, avoid) {
   });
 }
 
-/** The notes below the lanes repeat the violation and the missing rules in full. @param {Run} run */
+/** @param {Run} run */
 function addViolation(run) {
   const { diagram, chart, x, y } = run;
-  const { violation, missingRules } = diagram;
+  const { violation, missingRule } = diagram;
   const { scene } = chart;
-  const rings = missingRules.map(({ at, lane }, index) =>
+  const ring =
+    missingRule &&
     chart.event({
-      key: `missing rule ${index}`,
+      key: "missing rule",
       layer: LAYER.overlay,
-      u: x(at),
-      v: y(lane),
+      u: x(missingRule.at),
+      v: y(missingRule.lane),
       radius: WHY.marks.missingRule,
       style: { fill: undefined, stroke: "bad", lineWidth: 2 },
-    }),
-  );
+    });
   const disc = rectAround({ x: x(violation.at), y: y(violation.lane) }, 2 * WHY.marks.violation);
   chart.group({ key: "violation" }, "violation", LAYER.marks, () => {
     scene.rect(disc, { fill: "bad", stroke: "bad", radius: disc.w });
@@ -187,17 +188,12 @@ function addViolation(run) {
   });
   scene.placer.reserve(disc);
   addCallout(run, "violation label", violation.text, disc, 700);
-  missingRules.forEach(({ text }, index) => addCallout(run, `missing rule ${index} label`, text, rings[index], 400));
+  if (ring) addCallout(run, "missing rule label", missingRule.text, ring, 400);
 }
 
-/** A mark at the end of the axis has its label in the right margin, if there is one. @type {(run: Run, key: string, text: string, anchor: Rect, weight: number) => void} */
+/** @type {(run: Run, key: string, text: string, anchor: Rect, weight: number) => void} */
 function addCallout(run, key, text, anchor, weight) {
   const { chart } = run;
-  const left = chart.end + WHY.marks.violation + WHY.marks.dot;
-  const space = chart.scene.width - left - WHY.marks.dot;
-  const isInMargin = anchor.x + anchor.w > chart.end && space > 0;
-  const inMargin = (/** @type {Size} */ { w, h }) =>
-    [0, 1.2, 1.7, -1.2, -1.7].map((lines) => chart.point(left + w / 2, centreOf(anchor).y + lines * h));
   chart.label({
     key,
     role: "callout",
@@ -205,16 +201,12 @@ function addCallout(run, key, text, anchor, weight) {
     style: {
       colour: "bad",
       weight,
-      size: Math.max(TEXT.minSize, chart.fontSize - (isInMargin ? 0 : 2)),
+      size: Math.max(TEXT.minSize, chart.fontSize - 1),
       align: "left",
       fill: "bg",
       fillOpacity: 0.85,
-      wrap: isInMargin && space > WHY.calloutDistance ? [space] : undefined,
     },
-    positions: (size) => [
-      ...(isInMargin ? inMargin(size) : []),
-      ...chart.beside(anchor, size, 1, [0, -0.25, 0.25, -0.45]),
-    ],
+    positions: (size) => chart.beside(anchor, size, 1, [0, -0.25, 0.25, -0.45]),
     anchor,
     maxDistance: WHY.calloutDistance,
   });

@@ -1,5 +1,5 @@
-// "Why did it break?": the share of failing futures above the lanes of the run, on one step axis. Labels that do not
-// fit become notes below the lanes. The scene is higher than requested if its lanes and notes need the space.
+// "Why did it break?": the causal past in lanes, above the share of failing futures on the same step axis. The scene is
+// higher than requested if its lanes need the space.
 
 import { clamp, sum } from "../../geometry.js";
 import { textBox } from "../../label-box.js";
@@ -45,59 +45,86 @@ export function whyLayout(diagram, size, measurer) {
   const confineLabels = (from, to) => void Object.assign(scene.placer.bounds, { y: from, h: to - from });
 
   const { curve } = WHY;
-  const top = addHeading(scene, diagram) + curve.above;
-  const share = diagram.lanes.length > curve.crowdedAbove ? curve.crowdedShare : curve.share;
-  const axisY = top + Math.max(curve.minHeight, share * (height - top));
-  const lanesTop = axisY + curve.below;
-  confineLabels(top - curve.above, lanesTop);
-  addCurve(section(top, axisY, []));
-
-  const noteHeights = notesOf(scene, diagram).map(
-    (note) => textBox(measurer, note.text, { size: note.size }, width - 2 * margin).h + WHY.noteGap,
+  const heading = headingOf(scene, diagram);
+  const curveHeight = diagram.distances.length > 0 ? curve.heightWithDistances : curve.height;
+  const headingHeight = sum(
+    heading
+      .filter(({ align }) => !align)
+      .map(({ text, size, weight }) => textBox(measurer, text, { size, weight }, width - 2 * margin).h + WHY.noteGap),
   );
-  const lanes = spreadLanes(diagram, lanesTop, height - sum(noteHeights) - WHY.noteGap);
-  const bottom = Math.max(lanesTop, ...lanes) + WHY.lanes.minPitch;
-  confineLabels(lanesTop - WHY.noteGap, bottom);
-  addRun(section(lanesTop, bottom, lanes));
-  scene.height = Math.ceil(addParagraphs(scene, notesOf(scene, diagram), bottom));
+  const footHeight = WHY.axisHeight + WHY.headGap + headingHeight + curve.above + curveHeight + curve.below;
+  const lanes = spreadLanes(diagram, WHY.noteGap, Math.floor(height - footHeight));
+  const axisY = Math.max(0, ...lanes) + WHY.lanes.minPitch;
+  const dividerY = axisY + WHY.axisHeight + WHY.headGap / 2;
+  confineLabels(0, dividerY);
+  addAxis(section(WHY.noteGap, axisY, lanes));
+  confineLabels(0, axisY);
+  addRun(section(WHY.noteGap, axisY, lanes));
+
+  const top = addParagraphs(scene, heading, dividerY + WHY.headGap / 2) + curve.above;
+  const bottom = top + curveHeight;
+  const lower = section(top, bottom, []);
+  lower.chart.lane({ key: "divider", v: dividerY, from: margin, to: width - margin });
+  confineLabels(top - curve.above, bottom + curve.below);
+  addCurve(lower);
+  scene.height = Math.floor(bottom + curve.below);
   const columns = diagram.columns.map(([step, at, text]) => ({ step, x: x(at), text }));
-  return { scene: scene.finish(), top, bottom, columns };
+  return { scene: scene.finish(), top: 0, bottom, columns };
 }
 
-/** Returns the bottom of the heading. @param {SceneBuilder} scene @param {WhyDiagram} diagram */
-function addHeading(scene, diagram) {
+/** The step numbers below the lanes, and a tint behind the decisive step. @param {Section} section */
+function addAxis({ diagram, chart, x }) {
+  const { scene } = chart;
+  const style = /** @type {const} */ ({ size: Math.max(TEXT.minSize, chart.fontSize - 2), colour: "soft" });
+  const y = chart.maxV + WHY.axisHeight / 2;
+  chart.label({
+    key: "axis",
+    texts: [diagram.axisName],
+    style,
+    gap: 0,
+    positions: ({ w }) => [{ x: chart.start - w / 2 - WHY.headGap, y }],
+  });
+  for (const [step, at, isKey] of diagram.numbers) {
+    const isDecisive = step === diagram.decisiveStep;
+    if (isDecisive) {
+      const area = chart.area(x(at) - chart.fontSize, x(at) + chart.fontSize, [
+        chart.minV,
+        chart.maxV + WHY.axisHeight,
+      ]);
+      chart.group({ key: "decisive step" }, "region", LAYER.background, () =>
+        scene.rect(area, { fill: "bad", fillOpacity: 0.09, radius: WHY.headGap }),
+      );
+    }
+    chart.label({
+      key: `number ${step}`,
+      texts: [String(step)],
+      style: { ...style, ...(isKey ? { weight: 700, colour: isDecisive ? "bad" : "ink" } : { paddingX: 1.5 }) },
+      positions: ({ w }) => [{ x: Math.min(x(at), scene.width - w / 2 - 2), y }],
+    });
+  }
+}
+
+/** The texts above the curve. @param {SceneBuilder} scene @param {WhyDiagram} diagram @returns {Paragraph[]} */
+function headingOf(scene, diagram) {
   const { fontSize, margin } = variantOf(scene.width);
+  const size = Math.max(TEXT.minSize, fontSize - 2);
   /** @type {Paragraph[]} */
   const [title, sample, rarity] = [
-    { key: "title", text: diagram.title, size: fontSize + 1, weight: 700 },
-    { key: "sample", text: diagram.sample, size: Math.max(TEXT.minSize, fontSize - 1), colour: "soft" },
-    { key: "rarity", text: diagram.rarity ?? "", size: Math.max(TEXT.minSize, fontSize - 1), colour: "append" },
+    { key: "title", text: diagram.title, size: size + 1, weight: 700 },
+    { key: "sample", text: diagram.sample, size, colour: "soft" },
+    { key: "rarity", text: diagram.rarity ?? "", size, colour: "append" },
   ];
   const isOneLine =
     sum([title, sample].map((part) => scene.measurer.width(part.text, part))) < scene.width - 3 * margin;
-  if (isOneLine) addParagraphs(scene, [{ ...sample, align: "right" }], 2 * WHY.noteGap);
-  return addParagraphs(scene, isOneLine ? [title, rarity] : [title, sample, rarity], WHY.noteGap);
+  if (isOneLine) sample.align = "right";
+  return (isOneLine ? [sample, title, rarity] : [title, sample, rarity]).filter(({ text }) => text);
 }
 
-/** @param {SceneBuilder} scene @param {WhyDiagram} diagram @returns {Paragraph[]} */
-function notesOf(scene, diagram) {
-  const size = Math.min(WHY.noteSize, variantOf(scene.width).fontSize);
-  /** @type {Paragraph[]} */
-  const notes = diagram.notes.map(([text, isFailure], index) => ({
-    key: `note ${index}`,
-    text,
-    size: isFailure ? size : TEXT.minSize,
-    colour: isFailure ? "bad" : "soft",
-  }));
-  // The curve places its labels from the last step to the first.
-  return [...scene.omitted.toReversed().map((label) => ({ ...label, size })), ...notes];
-}
-
-/** Returns the bottom of the last paragraph. @param {SceneBuilder} scene @param {Paragraph[]} paragraphs @param {number} top */
+/** Returns the bottom of the last paragraph. A right-aligned one shares its line with the next. @param {SceneBuilder} scene @param {Paragraph[]} paragraphs @param {number} top */
 function addParagraphs(scene, paragraphs, top) {
   const { margin } = variantOf(scene.width);
   const maxWidth = scene.width - 2 * margin;
-  for (const { key, text, ...style } of paragraphs.filter((paragraph) => paragraph.text)) {
+  for (const { key, text, ...style } of paragraphs) {
     const [x, lineHeight] = [style.align === "right" ? margin + maxWidth : margin, TEXT.lineHeightEm * style.size];
     scene.group({ key, role: "paragraph", layer: LAYER.labels }, () => {
       for (const line of scene.measurer.wrap(text, style, maxWidth)) {
@@ -105,7 +132,7 @@ function addParagraphs(scene, paragraphs, top) {
         top += lineHeight;
       }
     });
-    top += WHY.noteGap;
+    top += style.align === "right" ? -lineHeight : WHY.noteGap;
   }
   return top;
 }

@@ -1,0 +1,221 @@
+//! The rules that were off in a failing run. A rule is blamed only if a replay of the run with that rule on
+//! avoids the violation.
+
+use serde::Serialize;
+use stdx::{compact_sort, phrase, worded};
+
+use super::events::events;
+use super::failure::{Failure, end_of};
+use super::futures::{Extent, Futures};
+use super::report::{Events, MissingRule};
+use crate::model::action::ActionKind;
+use crate::model::ids::{RuleId, RuleSet};
+use crate::timeline::{BranchId, Moment, Prevention, Timeline};
+use crate::world::World;
+
+/// The most rules that a report names.
+const RULES_MAX: usize = 3;
+/// A rule is tried from so many of its latest steps, and then from its first.
+const LATEST_STEPS: usize = 6;
+/// No further replay of a rule starts after so much work.
+const RULE_WORK_MAX: u64 = 10_000_000;
+
+/// A rule with which a replay of the run avoids the violation.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[non_exhaustive]
+pub struct Remedy {
+    /// The rule's id.
+    pub rule: String,
+    /// The rule's statement.
+    pub text: String,
+    /// The number of steps after which the replay switches the rule on.
+    pub from: u32,
+    /// The step that the rule would have decided, if the run has such a step.
+    pub step: Option<u32>,
+    /// The result of the replay, in a sentence or two.
+    pub outcome: String,
+}
+
+/// The remedy that can be applied latest, and the rules to report. The timeline is at the violation.
+pub(super) fn examine(
+    timeline: &Timeline,
+    futures: &Futures,
+    events: &Events,
+) -> (Option<Remedy>, Vec<MissingRule>) {
+    let suspects = suspects(timeline, &futures.failure);
+    let mut replays = Replays::new(timeline, futures, suspects);
+    let proven = replays.as_mut().map_or_else(Vec::new, |it| it.preventions(suspects));
+    let remedy = replays.zip(proven.first()).map(|(it, first)| it.remedy(*first, events));
+    // A rule that no handler consults shows at a fault, or else only in the violation.
+    let fault = events.steps.iter().rposition(|it| it.is_cause && it.is_fault);
+    let fallback = fault.map_or(u64::MAX, |index| index as u64 + 1);
+    let mut found: Vec<_> =
+        proven.iter().map(|(it, _)| (it.rule, step_of(it).unwrap_or(fallback))).collect();
+    if found.is_empty() {
+        found = consulted(timeline, &futures.failure, events, suspects);
+    }
+    let named = |(rule, step): (RuleId, u64)| {
+        let rule = &timeline.world().sheet().rules[usize::from(rule.0)];
+        MissingRule {
+            step: step.min(timeline.cursor().index) as u32,
+            rule: rule.id.to_owned(),
+            text: rule.text.to_owned(),
+        }
+    };
+    (remedy, found.into_iter().take(RULES_MAX).map(named).collect())
+}
+
+fn step_of(prevention: &Prevention) -> Option<u64> {
+    prevention.at.or((prevention.from > 0).then_some(prevention.from + 1))
+}
+
+/// The rules that were off and may protect the property. An unrelated rule, such as Raft's pre-vote, can
+/// change a run so much that the violation disappears by chance.
+fn suspects(timeline: &Timeline, failure: &Failure) -> RuleSet {
+    if let Failure::Invariant(invariant, _) = failure {
+        return timeline.suspected_rules(*invariant);
+    }
+    let (world, missed) = (timeline.world(), timeline.missed(timeline.cursor()));
+    let mut off = missed.iter().fold(world.rules_off_anywhere(), |all, it| RuleSet(all.0 | it.1.0));
+    for rule in (0..world.sheet().rules.len() as u8).map(RuleId) {
+        if !failure.is_liveness() && !world.is_safety_rule(rule) {
+            off.remove(rule);
+        }
+    }
+    off
+}
+
+/// Replays of a run, each a branch of a copy of its timeline.
+struct Replays<'a> {
+    original: &'a Timeline,
+    copy: Timeline,
+    futures: &'a Futures,
+}
+
+impl<'a> Replays<'a> {
+    /// `None` if no replay could be evidence: random futures leave a livelock with or without a rule.
+    fn new(original: &'a Timeline, futures: &'a Futures, suspects: RuleSet) -> Option<Self> {
+        if suspects.0 == 0 || !futures.is_violated(original.world(), &mut 0) {
+            return None;
+        }
+        Some(Replays { original, futures, copy: Timeline::open(original.scenario().clone()).ok()? })
+    }
+
+    /// The successful replay of each rule that has one, the latest first.
+    fn preventions(&mut self, suspects: RuleSet) -> Vec<(Prevention, BranchId)> {
+        // The card of a violation offers these, and Why should name the same step.
+        let known = match self.futures.failure {
+            Failure::Invariant(invariant, _) => self.original.preventions(invariant, suspects),
+            _ => Vec::new(),
+        };
+        let mut found = Vec::new();
+        for rule in suspects.iter() {
+            let own = known.iter().copied().filter(|it| it.rule == rule);
+            let (mut candidates, mut work) = (own.chain(self.candidates(rule)), 0);
+            found.extend(candidates.find_map(|it| Some((it, self.attempt(it, &mut work)?))));
+        }
+        compact_sort::by_number(&mut found, |(it, _)| !it.from);
+        found
+    }
+
+    /// The moments at which to switch a rule on, the most informative first.
+    fn candidates(&self, rule: RuleId) -> Vec<Prevention> {
+        let run = self.original;
+        let missed = run.missed(run.cursor()).into_iter().filter(|it| it.1.contains(rule));
+        let mut steps: Vec<u64> = missed.map(|(step, _)| step).collect();
+        if steps.is_empty() {
+            // A rule about the disk decides what a crash leaves.
+            let kind = |step: u64| run.action(BranchId(0), step - 1).map(|it| &it.kind);
+            let is_crash = |step: &u64| matches!(kind(*step), Some(ActionKind::Crash(_)));
+            steps.extend((1..=run.cursor().index).filter(is_crash));
+        }
+        // In a stall, the first missed chance of progress is the decisive one.
+        let count = if self.futures.failure.is_liveness() { 0 } else { LATEST_STEPS };
+        let chosen = steps.iter().skip(1).rev().take(count).chain(steps.first());
+        let at_steps = chosen.map(|step| Prevention { rule, from: step - 1, at: Some(*step) });
+        at_steps.chain([Prevention { rule, from: 0, at: None }]).collect()
+    }
+
+    /// The branch of a replay, if the replay avoids the violation.
+    fn attempt(&mut self, prevention: Prevention, work: &mut u64) -> Option<BranchId> {
+        if *work > RULE_WORK_MAX {
+            return None;
+        }
+        self.copy.seek(BranchId(0), prevention.from);
+        self.copy.replay_with(prevention.rule, prevention.from).ok()?;
+        let end = end_of(&self.copy);
+        *work += end.work() - self.copy.world().work();
+        self.holds(end, work).then_some(self.copy.cursor().branch)
+    }
+
+    fn holds(&self, end: World, work: &mut u64) -> bool {
+        match self.futures.failure {
+            Failure::Invariant(invariant, _) => {
+                end.violations().iter().all(|it| it.invariant != invariant)
+            }
+            Failure::Model(model) => {
+                crate::history::judge_run(&end, model).is_ok_and(|it| it.holds() == Some(true))
+            }
+            Failure::Liveness { .. } => {
+                !self.futures.play(end, Extent::UntilProgress, work, &mut drop)
+            }
+        }
+    }
+
+    fn remedy(&self, (prevention, branch): (Prevention, BranchId), events: &Events) -> Remedy {
+        let (world, failure) = (self.original.world(), &self.futures.failure);
+        let rule = &world.sheet().rules[usize::from(prevention.rule.0)];
+        let step = step_of(&prevention).filter(|step| *step <= self.futures.length);
+        let instead = step.filter(|step| *step == prevention.from + 1).and_then(|step| {
+            self.replayed_step(branch, step)
+                .filter(|it| *it != events.steps[step as usize - 1].text)
+        });
+        let result = match failure.is_liveness() {
+            true => phrase!("progress is possible again").english(),
+            false => worded!("“{0}” is not violated", failure.id(world)),
+        };
+        Remedy {
+            rule: rule.id.to_owned(),
+            text: rule.text.to_owned(),
+            from: prevention.from as u32,
+            step: step.map(|step| step as u32),
+            outcome: match instead {
+                Some(text) => worded!("With the rule, {0}. In that replay, {1}.", text, result),
+                None => worded!("In a replay with the rule, {0}.", result),
+            },
+        }
+    }
+
+    /// The text of a step in a replay, where switching the rule on has moved the step back by one.
+    fn replayed_step(&self, branch: BranchId, step: u64) -> Option<String> {
+        if self.copy.action(branch, step)?.kind != self.original.action(BranchId(0), step - 1)?.kind
+        {
+            return None;
+        }
+        let replay = Timeline::open(self.copy.export(Moment { branch, index: step + 1 })).ok()?;
+        Some(events(&replay, step + 1, Vec::new()).steps.pop()?.text)
+    }
+}
+
+/// The rules that would have decided a step of the causal past, each at the last such step; in a stall, at
+/// the first step of all.
+fn consulted(
+    timeline: &Timeline,
+    failure: &Failure,
+    events: &Events,
+    mut left: RuleSet,
+) -> Vec<(RuleId, u64)> {
+    let mut missed = timeline.missed(timeline.cursor());
+    if !failure.is_liveness() {
+        missed.retain(|(step, _)| events.steps[*step as usize - 1].is_cause);
+        missed.reverse();
+    }
+    missed.push((0, timeline.world_at(BranchId(0), 0).coverage().missed()));
+    let mut found = Vec::new();
+    for (step, rules) in missed {
+        found.extend(RuleSet(rules.0 & left.0).iter().map(|rule| (rule, step)));
+        left.0 &= !rules.0;
+    }
+    found
+}

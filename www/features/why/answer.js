@@ -1,0 +1,47 @@
+// The answer around the picture: the headline with the missing rule, and a card with the violation.
+
+import { button, details, icon } from "../../ui/components.js";
+import { html } from "../../ui/html.js";
+
+/** @typedef {import("./why.js").WhyView} WhyView */
+/** @typedef {import("../../ui/html.js").Content} Content */
+
+/** A longer headline gets smaller letters. */
+const LARGE_CHARS_MAX = 165;
+
+/** A text with the first occurrence of each keyword emphasised. @param {string} text @param {string[]} keywords @returns {Content} */
+function emphasised(text, [keyword, ...rest]) {
+  if (!keyword) return text;
+  const start = text.indexOf(keyword);
+  if (start < 0) return emphasised(text, rest);
+  return [text.slice(0, start), html`<b>${keyword}</b>`, emphasised(text.slice(start + keyword.length), rest)];
+}
+
+/** @param {WhyView} view */
+export function headlineView(view) {
+  const { app, diagram, run } = view;
+  const { headline: text = app.t("why.ask"), keywords = [], remedy } = diagram ?? {};
+  const unproven = diagram && !remedy && run && app.run.named(run.missingRules.map(({ rule }) => rule));
+  const close = app.t("why.close");
+  return html`
+    <header class="why-head">
+      <h2 class=${text.length > LARGE_CHARS_MAX && "long"}>${emphasised(text, keywords)}</h2>
+      <p>${remedy && app.t("why.rule", { text: remedy.text })}${unproven && app.t("why.unproven", { names: unproven })}</p>
+      ${remedy && button([icon("restart", 14), app.t("why.replay")], () => view.replayWith(remedy), { look: "primary with-icon", name: "replay" })}
+      ${button(icon("cross"), () => view.close(), { look: "plain square", name: "close", label: close, title: close })}
+    </header>`;
+}
+
+/** @param {WhyView} view */
+export function outcomeView(view) {
+  const { app, diagram } = view;
+  if (!diagram) return html`<div class="why-outcome"></div>`;
+  const { steps, reason, remedy, turningStep, decisiveStep, method } = diagram;
+  return html`
+    <div class="why-outcome">
+      <p class="why-reason"><b>${app.t("why.after", { step: steps })}</b>${reason}</p>
+      ${remedy && html`<p class="why-remedy">${remedy.outcome}</p>`}
+      ${steps > 0 && button(app.t("why.escape"), () => view.playEscape(turningStep ?? decisiveStep ?? steps), { name: "escape" })}
+      ${details(app.t("why.method"), method)}
+    </div>`;
+}
