@@ -3,9 +3,11 @@
 use std::path::Path;
 
 use consensus_playground::check::sample_run;
-use consensus_playground::input::run_in;
+use consensus_playground::course::validate_blocks;
+use consensus_playground::input::{blocks_in, run_in};
 use consensus_playground::protocols::written::{DESIGNS, EXAMPLES, UNLISTED};
 use consensus_playground::protocols::{self, REGISTRY, wasm};
+use consensus_playground::scenario::blocks::Blocks;
 use consensus_playground::scenario::bounds::TEXT_BYTES_MAX;
 use consensus_playground::scenario::link::{Link, Recorded};
 use consensus_playground::scenario::{Scenario, TextError, presets, program, text};
@@ -40,6 +42,7 @@ pub struct Run {
     /// The input's name, for messages.
     pub name: String,
     pub scenario: Scenario,
+    pub blocks: Blocks,
     /// The record of a link.
     pub recorded: Option<Recorded>,
     /// True if the input was only a protocol: a name, source code or a module.
@@ -163,11 +166,17 @@ impl Text {
             }
             Kind::Link | Kind::Export | Kind::Replay => {
                 let Link { scenario, recorded } = run_in(kind, &content).map_err(refused)?;
-                Ok(Run { recorded, ..Run::new(&name, scenario, false) })
+                Ok(Run {
+                    recorded,
+                    blocks: blocks_in(kind, &content),
+                    ..Run::new(&name, scenario, false)
+                })
             }
             _ => match text::parse_with_lines(&content) {
                 Ok((scenario, lines)) => {
-                    Ok(Run { text: content, lines, ..Run::new(&name, scenario, false) })
+                    let blocks = Blocks::of_text(&content);
+                    validate_blocks(&scenario, &blocks).map_err(located)?;
+                    Ok(Run { text: content, lines, blocks, ..Run::new(&name, scenario, false) })
                 }
                 Err(first) if matches!(kind, Kind::Scenario | Kind::Unknown) => Err(located(first)),
                 Err(_) => Err(refused(kind.refusal("a scenario, a protocol or a link"))),
@@ -181,6 +190,7 @@ impl Run {
         Run {
             name: name.to_owned(),
             scenario,
+            blocks: Blocks::default(),
             recorded: None,
             is_protocol,
             text: String::new(),
@@ -195,8 +205,13 @@ impl Run {
 
     /// A message about a step, at the step's line if that is known.
     pub fn at_step(&self, step: Option<usize>, message: &str) -> Diagnostic {
-        match step.and_then(|step| self.lines.get(step)) {
-            Some(line) => Diagnostic::new(message).at(&self.name, &self.text, *line, 0),
+        self.at_line(step.and_then(|step| self.lines.get(step).copied()), message)
+    }
+
+    /// A message at a line, if the run was read from a text.
+    pub fn at_line(&self, line: Option<u32>, message: &str) -> Diagnostic {
+        match line.filter(|_| !self.text.is_empty()) {
+            Some(line) => Diagnostic::new(message).at(&self.name, &self.text, line, 0),
             None => Diagnostic::new(message),
         }
     }

@@ -79,7 +79,7 @@ impl ClusterOptions {
         if self.is_empty() {
             return Ok(run);
         }
-        let sheet = run.scenario.sheet();
+        let (sheet, original) = (run.scenario.sheet(), run.scenario.clone());
         let config = &mut run.scenario.config;
         config.nodes = self.nodes.unwrap_or(config.nodes);
         for name in &self.without {
@@ -95,6 +95,7 @@ impl ClusterOptions {
                 parsed.map_err(|expected| format!("--set {name}: expected {expected}"))?;
         }
         validate(&run.scenario)?;
+        run.blocks = run.blocks.carried_over(&original, &run.scenario);
         // The record is that of another cluster.
         run.recorded = None;
         Ok(run)

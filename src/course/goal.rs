@@ -1,8 +1,112 @@
 //! When a goal was reached along a run.
 
-use crate::explore::{Goal, goal_of};
+use super::condition::{Assignment, Evaluator, validate};
 use crate::model::action::ActionKind;
-use crate::timeline::{Moment, Timeline};
+use crate::scenario::Scenario;
+use crate::timeline::{BranchId, Moment, Timeline};
+use crate::world::World;
+use crate::world::bounds::ACTION_WORK_MAX;
+use stdx::meter::Meter;
+
+/// The word before a condition that begins the next stage of a goal.
+pub(super) const THEN: &str = "then";
+
+/// Follows a run until a goal is met. A goal has stages, each of which must be met at a later step than the
+/// one before; the conditions of a stage must hold at once.
+pub(crate) struct Tracker {
+    stages: Vec<Vec<String>>,
+    from: u64,
+    progress: Option<Progress>,
+}
+
+struct Progress {
+    branch: BranchId,
+    /// The last state that was checked.
+    world: World,
+    /// For each number of stages, the assignments under which that many have been met.
+    met: Vec<Vec<Assignment>>,
+    evaluator: Evaluator,
+}
+
+impl Progress {
+    fn is_reached(&self) -> bool {
+        self.met.last().is_some_and(|assignments| !assignments.is_empty())
+    }
+
+    /// Checks the present state, and returns the units of work of the check.
+    fn check(&mut self, scenario: &Scenario, stages: &[Vec<String>]) -> Result<u64, String> {
+        let meter = Meter::start(ACTION_WORK_MAX);
+        // Later stages go first, so that one state meets at most one stage.
+        for (index, conditions) in stages.iter().enumerate().rev() {
+            let (earlier, later) = self.met.split_at_mut(index + 1);
+            for found in
+                self.evaluator.solve((scenario, &self.world), conditions, &earlier[index])?
+            {
+                if !later[0].contains(&found) {
+                    later[0].push(found);
+                }
+            }
+        }
+        Ok(meter.stop())
+    }
+}
+
+impl Tracker {
+    /// A tracker that begins at step `from`. Each condition stands on a line.
+    pub(super) fn new(scenario: &Scenario, goal: &str, from: u64) -> Result<Self, String> {
+        let (mut stages, mut stage) = (Vec::new(), Vec::new());
+        for line in goal.lines() {
+            let begun = line.split_once(' ').filter(|(word, _)| *word == THEN);
+            stages.extend(begun.map(|_| std::mem::take(&mut stage)));
+            let condition = begun.map_or(line, |(_, condition)| condition);
+            validate(condition, scenario)?;
+            stage.push(condition.to_owned());
+        }
+        stages.push(stage);
+        Ok(Tracker { stages, from, progress: None })
+    }
+
+    /// Checks the steps up to the present one, for about so many units of work. False if steps are left.
+    pub(crate) fn advance(&mut self, timeline: &Timeline, work: u64) -> Result<bool, String> {
+        let (Moment { branch, index }, scenario) = (timeline.cursor(), timeline.scenario());
+        let is_on_branch = |it: &Progress| {
+            timeline.passes(branch, Moment { branch: it.branch, index: it.world.step() })
+        };
+        let mut progress = match self.progress.take().filter(is_on_branch) {
+            Some(progress) => Progress { branch, ..progress },
+            None => {
+                let mut met = vec![Vec::new(); self.stages.len() + 1];
+                met[0].push(Assignment::default());
+                let world = timeline.world_at(branch, self.from.min(index));
+                let mut progress = Progress { branch, world, met, evaluator: Evaluator::default() };
+                progress.check(scenario, &self.stages)?;
+                progress
+            }
+        };
+        let is_done = |it: &Progress| it.is_reached() || it.world.step() >= index;
+        let mut spent = 0;
+        while !is_done(&progress) && spent < work {
+            let before = progress.world.work();
+            progress.world =
+                timeline.world_from(&progress.world, branch, progress.world.step() + 1);
+            spent += progress.world.work().saturating_sub(before)
+                + progress.check(scenario, &self.stages)?;
+        }
+        Ok(is_done(self.progress.insert(progress)))
+    }
+
+    /// The step that met the goal, as far as [`Tracker::advance`] has looked, up to the present step.
+    pub(crate) fn reached_at(&self, timeline: &Timeline) -> Option<u64> {
+        let at = self.progress.as_ref().filter(|it| it.is_reached())?.world.step();
+        (at <= timeline.cursor().index).then_some(at)
+    }
+
+    /// The step that met the goal, after checking all steps up to the present one.
+    pub(super) fn finish(mut self, timeline: &Timeline) -> Result<Option<u64>, String> {
+        self.advance(timeline, u64::MAX)?;
+        Ok(self.reached_at(timeline))
+    }
+}
 
 /// The first moment from `from` to the present one, along the present branch, at which all goals hold; each
 /// stands on a line. Rules switched by hand after the scenario's own run make it not count: what breaks
@@ -11,21 +115,10 @@ use crate::timeline::{Moment, Timeline};
 /// # Errors
 /// The goal that cannot be read, and what was expected.
 pub fn reached(timeline: &Timeline, goals: &str, from: u64) -> Result<Option<u64>, String> {
-    let goals: Result<Vec<Goal>, String> =
-        goals.lines().map(|line| goal_of(line, timeline.scenario())).collect();
-    let goals = goals?;
-    let Moment { branch, index } = timeline.cursor();
-    let mut at = from.min(index);
-    let mut world = timeline.world_at(branch, at);
-    while !goals.iter().all(|goal| goal.is_reached(&world)) {
-        let Some(action) = timeline.action(branch, at).filter(|_| at < index) else {
-            return Ok(None);
-        };
-        if world.apply(action).is_err() {
-            return Ok(None);
-        }
-        at += 1;
-    }
+    let Some(at) = Tracker::new(timeline.scenario(), goals, from)?.finish(timeline)? else {
+        return Ok(None);
+    };
+    let branch = timeline.cursor().branch;
     let is_rule = |place: u64| {
         let action = timeline.action(branch, place);
         matches!(

@@ -14,9 +14,11 @@
 //! **Left out.** Who has done what: the page keeps that. Anything a protocol would have to be known for.
 
 pub mod assignment;
+mod condition;
 mod goal;
 mod hint;
 mod parse;
+pub(crate) mod play;
 mod quiz;
 mod reasons;
 #[cfg(not(target_arch = "wasm32"))]
@@ -27,6 +29,8 @@ mod verify;
 pub use goal::reached;
 pub use hint::hint_request;
 pub use parse::parse;
+#[cfg(not(target_arch = "wasm32"))]
+pub use play::verify::{validate_blocks, verify_blocks};
 pub use quiz::{Quiz, QuizKind, quiz};
 pub use reasons::{StepReason, reasons};
 #[cfg(not(target_arch = "wasm32"))]

@@ -5,6 +5,7 @@ use std::fmt;
 use super::{Challenge, Chapter, Exercise, Lesson, Question, Task, assignment, reached};
 use crate::explore::{Goal, goal_of};
 use crate::model::action::ActionKind;
+use crate::scenario::blocks::Blocks;
 use crate::scenario::{Scenario, Step, expect, presets, text};
 use crate::timeline::{BranchId, Timeline};
 use crate::world::World;
@@ -124,6 +125,8 @@ fn of_challenge(challenge: &Challenge) -> Result<(), (u32, String)> {
     let in_block = |keyword: &u32, message| (*keyword, format!("in what follows, {message}"));
     let begun = open(start).map_err(|message| in_block(start_line, message))?;
     let first = begun.own_length();
+    super::validate_blocks(begun.scenario(), &Blocks::of_text(start))
+        .map_err(|error| in_block(start_line, error.to_string()))?;
     match reached(&begun, goal, first) {
         Err(message) => return Err((*start_line, format!("goal: {message}"))),
         Ok(Some(_)) => return Err((*start_line, "its goal is reached at the start".to_owned())),

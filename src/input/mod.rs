@@ -12,4 +12,4 @@ pub(crate) mod target;
 #[cfg(not(target_arch = "wasm32"))]
 pub use foreign::are_ours;
 #[cfg(not(target_arch = "wasm32"))]
-pub use resolve::{check_address, run_in};
+pub use resolve::{blocks_in, check_address, run_in};

@@ -82,6 +82,13 @@ fn the_types_of_sentences_are_those_of_rust() {
 }
 
 #[test]
+fn the_types_of_moves_and_goals_are_those_of_rust() {
+    let mut types = Declared::default();
+    types.visit::<session::play::PlayView>();
+    types.check("src/page/play.d.ts");
+}
+
+#[test]
 fn the_types_of_the_why_diagram_are_those_of_rust() {
     let mut types = Declared::default();
     types.visit::<crate::why::picture::diagram::WhyDiagram>();

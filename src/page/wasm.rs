@@ -16,6 +16,7 @@ mod judging;
 mod lanes;
 mod modules;
 mod opening;
+mod play;
 mod sentence;
 mod why;
 mod writing;
@@ -103,9 +104,9 @@ pub fn protocol_loaded(id: &str) {
 
 /// The parts of the module that are fetched when they are asked for, in the order of `PARTS` in
 /// xtask/src/pkg.rs.
-const PARTS: [&str; 12] = [
+const PARTS: [&str; 13] = [
     "more", "judge", "explore", "course", "why", "qr", "bands", "lanes", "design", "code", "input",
-    "sentence",
+    "sentence", "play",
 ];
 
 /// Tells that the code that judges histories is there from now on.

@@ -61,21 +61,10 @@ pub fn check(sim: &World, expectation: &Expectation) -> Result<(), String> {
         Expectation::Status(node, expected) => {
             same(status_word(*expected).to_owned(), status_word(sim.status(*node)).to_owned())
         }
-        Expectation::Fact { node, fact, value } => {
-            let whole = match fact.as_str() {
-                "log" | "committed" => sim.whole_log(*node).map(|log| of_log(&log, fact)),
-                _ => None,
-            };
-            let drawn = |fact| fact_of(&sim.node_view(*node), sim.sheet().period, fact);
-            match whole
-                .or_else(|| drawn(fact))
-                .or_else(|| sim.fact(*node, fact))
-                .or_else(|| drawn(sim.config().present_name(fact)))
-            {
-                Some(found) => same(value.clone(), found),
-                None => Err(worded!("{0} has no “{1}”", node, fact)),
-            }
-        }
+        Expectation::Fact { node, fact: name, value } => match fact(sim, *node, name) {
+            Some(found) => same(value.clone(), found),
+            None => Err(worded!("{0} has no “{1}”", node, name)),
+        },
         Expectation::Reply(client, expected) => {
             let last = sim.history().records().iter().rev().find(|record| record.client == *client);
             let Some(last) = last else {
@@ -125,6 +114,19 @@ pub fn check(sim: &World, expectation: &Expectation) -> Result<(), String> {
             }
         }
     }
+}
+
+/// The value of a fact about a node, as [`Expectation::Fact`] compares it.
+pub(crate) fn fact(sim: &World, node: NodeId, name: &str) -> Option<String> {
+    let whole = match name {
+        "log" | "committed" => sim.whole_log(node).map(|log| of_log(&log, name)),
+        _ => None,
+    };
+    let drawn = |name| fact_of(&sim.node_view(node), sim.sheet().period, name);
+    whole
+        .or_else(|| drawn(name))
+        .or_else(|| sim.fact(node, name))
+        .or_else(|| drawn(sim.config().present_name(name)))
 }
 
 fn history(sim: &World, model: Model, expected: bool) -> Result<(), String> {

@@ -29,6 +29,15 @@ impl<'a> Line<'a> {
         self.words.is_empty()
     }
 
+    pub(crate) fn text(&self) -> &'a str {
+        self.text
+    }
+
+    /// The number of bytes before the first word.
+    pub(crate) fn indent(&self) -> usize {
+        self.words.first().map_or(0, |(byte, _)| *byte)
+    }
+
     /// An error at the word read last.
     pub(crate) fn error<T>(&self, message: impl Into<String>) -> Parsed<T> {
         self.error_at(self.next.saturating_sub(1), message)
@@ -303,7 +312,7 @@ pub(super) fn language_of<'a>(keyword: &'a str, plain: &str) -> Option<(&'a str,
 }
 
 #[inline(never)]
-pub(super) fn words(line: &mut Line<'_>) -> Parsed<String> {
+pub(crate) fn words(line: &mut Line<'_>) -> Parsed<String> {
     let text = line.rest_of_text();
     if text.is_empty() {
         return line.error("expected some words after this");

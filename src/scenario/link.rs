@@ -34,6 +34,7 @@
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 
+use super::blocks::Blocks;
 use super::bounds::LINK_CHARS_MAX;
 use super::{Scenario, text};
 
@@ -92,7 +93,12 @@ pub struct Recorded {
 /// It may be longer than [`LINK_CHARS_MAX`], and then [`decode`] refuses it: compare before you
 /// offer it to anyone.
 pub fn encode(link: &Link) -> String {
-    let packed = content::write(link);
+    encode_with_blocks(link, &Blocks::default())
+}
+
+/// As [`encode`], with the scenario's moves and challenges.
+pub fn encode_with_blocks(link: &Link, blocks: &Blocks) -> String {
+    let packed = content::write(link, blocks);
     let deflated = miniz_oxide::deflate::compress_to_vec(&packed, DEFLATE_LEVEL);
     let pays = deflated.len() * 10 <= packed.len() * 9;
     let (flags, content) = if pays { (DEFLATED, deflated) } else { (0, packed) };
@@ -113,6 +119,11 @@ pub fn encode(link: &Link) -> String {
 /// # Errors
 /// A link that was cut off or altered anywhere, or that does not hold a valid scenario.
 pub fn decode(text: &str) -> Result<Link, LinkError> {
+    decode_with_blocks(text).map(|(link, _)| link)
+}
+
+/// As [`decode`], with the scenario's moves and challenges.
+pub(crate) fn decode_with_blocks(text: &str) -> Result<(Link, Blocks), LinkError> {
     let too_long = |chars| LinkError::TooLong { chars, most: LINK_CHARS_MAX };
     // Encoding twice makes up to five characters of one, and an address comes before the link.
     if text.len() > 6 * LINK_CHARS_MAX {
@@ -129,9 +140,9 @@ pub fn decode(text: &str) -> Result<Link, LinkError> {
     }
     let payload = checked_payload(&link, body)?;
     let invalid = |what| LinkError::Invalid { what };
-    let link = unpack(&payload).map_err(invalid)?;
+    let (link, blocks) = unpack(&payload).map_err(invalid)?;
     check(&link.scenario).map_err(invalid)?;
-    Ok(link)
+    Ok((link, blocks))
 }
 
 /// The part after `v1.`; it is ASCII as far as it is a link.
@@ -195,7 +206,7 @@ fn checked_payload(link: &str, body: &str) -> Result<Vec<u8>, LinkError> {
     Ok(rest.to_vec())
 }
 
-fn unpack(payload: &[u8]) -> Read<Link> {
+fn unpack(payload: &[u8]) -> Read<(Link, Blocks)> {
     let mut reader = Reader::new(payload);
     match reader.byte("the flags")? {
         0 => content::read(reader.rest()),

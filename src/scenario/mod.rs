@@ -15,6 +15,7 @@ use crate::world::{ClientConditions, Config, LinkConditions, Schedule};
 use stdx::sorted_map::SortedMap;
 use stdx::{Phrase, Say, phrase};
 
+pub mod blocks;
 pub mod expect;
 mod header;
 pub(crate) mod line_reader;

@@ -1,5 +1,6 @@
 //! Text to scenario. Every error says where, what was found and what was expected.
 
+use super::blocks::BlockScanner;
 use super::bounds::{STEP_ACTIONS_MAX, STEPS_MAX, TEXT_BYTES_MAX};
 use super::expect::Expectation;
 use super::header::{HeaderPlaces, finish, header};
@@ -96,8 +97,9 @@ fn parse_of(
     let sheet = scenario.sheet();
     let mut places = HeaderPlaces::default();
     let mut step_lines = Vec::new();
+    let mut blocks = BlockScanner::default();
     for mut line in lines {
-        if line.is_empty() {
+        if line.is_empty() || blocks.classify(&line).is_some() {
             continue;
         }
         let keyword = line.word("a keyword")?;

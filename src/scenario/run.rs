@@ -208,7 +208,8 @@ pub fn selector_of(sim: &World, message: MessageId) -> Option<Selector> {
     Some(selector)
 }
 
-fn next_deliverable(sim: &World) -> Option<MessageId> {
+/// The oldest message that can be delivered now.
+pub(crate) fn next_deliverable(sim: &World) -> Option<MessageId> {
     let mut found = None;
     sim.for_each_message(&mut |info| {
         if found.is_none() && sim.check(&ActionKind::Deliver(info.id)).is_ok() {

@@ -19,7 +19,7 @@ pub use replay::Prevention;
 use crate::model::action::{Action, ActionKind};
 use crate::model::ids::RuleSet;
 use crate::scenario::bounds::ACTIONS_MAX;
-use crate::scenario::run::Unfolding;
+use crate::scenario::run::{Unfolding, next_deliverable};
 use crate::scenario::{Pace, Scenario, Step};
 use crate::world::World;
 use crate::world::bounds::CLOCK_MS_MAX;
@@ -100,6 +100,8 @@ pub struct Timeline {
     /// The number of actions up to the scenario's `loop`, that one included, and the cluster's fingerprint
     /// there. `None` if the run does not end in that state.
     loop_start: Option<(u64, u64)>,
+    /// True while a manual run continues by itself at its end.
+    is_continuing: bool,
 }
 
 impl Timeline {
@@ -129,6 +131,7 @@ impl Timeline {
             digest: None,
             unfolding: None,
             loop_start: None,
+            is_continuing: false,
         }
     }
 
@@ -194,10 +197,21 @@ impl Timeline {
             return Some(action.clone());
         }
         match self.scenario.pace {
-            Pace::ByHand => None,
+            Pace::ByHand if !self.is_continuing => None,
             _ if self.world.within_bounds().is_err() => None,
-            pace => self.world.next_action(pace.schedule()),
+            pace => {
+                let oldest =
+                    (pace == Pace::ByHand).then(|| next_deliverable(&self.world)).flatten();
+                let delivery = oldest.map(|id| ActionKind::Deliver(id).at(self.world.now_ms()));
+                delivery.or_else(|| self.world.next_action(pace.schedule()))
+            }
         }
+    }
+
+    /// While true, the next action at the end of a manual run is the delivery of the oldest message, or else
+    /// the next action by time.
+    pub(crate) fn set_continuing(&mut self, is_continuing: bool) {
+        self.is_continuing = is_continuing;
     }
 
     /// Lets things happen by themselves from now on, or not. Random runs stay random: what a `step`

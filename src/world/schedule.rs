@@ -72,7 +72,7 @@ impl World {
         let conditions = self.config.workload?;
         let workload = WORKLOADS.get(usize::from(conditions.workload))?;
         let called = self.clients[id.index()].called;
-        let operation = workload.operation(self.config.seed, id, called, self.config.clients);
+        let operation = workload.operation_in(self, id, called);
         let kind = ActionKind::Invoke { client: id, node: None, operation };
         // A full history takes no more.
         self.check(&kind).is_ok().then_some(kind)

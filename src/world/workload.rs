@@ -10,6 +10,8 @@ use crate::model::operation::{
     TRANSFER, Text, UNLOCK,
 };
 use crate::protocol::Sheet;
+use crate::protocols::bank;
+use crate::world::{Config, World};
 use stdx::stable_hash::{Purpose, draw};
 
 /// The default range of a client's rest between two operations, in milliseconds.
@@ -92,7 +94,14 @@ impl Workload {
 
     /// The operation that a client calls after `count` others.
     pub fn operation(&self, seed: u64, client: ClientId, count: u32, clients: u8) -> Operation {
-        (self.make)(&Turn { seed, client, count, clients })
+        (self.make)(&Turn { seed, client, count, clients, writes_amounts: false })
+    }
+
+    /// As [`Workload::operation`], with values that the world's protocol accepts.
+    pub(crate) fn operation_in(&self, world: &World, client: ClientId, count: u32) -> Operation {
+        let Config { seed, clients, ref definition, .. } = *world.config();
+        let writes_amounts = definition.is_none() && world.sheet().operations == bank::OPERATIONS;
+        (self.make)(&Turn { seed, client, count, clients, writes_amounts })
     }
 }
 
@@ -102,6 +111,8 @@ struct Turn {
     client: ClientId,
     count: u32,
     clients: u8,
+    /// True for the commit protocols, whose accounts hold only numbers.
+    writes_amounts: bool,
 }
 
 impl Turn {
@@ -113,7 +124,12 @@ impl Turn {
 
     /// A value that nobody else writes.
     fn value(&self) -> Text {
-        Text::from(format!("{}{}", self.client, self.count + 1))
+        Text::from(match self.writes_amounts {
+            true => {
+                (self.count * u32::from(self.clients) + u32::from(self.client.0) + 1).to_string()
+            }
+            false => format!("{}{}", self.client, self.count + 1),
+        })
     }
 
     fn key(&self, keys: &[&str]) -> Text {

@@ -8,6 +8,11 @@ import { fieldsOf } from "./fields.js";
 /**
  * @typedef {object} PageMethods methods that only the page uses, and that the package does not declare
  * @property {() => import("../../src/page/picture.js").Picture} picture
+ * @property {() => boolean} hasPlay
+ * @property {() => import("../../src/page/play.js").PlayView} play
+ * @property {(id: string) => void} makeMove
+ * @property {(id: string) => string} solution
+ * @property {(isContinuing: boolean) => void} setContinuing
  */
 
 /** Gives the class the types of the methods that its constructor copies. */

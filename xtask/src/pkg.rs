@@ -177,6 +177,10 @@ const PARTS: &[Part] = &[
         id: "sentence",
         exports: &["playground_lastSignificant", "playground_sentence", "playground_upcoming"],
     },
+    Part {
+        id: "play",
+        exports: &["playground_makeMove", "playground_play", "playground_solution"],
+    },
 ];
 
 /// File names, with `/` after a folder, and their bytes.

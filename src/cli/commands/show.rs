@@ -1,7 +1,6 @@
 //! `show`: a run as the text of a scenario.
 
 use clap::Args;
-use consensus_playground::scenario::text;
 use serde_json::json;
 
 use crate::cli::options::RunOptions;
@@ -24,7 +23,7 @@ pub struct ShowArguments {
 
 pub fn execute(arguments: &ShowArguments) -> Result<Ending, Diagnostic> {
     let run = arguments.run.read()?;
-    let printed = text::print(&run.scenario);
+    let printed = run.blocks.print_with(&run.scenario);
     if arguments.json {
         let recorded = run.recorded.map(|recorded| {
             json!({

@@ -34,7 +34,7 @@ pub(super) fn slow_down(config: &mut Config, chaos: &mut Chaos) {
 /// Clients work.
 pub(super) fn play(timeline: &mut Timeline, chaos: &mut Chaos) -> Option<String> {
     let config = timeline.world().config();
-    let (clients, nodes, seed) = (config.clients, config.nodes, config.seed);
+    let (clients, nodes) = (config.clients, config.nodes);
     let carried: Vec<_> = workload::carried(timeline.world().sheet()).collect();
     let workload = carried.get(chaos.below(carried.len() as u64) as usize)?;
     let mut called = vec![0; usize::from(clients)];
@@ -44,7 +44,7 @@ pub(super) fn play(timeline: &mut Timeline, chaos: &mut Chaos) -> Option<String>
         run_until(timeline, now_ms, PERIOD_MS);
         let client = ClientId(chaos.below(clients.into()) as u8);
         let count = &mut called[client.index()];
-        let operation = workload.operation(seed, client, *count, clients);
+        let operation = workload.operation_in(timeline.world(), client, *count);
         // Clients begin at different nodes, and then stay with whoever answers.
         let node = (*count == 0).then(|| NodeId(u16::from(client.0) % nodes));
         // A client that waits does not ask.

@@ -82,7 +82,7 @@ impl Session {
         Timeline::begin(scenario.clone())
             .and_then(|mut timeline| timeline.unfold(ANSWER_WORK_MAX))
             .map_err(|error| SessionError::text(worded!("“{0}”: {1}", line, error)))?;
-        Ok(text::print(&scenario))
+        Ok(self.text_of(&scenario))
     }
 
     /// The text of the same scenario for another protocol.

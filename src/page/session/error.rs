@@ -64,3 +64,10 @@ impl From<Refusal> for SessionError {
         SessionError::new("refused", refusal.code(), refusal.to_string())
     }
 }
+
+impl From<crate::scenario::TextError> for SessionError {
+    fn from(error: crate::scenario::TextError) -> Self {
+        let (line, column) = (Some(error.line), Some(error.column));
+        SessionError { line, column, ..SessionError::new("text", "syntax", error.message) }
+    }
+}

@@ -14,6 +14,7 @@ mod compare;
 pub(super) mod design;
 mod error;
 mod expectations;
+mod export;
 #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
 mod figure;
 #[cfg(any(test, target_arch = "wasm32"))]
@@ -25,12 +26,16 @@ pub(super) mod lasso;
 #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
 pub(super) mod leaders;
 mod opening;
+#[cfg(any(test, target_arch = "wasm32"))]
+pub(super) mod play;
 mod prevention;
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(super) mod sentence;
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(super) mod setup;
 mod stage;
+#[cfg(any(test, target_arch = "wasm32"))]
+mod template;
 #[cfg(any(test, target_arch = "wasm32"))]
 mod typing;
 #[cfg(any(test, target_arch = "wasm32"))]
@@ -48,9 +53,8 @@ pub use writing::{ProtocolText, TextProblem, protocol_text, shipped_text};
 
 use crate::model::ids::{ClientId, MessageId, NodeId};
 use crate::model::view::NodeView;
-use crate::scenario::bounds::{LINK_CHARS_MAX, STEPS_MAX};
-use crate::scenario::link::{self, Link};
-use crate::scenario::{Language, Scenario, Words, print_network_of, print_workload, text};
+use crate::scenario::blocks::Blocks;
+use crate::scenario::{Language, Words, print_network_of, print_workload};
 use crate::timeline::{BranchId, Moment, Timeline};
 use crate::world::bounds::ACTION_WORK_MAX;
 use crate::world::workload;
@@ -62,6 +66,10 @@ use stdx::worded;
 pub struct Session {
     timeline: Timeline,
     divergence: Option<String>,
+    pub(super) blocks: Blocks,
+    /// The state of `play.rs`. Its type is hidden, so that the code which drops it is not in the first load.
+    #[cfg(any(test, target_arch = "wasm32"))]
+    play: Option<Box<dyn std::any::Any>>,
     annotations: annotations::Annotations,
     leaders: Option<leaders::LeaderScan>,
     opening: opening::Opening,
@@ -77,6 +85,9 @@ impl Session {
         Session {
             timeline,
             divergence: None,
+            blocks: Blocks::default(),
+            #[cfg(any(test, target_arch = "wasm32"))]
+            play: None,
             annotations,
             leaders: None,
             opening,
@@ -109,58 +120,6 @@ impl Session {
     fn branch_end(&self) -> Moment {
         let Moment { branch, .. } = self.timeline.cursor();
         Moment { branch, index: self.timeline.length(branch) }
-    }
-
-    /// The run of the present branch, to its end, opened at the present moment.
-    fn whole(&self) -> Scenario {
-        let mut scenario = self.export(self.branch_end());
-        scenario.open_at = self.timeline.cursor().index;
-        scenario
-    }
-
-    /// The present branch as text.
-    pub fn text(&self) -> String {
-        let mut scenario = self.export(self.branch_end());
-        scenario.open_at = self.timeline.scenario().open_at;
-        text::print(&scenario)
-    }
-
-    /// A link to the present branch opened at this moment, or to the run up to this moment only.
-    ///
-    /// # Errors
-    /// The run is longer than a link may be; its text can still be saved.
-    pub fn link(&self, whole: bool) -> Result<String, SessionError> {
-        let moment = if whole { self.branch_end() } else { self.timeline.cursor() };
-        let scenario = if whole {
-            self.whole()
-        } else {
-            let mut scenario = self.export(moment);
-            scenario.open_at = moment.index;
-            scenario
-        };
-        let steps = scenario.steps.len();
-        if steps > STEPS_MAX {
-            let message =
-                worded!("this run has {0} steps; a link holds at most {1}", steps, STEPS_MAX);
-            return Err(SessionError::new("bound", "too-long", message));
-        }
-        let recorded = Some(self.timeline.record_within(moment, ANSWER_WORK_MAX));
-        let link = link::encode(&Link { scenario, recorded });
-        if link.len() > LINK_CHARS_MAX {
-            let chars = link.len();
-            let message = worded!(
-                "the link would have {0} characters; at most {1} are taken",
-                chars,
-                LINK_CHARS_MAX
-            );
-            return Err(SessionError::new("bound", "too-long", message));
-        }
-        Ok(link)
-    }
-
-    /// The readable form of the present run, where it loses nothing.
-    pub fn query(&self) -> Option<String> {
-        link::to_query(&self.whole())
     }
 
     /// The scenario as the page shows it.

@@ -5,6 +5,7 @@
 use serde::Serialize;
 
 use super::annotations::words;
+use super::template::from_template;
 use super::{Session, SessionError};
 use crate::page::fields::Fields;
 use crate::scenario::Pace;
@@ -141,7 +142,8 @@ impl Session {
     /// The scenario of the form for a new run. Fields that are absent keep the protocol's defaults.
     ///
     /// `start` names a built-in source. Without it, a protocol defined by source code keeps the present
-    /// run's. `network` is a network's conditions, or `by-hand`.
+    /// run's. `network` is a network's conditions, or `by-hand`. With a scenario's text in `template`, the run
+    /// starts from that scenario, whose values replace the protocol's defaults.
     ///
     /// # Errors
     /// As [`described`], which reads the title.
@@ -167,6 +169,20 @@ impl Session {
         let off = form.all("rulesOff");
         if !off.is_empty() {
             lines.push(format!("without {}", off.join(" ")));
+        }
+        if let Some(template) = form.all("template").pop().filter(|text| !text.is_empty()) {
+            let has = |field| !form.all(field).is_empty();
+            let has_title = has("title") || has("title.zh");
+            let replaced = [
+                ("title", has_title),
+                ("title.zh", has_title),
+                ("pace", has("network")),
+                ("workload", has("workload")),
+            ];
+            lines.extend(
+                replaced.iter().filter(|(_, is)| *is).map(|(keyword, _)| (*keyword).to_owned()),
+            );
+            return described(&from_template(template, &lines[1..])?, form);
         }
         let is_present = start.is_empty() && protocol == self.world().sheet().id;
         let source = self.program().filter(|_| is_present);

@@ -11,7 +11,7 @@ use serde::Serialize;
 use super::{ANSWER_WORK_MAX, Session, SessionError};
 use crate::model::figure::{Cell, CellState};
 use crate::model::schedule::{Schedule, ScheduleStep, StepKind};
-use crate::scenario::{Step, text};
+use crate::scenario::Step;
 use crate::timeline::Moment;
 use crate::world::World;
 use verdict::ScheduleVerdict;
@@ -191,6 +191,6 @@ impl Session {
         scenario.steps.retain(|step| !matches!(step, Step::Note(..) | Step::Expect(_)));
         scenario.config.settings[setting] = level;
         scenario.open_at = index;
-        Ok(text::print(&scenario))
+        Ok(self.text_of(&scenario))
     }
 }

@@ -151,6 +151,7 @@ impl Session {
         let (scenario, left_out) = carried_over(&self.export(self.branch_end()), definition);
         let mut session = Session::of(Timeline::begin(scenario).map_err(unopened)?);
         session.opening.left_out = left_out;
+        session.blocks = self.blocks_for(session.timeline.scenario());
         Ok(session)
     }
 

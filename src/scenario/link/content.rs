@@ -24,6 +24,7 @@
 //! | 17 | workload | its number, rests |
 //! | 18 | budget of a search | count, then a number for each kind of surprise |
 //! | 19 | rules that are off at some nodes | count, then node and a mask of rules |
+//! | 20 | moves and challenges | the text of their blocks |
 //!
 //! A field that is missing is as in [`Scenario::new`]. So the defaults are part of the format:
 //! whoever changes one changes what old links mean, and the golden links notice.
@@ -36,6 +37,7 @@ use crate::model::budget::Budget;
 use crate::model::ids::{NODES_MAX, RuleId, RuleSet};
 use crate::protocol::{Definition, Sheet, Source};
 use crate::protocols::REGISTRY;
+use crate::scenario::blocks::Blocks;
 use crate::scenario::bounds::{ACTIONS_MAX, TEXT_BYTES_MAX, WORDS_BYTES_MAX};
 use crate::scenario::{Language, Pace, Scenario, Words};
 use crate::world::bounds::{RATE_PERMILLE_MAX, SPAN_MS_MAX};
@@ -63,12 +65,13 @@ const AT_RANDOM: u32 = 1 << 16;
 const WORKLOAD: u32 = 1 << 17;
 const BUDGET: u32 = 1 << 18;
 const RULES_OFF_AT: u32 = 1 << 19;
-const FIELDS_KNOWN: u32 = (1 << 20) - 1;
+const BLOCKS: u32 = 1 << 20;
+const FIELDS_KNOWN: u32 = (1 << 21) - 1;
 
 /// The most items in a list of the configuration: a link for each pair of 100 nodes.
 const ITEMS_MAX: usize = 10_000;
 
-pub(super) fn write(link: &Link) -> Vec<u8> {
+pub(super) fn write(link: &Link, blocks: &Blocks) -> Vec<u8> {
     let Link { scenario, recorded } = link;
     let (config, default) = (&scenario.config, &scenario.defaults());
     // Rules are stored as those that are off: one that a protocol gets later is on in old links.
@@ -173,6 +176,9 @@ pub(super) fn write(link: &Link) -> Vec<u8> {
             out.number(off.0);
         }
     }
+    if has(BLOCKS, !blocks.is_empty()) {
+        out.text(&blocks.printed());
+    }
     let mut whole = Writer::default();
     whole.byte(scenario.protocol);
     if let Some(definition) = &config.definition {
@@ -184,7 +190,7 @@ pub(super) fn write(link: &Link) -> Vec<u8> {
     whole.finish()
 }
 
-pub(super) fn read(bytes: &[u8]) -> Read<Link> {
+pub(super) fn read(bytes: &[u8]) -> Read<(Link, Blocks)> {
     let reader = &mut Reader::new(bytes);
     let protocol = reader.place("the protocol", REGISTRY)?;
     REGISTRY[usize::from(protocol)].ready().map_err(|error| error.to_string())?;
@@ -280,8 +286,10 @@ pub(super) fn read(bytes: &[u8]) -> Read<Link> {
             Ok((node, RuleSet(reader.number("the rules that are off there", all.0)?)))
         })?;
     }
+    let blocks =
+        if has(BLOCKS) { reader.lines("the moves and challenges", TEXT_BYTES_MAX)? } else { "" };
     match reader.rest().len() {
-        0 => Ok(Link { scenario, recorded }),
+        0 => Ok((Link { scenario, recorded }, Blocks::of_text(blocks))),
         count => Err(format!("after its end there are {count} bytes more")),
     }
 }

@@ -3,6 +3,7 @@
 use consensus_playground::check::Replay;
 use consensus_playground::course;
 use consensus_playground::input::check_address;
+use consensus_playground::scenario::blocks::Blocks;
 use consensus_playground::scenario::link::Link;
 use consensus_playground::scenario::{TextError, program, text};
 use files::{Diagnostic, Kind};
@@ -59,7 +60,14 @@ impl Checker<'_> {
         // A figure may show an anomaly, or have no steps at all. It only has to play as it is written.
         let replay = Replay::of(&scenario, recorded.as_ref());
         if replay.failures().next().is_none() {
-            return self.tally.valid("run");
+            let blocks = match &found.claim {
+                Claim::Text { text, .. } => Blocks::of_text(text),
+                _ => Blocks::default(),
+            };
+            if self.challenges(&scenario, &blocks, |line, text| locate(Some((line, 1)), text)) {
+                self.tally.valid("run");
+            }
+            return;
         }
         self.failures("run", &replay, |step, text| {
             locate(step.and_then(|step| Some((*lines.get(step)?, 1))), text)

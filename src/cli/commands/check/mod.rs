@@ -14,8 +14,10 @@ use clap::{Args, value_parser};
 use consensus_playground::check::{QuickTest, Replay};
 use consensus_playground::course::assignment;
 use consensus_playground::input::check_address;
+use consensus_playground::scenario::blocks::Blocks;
 use consensus_playground::scenario::{Scenario, program};
 use files::Kind;
+use stdx::conclusion::Conclusion;
 
 use self::grading::Graded;
 use self::tally::Tally;
@@ -185,10 +187,30 @@ impl Checker<'_> {
                 quick_test(&run, self.cluster, self.time_limit);
             notes.iter().for_each(|note| self.tally.note(note));
             self.tally.whole(noun, &conclusion);
-        } else {
+        } else if self
+            .challenges(&scenario, &run.blocks, |line, text| run.at_line(Some(line), text))
+        {
             self.tally.whole(noun, &replay.as_test());
         }
         Ok(())
+    }
+
+    /// Records the faulty moves and challenges of a run; true if there are none.
+    fn challenges(
+        &mut self,
+        scenario: &Scenario,
+        blocks: &Blocks,
+        locate: impl Fn(u32, &str) -> Diagnostic,
+    ) -> bool {
+        let complaints = consensus_playground::course::verify_blocks(scenario, blocks);
+        if !complaints.is_empty() {
+            self.tally.count("run");
+        }
+        for complaint in &complaints {
+            let failure = Conclusion::violated("expectation", &complaint.message);
+            self.tally.located(&locate(complaint.line, &complaint.message), &failure);
+        }
+        complaints.is_empty()
     }
 
     /// Records the ways in which a run differs from what its scenario says.

@@ -1,0 +1,135 @@
+//! Free play: the moves, challenges and setbacks that a scenario declares in its blocks.
+//!
+//! docs/moves-and-goals.md has the syntax. A challenge's goal is tracked as in the course, by [`Tracker`].
+
+mod moves;
+mod parse;
+#[cfg(test)]
+mod tests;
+#[cfg(not(target_arch = "wasm32"))]
+pub(super) mod verify;
+
+use super::Words;
+use super::condition::{Assignment, Evaluator};
+pub(crate) use super::goal::Tracker;
+use crate::scenario::run::Unfolding;
+use crate::scenario::{Scenario, TextError, text};
+use crate::timeline::{BranchId, Moment, Timeline};
+use stdx::worded;
+
+/// The most actions of a start with a solution. The page replays them while the user waits.
+const SOLUTION_ACTIONS_MAX: u64 = 5_000;
+/// The most units of work of those actions.
+const SOLUTION_WORK_MAX: u64 = 10_000_000;
+
+/// The parsed blocks of a scenario.
+pub(crate) struct Play {
+    /// The scenario from whose end the solutions begin.
+    start: Scenario,
+    /// Moves of one name are alternatives, and share a button.
+    moves: Vec<Block>,
+    pub challenges: Vec<Block>,
+    setbacks: Vec<Block>,
+}
+
+/// A move, a challenge or a setback.
+#[derive(Default)]
+pub(crate) struct Block {
+    pub id: String,
+    line: u32,
+    /// The title, or the text of a setback.
+    pub title: Words,
+    pub hint: Words,
+    /// The `if` lines, or the `goal` and `then` lines.
+    conditions: Vec<String>,
+    /// The steps of a move or a solution, with their line numbers.
+    steps: Vec<(u32, String)>,
+}
+
+fn error_at(line: u32, message: impl ToString) -> TextError {
+    TextError { line, column: 1, message: message.to_string() }
+}
+
+impl Block {
+    /// A tracker of a challenge's goal.
+    ///
+    /// # Errors
+    /// The goal names a node or client that the scenario lacks.
+    pub fn tracker(&self, scenario: &Scenario) -> Result<Tracker, TextError> {
+        Tracker::new(scenario, &self.conditions.join("\n"), 0).map_err(|why| self.error(why))
+    }
+
+    pub fn error(&self, message: impl std::fmt::Display) -> TextError {
+        error_at(self.line, worded!("{0}: {1}", self.id, message))
+    }
+
+    fn filled_title(&self, fill: impl Fn(&str) -> String) -> Words {
+        Words { en: fill(&self.title.en), zh: fill(&self.title.zh) }
+    }
+}
+
+impl Play {
+    /// The text of the first setback whose conditions hold at the present step.
+    #[cfg_attr(not(any(test, target_arch = "wasm32")), expect(dead_code, reason = "for the page"))]
+    pub fn setback(&self, timeline: &Timeline) -> Option<Words> {
+        let (state, mut evaluator) =
+            ((timeline.scenario(), timeline.world()), Evaluator::default());
+        self.setbacks.iter().find_map(|setback| {
+            let found =
+                evaluator.solve(state, &setback.conditions, &[Assignment::default()]).ok()?;
+            let assignment = found.first()?;
+            Some(setback.filled_title(|text| assignment.fill(text)))
+        })
+    }
+
+    /// The run of the start, at its end.
+    fn started(&self, challenge: &Block) -> Result<Timeline, TextError> {
+        let mut timeline =
+            Timeline::begin(self.start.clone()).map_err(|why| challenge.error(why))?;
+        if !timeline.unfold(SOLUTION_WORK_MAX).map_err(|why| challenge.error(why))? {
+            return Err(challenge.error(too_long()));
+        }
+        timeline.seek(BranchId(0), timeline.own_length());
+        Ok(timeline)
+    }
+
+    /// The run of a challenge's solution up to its goal. The scenario opens where the solution begins.
+    ///
+    /// # Errors
+    /// A step is impossible, or the goal is not reached.
+    pub fn solution(&self, challenge: &Block) -> Result<Scenario, TextError> {
+        let mut timeline = self.started(challenge)?;
+        for (line, step) in &challenge.steps {
+            self.carry_out(&mut timeline, step).map_err(|why| error_at(*line, why))?;
+        }
+        let reached = challenge.tracker(&self.start)?.finish(&timeline);
+        let index = (reached.map_err(|why| challenge.error(why))?)
+            .ok_or_else(|| challenge.error("the solution does not reach the goal"))?;
+        let scenario = timeline.export(Moment { branch: BranchId(0), index });
+        Ok(Scenario { open_at: timeline.own_length().min(index), ..scenario })
+    }
+
+    fn carry_out(&self, timeline: &mut Timeline, line: &str) -> Result<(), String> {
+        if let Some(id) = line.strip_prefix("move ") {
+            return self.make_move(timeline, id);
+        }
+        for step in text::parse_steps(&self.start, line).map_err(|error| error.message)? {
+            let mut rest = Unfolding::of(timeline.world(), &step).map_err(|why| why.to_string())?;
+            while rest.advance(timeline, self.start.pace).map_err(|why| why.to_string())? {
+                let world = timeline.world();
+                if world.step() > SOLUTION_ACTIONS_MAX || world.work() > SOLUTION_WORK_MAX {
+                    return Err(too_long());
+                }
+            }
+        }
+        Ok(())
+    }
+}
+
+fn too_long() -> String {
+    worded!(
+        "a solution with its start has at most {0} actions and {1} units of work",
+        SOLUTION_ACTIONS_MAX,
+        SOLUTION_WORK_MAX
+    )
+}

@@ -1,0 +1,122 @@
+//! The moves that are on offer at a step. A move is tried on a copy of the world, so it never fails halfway.
+
+use super::{Assignment, Block, Evaluator, Play, Words};
+use crate::model::action::{Action, ActionKind};
+use crate::scenario::run::{self, Driver};
+use crate::scenario::text;
+use crate::timeline::{Moment, Timeline};
+use crate::world::{Refusal, World};
+use stdx::worded;
+
+/// The most units of work for the trials of one alternative. The page asks at every step.
+const TRIAL_WORK_MAX: u64 = 200_000;
+
+/// The state of a move's button.
+#[cfg_attr(not(any(test, target_arch = "wasm32")), expect(dead_code, reason = "for the page"))]
+pub(crate) struct Offer {
+    pub title: Words,
+    /// Empty if the move is impossible now.
+    pub actions: Vec<ActionKind>,
+}
+
+struct Trial {
+    world: World,
+    actions: Vec<ActionKind>,
+}
+
+impl Driver for Trial {
+    fn world(&self) -> &World {
+        &self.world
+    }
+
+    fn apply(&mut self, action: &Action) -> Result<(), Refusal> {
+        self.world.apply(action)?;
+        self.actions.push(action.kind.clone());
+        self.world.last().refused.as_ref().map_or(Ok(()), |_| Err(Refusal::NothingToDo))
+    }
+}
+
+/// Replaces `$next` by the number of the next request or command, and `$(a|b|c)` by the option whose turn
+/// that number makes it. So a repeated move writes a new value.
+pub(super) fn with_turn(text: &str, earlier: usize) -> String {
+    let mut text = text.replace("$next", &(earlier + 1).to_string());
+    while let Some((before, rest)) = text.split_once("$(")
+        && let Some((options, after)) = rest.split_once(')')
+    {
+        let options: Vec<&str> = options.split('|').collect();
+        text = [before, options[earlier % options.len()], after].concat();
+    }
+    text
+}
+
+fn requests_and_commands(timeline: &Timeline) -> usize {
+    let Moment { branch, index } = timeline.cursor();
+    let actions = (0..index).filter_map(|at| timeline.action(branch, at));
+    actions
+        .filter(|it| matches!(it.kind, ActionKind::Invoke { .. } | ActionKind::Command { .. }))
+        .count()
+}
+
+impl Block {
+    /// This alternative, under the first assignment for which its conditions hold and its steps succeed.
+    fn offer(&self, timeline: &Timeline, turn: usize) -> Option<Offer> {
+        let (scenario, world) = (timeline.scenario(), timeline.world());
+        let conditions: Vec<String> =
+            self.conditions.iter().map(|it| with_turn(it, turn)).collect();
+        let lines: Vec<String> = self.steps.iter().map(|(_, it)| with_turn(it, turn)).collect();
+        let (mut evaluator, mut work) = (Evaluator::default(), 0);
+        for partial in
+            evaluator.solve((scenario, world), &conditions, &[Assignment::default()]).ok()?
+        {
+            for assignment in evaluator.extensions(world, &partial, &lines.join("\n")).ok()? {
+                let mut trial = Trial { world: world.clone(), actions: Vec::new() };
+                let succeeds = lines.iter().all(|line| {
+                    text::parse_steps(scenario, &assignment.fill(line)).is_ok_and(|steps| {
+                        steps.iter().all(|step| run::step(&mut trial, scenario.pace, step).is_ok())
+                    })
+                });
+                if succeeds {
+                    let title = self.filled_title(|text| assignment.fill(&with_turn(text, turn)));
+                    return Some(Offer { title, actions: trial.actions });
+                }
+                work += trial.world.work() - world.work();
+                if work > TRIAL_WORK_MAX {
+                    return None;
+                }
+            }
+        }
+        None
+    }
+}
+
+impl Play {
+    /// The names of the moves, in the order of their buttons.
+    pub fn move_ids(&self) -> Vec<&str> {
+        let mut ids = Vec::new();
+        for alternative in &self.moves {
+            if !ids.contains(&&*alternative.id) {
+                ids.push(&*alternative.id);
+            }
+        }
+        ids
+    }
+
+    /// The first possible alternative of a move; if there is none, the title of the last alternative.
+    pub fn offer(&self, timeline: &Timeline, id: &str) -> Option<Offer> {
+        let turn = requests_and_commands(timeline);
+        let mut alternatives = self.moves.iter().filter(|it| it.id == id);
+        alternatives.clone().find_map(|it| it.offer(timeline, turn)).or_else(|| {
+            let fill = |text: &str| Assignment::blank(text).fill(&with_turn(text, turn));
+            Some(Offer { title: alternatives.next_back()?.filled_title(fill), actions: Vec::new() })
+        })
+    }
+
+    /// Makes a move at the present step.
+    pub fn make_move(&self, timeline: &mut Timeline, id: &str) -> Result<(), String> {
+        let offer = self.offer(timeline, id).filter(|offer| !offer.actions.is_empty());
+        let offer =
+            offer.ok_or_else(|| worded!("the move “{0}” is impossible at this step", id))?;
+        let mut actions = offer.actions.into_iter();
+        actions.try_for_each(|action| timeline.act_now(action)).map_err(|why| why.to_string())
+    }
+}

@@ -1,0 +1,171 @@
+//! Reads a scenario's blocks.
+
+use super::moves::with_turn;
+use super::{Assignment, Block, Play, Words, error_at};
+use crate::course::condition::validate;
+use crate::course::goal::THEN;
+use crate::scenario::blocks::{BlockLine, Blocks, with_lines};
+use crate::scenario::line_reader::{Line, Parsed, words};
+use crate::scenario::{Scenario, Step, text};
+use stdx::worded;
+
+/// The most moves of different names: more buttons do not fit on a phone.
+const MOVES_MAX: usize = 3;
+const CHALLENGES_MAX: usize = 9;
+/// The most lines of all moves, challenges and setbacks.
+const LINES_MAX: usize = 500;
+
+impl Play {
+    /// Reads the blocks of a scenario.
+    ///
+    /// # Errors
+    /// The first mistake, with its line.
+    pub fn read(scenario: &Scenario, blocks: &Blocks) -> Parsed<Self> {
+        let mut groups: Vec<(Line<'_>, Vec<Line<'_>>)> = Vec::new();
+        for (place, line) in blocks.lines() {
+            match (place, groups.last_mut()) {
+                (BlockLine::Body, Some((_, body))) => body.push(line),
+                _ => groups.push((line, Vec::new())),
+            }
+        }
+        let start = match groups.iter().position(|(heading, _)| heading.peek() == Some("start")) {
+            Some(index) => read_start(scenario, groups.remove(index))?,
+            None => scenario.clone(),
+        };
+        if let Some(line) = groups.iter().flat_map(|(_, body)| body).nth(LINES_MAX) {
+            return line
+                .error(worded!("the blocks of a scenario have at most {0} lines", LINES_MAX));
+        }
+        let (moves, challenges, setbacks) = Default::default();
+        let mut play = Play { start, moves, challenges, setbacks };
+        for (heading, body) in groups {
+            play.add(heading, body)?;
+        }
+        Ok(play)
+    }
+
+    fn add(&mut self, mut heading: Line<'_>, body: Vec<Line<'_>>) -> Parsed<()> {
+        let kind = heading.word("a keyword")?;
+        if kind == "start" {
+            return heading.error("a scenario has at most one `start`");
+        }
+        let id = heading.word("a name")?.to_owned();
+        heading.end()?;
+        let mut block = Block { id, line: heading.number_of_line(), ..Block::default() };
+        let mut takes_steps = kind == "move";
+        for mut line in body {
+            match (kind, line.word("a keyword")?) {
+                ("move" | "challenge", "title") | ("setback", "say") => {
+                    block.title.en = words(&mut line)?
+                }
+                ("move" | "challenge", "title.zh") | ("setback", "say.zh") => {
+                    block.title.zh = words(&mut line)?;
+                }
+                ("challenge", "hint") => block.hint.en = words(&mut line)?,
+                ("challenge", "hint.zh") => block.hint.zh = words(&mut line)?,
+                ("challenge", "solution") => takes_steps = line.end().map(|()| true)?,
+                ("challenge", "goal") | ("move" | "setback", "if") => {
+                    block.conditions.push(self.condition(&mut line, kind)?);
+                }
+                ("challenge", THEN) if !block.conditions.is_empty() => {
+                    block.conditions.push(format!("{THEN} {}", self.condition(&mut line, kind)?));
+                }
+                (_, keyword) if takes_steps => {
+                    block.steps.push((line.number_of_line(), self.step(&mut line, keyword, kind)?));
+                }
+                ("challenge", _) => return line.unexpected("title, hint, goal, then, solution"),
+                _ => return line.unexpected("say, if"),
+            }
+        }
+        [&mut block.title, &mut block.hint].into_iter().for_each(fill_missing_language);
+        let required = [
+            (block.title.en.is_empty(), if kind == "setback" { "say" } else { "title" }),
+            (block.conditions.is_empty() && kind == "setback", "if"),
+            (block.conditions.is_empty() && kind == "challenge", "goal"),
+            (block.steps.is_empty() && kind == "challenge", "solution"),
+        ];
+        if let Some((_, keyword)) = required.into_iter().find(|(is_missing, _)| *is_missing) {
+            return heading.error(worded!("expected an indented `{0}` below this line", keyword));
+        }
+        match kind {
+            "move" => self.moves.push(block),
+            "setback" => self.setbacks.push(block),
+            _ if self.challenges.iter().any(|other| other.id == block.id) => {
+                return heading.error("another challenge has this name");
+            }
+            _ => self.challenges.push(block),
+        }
+        if self.move_ids().len() > MOVES_MAX || self.challenges.len() > CHALLENGES_MAX {
+            let limits = worded!(
+                "a scenario has at most {0} moves and {1} challenges",
+                MOVES_MAX,
+                CHALLENGES_MAX
+            );
+            return heading.error(limits);
+        }
+        Ok(())
+    }
+
+    fn condition(&self, line: &mut Line<'_>, kind: &str) -> Parsed<String> {
+        let (place, condition) = (line.place_here(), line.rest().join(" "));
+        let sample = if kind == "move" { with_turn(&condition, 0) } else { condition.clone() };
+        match validate(&sample, &self.start) {
+            Ok(()) => Ok(condition),
+            Err(message) => Err(crate::scenario::TextError { message, ..place }),
+        }
+    }
+
+    fn step(&self, line: &mut Line<'_>, keyword: &str, kind: &str) -> Parsed<String> {
+        let (is_move, step) = (kind == "move", line.text().trim().to_owned());
+        if !is_move && keyword == "move" {
+            let (id, known) = (line.word("a name")?, self.move_ids());
+            line.end()?;
+            return if known.contains(&id) {
+                Ok(format!("move {id}"))
+            } else {
+                line.no_such("move", &known)
+            };
+        }
+        let sample = if is_move {
+            Assignment::sample(&step).fill(&with_turn(&step, 0))
+        } else {
+            step.clone()
+        };
+        for parsed in
+            text::parse_steps(&self.start, &sample).or_else(|error| line.error(error.message))?
+        {
+            match parsed {
+                Step::Act(_) | Step::Message(..) => {}
+                _ if is_move => {
+                    return line.unexpected("a step that takes no time, such as `crash n1`");
+                }
+                Step::Note(..) | Step::Expect(_) => return line.unexpected("a step that acts"),
+                _ => {}
+            }
+        }
+        Ok(step)
+    }
+}
+
+fn fill_missing_language(words: &mut Words) {
+    if words.en.is_empty() {
+        words.en.clone_from(&words.zh);
+    } else if words.zh.is_empty() {
+        words.zh.clone_from(&words.en);
+    }
+}
+
+/// The scenario with the setup and the steps of its `start` block.
+fn read_start(
+    scenario: &Scenario,
+    (mut heading, body): (Line<'_>, Vec<Line<'_>>),
+) -> Parsed<Scenario> {
+    heading.accept("start");
+    heading.end()?;
+    let lines: Vec<&str> = body.iter().map(Line::text).collect();
+    text::parse(&with_lines(scenario, &lines.join("\n"))).map_err(|error| {
+        // The `protocol` line comes before the body.
+        let line = (error.line as usize).checked_sub(2).and_then(|index| body.get(index));
+        error_at(line.unwrap_or(&heading).number_of_line(), error.message)
+    })
+}

@@ -1,0 +1,124 @@
+//! The moves and goals of the open run, as the stage shows them.
+
+use serde::Serialize;
+
+use super::{Session, SessionError};
+use crate::course::Words;
+use crate::course::play::{Play, Tracker};
+use crate::model::figure::TILED_NODES_MAX;
+use crate::scenario::Language;
+
+/// The units of work that one answer may replay for each goal.
+const TRACKING_WORK: u64 = 20_000;
+
+/// The moves and goals at the present step.
+#[derive(Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct PlayView {
+    pub moves: Vec<MoveView>,
+    pub goals: Vec<GoalView>,
+    /// Why the present attempt has failed.
+    pub setback: Option<Words>,
+    /// True if the goals have not been checked up to the present step yet. Each call checks more steps.
+    pub is_pending: bool,
+}
+
+#[derive(Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct MoveView {
+    pub id: String,
+    pub title: Words,
+    pub is_possible: bool,
+}
+
+#[derive(Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct GoalView {
+    pub id: String,
+    pub title: Words,
+    pub hint: Words,
+    /// The step that met the goal, unless that step is after the present one.
+    pub reached_at: Option<u64>,
+}
+
+/// The parsed blocks, and a tracker for each challenge that fits this cluster.
+struct PlayState {
+    play: Play,
+    trackers: Vec<Option<Tracker>>,
+}
+
+impl Session {
+    /// Calls `task` with the parsed blocks, which are read at the first call.
+    fn with_play<T>(
+        &mut self,
+        task: impl FnOnce(&mut Self, &mut PlayState) -> Result<T, SessionError>,
+    ) -> Result<T, SessionError> {
+        let mut state = match self.play.take().and_then(|state| state.downcast().ok()) {
+            Some(state) => state,
+            None => {
+                let scenario = self.timeline.scenario();
+                let play = Play::read(scenario, &self.blocks)?;
+                let challenges =
+                    play.challenges.iter().filter(|_| scenario.config.nodes <= TILED_NODES_MAX);
+                let trackers = challenges.map(|it| it.tracker(scenario).ok()).collect();
+                Box::new(PlayState { play, trackers })
+            }
+        };
+        let result = task(self, &mut state);
+        self.play = Some(state);
+        result
+    }
+
+    pub(crate) fn play(&mut self) -> Result<PlayView, SessionError> {
+        self.with_play(|Session { timeline, .. }, PlayState { play, trackers }| {
+            let (mut goals, mut is_pending) = (Vec::new(), false);
+            for (challenge, tracker) in play.challenges.iter().zip(trackers) {
+                let Some(tracker) = tracker else { continue };
+                is_pending |= !tracker
+                    .advance(timeline, TRACKING_WORK)
+                    .map_err(|why| challenge.error(why))?;
+                goals.push(GoalView {
+                    id: challenge.id.clone(),
+                    title: challenge.title.clone(),
+                    hint: challenge.hint.clone(),
+                    reached_at: tracker.reached_at(timeline),
+                });
+            }
+            let moves = play.move_ids().into_iter().filter_map(|id| {
+                let offer = play.offer(timeline, id)?;
+                Some(MoveView {
+                    id: id.to_owned(),
+                    title: offer.title,
+                    is_possible: !offer.actions.is_empty(),
+                })
+            });
+            Ok(PlayView {
+                moves: moves.collect(),
+                goals,
+                setback: play.setback(timeline),
+                is_pending,
+            })
+        })
+    }
+
+    pub(crate) fn make_move(&mut self, id: &str) -> Result<(), SessionError> {
+        self.with_play(|session, state| {
+            state.play.make_move(&mut session.timeline, id).map_err(SessionError::request)
+        })
+    }
+
+    /// The text of the scenario that shows a challenge's solution.
+    pub(crate) fn solution(&mut self, id: &str) -> Result<String, SessionError> {
+        self.with_play(|session, PlayState { play, .. }| {
+            let challenge = (play.challenges.iter().find(|it| it.id == id))
+                .ok_or_else(|| SessionError::request(format!("there is no challenge “{id}”")))?;
+            let (mut scenario, Words { en, zh }) =
+                (play.solution(challenge)?, challenge.title.clone());
+            scenario.title = Language::ALL.into_iter().zip([en, zh]).collect();
+            Ok(session.text_of(&scenario))
+        })
+    }
+}

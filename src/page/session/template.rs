@@ -1,0 +1,73 @@
+//! A new run that starts from a subject's play scenario, with any number of nodes and clients.
+
+use super::SessionError;
+use crate::model::ids::NodeId;
+use crate::scenario::blocks::{Blocks, with_lines};
+use crate::scenario::line_reader::node;
+use crate::scenario::{Scenario, Step, run, text};
+use crate::timeline::Timeline;
+use crate::world::World;
+
+/// The most units of work of the steps that a new run takes over. A large cluster gets fewer steps.
+const STEPS_WORK_MAX: u64 = 3_000_000;
+
+/// The part of a header line that says which value the line sets.
+fn header_key(line: &str) -> Vec<&str> {
+    line.split(' ').take(if line.starts_with("set ") { 2 } else { 1 }).collect()
+}
+
+/// The template with the header lines of `chosen`, and with the steps that are possible in that cluster.
+/// A line that is only a keyword removes the template's line.
+pub(super) fn from_template(source: &str, chosen: &[String]) -> Result<String, SessionError> {
+    let template = text::parse(source)?;
+    let nodes = chosen.iter().find_map(|line| line.strip_prefix("nodes ")?.parse().ok());
+    let nodes = nodes.unwrap_or(template.config.nodes);
+    let header = text::print(&Scenario { steps: Vec::new(), open_at: 0, ..template.clone() });
+    let is_kept = |line: &&str| {
+        chosen.iter().all(|other| header_key(other) != header_key(line))
+            && line.split([' ', '-', '>']).filter_map(node).all(|id| id.0 < nodes)
+    };
+    let kept = header.lines().skip(1).take_while(|line| !line.is_empty()).filter(is_kept);
+    let added = chosen.iter().map(String::as_str).filter(|line| line.contains(' '));
+    let lines: Vec<&str> = added.chain(kept).collect();
+    let mut scenario = text::parse(&with_lines(&template, &lines.join("\n")))
+        .map_err(|error| SessionError::text(error.message))?;
+    let timeline =
+        Timeline::begin(scenario.clone()).map_err(|why| SessionError::text(why.to_string()))?;
+    let mut world = timeline.world().clone();
+    // Notes and expectations may be false in another cluster.
+    let is_same = scenario.config == template.config;
+    for step in template
+        .steps
+        .iter()
+        .filter(|it| is_same || !matches!(it, Step::Note(..) | Step::Expect(_)))
+    {
+        let line = within(&text::print_step(template.sheet(), step), nodes);
+        for step in text::parse_steps(&scenario, &line).unwrap_or_default() {
+            if let Some(after) = affordable(&world, &scenario, &step) {
+                world = after;
+                scenario.steps.push(step);
+            }
+        }
+    }
+    scenario.open_at = if template.open_at > 0 { world.step() } else { 0 };
+    Ok(Blocks::of_text(source).carried_over(&template, &scenario).print_with(&scenario))
+}
+
+/// A step's line with the last node in place of each node that the cluster lacks.
+fn within(line: &str, nodes: u16) -> String {
+    let last = NodeId(nodes - 1).to_string();
+    let present = |word| if node(word).is_some_and(|id| id.0 >= nodes) { &last } else { word };
+    line.split(' ').map(present).collect::<Vec<&str>>().join(" ")
+}
+
+/// The world after a step; `None` if the step is impossible or too costly.
+fn affordable(world: &World, scenario: &Scenario, step: &Step) -> Option<World> {
+    let (mut world, mut rest) = (world.clone(), run::Unfolding::of(world, step).ok()?);
+    while rest.advance(&mut world, scenario.pace).ok()? {
+        if world.work() > STEPS_WORK_MAX {
+            return None;
+        }
+    }
+    Some(world)
+}
