@@ -80,10 +80,17 @@ struct Reader {
 
 #[derive(Clone, Copy)]
 enum Block {
-    Start,
+    Start(Option<usize>),
     Solution,
     /// With the indentation of its first line, once that is read.
     Program(Option<usize>),
+}
+
+/// A line without the indentation of its block's first line, which `indent` keeps.
+fn dedented<'a>(text: &'a str, indent: &mut Option<usize>) -> &'a str {
+    let blanks = text.len() - text.trim_start_matches([' ', '\t']).len();
+    *indent = indent.or((blanks < text.len()).then_some(blanks));
+    &text[blanks.min(indent.unwrap_or(blanks))..]
 }
 
 impl Reader {
@@ -97,12 +104,12 @@ impl Reader {
             return false;
         }
         let (kept, line) = match (block, &mut item.task) {
-            (Block::Start, Task::Challenge(challenge)) => (&mut challenge.start, text.trim()),
+            (Block::Start(indent), Task::Challenge(challenge)) => {
+                (&mut challenge.start, dedented(text, indent).trim_end())
+            }
             (Block::Solution, Task::Challenge(challenge)) => (&mut challenge.solution, text.trim()),
             (Block::Program(indent), Task::Exercise(exercise)) => {
-                let blanks = text.len() - text.trim_start_matches([' ', '\t']).len();
-                *indent = indent.or((blanks < text.len()).then_some(blanks));
-                (&mut exercise.program, &text[blanks.min(indent.unwrap_or(blanks))..])
+                (&mut exercise.program, dedented(text, indent))
             }
             _ => return false,
         };
@@ -243,7 +250,7 @@ impl Reader {
             }
             ("goal", Task::Challenge(challenge)) => add_line(&mut challenge.goal, &rest(line)?),
             ("start", Task::Challenge(challenge)) if challenge.start.is_empty() => {
-                (self.block, challenge.start_line) = (Some(Block::Start), number);
+                (self.block, challenge.start_line) = (Some(Block::Start(None)), number);
             }
             ("solution", Task::Challenge(challenge)) if challenge.solution.is_empty() => {
                 (self.block, challenge.solution_line) = (Some(Block::Solution), number);

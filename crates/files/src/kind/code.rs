@@ -5,7 +5,7 @@ use super::Kind;
 /// The usual first words of a scenario's lines. They only weigh a text against prose, so some may be absent.
 const KEYWORDS: &str = "protocol title about nodes clients seed pace open-at budget network link waiting \
     workload set without disk note expect run at step settle wait deliver drop duplicate delay timeout crash \
-    restart pause resume cut heal partition clock rule invoke command action choose";
+    restart pause resume cut heal partition clock rule invoke command action choose move challenge setback start solution";
 const SOURCE_STARTS: [&str; 7] =
     ["def ", "class ", "cluster(", "disk(", "memory(", "message(", "ghost("];
 const LINES_MAX: usize = 40;
@@ -70,7 +70,7 @@ fn is_sentence(line: &str) -> bool {
 
 fn is_scenario_line(line: &str) -> bool {
     match keyword(line) {
-        "title" | "about" | "note" | "expect" | "invoke" => true,
+        "title" | "about" | "note" | "expect" | "invoke" | "hint" | "say" | "goal" => true,
         word => KEYWORDS.split(' ').any(|known| known == word) && !is_sentence(line),
     }
 }
@@ -102,6 +102,7 @@ fn is_chapter(lines: &[&str], named: Option<Kind>) -> bool {
     match words(first)[..] {
         ["chapter", _] if named.is_none() && !rest.iter().any(|line| is_sentence(line)) => true,
         [word, ..] if resembles(word, "chapter") => has_title || has_item,
+        ["protocol", ..] => false,
         _ => named.is_none() && has_item && (has_title || keyword(first) == "title"),
     }
 }
