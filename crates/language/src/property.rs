@@ -75,19 +75,43 @@ impl Program {
         self.observed_verdict(property, snapshot, surroundings, ())
     }
 
-    pub(crate) fn observed_verdict(
+    /// The function `why_NAME` that explains the property `always_NAME`. Both have the same inputs.
+    pub(crate) fn explainer(&self, property: &Handler) -> Option<u16> {
+        let explained = &self.functions[usize::from(property.function)];
+        let name = explained.name.strip_prefix("always_")?;
+        let index = self.functions.iter().position(|function| {
+            function.name.strip_prefix("why_") == Some(name)
+                && function.inputs.len() == explained.inputs.len()
+        });
+        index.map(|index| index as u16)
+    }
+
+    /// The result of an invariant's `why_…` function at a node, as the one root of a graph. `None` if there is
+    /// no such function, or if the function fails.
+    pub fn explain(
         &self,
         property: &Handler,
+        node: &Node,
         snapshot: &Snapshot<'_>,
         surroundings: Surroundings<'_>,
-        observer: impl Observer,
-    ) -> Result<Verdict, Problem> {
-        let down =
-            (0..).zip(snapshot.everyone).filter(|(_, it)| property.detects_failures && !it.1);
-        let down: Vec<u16> = down.map(|(number, _)| number).collect();
-        let mut run = Run::observed(self, surroundings, observer);
-        (run.may_act, run.sees_world) = (false, true);
-        (run.environment.now_ms, run.environment.down) = (snapshot.now_ms, &down);
+    ) -> Option<Graph> {
+        let (function, down) = (self.explainer(property)?, detected_failures(property, snapshot));
+        let mut run = Run::new(self, surroundings);
+        run.environment.down = &down;
+        run.my = run.heap.load(node);
+        let inputs = self.load_snapshot(&mut run, property, snapshot);
+        let value = run.call(function, inputs).ok()?;
+        Some(run.heap.graph(&[value]))
+    }
+
+    /// Lets a run read a snapshot, and returns the property's arguments.
+    fn load_snapshot(
+        &self,
+        run: &mut Run<'_, impl Observer>,
+        property: &Handler,
+        snapshot: &Snapshot<'_>,
+    ) -> Vec<Value> {
+        (run.may_act, run.sees_world, run.environment.now_ms) = (false, true, snapshot.now_ms);
         if let Some(ghost) = snapshot.ghost.or(self.design().ghost.as_ref()) {
             run.ghost.roots = run.heap.load(ghost);
         }
@@ -97,7 +121,20 @@ impl Program {
             Input::Before => run.nodes(snapshot.before.iter().copied()),
             Input::Messages => run.messages(snapshot.messages),
         };
-        let inputs = property.given.iter().map(input).collect();
+        property.given.iter().map(input).collect()
+    }
+
+    pub(crate) fn observed_verdict(
+        &self,
+        property: &Handler,
+        snapshot: &Snapshot<'_>,
+        surroundings: Surroundings<'_>,
+        observer: impl Observer,
+    ) -> Result<Verdict, Problem> {
+        let down = detected_failures(property, snapshot);
+        let mut run = Run::observed(self, surroundings, observer);
+        run.environment.down = &down;
+        let inputs = self.load_snapshot(&mut run, property, snapshot);
         let answer = match run.call(property.function, inputs) {
             Err(problem) if run.stop == Some(Stop::Assert) => {
                 return Ok(Verdict::Broken(problem.text));
@@ -124,6 +161,12 @@ impl Program {
             _ => Verdict::Broken(property.about.as_deref().unwrap_or(&property.name).to_owned()),
         })
     }
+}
+
+/// The crashed nodes, if the property asks for them.
+fn detected_failures(property: &Handler, snapshot: &Snapshot<'_>) -> Vec<u16> {
+    let down = (0..).zip(snapshot.everyone).filter(|(_, it)| property.detects_failures && !it.1);
+    down.map(|(number, _)| number).collect()
 }
 
 fn contains_false(object: &Object) -> bool {

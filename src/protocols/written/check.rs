@@ -7,13 +7,15 @@ use std::borrow::Cow;
 use language::{Graph, Handler, Problem, Snapshot, Surroundings, Verdict};
 
 use super::blame::Inquiry;
+use super::figure::datum::Datum;
+use super::figure::sentence;
 use super::state::{Code, Disk, Message, Node, Setup};
 use super::{Written, code_in};
 use crate::model::ids::NodeId;
 use crate::model::view::Meter;
 use crate::protocol::{Cluster, seen};
 use stdx::worded;
-use stdx::{Phrase, phrase};
+use stdx::{Phrase, Say, phrase};
 
 /// The most nodes that a sentence names.
 const NAMED_MAX: usize = 4;
@@ -151,8 +153,9 @@ impl<'a> Checked<'a> {
         visit(&snapshot, self.setup.surroundings(&mut random))
     }
 
-    /// Why it does not hold, if `blames` with the nodes and values at fault; `None` where it holds.
-    pub fn reason(&self, blames: bool) -> Option<Phrase> {
+    /// Why it does not hold, if `blames` with the nodes and values at fault; `None` where it holds. `actor` is
+    /// the node whose step made an invariant false.
+    pub fn reason(&self, blames: bool, actor: Option<(NodeId, &dyn Any)>) -> Option<Phrase> {
         let (Checked { code, property, .. }, states) = (self, self.states());
         let why = match self.verdict_on(&states) {
             Ok(Verdict::Holds) => return None,
@@ -177,27 +180,54 @@ impl<'a> Checked<'a> {
         let read: Vec<usize> = (0..states.len()).filter(is_read).collect();
         let has_culprit = !blamed.is_empty() || read.len() == 1;
         let blamed = if blamed.is_empty() { read } else { blamed };
-        let facts = |place: &usize| facts(code, &fields, self.members[*place].id, states[*place]);
-        let mut nodes: Vec<String> = blamed.iter().take(NAMED_MAX).map(facts).collect();
-        if blamed.len() > NAMED_MAX {
-            nodes.push("…".to_owned());
-        }
         let words = why.split_whitespace().collect::<Vec<_>>().join(" ");
         let promise = match property.about {
             None => phrase!("“{0}” must hold.", words.strip_prefix("always_").unwrap_or(&words)),
             Some(_) if words.ends_with('.') => Phrase::Plain(words),
             Some(_) => Phrase::Plain(words + "."),
         };
-        let sentence = match has_culprit {
-            // `blamed_in` reads the names back.
-            true => phrase!("{0} This fails at {1}.", promise, self.names(&blamed)),
-            false => phrase!("{0} This is false for the cluster as a whole.", promise),
+        // `blamed_in` reads the names after “This fails at” back.
+        if let Some((id, state)) = actor
+            && let Some(clause) = self.explanation(&Member::new(code, &self.setup, id, state))
+        {
+            let culprits = if has_culprit { self.names(&blamed) } else { id.said() };
+            return Some(phrase!("{0} This fails at {1}: {2}.", promise, culprits, clause));
+        }
+        let sentence = match actor {
+            _ if has_culprit => phrase!("{0} This fails at {1}.", promise, self.names(&blamed)),
+            Some((id, _)) => phrase!("{0} This is false after a step of {1}.", promise, id),
+            None => phrase!("{0} This is false in the present state.", promise),
         };
-        // The page knows this template (www/features/rules/violation.js), and folds the state away.
-        Some(match fields.is_empty() || nodes.is_empty() {
-            true => sentence,
-            false => phrase!("{0} State: {1}.", sentence, nodes.join("; ")),
+        // The page knows this template (www/run/reason.js), and folds the state away.
+        Some(match self.values_read(&fields, &blamed) {
+            values if values.is_empty() => sentence,
+            values => phrase!("{0} State: {1}.", sentence, values.join("; ")),
         })
+    }
+
+    /// The clause that the invariant's `why_…` function gives at the node that acted.
+    fn explanation(&self, actor: &Member<'_>) -> Option<Phrase> {
+        let _meter = stdx::meter::Meter::start(BLAME_WORK_MAX);
+        let result = self.with_inputs(&self.states(), |snapshot, surroundings| {
+            self.code.program.explain(self.property, &actor.state, snapshot, surroundings)
+        })?;
+        sentence::text(
+            &Datum::root(result.into(), 0)?,
+            self.setup.nodes.into(),
+            sentence::DEPTH_MAX,
+        )
+    }
+
+    /// The fields of these members and the history variables that the property reads.
+    fn values_read(&self, fields: &[usize], members: &[usize]) -> Vec<String> {
+        let members = if fields.is_empty() { &[] } else { members };
+        let named = members.iter().take(NAMED_MAX).map(|index| &self.members[*index]);
+        let mut values: Vec<String> =
+            named.map(|it| facts(self.code, fields, it.id, &it.state)).collect();
+        values.extend((members.len() > NAMED_MAX).then(|| "…".to_owned()));
+        let ghosts = self.ghost.map(|ghost| self.code.program.ghosts_read_by(self.property, ghost));
+        values.extend(ghosts.iter().flatten().map(|(name, value)| format!("ghost.{name} {value}")));
+        values
     }
 
     /// `n1, n2 and n4`, for places among the members.
@@ -235,7 +265,8 @@ fn facts(code: &Code, fields: &[usize], id: NodeId, state: &Graph) -> String {
 
 /// The nodes that the reason against a property blames. A violation keeps only its reason.
 pub(crate) fn blamed_in(reason: &str) -> Vec<u16> {
-    let names = reason.split('.').find_map(|sentence| sentence.strip_prefix(" This fails at "));
+    let names =
+        reason.split(['.', ':']).find_map(|sentence| sentence.strip_prefix(" This fails at "));
     let node = |word: &str| word.strip_prefix('n')?.parse::<u16>().ok()?.checked_sub(1);
     names.unwrap_or_default().split([' ', ',']).filter_map(node).collect()
 }

@@ -214,11 +214,16 @@ impl Protocol for Written {
             );
         }
         let Some(code) = code_in(cluster) else { return };
+        // A lost or duplicated message changes the messages in flight without a step of any node.
+        let actor = (!checks_messages).then(|| match cluster.node(touched) {
+            Some(node) => (touched, node as &dyn std::any::Any),
+            None => (touched, cluster.disk(touched) as _),
+        });
         for (place, invariant) in code.program.invariants.iter().enumerate() {
             if invariant.reads_messages() == checks_messages
                 && let checked = Checked::new(code, cluster, invariant)
                 && checked.has_subject()
-                && let Some(why) = checked.reason(cluster.needs_reason(place))
+                && let Some(why) = checked.reason(cluster.needs_reason(place), actor)
             {
                 report(place as u8, why);
             }
@@ -234,7 +239,8 @@ impl Protocol for Written {
     }
 
     fn awaited(&self, cluster: &Cluster<'_, Self>) -> Option<String> {
-        let why = Checked::goals(cluster).find_map(|goal| goal.reason(cluster.needs_reason(0)));
+        let why =
+            Checked::goals(cluster).find_map(|goal| goal.reason(cluster.needs_reason(0), None));
         why.map(|why| why.english())
     }
 

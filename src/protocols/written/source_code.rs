@@ -109,7 +109,9 @@ impl SourceCode for Code {
     }
 
     fn reason(&self, property: &Handler, cluster: ClusterState<'_>) -> Option<String> {
-        Checked::new(self, &Cluster::new(cluster), property).reason(true).map(|why| why.english())
+        Checked::new(self, &Cluster::new(cluster), property)
+            .reason(true, None)
+            .map(|why| why.english())
     }
 
     #[cfg(any(test, target_arch = "wasm32"))]

@@ -14,6 +14,8 @@ pub(crate) struct Mentions {
     pub constants: Vec<u16>,
     /// The fields that it reads of a value, as in `node.term`.
     pub fields: Vec<u16>,
+    /// The names of the history variables that the function mentions.
+    pub ghosts: Vec<Arc<str>>,
     /// A bit for each built-in function.
     pub builtins: u64,
     /// The first lines of its statements.
@@ -126,6 +128,15 @@ impl Program {
         self.fields_of(&self.reached([property.function]))
     }
 
+    /// The history variables that a property reads, each with its value in `ghost`.
+    pub fn ghosts_read_by(&self, property: &Handler, ghost: &Graph) -> Vec<(Arc<str>, String)> {
+        let is_read = |name| {
+            self.mentions_from([property.function].into_iter()).any(|it| it.ghosts.contains(name))
+        };
+        let read = self.design.ghost_fields.iter().enumerate().filter(|(_, name)| is_read(*name));
+        read.map(|(index, name)| (Arc::clone(name), self.printed(ghost, index))).collect()
+    }
+
     /// The functions that no handler and no property can call. Beside each name stands whether it has the
     /// form of a property: it has the inputs of one, or reads the fields of nodes. In a design, so has an
     /// `action_…` or `sometimes_…` whose inputs do not fit, and a name with a typo in its prefix.
@@ -133,7 +144,8 @@ impl Program {
         let handlers = self.behaviour().chain(self.properties().map(|it| it.function));
         let outside = self.mentions.last().into_iter().flat_map(|it| it.functions.iter().copied());
         let shown = (0..).zip(&self.functions).filter(|(_, it)| self.is_shown(&it.name));
-        let others = shown.map(|(number, _)| number);
+        let explainers = self.invariants.iter().filter_map(|it| self.explainer(it));
+        let others = shown.map(|(number, _)| number).chain(explainers);
         let is_called = self.reached(handlers.chain(others).chain(outside));
         let mut uncalled = Vec::new();
         for (number, function) in (0..).zip(&self.functions) {

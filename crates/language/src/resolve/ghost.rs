@@ -40,6 +40,7 @@ impl Scope<'_, '_> {
             );
         };
         field.number = place as u16;
+        self.known.mentions.ghosts.push(field.text.clone());
         self.known.mentions.open_ghosts.push(field.spot);
         Ok(())
     }

@@ -20,7 +20,7 @@ const CHARS_MAX: usize = 200;
 /// A template numbers its values with one digit.
 const VALUES_MAX: usize = 10;
 /// Templates nest only so deep, because a value may contain itself.
-const DEPTH_MAX: u8 = 2;
+pub const DEPTH_MAX: u8 = 2;
 const CLAUSES_MAX: usize = 3;
 
 pub fn wording(step: &NodeStep<'_>) -> Option<Wording> {
@@ -126,7 +126,7 @@ fn clauses(datum: &Datum, nodes: usize) -> Option<Form> {
 }
 
 /// A string, or a tuple of a template and its values; `None` for anything else.
-fn text(datum: &Datum, nodes: usize, depth: u8) -> Option<Phrase> {
+pub fn text(datum: &Datum, nodes: usize, depth: u8) -> Option<Phrase> {
     let parts = if datum.is_tuple() { datum.first(1 + VALUES_MAX) } else { vec![datum.clone()] };
     let Value::Text(source) = &parts.first()?.value else { return None };
     let source: String = source.chars().take(CHARS_MAX).collect();
