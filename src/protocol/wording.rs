@@ -50,6 +50,11 @@ impl<'a> NodeStep<'a> {
         Some((seen(&**self.before.node(self.node)?), seen(&**self.after.node(self.node)?)))
     }
 
+    /// The node before the step; `None` for a restart.
+    pub(crate) fn state_before<P: Protocol>(&self) -> Option<&'a P::Node> {
+        Some(seen(&**self.before.node(self.node)?))
+    }
+
     /// The node's disk before and after the step.
     pub(crate) fn disks<P: Protocol>(&self) -> (&'a P::Disk, &'a P::Disk) {
         (seen(self.before.disk(self.node)), seen(self.after.disk(self.node)))

@@ -20,6 +20,7 @@ pub mod three_phase_commit;
 pub mod total_order;
 pub mod two_phase_commit;
 pub mod wasm;
+mod wording;
 pub mod written;
 
 use std::marker::PhantomData;
@@ -161,5 +162,9 @@ pub fn find(id: &str) -> Option<(u8, Entry)> {
 
 /// The protocol's own words for the step that led to a world.
 pub(crate) fn wording(world: &World, step: &NodeStep<'_>) -> Option<Wording> {
+    // Whatever the registry reaches is in the protocol's own module, and Raft's is part of the first load.
+    if world.config().definition.is_none() && world.sheet().id == const { raft::Raft::SHEET.id } {
+        return Some(raft::wording::wording(step));
+    }
     world.wording(step)
 }

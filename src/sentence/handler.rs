@@ -18,7 +18,7 @@ pub(super) fn sentence(transition: Transition<'_>, step: &NodeStep<'_>) -> Sente
     let form = protocols::wording(transition.after, step).map_or(Form::Generic, |it| it.form);
     let last = transition.after.last();
     let refusal = last.refusal.clone().or_else(|| last.refused.as_ref().map(Say::said));
-    match (form, refusal) {
+    match (form, refusal.filter(|_| matches!(step.event, Event::Command(..)))) {
         (Form::Says(body), _) => body.into(),
         (Form::Ignores(reason), _) => rejection(transition, step, reason, false),
         (Form::Refuses(reason), _) | (_, Some(reason)) => rejection(transition, step, reason, true),

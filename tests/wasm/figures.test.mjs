@@ -53,7 +53,7 @@ test("the figures of Kafka, the chain, the ring and the text have the words of t
     ["unclean-election", 31, ["never had it", "append payment", "→ ok, but lost"]],
     ["next-in-turn", 10, ["view 1: n2", "next in turn", "my log: tea"]],
     ["chain", 6, ["HEAD", "TAIL", "dirty", "outside the chain", "configuration master", "v0", "x = absent", "read x?"]],
-    ["only-a-neighbour-gives", 23, ["1 of 3 keys", "moves from n2 to n4", "owns (y, j]", "was n2’s"]],
+    ["only-a-neighbour-gives", 23, ["1 of 3 keys", "moves from n2 to n4", "owns z–j", "was n2’s"]],
     ["typing-together", 8, ["inserted after", "tombstone", "aX", "aXbY"]],
   ]) {
     const { texts } = at(`written/${id}`, index);

@@ -52,6 +52,7 @@ mod replica;
 mod rules;
 mod state;
 mod view;
+mod wording;
 
 pub use invariants::Ghost;
 pub use message::Message;
@@ -66,6 +67,7 @@ use crate::model::view::{Formula, MessageLabel, NodeView};
 use crate::protocol::observation::{LocalState, Observation};
 use crate::protocol::symmetry::Symmetry;
 use crate::protocol::tolerance::{FaultKind, Tolerance};
+use crate::protocol::wording::{NodeStep, Wording};
 use crate::protocol::{
     Cluster, Context, Protocol, Request, SESSION_BEFORE_THE_RUN, Sheet, TimerKind,
 };
@@ -235,6 +237,10 @@ impl Protocol for Abd {
 
     fn figure(&self, seen: &Observation<'_, Self>) -> Picture {
         super::arrows::with_all(figure::figure(seen), seen)
+    }
+
+    fn wording(&self, step: &NodeStep<'_>) -> Option<Wording> {
+        wording::wording(step)
     }
 
     fn lane_additions(

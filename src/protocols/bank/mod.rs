@@ -21,6 +21,7 @@ pub(super) mod figure;
 mod invariants;
 mod shard;
 mod view;
+pub(super) mod wording;
 
 pub use desk::{Reads, Register, place_of, reply_all};
 pub use figure::{activity, cells, coordinator_activity};

@@ -49,6 +49,7 @@ mod rules;
 mod rumor;
 mod state;
 mod view;
+mod wording;
 
 pub use invariants::Ghost;
 pub use message::Message;
@@ -62,6 +63,7 @@ use crate::model::view::{Formula, MessageLabel, Meter, NodeView};
 use crate::protocol::observation::{LocalState, Observation};
 use crate::protocol::symmetry::Symmetry;
 use crate::protocol::tolerance::{FaultKind, Tolerance};
+use crate::protocol::wording::{NodeStep, Wording};
 use crate::protocol::{Cluster, CommandKind, Context, Protocol, Request, Sheet, TimerKind};
 use consistency::Model;
 use stdx::Phrase;
@@ -265,6 +267,10 @@ impl Protocol for Gossip {
     fn figure(&self, seen: &Observation<'_, Self>) -> Picture {
         // Its own arrows say who told whom; exchanges that brought nothing new would hide them.
         super::arrows::with(figure::figure(seen), seen, |_| false)
+    }
+
+    fn wording(&self, step: &NodeStep<'_>) -> Option<Wording> {
+        wording::wording(step)
     }
 
     fn period_of(&self, message: &Message) -> u64 {

@@ -46,6 +46,7 @@ mod replica;
 mod rules;
 mod state;
 mod view;
+mod wording;
 
 use std::sync::Arc;
 
@@ -61,6 +62,7 @@ use crate::model::picture::{NodePicture, Picture};
 use crate::model::view::{Formula, MessageLabel, NodeView, WholeLog};
 use crate::protocol::observation::{LocalState, Observation};
 use crate::protocol::tolerance::{FaultKind, Tolerance};
+use crate::protocol::wording::{NodeStep, Wording};
 use crate::protocol::{
     Cluster, Context, Protocol, Request, SESSION_BEFORE_THE_RUN, Sheet, TimerKind,
 };
@@ -269,6 +271,10 @@ impl Protocol for MultiPaxos {
         super::arrows::with(figure::figure(seen), seen, |it| {
             !matches!(it, Message::Heartbeat { .. })
         })
+    }
+
+    fn wording(&self, step: &NodeStep<'_>) -> Option<Wording> {
+        wording::wording(step)
     }
 
     fn period_of(&self, message: &Message) -> u64 {

@@ -47,6 +47,7 @@ mod rules;
 mod sizes;
 mod state;
 mod view;
+mod wording;
 
 pub use ballot::{Ballot, Proposal};
 pub use invariants::Ghost;
@@ -62,6 +63,7 @@ use crate::model::view::{Formula, MessageLabel, Meter, NodeView};
 use crate::protocol::observation::{LocalState, Observation};
 use crate::protocol::symmetry::{Renaming, Symmetry};
 use crate::protocol::tolerance::{FaultKind, Tolerance};
+use crate::protocol::wording::{NodeStep, Wording};
 use crate::protocol::{Cluster, CommandKind, Context, Protocol, Request, Sheet, TimerKind};
 use stdx::Phrase;
 
@@ -265,6 +267,10 @@ impl Protocol for Paxos {
             }
             _ => true,
         })
+    }
+
+    fn wording(&self, step: &NodeStep<'_>) -> Option<Wording> {
+        wording::wording(step)
     }
 
     fn period_of(&self, message: &Message) -> u64 {

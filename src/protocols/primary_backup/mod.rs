@@ -57,6 +57,7 @@ mod service;
 mod state;
 mod succession;
 mod view;
+mod wording;
 
 pub use history::{History, Update};
 pub use invariants::Ghost;
@@ -74,6 +75,7 @@ use crate::model::picture::{NodePicture, Picture};
 use crate::model::view::{Formula, MessageLabel, Meter, NodeView, WholeLog};
 use crate::protocol::observation::{LocalState, Observation};
 use crate::protocol::tolerance::{FaultKind, Tolerance};
+use crate::protocol::wording::{NodeStep, Wording};
 use crate::protocol::{
     Cluster, CommandKind, Context, Protocol, Request, SESSION_BEFORE_THE_RUN, Sheet, TimerKind,
 };
@@ -329,6 +331,10 @@ impl Protocol for PrimaryBackup {
         super::arrows::with(figure::figure(seen), seen, |it| {
             !matches!(it, Message::Ping { .. } | Message::View { .. })
         })
+    }
+
+    fn wording(&self, step: &NodeStep<'_>) -> Option<Wording> {
+        wording::wording(step)
     }
 
     fn period_of(&self, message: &Message) -> u64 {

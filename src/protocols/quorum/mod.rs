@@ -56,6 +56,7 @@ mod rules;
 mod state;
 mod version;
 mod view;
+mod wording;
 
 pub use invariants::Ghost;
 pub use message::Message;
@@ -70,6 +71,7 @@ use crate::model::view::{Formula, MessageLabel, Meter, NodeView};
 use crate::protocol::observation::{LocalState, Observation};
 use crate::protocol::symmetry::Symmetry;
 use crate::protocol::tolerance::{FaultKind, Tolerance};
+use crate::protocol::wording::{NodeStep, Wording};
 use crate::protocol::{Cluster, Context, Protocol, Request, Sheet, TimerKind};
 use consistency::Model;
 use ring::Sizes;
@@ -287,6 +289,10 @@ impl Protocol for Quorum {
 
     fn figure(&self, seen: &Observation<'_, Self>) -> Picture {
         figure::figure(seen)
+    }
+
+    fn wording(&self, step: &NodeStep<'_>) -> Option<Wording> {
+        wording::wording(step)
     }
 
     fn period_of(&self, message: &Message) -> u64 {

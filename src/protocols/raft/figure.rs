@@ -62,7 +62,7 @@ fn role(node: &Node) -> NodePicture {
         Role::Follower if configuration.learners.contains(node.id) => picture("", "learns the log"),
         Role::Follower => picture("", "is no member"),
         Role::PreCandidate { granted } => {
-            picture("", "could it win?").with_tally(tally(node, "pre-votes", *granted))
+            picture("", "pre-candidate").with_tally(tally(node, "pre-votes", *granted))
         }
         Role::Candidate { granted } => {
             let votes = Tally { answer: YES, ..tally(node, "votes", *granted) };

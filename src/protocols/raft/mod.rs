@@ -51,6 +51,7 @@ mod state;
 mod symmetry;
 mod transfer;
 mod view;
+pub(super) mod wording;
 
 use std::sync::Arc;
 

@@ -57,6 +57,7 @@ mod rules;
 mod state;
 mod thread;
 mod view;
+mod wording;
 
 pub use invariants::Ghost;
 pub use message::{Access, AccessId, Content, Message, Place};
@@ -69,6 +70,7 @@ use crate::model::picture::{NodePicture, Picture};
 use crate::model::view::{Formula, MessageLabel, Meter, NodeView, WholeLog};
 use crate::protocol::observation::{LocalState, Observation};
 use crate::protocol::tolerance::{FaultKind, Tolerance};
+use crate::protocol::wording::{NodeStep, Wording};
 use crate::protocol::{Cluster, Context, Protocol, Request, Sheet, TimerKind};
 use stdx::Phrase;
 use stdx::worded;
@@ -222,6 +224,10 @@ impl Protocol for SharedMemory {
     fn figure(&self, seen: &Observation<'_, Self>) -> Picture {
         // The tiles show what an access has brought about.
         super::arrows::with_chosen(figure::figure(seen), seen, |_, _, has_arrived| !has_arrived)
+    }
+
+    fn wording(&self, step: &NodeStep<'_>) -> Option<Wording> {
+        wording::wording(step)
     }
 
     fn period_of(&self, message: &Message) -> u64 {

@@ -49,6 +49,7 @@ mod rules;
 mod state;
 mod termination;
 mod view;
+mod wording;
 
 pub use super::bank::Ghost;
 pub use message::Message;
@@ -61,6 +62,7 @@ use crate::model::picture::{NodePicture, Picture};
 use crate::model::view::{Formula, MessageLabel, Meter, NodeView, Quorum, WholeLog};
 use crate::protocol::observation::{LocalState, Observation};
 use crate::protocol::tolerance::{FaultKind, Tolerance};
+use crate::protocol::wording::{NodeStep, Wording};
 use crate::protocol::{Answer, Cluster, Context, Protocol, Request, Sheet, TimerKind};
 use consistency::Model;
 use stdx::Phrase;
@@ -267,6 +269,10 @@ impl Protocol for ThreePhaseCommit {
         super::arrows::with_chosen(figure::figure(seen), seen, |(_, to), _, has_arrived| {
             !has_arrived || seen.node(to).is_some()
         })
+    }
+
+    fn wording(&self, step: &NodeStep<'_>) -> Option<Wording> {
+        wording::wording(step)
     }
 
     fn period_of(&self, message: &Message) -> u64 {

@@ -54,6 +54,7 @@ mod recovery;
 mod rules;
 mod state;
 mod view;
+mod wording;
 
 use std::sync::Arc;
 
@@ -73,6 +74,7 @@ use crate::model::picture::{NodePicture, Picture};
 use crate::model::view::{Formula, MessageLabel, Meter, NodeView, WholeLog};
 use crate::protocol::observation::{LocalState, Observation};
 use crate::protocol::tolerance::{FaultKind, Tolerance};
+use crate::protocol::wording::{NodeStep, Wording};
 use crate::protocol::{
     Cluster, Context, Protocol, Request, SESSION_BEFORE_THE_RUN, Sheet, TimerKind,
 };
@@ -308,6 +310,10 @@ impl Protocol for TotalOrder {
 
     fn figure(&self, seen: &Observation<'_, Self>) -> Picture {
         super::arrows::with_all(figure::figure(seen), seen)
+    }
+
+    fn wording(&self, step: &NodeStep<'_>) -> Option<Wording> {
+        wording::wording(step)
     }
 
     fn lane_additions(

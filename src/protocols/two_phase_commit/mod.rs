@@ -44,6 +44,7 @@ mod participant;
 mod rules;
 mod state;
 mod view;
+mod wording;
 
 pub use invariants::Ghost;
 pub use message::Message;
@@ -56,6 +57,7 @@ use crate::model::picture::{NodePicture, Picture};
 use crate::model::view::{Formula, MessageLabel, Meter, NodeView, WholeLog};
 use crate::protocol::observation::{LocalState, Observation};
 use crate::protocol::tolerance::{FaultKind, Tolerance};
+use crate::protocol::wording::{NodeStep, Wording};
 use crate::protocol::{Answer, Cluster, CommandKind, Context, Protocol, Request, Sheet, TimerKind};
 use consistency::Model;
 use stdx::Phrase;
@@ -306,6 +308,10 @@ impl Protocol for TwoPhaseCommit {
                 })
             },
         )
+    }
+
+    fn wording(&self, step: &NodeStep<'_>) -> Option<Wording> {
+        wording::wording(step)
     }
 
     fn period_of(&self, message: &Message) -> u64 {

@@ -12,6 +12,7 @@ mod state;
 mod step;
 mod validation;
 mod view;
+mod wording;
 
 use std::any::Any;
 
@@ -24,6 +25,7 @@ use crate::model::picture::Picture;
 use crate::model::view::{MessageLabel, NodeView, WholeLog};
 use crate::protocol::observation::Observation;
 use crate::protocol::tolerance::{FaultKind, Tolerance};
+use crate::protocol::wording::{NodeStep, Wording};
 use crate::protocol::{Cluster, Context, Definition, Fault, Protocol, Request, Sheet, Source};
 use crate::protocols::raft::Raft;
 use consistency::Model;
@@ -168,6 +170,10 @@ impl Protocol for Wasm {
 
     fn figure(&self, seen: &Observation<'_, Self>) -> Picture {
         view::figure(seen)
+    }
+
+    fn wording(&self, step: &NodeStep<'_>) -> Option<Wording> {
+        wording::wording(step)
     }
 
     fn whole_log(&self, disk: &Disk, node: Option<&Node>) -> Option<WholeLog> {

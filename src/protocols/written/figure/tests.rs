@@ -261,7 +261,7 @@ fn a_ring_counts_the_keys_in_the_arc_that_moved() {
     assert_eq!((&*keys.name, &*keys.note), ("1 of 3 keys", "moves from n2 to n4"));
     assert!(all[23].arrows.iter().all(|it| it.at != 0), "the directory's traces are no news");
     let chips: Vec<_> = all[23].tiles.iter().map(|tile| tile.chip.as_deref()).collect();
-    assert_eq!(chips, [None, Some("owns (j, n]"), Some("owns (n, y]"), Some("owns (y, j]")]);
+    assert_eq!(chips, [None, Some("owns k–n"), Some("owns o–y"), Some("owns z–j")]);
     assert!(all[0].parts[1].cells.is_empty() && all[0].parts[2].name.is_empty());
 }
 

@@ -1,0 +1,94 @@
+//! Paxos's words for a step.
+
+use super::{Attempt, Ballot, Disk, Message, Node, Paxos, rules};
+use crate::protocol::wording::{Event, NodeStep, Wording, does, ignores, quoted, refuses};
+use crate::protocols::wording::*;
+use stdx::{Phrase, phrase};
+
+pub fn wording(step: &NodeStep<'_>) -> Option<Wording> {
+    let Some((old, new)) = step.states::<Paxos>() else {
+        return fault(step.disks::<Paxos>()).map(does);
+    };
+    if let Some(clause) = progress(step, old, new) {
+        return Some(does(clause));
+    }
+    Some(match (step.event::<Paxos>(), &new.learned) {
+        (Event::Message(_, message), _) => on_message(step, old, new, message),
+        (Event::Timer(_), _) => retransmission(step),
+        (_, learned) => {
+            redirection(step, phrase!("it is not a proposer")).unwrap_or_else(|| match learned {
+                Some(value) => does(phrase!("already knows that {0} is chosen", quoted(value))),
+                None => does(phrase!("first continues its present attempt")),
+            })
+        }
+    })
+}
+
+/// The state that a crash or a restart keeps or loses.
+fn fault((old, new): (&Disk, &Disk)) -> Option<Phrase> {
+    Some(match &old.accepted {
+        Some(it) if new.accepted != old.accepted => {
+            phrase!("forgets that it accepted {0} in ballot {1}", quoted(&it.value), it.ballot)
+        }
+        _ if new.promised != old.promised => {
+            phrase!("forgets its promise of ballot {0}", old.promised)
+        }
+        Some(it) => phrase!("still has the accepted value {0} on its disk", quoted(&it.value)),
+        None if new.promised == Ballot::NONE => return None,
+        None => phrase!("still has its promise of ballot {0} on its disk", new.promised),
+    })
+}
+
+/// A value that the node has learned, or a new phase of its attempt.
+fn progress(step: &NodeStep<'_>, old: &Node, new: &Node) -> Option<Phrase> {
+    if let (None, Some(value)) = (&old.learned, &new.learned) {
+        return Some(phrase!("learns that {0} is chosen", quoted(value)));
+    }
+    Some(match &new.attempt {
+        same if *same == old.attempt => return None,
+        Attempt::Preparing { ballot, .. } if old.ballot() != Some(*ballot) => {
+            phrase!("begins round {0} with ballot {1}", ballot.round, ballot)
+        }
+        Attempt::Preparing { promised, .. } => {
+            counted(promised.len(), new.sizes.phase_1, phrase!("promises"))
+        }
+        Attempt::Accepting { proposal } if step.applied(rules::ADOPT_HIGHEST_ACCEPTED_VALUE) => {
+            phrase!("must propose the accepted value {0}", quoted(&proposal.value))
+        }
+        Attempt::Accepting { proposal } => {
+            phrase!("proposes {0} in ballot {1}", quoted(&proposal.value), proposal.ballot)
+        }
+        Attempt::Waiting => {
+            phrase!("backs off, because ballot {0} is higher than its own", new.seen)
+        }
+        Attempt::Idle => phrase!("finds no accepted value in its quorum"),
+    })
+}
+
+fn on_message(step: &NodeStep<'_>, old: &Node, new: &Node, message: &Message) -> Wording {
+    if step.sent::<Paxos>().any(|it| matches!(it, Message::Rejected { .. })) {
+        return refuses(phrase!("it has promised the higher ballot {0}", old.disk.promised));
+    }
+    match (message, &new.learned) {
+        (Message::Prepare { ballot }, _) => {
+            does(phrase!("promises to accept no ballot below {0}", ballot))
+        }
+        (Message::Accept { proposal }, _) => {
+            does(phrase!("accepts {0} in ballot {1}", quoted(&proposal.value), proposal.ballot))
+        }
+        (_, Some(value)) => ignores(phrase!("it already knows that {0} is chosen", quoted(value))),
+        (Message::Accepted { proposal }, _) if old.heard != new.heard => {
+            let count = new.heard.values().filter(|it| *it == proposal).count() as u32;
+            does(counted(count, new.sizes.phase_2, phrase!("acceptances")))
+        }
+        (Message::Promise { ballot, .. } | Message::Rejected { ballot, .. }, _)
+            if new.ballot() != Some(*ballot) =>
+        {
+            ignores(phrase!("it has given up ballot {0}", ballot))
+        }
+        (Message::Promise { .. }, _) if matches!(new.attempt, Attempt::Accepting { .. }) => {
+            ignores(phrase!("it has already begun phase 2"))
+        }
+        _ => late_answer(),
+    }
+}

@@ -1,0 +1,77 @@
+//! Paxos Commit's words for a step.
+
+use super::{Message, Node, PaxosCommit, rules};
+use crate::protocol::wording::{Event, NodeStep, Wording, does, ignores};
+use crate::protocols::bank::wording as bank;
+use crate::protocols::wording::*;
+use stdx::phrase;
+
+pub fn wording(step: &NodeStep<'_>) -> Option<Wording> {
+    let (was, is) = step.disks::<PaxosCommit>();
+    let Some((old, new)) = step.states::<PaxosCommit>() else {
+        return bank::fault(step, &was.shard, &is.shard);
+    };
+    let transitions = bank::transitions(&was.shard, &is.shard);
+    match step.event::<PaxosCommit>() {
+        Event::Request(request) => {
+            Some(bank::on_request(step, request, &is.shard, [&was.register, &is.register]))
+        }
+        Event::Message(_, Message::Prepare { tx, request, .. }) => {
+            bank::on_prepare(&was.shard, &is.shard, *tx, request)
+        }
+        Event::Message(_, message) => transitions.or_else(|| on_message(step, old, new, message)),
+        _ => transitions.or_else(|| {
+            let (tx, _) = is.shard.undecided().next()?;
+            Some(does(match new.leading.get(&tx) {
+                Some(leading) => phrase!("tries to finish {0} in ballot {1}", tx, leading.ballot),
+                None => bank::status(&is.shard, tx)?,
+            }))
+        }),
+    }
+}
+
+/// A message that has decided no transaction.
+fn on_message(step: &NodeStep<'_>, old: &Node, new: &Node, message: &Message) -> Option<Wording> {
+    let tx = message.tx();
+    let majority = step.after.settings()[usize::from(rules::FAULTS)] + 1;
+    Some(match (message, new.leading.get(&tx)) {
+        (Message::Phase1a { .. } | Message::Phase2a { .. }, _)
+            if step.applied(rules::KEEP_PROMISES) =>
+        {
+            let promised = old.disk.acceptors.get(&tx)?.promised;
+            ignores(phrase!("it has promised the higher ballot {0}", promised)).routine_if(false)
+        }
+        (Message::Phase1a { ballot, .. }, _)
+            if !new.disk.shard.state(tx).is_some_and(|it| it.is_decided()) =>
+        {
+            does(phrase!("promises ballot {0}", ballot))
+        }
+        (Message::Phase2a { instance, vote: Ok(()), .. }, _) => {
+            does(phrase!("accepts yes as {0}’s vote", instance))
+        }
+        (Message::Phase2a { instance, .. }, _) => {
+            does(phrase!("accepts no as {0}’s vote", instance))
+        }
+        (_, Some(leading)) if step.applied(rules::COUNT_PRESENT_BALLOT) => {
+            ignores(phrase!("it counts only answers to ballot {0}", leading.ballot))
+        }
+        (Message::Phase1b { .. }, Some(leading)) if !old.leading.get(&tx)?.proposes => {
+            does(match leading.proposes {
+                true => phrase!("proposes a vote for each participant"),
+                false => counted(leading.promised.len(), majority, phrase!("promises")),
+            })
+        }
+        (Message::Phase2b { instance, .. }, Some(leading)) => {
+            does(match leading.accepted.get(instance)?.1.len() {
+                count if count >= majority => phrase!("knows that {0}’s vote is chosen", instance),
+                count => phrase!(
+                    "counts {0} of {1} acceptances for {2}’s vote",
+                    count,
+                    majority,
+                    instance
+                ),
+            })
+        }
+        _ => bank::too_late(step, &new.disk.shard, tx),
+    })
+}
