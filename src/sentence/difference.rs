@@ -15,6 +15,8 @@ pub(crate) struct Difference {
     pub id: String,
     pub old: Phrase,
     pub new: Phrase,
+    /// The name of the row, or the index of the entry; empty for other cells.
+    pub name: String,
     /// The difference as a clause whose subject is the node, if the picture tells what it means.
     pub clause: Option<Phrase>,
 }
@@ -41,7 +43,7 @@ impl Differences {
     fn add(&mut self, id: &str, old: &dyn Say, new: &dyn Say, clause: Option<Phrase>) {
         let (old, new) = (old.said(), new.said());
         if old != new {
-            self.0.push(Difference { id: id.to_owned(), old, new, clause });
+            self.0.push(Difference { id: id.to_owned(), old, new, name: String::new(), clause });
         }
     }
 
@@ -50,7 +52,6 @@ impl Differences {
             match parts {
                 (Part::Table(old), Part::Table(new)) => self.table(old, new),
                 (Part::Log(old), Part::Log(new)) => self.log(old, new),
-                (Part::Track(old), Part::Track(new)) => self.track(old, new),
                 (Part::Tally(old), Part::Tally(new)) if new.count > old.count => {
                     let clause = (!new.name.is_empty() && new.count <= new.slots).then(|| {
                         phrase!("counts {0} of {1} ({2})", new.count, new.slots, new.name)
@@ -65,10 +66,15 @@ impl Differences {
                 _ => {}
             }
         }
+        for parts in old.parts.iter().zip(&new.parts) {
+            if let (Part::Track(old), Part::Track(new)) = parts {
+                self.track(old, new);
+            }
+        }
         let [was, is] =
             [old, new].map(|it| it.activity.as_ref().or(it.status.first()).map_or("", |text| text));
         if was != is && !is.is_empty() {
-            self.add(&new.id, &was, &is, Some(phrase!("is now “{0}”", is)));
+            self.add(&new.id, &was, &is, Some(phrase!("changes its status to “{0}”", is)));
         } else if let (Chip::Text { texts: was, .. }, Chip::Text { texts: is, .. }) =
             (&old.chip, &new.chip)
         {
@@ -97,11 +103,19 @@ impl Differences {
                 true => phrase!("now has “{0}”", row.text),
                 false => phrase!("now has “{0}” ({1})", row.text, row.note),
             });
-            match former {
-                Some(it) if it.text != row.text => self.add(&row.id, &it.text, &row.text, clause),
-                Some(it) if it.note != row.note => self.add(&row.id, &it.note, &row.note, clause),
-                Some(it) => self.add(&row.id, &it.version, &row.version, clause),
-                None => self.add(&row.id, &"", &row.text, clause),
+            let (old, new) = match former.filter(|it| it.state != CellState::Missing) {
+                None => ("", &*row.text),
+                Some(it) if it.text != row.text => (&*it.text, &*row.text),
+                Some(it) if it.note != row.note => (&*it.note, &*row.note),
+                Some(it) => (&*it.version, &*row.version),
+            };
+            let (old, new) = match (old.split_once(" = "), new.split_once(" = ")) {
+                (Some((was, old)), Some((is, new))) if was == is => (old, new),
+                _ => (old, new),
+            };
+            if !new.is_empty() {
+                let (id, name) = (row.id.clone(), subject(row).to_owned());
+                self.0.push(Difference { id, old: old.said(), new: new.said(), name, clause });
             }
         }
     }
@@ -129,10 +143,16 @@ impl Differences {
             {
                 continue;
             }
-            let replaced = former
-                .filter(|it| it.text == entry.text || count(new, &it.text) < count(old, &it.text));
-            let clause = phrase!("stores “{0}”", entry.text);
-            self.add(&entry.id, &replaced.map_or("", |it| &it.text), &entry.text, Some(clause));
+            let replaced = former.filter(|it| count(new, &it.text) < count(old, &it.text));
+            if former.is_none_or(|it| it.text != entry.text) && !entry.text.is_empty() {
+                self.0.push(Difference {
+                    id: entry.id.clone(),
+                    old: replaced.map_or("", |it| &it.text).said(),
+                    new: entry.text.said(),
+                    name: entry.first.saturating_sub(new.offset).to_string(),
+                    clause: Some(phrase!("stores “{0}”", entry.text)),
+                });
+            }
         }
     }
 

@@ -7,7 +7,7 @@ use crate::model::ids::NodeId;
 use crate::model::lanes::LaneMarkKind;
 use crate::model::view::{Field, NodeView};
 use crate::protocol::observation::RecentSteps;
-use crate::protocol::wording::{Event, NodeStep, quoted};
+use crate::protocol::wording::{Event, NodeStep, listed, quoted};
 use crate::world::World;
 use stdx::{Phrase, phrase};
 
@@ -44,17 +44,23 @@ pub(super) fn clauses(transition: Transition<'_>, step: &NodeStep<'_>) -> Vec<Ph
     if old.period != new.period && !after.sheet().period.is_empty() {
         found.push(phrase!("moves to {0} {1}", after.sheet().period, new.period));
     }
-    for clause in in_figure(transition, node) {
-        if !found.contains(&clause) {
-            found.push(clause);
-        }
+    // The figure usually shows a new role again, as a status.
+    if old.role == new.role {
+        found.extend(in_figure(transition, node));
     }
     if found.is_empty() {
         found.extend(lane_mark(transition, node).or_else(|| in_view(&old, &new)));
     }
     found.truncate(2);
-    found.reverse();
-    found
+    match &found[..] {
+        [
+            Phrase::Sentence { template: "now has {0}", values: first },
+            Phrase::Sentence { template: "now has {0}", values: second },
+        ] => {
+            vec![phrase!("now has {0}", listed(first.iter().chain(second).cloned()))]
+        }
+        _ => found.into_iter().rev().collect(),
+    }
 }
 
 /// The pictures are made without earlier steps, so that they differ only where the state does.

@@ -35,9 +35,15 @@ pub(super) fn is_significant(transition: Transition<'_>, step: &NodeStep<'_>) ->
     match protocols::wording(transition.after, step) {
         Some(wording) => !wording.is_routine,
         None => {
-            matches!(step.event, Event::Request(_))
-                || !step.replies.is_empty()
-                || effects::has_changed(transition, step.node)
+            // A heartbeat comes from a periodic timer, and is answered only to its sender.
+            let is_news = match step.event {
+                Event::Timer(timer) => {
+                    !step.sent.is_empty() && step.after.timer(step.node, timer).is_none()
+                }
+                Event::Message(from, _) => step.sent.iter().any(|(to, _)| *to != from),
+                _ => true,
+            };
+            is_news || !step.replies.is_empty() || effects::has_changed(transition, step.node)
         }
     }
 }
@@ -45,9 +51,8 @@ pub(super) fn is_significant(transition: Transition<'_>, step: &NodeStep<'_>) ->
 /// The event, the changes and the messages sent.
 fn report(transition: Transition<'_>, step: &NodeStep<'_>, changes: Vec<Phrase>) -> Sentence {
     let opening = opening(transition, step);
-    let choices = transition.after.choices();
-    let choice = (1..=CHOICES_MAX).contains(&choices.len());
-    let choice = choice.then(|| phrase!("chooses {0}", listed(choices.iter().map(|it| &it.value))));
+    // A built-in protocol chooses only the receivers of its messages, which the sentence names anyway.
+    let choice = choice(transition.after).filter(|_| transition.after.config().code().is_some());
     let compose = |changes: &[Phrase], is_brief| {
         let mut clauses: Vec<Phrase> = choice.iter().chain(changes).cloned().collect();
         clauses.extend(sends::clauses(transition, step.node, is_brief));
@@ -77,7 +82,12 @@ fn report(transition: Transition<'_>, step: &NodeStep<'_>, changes: Vec<Phrase>)
     Sentence { body, marked: if is_fault { Some(opening) } else { main.first().cloned() } }
 }
 
-fn opening(transition: Transition<'_>, step: &NodeStep<'_>) -> Phrase {
+pub(super) fn choice(after: &World) -> Option<Phrase> {
+    let values = after.choices().iter().map(|choice| &choice.value);
+    (1..=CHOICES_MAX).contains(&values.len()).then(|| phrase!("chooses {0}", listed(values)))
+}
+
+pub(super) fn opening(transition: Transition<'_>, step: &NodeStep<'_>) -> Phrase {
     let (before, node) = (transition.before, step.node);
     if let Some(message) = transition.action.message().and_then(|id| before.message(id)) {
         let label = label(before, message.id);

@@ -9,7 +9,6 @@ mod effects;
 mod environment;
 mod handler;
 mod sends;
-#[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) mod upcoming;
 
 use crate::model::action::ActionKind;
@@ -33,13 +32,11 @@ pub(crate) struct Sentence {
     /// The sentence without its full stop.
     pub body: Phrase,
     /// The main change, which is a part of `body`.
+    #[cfg_attr(
+        not(any(test, target_arch = "wasm32")),
+        expect(dead_code, reason = "only the page marks")
+    )]
     pub marked: Option<Phrase>,
-}
-
-impl Sentence {
-    pub fn text(&self) -> Phrase {
-        phrase!("{0}.", self.body)
-    }
 }
 
 impl From<Phrase> for Sentence {
@@ -54,6 +51,18 @@ impl Transition<'_> {
         match self.after.node_step(self.before, self.action) {
             Some(step) => handler::sentence(self, &step),
             None => clients::sentence(self).unwrap_or_else(|| environment::sentence(self).into()),
+        }
+    }
+
+    /// The event and the node's choices, without their effects.
+    pub fn event(self) -> Phrase {
+        let event = match self.after.node_step(self.before, self.action) {
+            Some(step) if self.action.message().is_some() => handler::opening(self, &step),
+            _ => upcoming::upcoming(self.before, self.action),
+        };
+        match handler::choice(self.after) {
+            Some(choice) => phrase!("{0}, and it {1}", event, choice),
+            None => event,
         }
     }
 

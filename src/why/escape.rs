@@ -1,11 +1,11 @@
 //! The closest future that escapes: the run itself, with as few steps added or left out as could be found.
 
-use super::events::sentence;
 use super::futures::{Extent, Futures};
 use super::report::{Escape, Share};
 use super::script::{Entry, Matching, Replay, breaches, scheduled, script};
 use crate::model::action::{Action, ActionKind};
 use crate::scenario::text;
+use crate::sentence::Transition;
 use crate::timeline::{BranchId, Moment, Timeline};
 use crate::world::{Schedule, World};
 use stdx::stable_hash::hash_of;
@@ -244,7 +244,9 @@ fn sentences(timeline: &Timeline, from: u64) -> impl Iterator<Item = Sentence> {
     (from..).map_while(|index| timeline.action(BranchId(0), index)).filter_map(move |action| {
         let before = replay.world.clone();
         replay.record(0, action).filter(|_| action.kind != ActionKind::Wait)?;
-        let text = sentence(&before, &action.kind, &replay.world);
+        let text = Transition { before: &before, action: &action.kind, after: &replay.world }
+            .event()
+            .english();
         Some(Sentence { step: replay.world.step(), kind: action.kind.clone(), text })
     })
 }

@@ -6,16 +6,15 @@ use crate::model::action::ActionKind;
 use crate::model::command::Command;
 use crate::model::ids::{ClientId, Endpoint, MessageId, NodeId};
 use crate::model::view::{Field, NodeView};
+use crate::sentence::Transition;
 use crate::timeline::{BranchId, Timeline};
 use crate::world::bounds::ACTION_WORK_MAX;
 use crate::world::{Status, World};
 use stdx::meter::Meter;
 use stdx::worded;
 
-/// The last steps of a run get labels. Earlier ones are drawn too close together.
+/// The last steps of a run get labels and whole sentences. Earlier ones are drawn too close together.
 const LABELLED_STEPS: u64 = 500;
-/// The most choices of a step that are named.
-const CHOICES_MAX: usize = 3;
 /// The longest value in a label, in characters.
 const VALUE_CHARS_MAX: usize = 20;
 
@@ -64,19 +63,18 @@ pub(super) fn events(timeline: &Timeline, length: u64, roots: Vec<u32>) -> Event
         }
         let actor = actor(&world, kind, &after);
         parents.push([sent, actor.map_or(0, |it| std::mem::replace(&mut latest[lane(it)], step))]);
+        let transition = Transition { before: &world, action: kind, after: &after };
+        let is_recent = length - u64::from(step) < LABELLED_STEPS;
         events.steps.push(Event {
             lane: actor.map(lane),
             text: match Command::of(kind) {
                 Some(Command::Loop) if u64::from(step) == length => {
                     "nothing can happen any more".to_owned()
                 }
-                _ => sentence(&world, kind, &after),
+                _ if is_recent => transition.sentence().body.english(),
+                _ => transition.event().english(),
             },
-            label: if length - u64::from(step) < LABELLED_STEPS {
-                label(&world, kind, &after)
-            } else {
-                String::new()
-            },
+            label: if is_recent { label(&world, kind, &after) } else { String::new() },
             is_fault: is_fault(kind),
             is_stopped: actor
                 .and_then(Endpoint::node)
@@ -119,46 +117,6 @@ fn label_of(world: &World, message: MessageId) -> String {
     world.message_label(message).map(|label| label.short).unwrap_or_default()
 }
 
-/// What happens in a step, as a clause.
-pub(super) fn sentence(before: &World, kind: &ActionKind, after: &World) -> String {
-    let sheet = before.sheet();
-    let message = kind.message().and_then(|id| before.envelope(id));
-    let event = match (kind, message.map(|it| (it.from, it.to, label_of(before, it.id)))) {
-        (ActionKind::Deliver(_), Some((from, to, label))) => {
-            worded!("{0} receives “{1}” from {2}", to, label, from)
-        }
-        (ActionKind::Drop(_), Some((_, to, label))) => worded!("“{0}” to {1} is lost", label, to),
-        (ActionKind::Duplicate(_), Some((_, to, label))) => {
-            worded!("“{0}” to {1} is duplicated", label, to)
-        }
-        (_, Some((_, to, label))) => worded!("“{0}” to {1} is delayed", label, to),
-        (ActionKind::Fire { node, timer }, _) => {
-            worded!("{0}’s {1} timer fires", node, sheet.timers[usize::from(timer.0)].name)
-        }
-        (ActionKind::Invoke { client, operation, .. }, _) => {
-            worded!("{0} requests “{1}”", client, operation)
-        }
-        (ActionKind::Retry(client), _) => worded!("{0} retries", client),
-        (ActionKind::Crash(node), _) => worded!("{0} crashes", node),
-        (ActionKind::Restart(node), _) => worded!("{0} restarts", node),
-        (ActionKind::Wait, _) => worded!("{0} ms pass", after.now_ms() - before.now_ms()),
-        (ActionKind::Command { node, command, .. }, _)
-            if matches!(Command::of(kind), Some(Command::Action(_))) =>
-        {
-            worded!("{0} takes the action {1}", node, sheet.commands[usize::from(*command)].name)
-        }
-        _ if Command::of(kind) == Some(Command::Loop) => {
-            "the rest of the run repeats for ever".to_owned()
-        }
-        _ => return before.describe(kind),
-    };
-    let values: Vec<&str> = after.choices().iter().map(|choice| &*choice.value).collect();
-    match values.len() {
-        1..=CHOICES_MAX => worded!("{0}, and it chooses {1}", event, values.join(", ")),
-        _ => event,
-    }
-}
-
 /// The effect of a step in a few words.
 fn label(before: &World, kind: &ActionKind, after: &World) -> String {
     match kind {
@@ -172,7 +130,7 @@ fn label(before: &World, kind: &ActionKind, after: &World) -> String {
 }
 
 /// The change that a step has made at its node: to its data, its activity, its log, or a field.
-pub(super) fn effect(before: &World, after: &World) -> Option<String> {
+fn effect(before: &World, after: &World) -> Option<String> {
     let node = after.last().touched?;
     let [was, is] = [before, after].map(|world| world.node_in_words(node));
     let changed = |fields: fn(&NodeView) -> &[Field]| {

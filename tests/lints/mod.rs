@@ -465,7 +465,7 @@ fn every_sentence_with_a_template_is_said_in_chinese() {
         table["words"].as_object().into_iter().flatten().map(|(key, _)| key.clone()).collect()
     };
     let common = keys("common");
-    let of_sentences = ["src/sentence/", "src/protocol/wording.rs"];
+    let of_sentences = ["src/sentence/", "src/protocol/wording.rs", "src/protocols/wording.rs"];
     let of_modules = ["crates/sandbox/", "src/protocol/node_module.rs"];
     let (mut missing, mut count) = (Vec::new(), 0);
     let is_core = |source: &&Source| {

@@ -10,7 +10,7 @@ use crate::model::phrase::declared;
 use crate::sentence::difference::differences;
 use crate::sentence::{Transition, upcoming};
 use crate::world::{Status, World};
-use stdx::Phrase;
+use stdx::{Phrase, phrase};
 
 /// The most steps that are searched for a significant one.
 const SEARCHED_MAX: u64 = 256;
@@ -72,7 +72,7 @@ impl Session {
             (index == cursor.index).then(|| self.cell_changes(before, sentence.marked.as_ref()));
         Some(StepSentence {
             index,
-            text: sentence.text(),
+            text: phrase!("{0}.", sentence.body),
             marked: sentence.marked,
             rules: self.cited_rules(after),
             changes: changes.flatten().unwrap_or_default(),
@@ -141,7 +141,17 @@ impl Session {
         let [old, new] = self.last_two_pictures()?;
         let mut found = differences(&old, &new, node);
         let marked = marked.map(Phrase::english).unwrap_or_default();
-        if let Some(main) = found.iter().position(|it| marked.contains(&it.new.english())) {
+        let words = |text: &str| -> Vec<String> {
+            text.split(|it: char| !it.is_alphanumeric())
+                .filter(|it| !it.is_empty())
+                .map(str::to_owned)
+                .collect()
+        };
+        let named = words(&marked);
+        let is_named = |text: &str| words(text).iter().any(|word| named.contains(word));
+        if let Some(main) =
+            found.iter().position(|it| is_named(&it.name) || is_named(&it.new.english()))
+        {
             found.swap(0, main);
         }
         Some(
