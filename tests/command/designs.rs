@@ -160,7 +160,8 @@ fn the_nodes_that_make_a_property_false_are_blamed() {
                return not any(a.active for a in nodes) or not any(a.done for a in nodes)\n";
     assert_eq!(blamed(source(1, "explore", two, "--nodes 4")), "n1 n2 n4");
     assert!(
-        why(&design(1, "lost_wakeup", "--budget timers=0")).contains("for the cluster as a whole")
+        why(&design(1, "lost_wakeup", "--budget timers=0"))
+            .contains("This is false in the present state. State:")
     );
 }
 

@@ -13,6 +13,7 @@ mod guarantees;
 mod inputs;
 mod links;
 mod mixed_rules;
+mod play;
 mod promises;
 mod qr;
 mod refusals;

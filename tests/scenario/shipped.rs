@@ -163,10 +163,21 @@ fn every_scenario_speaks_both_languages() {
 
 #[test]
 fn every_scenario_expects_something_and_narrates() {
-    for_every_preset(|_, scenario| {
+    for_every_preset(|preset, scenario| {
         let has = |is: fn(&Step) -> bool| scenario.steps.iter().any(is);
-        ensure(has(|step| matches!(step, Step::Expect(_))), "expects nothing")?;
+        let has_challenge = preset.text.contains("\nchallenge ");
+        ensure(has_challenge || has(|step| matches!(step, Step::Expect(_))), "expects nothing")?;
         ensure(has(|step| matches!(step, Step::Note(..))), "has no note")
+    });
+}
+
+#[test]
+fn no_violation_has_the_reason_that_blames_no_node() {
+    for_every_preset(|_, scenario| {
+        let lines = transcript::report(scenario).lines;
+        let vague =
+            lines.iter().find(|line| line.contains("VIOLATED") && line.contains("This is false"));
+        vague.map_or(Ok(()), |line| Err(line.clone()))
     });
 }
 

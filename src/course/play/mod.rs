@@ -4,8 +4,6 @@
 
 mod moves;
 mod parse;
-#[cfg(test)]
-mod tests;
 #[cfg(not(target_arch = "wasm32"))]
 pub(super) mod verify;
 

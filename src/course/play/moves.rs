@@ -3,13 +3,16 @@
 use super::{Assignment, Block, Evaluator, Play, Words};
 use crate::model::action::{Action, ActionKind};
 use crate::scenario::run::{self, Driver};
-use crate::scenario::text;
+use crate::scenario::{Scenario, Step, expect, text};
 use crate::timeline::{Moment, Timeline};
 use crate::world::{Refusal, World};
 use stdx::worded;
 
 /// The most units of work for the trials of one alternative. The page asks at every step.
 const TRIAL_WORK_MAX: u64 = 200_000;
+
+/// The prefix of a step that is taken for every assignment of its own variables for which it is possible.
+pub(super) const EACH: &str = "each ";
 
 /// The state of a move's button.
 #[cfg_attr(not(any(test, target_arch = "wasm32")), expect(dead_code, reason = "for the page"))]
@@ -19,9 +22,35 @@ pub(crate) struct Offer {
     pub actions: Vec<ActionKind>,
 }
 
+#[derive(Clone)]
 struct Trial {
     world: World,
     actions: Vec<ActionKind>,
+}
+
+impl Trial {
+    /// Carries out a line of a move; false if that fails.
+    fn carry_out(&mut self, scenario: &Scenario, line: &str, assignment: &Assignment) -> bool {
+        if let Some(step) = line.strip_prefix(EACH) {
+            let work_max = self.world.work() + TRIAL_WORK_MAX;
+            let Ok(all) = Evaluator::default().extensions(&self.world, assignment, step) else {
+                return false;
+            };
+            return all.iter().all(|assignment| {
+                let mut attempt = self.clone();
+                if attempt.carry_out(scenario, step, assignment) {
+                    *self = attempt;
+                }
+                self.world.work() <= work_max
+            });
+        }
+        text::parse_steps(scenario, &assignment.fill(line)).is_ok_and(|steps| {
+            steps.iter().all(|step| match step {
+                Step::Expect(expectation) => expect::check(&self.world, expectation).is_ok(),
+                _ => run::step(self, scenario.pace, step).is_ok(),
+            })
+        })
+    }
 }
 
 impl Driver for Trial {
@@ -64,18 +93,15 @@ impl Block {
         let conditions: Vec<String> =
             self.conditions.iter().map(|it| with_turn(it, turn)).collect();
         let lines: Vec<String> = self.steps.iter().map(|(_, it)| with_turn(it, turn)).collect();
+        let shared: Vec<&str> =
+            lines.iter().map(|it| &**it).filter(|it| !it.starts_with(EACH)).collect();
         let (mut evaluator, mut work) = (Evaluator::default(), 0);
         for partial in
             evaluator.solve((scenario, world), &conditions, &[Assignment::default()]).ok()?
         {
-            for assignment in evaluator.extensions(world, &partial, &lines.join("\n")).ok()? {
+            for assignment in evaluator.extensions(world, &partial, &shared.join("\n")).ok()? {
                 let mut trial = Trial { world: world.clone(), actions: Vec::new() };
-                let succeeds = lines.iter().all(|line| {
-                    text::parse_steps(scenario, &assignment.fill(line)).is_ok_and(|steps| {
-                        steps.iter().all(|step| run::step(&mut trial, scenario.pace, step).is_ok())
-                    })
-                });
-                if succeeds {
+                if lines.iter().all(|line| trial.carry_out(scenario, line, &assignment)) {
                     let title = self.filled_title(|text| assignment.fill(&with_turn(text, turn)));
                     return Some(Offer { title, actions: trial.actions });
                 }

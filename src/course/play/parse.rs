@@ -1,6 +1,6 @@
 //! Reads a scenario's blocks.
 
-use super::moves::with_turn;
+use super::moves::{EACH, with_turn};
 use super::{Assignment, Block, Play, Words, error_at};
 use crate::course::condition::validate;
 use crate::course::goal::THEN;
@@ -127,7 +127,7 @@ impl Play {
             };
         }
         let sample = if is_move {
-            Assignment::sample(&step).fill(&with_turn(&step, 0))
+            Assignment::sample(&step).fill(&with_turn(step.strip_prefix(EACH).unwrap_or(&step), 0))
         } else {
             step.clone()
         };
@@ -136,6 +136,7 @@ impl Play {
         {
             match parsed {
                 Step::Act(_) | Step::Message(..) => {}
+                Step::Expect(_) if is_move => {}
                 _ if is_move => {
                     return line.unexpected("a step that takes no time, such as `crash n1`");
                 }

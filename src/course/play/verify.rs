@@ -34,7 +34,7 @@ pub fn verify_blocks(scenario: &Scenario, blocks: &Blocks) -> Vec<Complaint> {
 }
 
 /// Checks that the goal is neither met up to the present step, nor by playing on.
-pub(super) fn needs_the_user(challenge: &Block, timeline: &mut Timeline) -> Result<(), TextError> {
+fn needs_the_user(challenge: &Block, timeline: &mut Timeline) -> Result<(), TextError> {
     let start = timeline.cursor().index;
     timeline.set_continuing(true);
     (0..WAITING_ACTIONS).all(|_| timeline.forward());

@@ -122,3 +122,6 @@ impl Session {
         })
     }
 }
+
+#[cfg(test)]
+mod tests;

@@ -7,6 +7,7 @@ use crate::scenario::line_reader::node;
 use crate::scenario::{Scenario, Step, run, text};
 use crate::timeline::Timeline;
 use crate::world::World;
+use crate::world::workload::WORKLOADS;
 
 /// The most units of work of the steps that a new run takes over. A large cluster gets fewer steps.
 const STEPS_WORK_MAX: u64 = 3_000_000;
@@ -32,6 +33,10 @@ pub(super) fn from_template(source: &str, chosen: &[String]) -> Result<String, S
     let lines: Vec<&str> = added.chain(kept).collect();
     let mut scenario = text::parse(&with_lines(&template, &lines.join("\n")))
         .map_err(|error| SessionError::text(error.message))?;
+    if let Some(conditions) = scenario.config.workload {
+        let needed = WORKLOADS[usize::from(conditions.workload)].clients_min();
+        scenario.config.clients = scenario.config.clients.max(needed);
+    }
     let timeline =
         Timeline::begin(scenario.clone()).map_err(|why| SessionError::text(why.to_string()))?;
     let mut world = timeline.world().clone();
@@ -42,22 +47,28 @@ pub(super) fn from_template(source: &str, chosen: &[String]) -> Result<String, S
         .iter()
         .filter(|it| is_same || !matches!(it, Step::Note(..) | Step::Expect(_)))
     {
-        let line = within(&text::print_step(template.sheet(), step), nodes);
-        for step in text::parse_steps(&scenario, &line).unwrap_or_default() {
-            if let Some(after) = affordable(&world, &scenario, &step) {
-                world = after;
-                scenario.steps.push(step);
-            }
+        let line = text::print_step(template.sheet(), step);
+        // The last node may have a role of its own, as PBFT's client has. Its steps then move with the role.
+        let adapted = [nodes, template.config.nodes - 1].into_iter().find_map(|first_replaced| {
+            let step = text::parse_steps(&scenario, &with_last_node(&line, first_replaced, nodes))
+                .ok()?
+                .pop()?;
+            Some((affordable(&world, &scenario, &step)?, step))
+        });
+        if let Some((after, step)) = adapted {
+            world = after;
+            scenario.steps.push(step);
         }
     }
     scenario.open_at = if template.open_at > 0 { world.step() } else { 0 };
     Ok(Blocks::of_text(source).carried_over(&template, &scenario).print_with(&scenario))
 }
 
-/// A step's line with the last node in place of each node that the cluster lacks.
-fn within(line: &str, nodes: u16) -> String {
+/// A step's line with the last node in place of the nodes from the index `first_replaced` on.
+fn with_last_node(line: &str, first_replaced: u16, nodes: u16) -> String {
     let last = NodeId(nodes - 1).to_string();
-    let present = |word| if node(word).is_some_and(|id| id.0 >= nodes) { &last } else { word };
+    let present =
+        |word| if node(word).is_some_and(|id| id.0 >= first_replaced) { &last } else { word };
     line.split(' ').map(present).collect::<Vec<&str>>().join(" ")
 }
 
