@@ -33,7 +33,8 @@ pub const EXAMPLES: &[(&str, &str)] = &[
     ("exactly-once", include_str!("texts/exactly_once.py")),
 ];
 
-/// Released examples that have a successor. Scenarios can still name them, but nothing offers them.
+/// Examples that scenarios can name, but that the gallery does not offer: released ones that have a
+/// successor, and the model of the course's first chapter.
 pub const UNLISTED: &[(&str, &str)] = &[
     ("cart", include_str!("texts/unlisted/cart.py")),
     ("chain-replication", include_str!("texts/unlisted/chain_replication.py")),
@@ -45,6 +46,7 @@ pub const UNLISTED: &[(&str, &str)] = &[
     ("shared-text", include_str!("texts/unlisted/shared_text.py")),
     ("pbft", include_str!("texts/unlisted/pbft.py")),
     ("hotstuff", include_str!("texts/unlisted/hotstuff.py")),
+    ("failover", include_str!("texts/unlisted/failover.py")),
 ];
 
 /// Designs to start from. Each declares its cluster and budget, and fails without any of its rules.
