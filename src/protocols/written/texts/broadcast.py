@@ -92,3 +92,27 @@ def released(message):
 
 def delivered():
     return [("n%d #%d" % (node + 1, number), "", "", node + 1) for node, number in my.log]
+
+# The sentences for steps and violations.
+
+show(sentence = "sentence")
+
+def sentence(event, before):
+    if event["kind"] == "timeout_speak":
+        return {"says": ("{node} broadcasts its message #{}", me, my.said)}
+    if event["kind"] == "Say":
+        said, new = (event["sender"], event["number"]), my.log[len(before.log):]
+        if new == [said]:
+            return "delivers it" if is_next(said) else ("delivers it before #{}", said[1] - 1)
+        if new:
+            return ("can now deliver {}", ", ".join([f"#{it[1]}" for it in new]))
+        if my.hold_back == before.hold_back:
+            return {"ignores": "it already has that message", "routine": False}
+        gap = min(number for number in range(1, said[1]) if (said[0], number) not in my.log)
+        return ("holds it back, since #{} is missing", gap)
+
+def why_in_order(nodes):
+    for a in nodes:
+        for index, (who, number) in enumerate(a.log):
+            if number > 1 and (who, number - 1) not in a.log[:index]:
+                return ("{node} delivers #{} from {node} before #{}", a.id, number, who, number - 1)

@@ -198,3 +198,66 @@ def replica(nodes):
         row = (values, f"#{my.sn}", "", 1 if my.sent else 3)
     sent = " ".join([f"#{update[0]}" for update in my.sent])
     return [row, ("Sent list", sent, "open", 1) if sent else ("Sent list", "empty", "missing")]
+
+# The sentences for steps and violations.
+
+show(sentence="sentence")
+
+def sentence(event, before, sent):
+    kind = event["kind"]
+    if my.chain != before.chain and kind not in ["start", "crash"]:
+        gone = set(before.chain) - set(my.chain)
+        if me == MASTER:
+            return ("removes {node} from the chain for lack of heartbeats", gone)
+        if me == my.chain[-1] != before.chain[-1]:
+            return "becomes the tail"
+        if me == my.chain[0] != before.chain[0]:
+            return "becomes the head"
+        return ("learns of the removal of {node}", gone)
+    if kind == "Heartbeat":
+        return {"routine": True, "does": ("notes that {node} is alive", event["sender"])}
+    if kind == "timeout_detect":
+        return {"routine": True, "does": "leaves the chain as it is"}
+    if kind == "Lease" and my.lease_until > before.lease_until:
+        return {"routine": True, "does": "extends its lease"}
+    if kind == "client_put" and me != my.chain[0]:
+        return {"refuses": ("writes enter at the head {node}", my.chain[0])}
+    if kind == "client_get":
+        if me not in my.chain or me != my.chain[-1] and rule("query-the-tail"):
+            return {"refuses": ("only the tail {node} answers reads", my.chain[-1])}
+        return {"refuses": "its lease has run out"} if event.get("redirects") else None
+    if kind in ["client_put", "Update"] and my.sn > before.sn:
+        verb = "commits {} = {}" if me == my.chain[-1] else "stores {} = {}"
+        return (verb, event["key"], event["value"])
+    if kind == "client_put":
+        return "recognises a retry"
+    if kind == "Update":
+        if event["sender"] != predecessor():
+            return {"refuses": ("{node} is not its predecessor", event["sender"])}
+        if event["sn"] > my.sn:
+            return {"refuses": ("update #{} must come first", my.sn + 1)}
+        return "recognises a retry" if sent else {"ignores": "it already has that write"}
+    if kind == "Ack" and my.sent != before.sent:
+        return ("clears its Sent list up to #{}", event["sn"])
+    if kind == "timeout_resend" and my.sent:
+        return ("still has no ack for #{}", my.sent[0][0])
+
+def why_update_propagation(everyone):
+    for i, j in links(everyone):
+        if j.sn > i.sn:
+            return ("{node} has update #{}, which its predecessor {node} lacks", j.id, j.sn, i.id)
+
+def why_inprocess_requests(everyone):
+    for i, j in links(everyone):
+        if j.sn < i.sn - len(i.sent):
+            return ("{node} lacks update #{}, which has left the Sent list of {node}", j.id, j.sn + 1, i.id)
+    return why_update_propagation(everyone)
+
+def why_reads_committed():
+    return ("{node} answers a read from {}, but update #{} has not reached the tail", me, stored(), my.sn)
+
+def why_reads_current():
+    return ("{node} answers a read from {}, without the acknowledged update #{}", me, stored(), my.sn + 1)
+
+def stored():
+    return ", ".join([f"{key} = {value}" for key, value in my.store.items()]) or "an empty store"

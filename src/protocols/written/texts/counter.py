@@ -82,3 +82,24 @@ def vector(nodes):
         state = ("behind", "open") if count < a.own else ("too many", "bad") if count > a.own else ("", "")
         cells.append((count, "own" if a.id == me else state[0] or "up to date", state[1], a.id + 1))
     return cells
+
+# The sentences for steps and violations.
+
+show(sentence = "sentence")
+
+def sentence(event, before):
+    kind = event["kind"]
+    if kind == "command_add":
+        return ("raises its own count to {}", my.own)
+    if kind == "Count" and my.total > before.total:
+        how = "keeps the maximum of each count" if rule("count-once") else "adds the sender’s count"
+        return [how, ("raises its total from {} to {}", before.total, my.total)]
+    if kind == "Count":
+        return {"does": ("keeps its total of {}", my.total), "routine": True}
+
+def why_not_too_many(nodes):
+    for a in nodes:
+        for b in nodes:
+            if a.others.get(b.id, 0) > b.own:
+                return ("{node} counts {} for {node}, whose own count is {}",
+                        a.id, a.others[b.id], b.id, b.own)

@@ -217,3 +217,71 @@ def replica(nodes):
         if len(rows) < 3 and me in nodes[MASTER].chain and entries[-1][0] > versions(key)[-1][0]:
             rows.append((f"v{entries[-1][0]} · {key}", "not here yet", "missing"))
     return rows or [("no value", "", "missing")]
+
+# The sentences for steps and violations.
+
+show(sentence="sentence")
+
+def sentence(event, before, sent):
+    kind, key = event["kind"], event.get("key")
+    if my.chain != before.chain and kind not in ["start", "crash"]:
+        gone = set(before.chain) - set(my.chain)
+        if me == MASTER:
+            return ("removes {node} from the chain for lack of heartbeats", gone)
+        if me == my.chain[-1] != before.chain[-1]:
+            return "becomes the tail"
+        if me == my.chain[0] != before.chain[0]:
+            return "becomes the head"
+        return ("learns of the removal of {node}", gone)
+    if kind == "Heartbeat":
+        return {"routine": True, "does": ("notes that {node} is alive", event["sender"])}
+    if kind == "timeout_detect":
+        return {"routine": True, "does": "leaves the chain as it is"}
+    if kind == "Lease" and my.lease_until > before.lease_until:
+        return {"routine": True, "does": "extends its lease"}
+    if kind == "client_put" and me != my.chain[0]:
+        return {"refuses": ("writes enter at the head {node}", my.chain[0])}
+    if kind == "client_get" and me not in my.chain:
+        return {"refuses": "it is not in the chain"}
+    if kind == "VersionQuery" and me != my.chain[-1]:
+        return {"refuses": ("it takes {node} for the tail", my.chain[-1])}
+    if event.get("redirects") or kind == "VersionQuery" and not sent:
+        return {"refuses": "its lease has run out"}
+    newest = versions(key)[-1][0]
+    if kind == "client_get":
+        return ("finds v{} dirty" if len(versions(key)) > 1 else "finds v{} clean", newest)
+    if key and versions(key) != before.objects.get(key, [(0, None, None)]):
+        if kind == "Ack":
+            return ("marks v{} as clean", event["version"])
+        return ("commits v{}" if me == my.chain[-1] else "stores v{} as dirty", newest)
+    if kind == "client_put" or kind == "Write" and sent:
+        return "recognises a retry"
+    if kind == "Write":
+        if event["sender"] != predecessor():
+            return {"refuses": ("{node} is not its predecessor", event["sender"])}
+        if event["version"] > newest:
+            return {"refuses": ("v{} must come first", newest + 1)}
+        return {"ignores": "it already has that write"}
+    if kind == "VersionQuery":
+        return "looks up its clean version"
+    if kind == "timeout_resend" and sent:
+        return "still waits for an ack"
+
+def why_reads_committed():
+    keys = [key for key in my.objects if versions(key)[-1][0] > ghost.committed.get(key, 0)]
+    return ("{node} answers a read although {} has not reached the tail", me, newest_values(keys))
+
+def why_reads_current():
+    keys = {key for clean in ghost.acknowledged.values()
+            for key in clean if clean[key] > versions(key)[-1][0]}
+    return ("{node} answers a read although an acknowledged write has replaced {}", me, newest_values(keys))
+
+def newest_values(keys):
+    return ", ".join([f"{key} = {versions(key)[-1][1] or '–'}" for key in keys])
+
+def why_committed_everywhere(everyone):
+    chain = everyone[MASTER].chain
+    for key, entries in everyone[chain[-1]].objects.items():
+        for server in chain:
+            if len(entries) == 1 and entries[0] not in everyone[server].objects.get(key, []):
+                return ("{node} lacks {} = {}, which is clean at the tail", server, key, entries[0][1])

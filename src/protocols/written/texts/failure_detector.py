@@ -165,3 +165,45 @@ def opinion(nodes):
     if len(names) > 2:
         return ("suspects {} nodes", len(names))
     return ("suspects {}" if my.suspected else "takes {} for dead", names) if names else "suspects nobody"
+
+# The sentences for steps and violations.
+
+show(sentence = "sentence")
+
+def sentence(event, before, sent):
+    kind, does = event["kind"], []
+    if kind in ["start", "crash"]:
+        return ("begins incarnation {}", my.incarnation) if kind == "start" else None
+    for state, text in [(ALIVE, "takes {node} for alive again"), (SUSPECT, "now suspects {node}"),
+                        (CONFIRM, "declares {node} dead")]:
+        changed = [node for node in who_is(state) if before.members[node][1] != state]
+        if changed:
+            does.append((text, changed))
+    if my.incarnation > before.incarnation:
+        does.append(("refutes with incarnation {}", my.incarnation))
+    if does:
+        return does[-3:]
+    for node, (incarnation, state) in event.get("members", {}).items():
+        if state == ALIVE and incarnation > my.members[node][0]:
+            return ("disregards the refutation of {node}", node)
+    if kind == "timeout_detour" and my.awaits_ack:
+        return ("has no ack from {node}", my.round_robin[-1])
+    if before.awaits_ack and not my.awaits_ack:
+        return {"does": ("has reached {node}", my.round_robin[-1]), "routine": kind == "Ack"}
+    if event.get("target") == me:
+        return "shows that it is alive"
+    if "target" in event and sent:
+        return ("helps {node} to reach {node}", event["asker"], event["target"])
+    for node, (incarnation, state) in my.members.items():
+        if incarnation > before.members[node][0]:
+            return ("learns of incarnation {} of {node}", incarnation, node)
+    idle = {"timeout_ask": "starts a new period", "timeout_detour": "already has its ack",
+            "timeout_judge": "declares nobody dead"}
+    return {"does": idle.get(kind, "changes no opinion"), "routine": True}
+
+def why_objections_count(nodes):
+    for a in nodes:
+        for node in a.dead:
+            if a.newest[node] > a.members[node][0]:
+                return ("{node} takes {node} for dead, but knows of its incarnation {}",
+                        a.id, node, a.newest[node])

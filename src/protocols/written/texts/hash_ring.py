@@ -94,7 +94,8 @@ def request_label(value):
     return "get {key}" if value is None else "put {key} {value}"
 
 def members_label(members):
-    return ("ring of {}", len(members))
+    names = " ".join([f"n{node + 1}" for node in members])
+    return ("members: {}", names) if len(members) < 4 else ("{} members", len(members))
 
 def keys_label(log):
     keys = sorted({entry[0] for entry in log})
@@ -136,3 +137,50 @@ def held(nodes):
             rows.append((key, "not here" if my.ready else "not here yet", "missing"))
     gone = [(", ".join(keys), ("now {}’s", "n%d" % (to + 1)), "gone", colour(me)) for to, keys in moved.items()]
     return gone + rows if me != 0 else None
+
+# The sentences for steps and violations.
+
+show(sentence = "sentence")
+
+def sentence(event, before, sent):
+    kind, key = event["kind"], event.get("key")
+    new = my.members[len(before.members):]
+    if kind == "command_join":
+        if new:
+            return ("puts {node} on the ring at “{}”", new, place(new[0]))
+        if me != 0:
+            return {"refuses": "only the directory n1 adds nodes"}
+        return {"refuses": "that node is on the ring" if event["node"] else "the directory keeps no keys"}
+    if kind in ["Do", "Want"] and not my.ready:
+        return {"refuses": "it has not received its own keys yet"}
+    if kind == "Do":
+        if successor(key, my.members) != me:
+            return {"refuses": ("“{}” belongs to {node}", key, successor(key, my.members))}
+        if event["value"] is None:
+            return ("looks up “{}”", key)
+        return ("stores {} = {}", key, event["value"]) if my.log != before.log else "recognises a retry"
+    if key and me == 0:
+        return ("finds {node} next on the ring", sent[0]["receiver"])
+    if kind == "Want":
+        return ("gives up the arc that ends at “{}”", place(event["sender"]))
+    if kind == "Keys":
+        if before.ready:
+            return {"ignores": "it already answers for its arc", "routine": False}
+        return "takes over its arc"
+    if kind in ["Members", "timeout_again"]:
+        if my.ready and not before.ready:
+            return "takes over its arc without the keys"
+        if new:
+            return "learns that it is on the ring" if me in new else ("adds {node} to its ring", new)
+        if sent and me != 0:
+            return "still waits for its keys"
+        if kind == "timeout_again":
+            idle = "{node} checks that it awaits no keys" if me else "{node} repeats who is on the ring"
+            return {"says": (idle, me), "routine": True}
+
+def why_no_key_lost(nodes):
+    for a in nodes:
+        for holder, entry in [(b.id, entry) for b in nodes for entry in b.log]:
+            if a.ready and successor(entry[0], a.members) == a.id and entry not in a.log:
+                return ("{node} answers for “{}” without the value {}, which {node} has",
+                        a.id, entry[0], entry[1], holder)

@@ -320,3 +320,92 @@ def partition():
 
 def names(brokers):
     return " ".join(f"n{broker + 1}" for broker in brokers) or "–"
+
+# The sentences for steps and violations.
+
+show(sentence = "sentence")
+
+def sentence(event, before, sent):
+    kind, does = event["kind"], []
+    if kind in ["start", "crash"]:
+        return None
+    if kind.startswith("client") and my.role != "leader":
+        return {"refuses": "it is not the leader"}
+    if before.isr - my.isr:
+        does.append(("removes {node} from the ISR", before.isr - my.isr))
+    if my.isr - before.isr:
+        does.append(("adds {node} to the ISR", my.isr - before.isr))
+    if my.epoch != before.epoch or my.role != before.role:
+        if my.leader is None:
+            does.append("is left without a leader" if me else "finds no eligible leader")
+        elif me == my.leader:
+            does = [("becomes the leader of epoch {}", my.epoch)]
+        else:
+            does.append(("follows {node}" if me else "makes {node} the leader", my.leader))
+    if len(my.log) < len(before.log):
+        does.append(("truncates {} from its log", quoted(before.log[len(my.log):])))
+    if my.high_watermark > before.high_watermark:
+        verb = "commits {}" if me == my.leader else "moves its high watermark past {}"
+        does.append((verb, quoted(my.log[before.high_watermark:my.high_watermark])))
+    if len(my.log) > len(before.log):
+        does.insert(0, ("appends {}", quoted(my.log[len(before.log):])))
+    return does[-2:] or without_change(kind, event, before, sent)
+
+def without_change(kind, event, before, sent):
+    sender, first = event.get("sender"), sent[0] if sent else {}
+    if kind == "client_append":
+        if len(my.isr) < MIN_ISR:
+            return ("has only {} of {} required in-sync replicas", len(my.isr), MIN_ISR)
+        return "recognises a retry"
+    if event.get("epoch", my.epoch) != my.epoch and kind != "Metadata":
+        return {"ignores": ("it is in epoch {}, not {}", my.epoch, event["epoch"])}
+    if kind == "Fetch":
+        if my.role != "leader":
+            return {"ignores": "it is not the leader"}
+        if event["replica_epoch"] != my.broker_epochs[sender]:
+            return {"ignores": ("it knows a different registration of {node}", sender)}
+        if "known_epoch" in first:
+            return "finds that the logs diverge"
+        if "new_isr" in first:
+            return ("finds that {node} has caught up", sender)
+        if event["fetch_offset"] > before.fetch_offsets.get(sender, 0):
+            return ("notes that {node} has {}", sender, quoted([my.log[event["fetch_offset"] - 1]]))
+        return {"routine": not sent, "does": "finds newer records" if sent else "waits for new records"}
+    if "position" in event and not sent:
+        return {"ignores": "it answers an earlier fetch"}
+    if kind == "AlterPartition" and event["partition_epoch"] < before.partition_epoch:
+        return {"ignores": "the metadata has changed since"}
+    if kind == "timeout_lag" and my.isr - before.heard:
+        return ("finds {node} lagging", my.isr - before.heard)
+    if kind == "BrokerRegistration":
+        return ("registers {node}", sender)
+    idle = {"BrokerHeartbeat": ("notes that {node} is alive", sender),
+            "timeout_lag": "finds no lag in the ISR", "timeout_session": "leaves the ISR as it is",
+            "timeout_fetch": "has no new records" if sent else None}
+    return {"routine": kind != "client_get", "does": idle.get(kind)}
+
+def quoted(records):
+    return ("“{}”", records[0][2]) if len(records) == 1 else ("{} records", len(records))
+
+def why_leader_completeness(nodes):
+    for a in nodes:
+        for epoch, end in ghost.watermarks.items():
+            if a.role == "leader" and epoch <= a.epoch and lost_record(a, end):
+                return lost_record(a, end)
+
+def why_log_matching(nodes):
+    for a in nodes:
+        if lost_record(a, a.high_watermark):
+            return lost_record(a, a.high_watermark)
+
+def lost_record(a, end):
+    for offset, record in enumerate(ghost.committed[:end]):
+        if a.log[offset:offset + 1] != [record]:
+            return ("{node} lacks “{}”, which was committed at offset {}", a.id, record[2], offset)
+
+def why_consumed_records_stay(nodes):
+    for a in nodes:
+        for epoch, (offset, record) in ghost.consumed.items():
+            if a.role == "leader" and epoch <= a.epoch and a.log[offset:offset + 1] != [record]:
+                return ("{node} leads without “{}”, which a consumer read at offset {}",
+                        a.id, record[2], offset)

@@ -135,3 +135,43 @@ def cells(nodes):
             note, state = "forgotten" if was_here else "not here yet", "missing"
         found.append((item, f"{note} · {name_of(tag)}", state, tag[0] + 1 if tag else 4))
     return found
+
+# The sentences for steps and violations.
+
+show(sentence = "sentence")
+
+def sentence(event, before, sent):
+    kind, key = event["kind"], event.get("key")
+    added, removed = my.elements - before.elements, before.elements - my.elements
+    if kind in ["client_put", "client_delete"] and my.served == before.served:
+        return "recognises a retry"
+    if kind == "client_put":
+        if added and min(added)[1]:
+            return ("adds {} with the tag {}", key, name_of(min(added)[1]))
+        return ("adds {} without a tag" if key in my.cart else "cannot add {} past its tombstone", key)
+    if kind == "client_delete":
+        if not removed:
+            return ("has no {} to remove", key)
+        if rule("tombstone-set"):
+            return ("leaves a tombstone for {}", key)
+        return ("removes {} without a tombstone", key)
+    if kind == "State":
+        old, new = set(before.cart), set(my.cart)
+        buried = {item for item, tag in my.tombstones - before.tombstones}
+        changes = [("gains a tag for {}", {item for item, tag in added} & old),
+                   ("stores a tombstone for {}", buried - old - new),
+                   ("takes {} out of its cart", old - new),
+                   ("puts {} in its cart", new - old),
+                   ("keeps {}, whose other tag the remove did not see", buried & old & new)]
+        does = [(text, sorted(items)) for text, items in changes if items]
+        return does[-3:] or {"does": "leaves its cart as it is", "routine": True}
+
+def why_add_wins(nodes):
+    for a in nodes:
+        for item in ghost.specified[a.id] - set(a.cart):
+            return ("{node} has seen such an add of {}, but lacks the item", a.id, item)
+
+def why_stays_removed(nodes):
+    for a in nodes:
+        for item in set(a.cart) - ghost.specified[a.id]:
+            return ("{node} has {} in its cart, although it has seen the remove", a.id, item)

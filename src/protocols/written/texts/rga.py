@@ -224,3 +224,51 @@ def lefts(nodes):
     indices = {id: index for index, id in enumerate(ids)}
     left = {it[0]: it[2] for it in my.history}
     return [indices.get(left.get(id)) for id in ids]
+
+# The sentences for steps and violations.
+
+show(sentence = "sentence")
+
+def sentence(event, before, sent):
+    kind, applied = event["kind"], my.history[len(before.history):]
+    if kind in ["start", "crash", "timeout_sync"]:
+        return None
+    if kind == "Sync":
+        return ("finds edits that {node} has missed", event["sender"]) if sent else None
+    if my.text != before.text:
+        does = [("now reads “{}”", excerpt(my.text)) if my.text else "now has an empty text"]
+        id, clock, target, character = applied[0]
+        if len(my.queue) < len(before.queue):
+            return ["applies edits that it held back"] + does
+        if character is None and target in my.ids:
+            return ["leaves a tombstone"] + does
+        if id in my.ids and len(applied) == 1 and ([HEAD] + my.ids)[my.ids.index(id)] != target:
+            return ["skips a greater id"] + does
+        return does
+    if len(applied) == 1:
+        is_known = applied[0][2] in my.ids
+        return "has already deleted that character" if is_known else "cannot find the edit’s target"
+    if len(my.queue) > len(before.queue):
+        return "holds it back, since an earlier edit is missing"
+    if kind.startswith("client"):
+        if my.served == before.served:
+            return "recognises a retry"
+        if any(not last[1] and last != before.served.get(session) for session, last in my.served.items()):
+            return {"refuses": "the edit exceeds its share of the capacity"}
+        return "has no character at that index" if kind == "client_delete" else None
+    if not applied:
+        return {"ignores": "the message has no new edit"}
+
+def excerpt(text):
+    return (text if len(text) <= 24 else text[:12] + "…" + text[-11:]).replace("␣", " ")
+
+def why_same_text(nodes):
+    for a in nodes:
+        for b in nodes:
+            if a.text != b.text and sorted(a.history) == sorted(b.history):
+                return ("{node} reads “{}”, but {node} reads “{}”",
+                        a.id, excerpt(a.text), b.id, excerpt(b.text))
+
+def why_intention_preserved():
+    intended, result = ghost.last_edit[me]
+    return ("the edit at {node} should give “{}”, but gives “{}”", me, excerpt(intended), excerpt(result))
