@@ -76,12 +76,12 @@ async function boot() {
 
   await yieldToBrowser();
   const { more } = createHeader(part("header"), app, overlays, showError);
-  createRunName(part("name"), app, overlays, showError);
   const controls = new StageControls(new Stage(part("stage"), app, app.run), app, overlays);
+  createRunName(part("name"), app, overlays, controls, showError);
   createEventLog(part("log"), app);
   createCaption(part("sentence"), app, overlays);
   createMeters(part("name"), app);
-  createTransport(part("bar"), app, overlays, controls, createTimeControls(part("time"), app, overlays));
+  createTransport(part("bar"), app, overlays, createTimeControls(part("time"), app, overlays));
   prepareSide(part("side"), app, overlays);
   watchViolations(part("card"), app, overlays);
   createKeys(app, controls, overlays, more);

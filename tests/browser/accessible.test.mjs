@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { idle } from "./idle.mjs";
-import { browser, hold, open, server, showPanel, useBrowser } from "./lib.mjs";
+import { browser, hold, open, server, showPanel, toggleDiagram, useBrowser } from "./lib.mjs";
 
 const AXE = readFileSync("node_modules/axe-core/axe.min.js", "utf8");
 const SCENARIO = "?scenario=raft/leader-election";
@@ -40,16 +40,18 @@ for (const [look, options] of Object.entries(LOOKS)) {
       found.push(...(await faults(page, tab)));
     }
     for (const [name, button] of Object.entries({
-      gallery: page.locator(".chooser"),
+      gallery: page.locator("#gallery"),
+      run: page.locator(".chooser"),
       more: page.getByRole("button", { name: /^More/ }),
-      pace: page.getByRole("button", { name: /speed$/ }),
-      partition: page.getByRole("button", { name: "Cut…" }),
-      request: page.getByRole("button", { name: "Request…" }),
+      pace: page.getByRole("button", { name: /^Speed/ }),
+      partition: page.getByRole("menuitem", { name: "Cut…" }),
+      request: page.getByRole("menuitem", { name: "Request…" }),
       node: page.locator("[data-endpoint='0']"),
       inbox: page.locator(".inbox-chip").first(),
       message: page.locator(".inbox-chip").first(),
       client: page.locator("[data-endpoint]").last(),
     })) {
+      if (["partition", "request"].includes(name)) await page.locator(".chooser").click();
       // A node that is clicked is chosen; Enter opens its menu.
       if (["node", "inbox", "message"].includes(name)) await button.press("Enter");
       else await button.click();
@@ -147,7 +149,7 @@ test("at the width of a phone axe finds nothing, and a finger hits what it aims 
 
 test("in forced colours the drawings are made of the person's own colours, more than one", async () => {
   const { page } = await still(SCENARIO, { forcedColors: "active" });
-  await page.getByRole("button", { name: "Diagram", exact: true }).click();
+  await toggleDiagram(page);
   await idle(page);
   const used = await page.evaluate(() =>
     [...document.querySelectorAll("canvas")]
@@ -218,7 +220,7 @@ test("Tab alone leads through the whole page: every stop is named and seen", asy
     stops.filter(({ name, ring, seen }) => !name || !ring || !seen),
     [],
   );
-  for (const wanted of [/Choose a scenario/, /Share/, /^Node n1/, /Play/, /Cut…/, /Request…/, /New run/, /Rules/]) {
+  for (const wanted of [/This run/, /Share/, /^Node n1/, /Play/, /^Speed/, /Gallery/, /Rules/]) {
     assert.ok(
       stops.some(({ name }) => wanted.test(name)),
       `${wanted} is not among ${stops.map(({ name }) => name).join(" | ")}`,

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { idle } from "./idle.mjs";
 import { act, ready, seek, state } from "./internals.mjs";
-import { browser, keptWorks, open, plays, server, useBrowser } from "./lib.mjs";
+import { browser, fromRunMenu, keptWorks, open, openGallery, plays, server, useBrowser } from "./lib.mjs";
 
 useBrowser();
 
@@ -26,7 +26,7 @@ for (const [size, options] of Object.entries(SIZES)) {
     await page.waitForFunction(() => probe.frame?.cursor.index === 9);
 
     // Another one, chosen by hand.
-    await page.locator(".chooser").click();
+    await openGallery(page);
     await page.locator(".gallery-search").fill("figure 7");
     await page.locator(".scenario-entry").first().click();
     await opened(page, "Figure 7");
@@ -121,7 +121,7 @@ test("a run stands still while something is open, and goes on after it", async (
   });
   const playing = () => page.evaluate(() => probe.playing);
   await plays(page);
-  await page.getByRole("button", { name: "Request…" }).click();
+  await fromRunMenu(page, "Request…");
   await page.locator(".pop-form").waitFor();
   const { index } = await state(page);
   assert.equal(await playing(), false);
@@ -130,7 +130,7 @@ test("a run stands still while something is open, and goes on after it", async (
   await page.keyboard.press("Escape");
   await plays(page);
   // The button says "Play" meanwhile, and does that.
-  await page.getByRole("button", { name: "Cut…" }).click();
+  await fromRunMenu(page, "Cut…");
   await page.locator(".pop-form").waitFor();
   await page.getByRole("button", { name: "Play", exact: true }).click();
   await page.locator(".pop-form").waitFor({ state: "detached" });

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { idle } from "./idle.mjs";
 import { act, openScenario, seek, state } from "./internals.mjs";
-import { STILL, browser, keptWorks, open, pressPlay, server, useBrowser, works } from "./lib.mjs";
+import { browser, keptWorks, open, openGallery, pressPlay, server, STILL, useBrowser, works } from "./lib.mjs";
 
 useBrowser();
 
@@ -319,7 +319,7 @@ for (const colorScheme of ["light", "dark"]) {
       assert.equal(/[\u4e00-\u9fff]/.test(words), lang === "zh");
       assert.doesNotMatch(words, /course\.[a-z]/);
       // The way to the list, where the header has no room for it.
-      await page.locator(".chooser").click();
+      await openGallery(page);
       await page.locator('[data-tile="course"]').click();
       await page.locator(".pop-course").waitFor();
       await screenshot(page, `phone-${colorScheme}-${lang}`);

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { idle } from "./idle.mjs";
 import { act } from "./internals.mjs";
-import { browser, open, server, STILL, useBrowser } from "./lib.mjs";
+import { browser, open, server, STILL, toggleDiagram, useBrowser } from "./lib.mjs";
 
 useBrowser();
 
@@ -11,7 +11,7 @@ const LAPTOP = { ...STILL, viewport: { width: 1280, height: 720 } };
 
 async function openDiagram(query, options) {
   const { page, calm } = await open(browser, server.address, query, { ...LAPTOP, ...options });
-  await page.click("#diagram-toggle");
+  await toggleDiagram(page);
   const cursor = () => idle(page).then(() => page.evaluate(() => probe.frame.cursor));
   /** Viewport coordinates, from fractions of a canvas. */
   const at = async (across, down = 0.5, part = ".timeline-plot") => {
@@ -28,7 +28,7 @@ async function openDiagram(query, options) {
 
 test("the diagram below the stage fits a timed run to its width, until the user zooms", async () => {
   const { page } = await open(browser, server.address, "?scenario=written/late-holder", LAPTOP);
-  await page.locator("#diagram-toggle").click();
+  await toggleDiagram(page);
   const plot = page.locator(".timeline-plot");
   const isEndAt = async (share) => {
     await idle(page);

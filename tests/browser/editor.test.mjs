@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { idle } from "./idle.mjs";
 import { openScenario, openText, ready, seek, state } from "./internals.mjs";
-import { browser, keptWorks, open, scrollToLine, server, useBrowser } from "./lib.mjs";
+import { browser, keptWorks, open, openNewRun, scrollToLine, server, useBrowser } from "./lib.mjs";
 
 useBrowser();
 
@@ -42,7 +42,7 @@ async function linkOf(page) {
 
 test("from the landing page to a changed rule, its broken promise and a link, and a friend edits on @short", async () => {
   const { page, calm } = await open(browser, server.address, "?lang=en", LAPTOP);
-  await page.getByRole("button", { name: "New run" }).click();
+  await openNewRun(page);
   const form = page.locator("dialog.new-run[open]");
   // Start is pressed before the interpreter has come: the run must not keep the five nodes of the former one.
   let release;

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { idle } from "./idle.mjs";
 import { act } from "./internals.mjs";
-import { browser, hold, open, server, STILL, useBrowser } from "./lib.mjs";
+import { browser, hold, open, openNewRun, server, STILL, useBrowser } from "./lib.mjs";
 
 useBrowser();
 
@@ -191,13 +191,12 @@ test("beside nine rows a message is dropped by a click, and a fold opens and clo
   await page.close();
 });
 
-test("a new run keeps a built-in subject, and the end of a manual run offers to replay it", async () => {
+test("a new run keeps a built-in subject, and the end of a manual run offers to play on", async () => {
   const { page, calm } = await open(browser, server.address, "?lang=en&scenario=written/money-counted&at=5", LAPTOP);
   await page.getByRole("button", { name: "Play from here" }).waitFor();
   await act(page, { type: "crash", node: 0 });
-  await page.getByRole("button", { name: "Replay", exact: true }).waitFor();
-  await page.locator("#bar").getByText("click a message to deliver it").waitFor();
-  await page.getByRole("button", { name: "New run" }).click();
+  await page.getByRole("button", { name: "Play", exact: true }).waitFor();
+  await openNewRun(page);
   await page.getByRole("radio", { name: /Chandy/, checked: true }).waitFor();
   calm();
   await page.close();

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { idle } from "./idle.mjs";
-import { browser, open, server, showPanel, stepForward, useBrowser } from "./lib.mjs";
+import { browser, fromRunMenu, open, server, showPanel, stepForward, toggleDiagram, useBrowser } from "./lib.mjs";
 
 useBrowser();
 
@@ -163,7 +163,7 @@ test("the diagram below the stage has vector clocks at its events", async () => 
       fillText.call(this, text, ...place);
     };
   });
-  await page.getByRole("button", { name: "Diagram" }).click();
+  await toggleDiagram(page);
   // No message carries this vector: n3 has it after the answer is delivered.
   await page.waitForFunction(() => window.written.has("[1, 1, 1]"));
   await page.close();
@@ -215,16 +215,6 @@ test("a client that has asked nothing shows only while the pointer is on the sta
   await page.close();
 });
 
-test("a new run that is started from the first one has a client, and says that it waits for the user", async () => {
-  const { page } = await open(browser, server.address, "?lang=en&scenario=raft/who-leads&at=1", LAPTOP);
-  await page.locator("#new-run").click();
-  await page.getByRole("radio", { name: "Two-phase commit" }).check();
-  await page.getByRole("button", { name: "Start", exact: true }).click();
-  await page.getByRole("button", { name: /^Client A/ }).waitFor();
-  await page.getByText(/^Nothing happens until you act/).waitFor();
-  await page.close();
-});
-
 test("Share offers the picture as a space-time diagram", async () => {
   const { page } = await open(browser, server.address, "?lang=en&scenario=raft/who-leads&at=9", LAPTOP);
   await page.getByRole("button", { name: "Share" }).click();
@@ -250,7 +240,7 @@ test("the caption follows a client's request to its answer", async () => {
   });
   const caption = page.locator(".sentence-words");
   await caption.getByText(/No operation is under way\.$/).waitFor();
-  await page.getByRole("button", { name: "Request…" }).click();
+  await fromRunMenu(page, "Request…");
   await page.getByRole("button", { name: "Send", exact: true }).click();
   await caption.getByText(/^Client A: Waits for “put /).waitFor();
   await page.getByRole("button", { name: /^Play/ }).click();

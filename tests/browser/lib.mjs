@@ -184,6 +184,26 @@ export const runTitle = (page) => page.locator(".crumb-title");
 /** Waits until the run with this title is open. */
 export const titled = (page, title) => runTitle(page).getByText(title, { exact: true }).waitFor();
 
+export const openGallery = (page) => page.locator("#gallery").click();
+
+export async function openNewRun(page) {
+  await openGallery(page);
+  await page.locator("#new-run").click();
+}
+
+/** Chooses a row of the menu under the run's name. */
+export async function fromRunMenu(page, name) {
+  await page.locator(".chooser").click();
+  await page.getByRole("menuitem", { name }).click();
+}
+
+/** Opens or closes the diagram: from the bar, or on a narrow page from the header's menu. */
+export async function toggleDiagram(page) {
+  if (await page.locator("#diagram-toggle").isVisible()) return page.locator("#diagram-toggle").click();
+  await page.locator("#header [aria-haspopup=dialog]").last().click();
+  await page.getByRole("menuitem", { name: /^(Diagram|时空图)/ }).click();
+}
+
 /** Opens the list of what waits at a node, as one does with a mouse: the count comes up when one points at it. */
 export const openInbox = async (page, node) => {
   await page.locator(`[data-endpoint="${node}"]`).hover();

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { act, ready, state } from "./internals.mjs";
-import { browser, keptWorks, open, server, useBrowser, works } from "./lib.mjs";
+import { browser, keptWorks, open, openGallery, server, useBrowser, works } from "./lib.mjs";
 
 const SCENARIO = "?scenario=raft/figure-8";
 
@@ -35,7 +35,7 @@ test("an opened link costs nobody their work, not even when they go on from it",
   const theirs = await state(page);
   // Both can be had back, the last first.
   const restore = async (name) => {
-    await page.locator(".chooser").click();
+    await openGallery(page);
     const entry = page.locator(".own-run").filter({ hasText: name });
     await entry.scrollIntoViewIfNeeded();
     await entry.click();

@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { ELEMENT, SCENARIO, opened, useHost, visit } from "./host.mjs";
 import { idle } from "./idle.mjs";
 import { comparisonReady, ready } from "./internals.mjs";
-import { STILL, browser, server, showPanel } from "./lib.mjs";
+import { browser, openGallery, server, showPanel, STILL } from "./lib.mjs";
 
 useHost();
 
@@ -51,7 +51,7 @@ for (const language of ["en", "zh"]) {
     const trouble = page.locator("#error");
     await ready(page);
     const before = await scenarioOf(page);
-    await page.locator(".chooser").click();
+    await openGallery(page);
     await page.locator(".gallery-search").fill("abd");
     await page.keyboard.press("Enter");
     await trouble.getByRole("heading", { name: lost }).waitFor();

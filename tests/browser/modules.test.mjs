@@ -7,7 +7,7 @@ import binaryen from "binaryen";
 import { ELEMENT, breakCore, opened, stateOf, useHost, visit } from "./host.mjs";
 import { until } from "./idle.mjs";
 import { comparisonReady, seekEnd, state } from "./internals.mjs";
-import { STILL, browser, open, server, showPanel, stepForward } from "./lib.mjs";
+import { browser, open, openNewRun, server, showPanel, stepForward, STILL } from "./lib.mjs";
 
 useHost();
 
@@ -95,7 +95,7 @@ test("a chosen file runs, is searched and explained, and outlasts a reload and a
   await page.waitForURL(/#v/);
   await page.reload();
   await runs(page, "election");
-  await press(page, "New run");
+  await openNewRun(page);
   await page.getByRole("radio", { name: "election", exact: true, checked: true }).waitFor();
   await page.keyboard.press("Escape");
   assert.equal(await page.locator(".to-text:visible").count(), 0, "there is no source code");
@@ -158,7 +158,7 @@ test("New run takes a file, and the browser keeps the last twenty", async () => 
   );
   const named = (build) => `protocol wasm election@${createHash("sha256").update(build).digest("hex")}`;
   const isOpen = (build) => page.waitForFunction((line) => probe.core.text().startsWith(line), named(build));
-  await press(page, "New run");
+  await openNewRun(page);
   await choose(page.getByRole("button", { name: /^Your own library/ }), builds[0]);
   await isOpen(builds[0]);
   for (const build of builds.slice(1)) {

@@ -102,10 +102,10 @@ test("the first key opens the help, and a node's menu with the focus in it", asy
 
 test("the first touch opens each of them, at 390 px and in Chinese", async () => {
   const openers = [
-    [(page) => page.locator("#name .chooser"), ".gallery"],
+    [(page) => page.locator("#gallery"), ".gallery"],
     [(page) => page.locator("#header [aria-haspopup=dialog]").last(), ".pop .menu"],
-    [(page) => page.locator("#ask"), ".pop-form"],
-    [(page) => page.locator("#cut"), ".pop-form"],
+    [(page) => page.locator(".chooser"), ".pop .menu"],
+    [(page) => page.locator(".pace"), ".pop .speeds"],
     [(page) => page.locator(".inbox-chip").first(), ".pop .inbox-all"],
   ];
   for (const [button, wanted] of openers) {
@@ -135,9 +135,9 @@ test("where it comes late only the last that was asked for opens", async () => {
   await page.locator("#header [aria-haspopup=dialog]").last().click();
   await page.keyboard.press("ArrowRight");
   assert.equal((await state(page)).index > 0, true, "the page goes on meanwhile");
-  await page.locator("#cut").click();
+  await page.locator(".pace").click();
   release();
-  await page.locator(".pop-form").waitFor();
+  await page.locator(".pop .speeds").waitFor();
   await idle(page);
   assert.equal(await page.locator(".pop").count(), 1);
   calm();
@@ -147,7 +147,7 @@ test("where it comes late only the last that was asked for opens", async () => {
 test("what was asked for in one run does not open in another", async () => {
   const { page, calm, close } = await start();
   const { release } = await hold(page, "overlays.js");
-  await page.locator("#cut").click();
+  await page.locator(".pace").click();
   await openScenario(page, "raft/figure-7");
   release();
   await idle(page);

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { idle } from "./idle.mjs";
 import { pause, ready, seek, state } from "./internals.mjs";
-import { browser, open, plays, server, showPanel, stepForward, useBrowser } from "./lib.mjs";
+import { browser, open, plays, server, showPanel, stepForward, toggleDiagram, useBrowser } from "./lib.mjs";
 
 useBrowser();
 
@@ -254,7 +254,7 @@ for (const lang of ["en", "zh"]) {
       return { flown: [...labels], last: probe.frame.last.text };
     });
     assert.ok(flown.length >= 3, flown.join());
-    await page.locator("#diagram-toggle").click();
+    await toggleDiagram(page);
     // Those that have arrived long ago are named, too, and none by its kind.
     await page.waitForFunction((labels) => labels.filter((label) => globalThis.written.has(label)).length >= 3, flown);
     // Labels are read in time slices, the latest message last.

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { idle } from "./idle.mjs";
-import { browser, server, useBrowser } from "./lib.mjs";
+import { browser, server, toggleDiagram, useBrowser } from "./lib.mjs";
 
 useBrowser();
 
@@ -49,7 +49,7 @@ for (const path of [
     await page.locator("[role=toolbar] button:enabled:visible, #welcome:visible").first().waitFor();
     await idle(page);
     await page.getByRole("button", { name: "Pause", exact: true }).evaluateAll(([button]) => button?.click());
-    if (path.includes("view=")) await page.getByRole("button", { name: "Diagram", exact: true }).click();
+    if (path.includes("view=")) await toggleDiagram(page);
     await idle(page, { timersUpToMs: 5000 });
     assert.deepEqual(await page.evaluate(remainingWork), []);
     await page.close();

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { ELEMENT, framed, opened, useHost, visit } from "./host.mjs";
 import { idle } from "./idle.mjs";
-import { STILL, browser, open, server } from "./lib.mjs";
+import { browser, open, server, STILL, toggleDiagram } from "./lib.mjs";
 
 useHost();
 
@@ -55,7 +55,7 @@ for (const [path, stageCount] of [
 ]) {
   test(`${path} prints whole, light and without controls`, async () => {
     const { page, calm } = await open(browser, server.address, path, DARK);
-    if (stageCount === 1) await page.getByRole("button", { name: "Diagram" }).click();
+    if (stageCount === 1) await toggleDiagram(page);
     await startPrinting(page);
     await assertPrinted(page, stageCount);
     assert.equal(await page.evaluate(() => getComputedStyle(document.body).color), "rgb(27, 28, 32)");

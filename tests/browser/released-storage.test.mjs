@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { test } from "node:test";
 import { comparisonReady, state } from "./internals.mjs";
-import { STILL, browser, open, server, showPanel, unfold, useBrowser } from "./lib.mjs";
+import { browser, open, openGallery, server, showPanel, STILL, unfold, useBrowser } from "./lib.mjs";
 
 useBrowser();
 
@@ -40,7 +40,7 @@ for (const name of readdirSync(FOLDER)) {
   test(`${name}: saved runs open at their step, with their drafts and modules @short`, async (context) => {
     const { page, calm } = await openWith(sample, "?lang=en", context);
     for (const { title, index, fingerprint, scenarioDraft, protocolDraft } of expected.runs) {
-      await page.locator(".chooser").click();
+      await openGallery(page);
       await unfold(page.locator(".gallery-saved"));
       await page.locator(".own-run").filter({ hasText: title }).click();
       await page.waitForFunction((wanted) => probe.about.title.en === wanted && probe.isOwnWork, title);

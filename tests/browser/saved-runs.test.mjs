@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { act, ready } from "./internals.mjs";
-import { STILL, browser, keptWorks, open, server, titled, useBrowser, works } from "./lib.mjs";
+import { browser, keptWorks, open, openGallery, server, STILL, titled, useBrowser, works } from "./lib.mjs";
 
 useBrowser();
 
@@ -32,7 +32,7 @@ test("two tabs keep their works beside each other, and two that go on from one d
 
   // Brought back in another tab, it is one work until both go on.
   const three = await tab(context, "?scenario=raft/leader-crash", { clock: true });
-  await three.locator(".chooser").click();
+  await openGallery(three);
   await three.locator(".own-run").filter({ hasText: "Figure 7" }).click();
   await three.getByRole("button", { name: /^Node n3, .*crashed/ }).waitFor();
   await three.clock.runFor(1500);
@@ -80,7 +80,7 @@ test("what version 0.1.0 kept is offered by name, and the twenty last works stay
   await crash(page, 0);
   await page.waitForFunction(() => !Object.values(localStorage).some((kept) => kept.includes("From 100\\n")));
   assert.deepEqual(await titles(page), ["Figure 7", ...former.slice(0, -1)]);
-  await page.locator(".chooser").click();
+  await openGallery(page);
   await page.locator(".own-run").filter({ hasText: "Last" }).click();
   await titled(page, "Last");
   await context.close();

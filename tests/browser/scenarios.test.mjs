@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { idle } from "./idle.mjs";
-import { browser, open, server, useBrowser } from "./lib.mjs";
+import { browser, open, openGallery, server, useBrowser } from "./lib.mjs";
 
 useBrowser();
 
@@ -17,7 +17,7 @@ test("every shipped scenario opens and goes to its end without an error", async 
       await probe.openScenario(scenario);
       probe.pause();
       const { branch, length } = probe.frame.cursor;
-      let isNarrated = probe.frame.note !== null;
+      let isNarrated = probe.frame.note !== null || probe.core.hasPlay();
       for (const index of [Math.floor(length / 2), length]) {
         probe.seek(index, branch);
         isNarrated ||= Boolean(probe.frame.note?.en && probe.frame.note.zh);
@@ -35,7 +35,7 @@ test("every shipped scenario opens and goes to its end without an error", async 
 test("the gallery shows every subject's picture, opens a subject to its runs, and finds a scenario by a word", async () => {
   const viewport = { width: 1280, height: 720 };
   const { page, calm } = await open(browser, server.address, "?scenario=quorum/stale-read", { viewport });
-  await page.locator(".chooser").click();
+  await openGallery(page);
   await page.waitForFunction(() => document.querySelectorAll(".tile svg[viewBox]").length === 45);
   assert.ok(await page.locator(".gallery").evaluate((all) => all.scrollHeight <= all.clientHeight), "all is in sight");
   assert.match(
@@ -67,7 +67,7 @@ test("the gallery shows every subject's picture, opens a subject to its runs, an
   await idle(page);
   assert.equal(await page.locator(".gallery").count(), 0);
 
-  await page.locator(".chooser").click();
+  await openGallery(page);
   await search.fill("vector clock");
   await found.filter({ hasText: "lesson" }).click();
   await page.waitForURL(/lesson=vector-clocks/);

@@ -80,7 +80,7 @@ test("a change in the past adds a menu of branches, also on a phone", async () =
   const phone = { ...STILL, viewport: { width: 390, height: 844 }, hasTouch: true };
   const { page, calm } = await open(browser, server.address, FIGURE_8, phone);
   await act(page, { type: "crash", node: 3 });
-  await page.getByRole("button", { name: "Branch 2 of 2" }).press("Enter");
+  await fromRunMenu(page, "Branch 2 of 2");
   await page.getByRole("menuitem", { name: "leaves branch 1 at step 20" }).waitFor();
   await page.getByRole("menuitem", { name: "branch 1", exact: true }).tap();
   const { branch, index, length } = await cursorOf(page);
@@ -135,7 +135,7 @@ test("an embed's slider has the accent-color that the host page gives its part",
 test("on a phone a toast stands above the scrubber", async () => {
   const { page } = await open(browser, server.address, "?scenario=written/late-holder&at=999", STILL);
   await page.setViewportSize({ width: 390, height: 844 });
-  await page.locator(".play + button").click();
+  await page.evaluate(() => probe.toast("A remark."));
   const [toast, scrubber] = [await page.locator(".toast").boundingBox(), await scrubberOf(page).boundingBox()];
   assert.ok(toast.y + toast.height <= scrubber.y, JSON.stringify({ toast, scrubber }));
   await page.close();

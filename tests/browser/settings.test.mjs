@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { idle } from "./idle.mjs";
 import { act, openScenario, pause, state } from "./internals.mjs";
-import { browser, open, server, showPanel, useBrowser, works } from "./lib.mjs";
+import { browser, fromRunMenu, open, server, showPanel, useBrowser, works } from "./lib.mjs";
 
 useBrowser();
 
@@ -178,7 +178,7 @@ test("with a workload clients ask by themselves, until it is taken out", async (
   await page.waitForFunction(() => probe.about.workload === "database every 100..500");
 
   // The form that asks a client by hand has this switch, too.
-  await page.getByRole("button", { name: "Request…" }).click();
+  await fromRunMenu(page, "Request…");
   await page.locator("#client-workload").selectOption("");
   await page.waitForFunction(() => probe.about.workload === null);
   assert.equal(await panel.locator("#workload").inputValue(), "");
@@ -193,7 +193,7 @@ for (const protocol of ["raft", "multi_paxos", "abd"]) {
     const { page, calm } = await open(browser, server.address, `?protocol=${protocol}&nodes=3&clients=1`);
     await pause(page);
     const sheet = await page.evaluate(() => probe.sheet.operations);
-    await page.getByRole("button", { name: "Request…" }).click();
+    await fromRunMenu(page, "Request…");
     const operation = page.locator("#client-operation");
     await operation.waitFor();
     assert.deepEqual(
@@ -221,7 +221,7 @@ for (const protocol of ["raft", "multi_paxos", "abd"]) {
     await page.locator("#client-value").press("Enter");
     assert.match((await state(page)).last, /^invoke A put colour 41/);
     await act(page, { type: "give-up", client: 0 });
-    await page.getByRole("button", { name: "Request…" }).click();
+    await fromRunMenu(page, "Request…");
     assert.equal(await page.locator("#client-key").inputValue(), "colour");
     assert.equal(await page.locator("#client-value").inputValue(), "42");
     await page.keyboard.press("Escape");

@@ -3,13 +3,13 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { seek } from "./internals.mjs";
-import { browser, open, server, useBrowser } from "./lib.mjs";
+import { browser, open, openGallery, openNewRun, server, useBrowser } from "./lib.mjs";
 
 useBrowser();
 
 test("a run is chosen by its subject, and a person makes a node lie", async () => {
   const { page, calm } = await open(browser, server.address, "?scenario=written/counter");
-  await page.locator(".chooser").click();
+  await openGallery(page);
   assert.equal(await page.locator(".tile[aria-current] span").innerText(), "Counter (CRDT)");
   await page.getByRole("button", { name: "Generals" }).click();
   await page.getByRole("button", { name: /^Byzantine generals: four/ }).click();
@@ -41,7 +41,7 @@ test("a note is past once its step is left, a violation is a sentence, and a new
   await card.getByText("The nodes’ variables").click();
   assert.match(await card.innerText(), /n3: epoch 3, role leader, log \[\]/);
 
-  await page.locator("#new-run").click();
+  await openNewRun(page);
   await page.getByRole("radio", { name: "PBFT" }).check();
   await page.getByText("All settings of PBFT").waitFor();
   await page.getByRole("button", { name: "Start", exact: true }).click();

@@ -6,7 +6,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { opened, stateOf, useHost, visit } from "./host.mjs";
 import { idle } from "./idle.mjs";
-import { browser, open, server } from "./lib.mjs";
+import { browser, fromRunMenu, open, openGallery, openNewRun, server } from "./lib.mjs";
 
 useHost();
 
@@ -32,7 +32,7 @@ async function card(page) {
 
 /** Asks as the first client that is free. */
 async function ask(page, operation, value, node) {
-  await page.locator("#ask").click();
+  await fromRunMenu(page, "Request…");
   const form = page.locator(".pop-form");
   await form.getByLabel("operation").selectOption(operation);
   if (value) await form.getByLabel("value").fill(value);
@@ -94,12 +94,14 @@ for (const [screen, options] of Object.entries(SCREENS)) {
 
   test(`a stale read is brought about, told in three sentences and handed out, ${screen}`, async () => {
     const { page, calm } = await open(browser, server.address, "", { ...options, reducedMotion: "reduce" });
-    await page.locator(".chooser").click();
+    await openGallery(page);
     await page.getByRole("textbox", { name: "Search all scenarios" }).fill("stale read");
     await page.locator(".gallery-list .scenario-entry").first().click();
     await page.getByText("Stale read: a leader").first().waitFor();
-    await page.locator("#new-run").click();
+    await openNewRun(page);
     const form = page.locator("dialog.new-run[open]");
+    await form.getByLabel("Start empty").check();
+    await idle(page);
     for (let less = 0; less < 2; less++) await form.getByRole("button", { name: "Nodes: one less" }).click();
     await form.getByText("A majority is 2: 1 may crash.").waitFor();
     await form.getByRole("button", { name: "Start" }).click();
@@ -112,7 +114,7 @@ for (const [screen, options] of Object.entries(SCREENS)) {
     const first = await nameOf(0);
     await ask(page, "put", "old", first);
     await page.getByRole("button", { name: /^Client A: .*put x old.* ok/ }).waitFor(PATIENCE);
-    await page.locator("#cut").click();
+    await fromRunMenu(page, "Cut…");
     await page.locator(".pop-form").getByRole("checkbox", { name: first }).check();
     await page.locator(".pop-form button[type=submit]").click();
     await leaders.nth(1).waitFor(PATIENCE);
@@ -166,15 +168,16 @@ for (const [screen, options] of Object.entries(SCREENS)) {
 
   test(`a lost write is found, done again by hand, explained and sent, ${screen}`, async () => {
     const { page, calm } = await open(browser, server.address, "", { ...options, reducedMotion: "reduce" });
-    await page.locator(".chooser").click();
+    await openGallery(page);
     await page.getByRole("textbox", { name: "Search all scenarios" }).fill("lost write");
     await page.locator(".gallery-list .scenario-entry").first().click();
     await page.getByText("A log lost in a restart").first().waitFor();
 
     // This cluster without its script, and with time.
-    await page.locator("#new-run").click();
+    await openNewRun(page);
     const form = page.locator("dialog.new-run[open]");
-    await form.waitFor(PATIENCE);
+    await form.getByLabel("Start empty").check(PATIENCE);
+    await idle(page);
     assert.match(await form.innerText(), /A majority is 2: 1 may crash/);
     await form.getByLabel("Messages take").selectOption({ label: "10 to 30 ms" });
     await screenshot(page, `new-${screen}`);
@@ -184,7 +187,7 @@ for (const [screen, options] of Object.entries(SCREENS)) {
     if (await play.isVisible()) await play.click();
     await page.getByRole("button", { name: /^Node n\d, leader/ }).waitFor(PATIENCE);
 
-    await page.locator("#ask").click();
+    await fromRunMenu(page, "Request…");
     await page.locator(".pop button[type=submit]").click();
     const client = page.getByRole("button", { name: /^Client A: .*ok/ });
     await client.waitFor(PATIENCE);

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { act, openScenario, openText, ready } from "./internals.mjs";
-import { STILL, browser, open, server, showPanel, useBrowser, works } from "./lib.mjs";
+import { browser, open, openGallery, server, showPanel, STILL, useBrowser, works } from "./lib.mjs";
 
 useBrowser();
 
@@ -21,7 +21,7 @@ async function edit(page) {
 }
 
 async function openSaved(page, isStored = true) {
-  await page.locator(".chooser").click();
+  await openGallery(page);
   await page.locator(".own-run").first().click();
   if (isStored) await page.waitForFunction(() => history.state?.work);
 }

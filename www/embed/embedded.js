@@ -31,6 +31,7 @@ export class Embedded extends RunPage {
   /** The shown run, and where the reader left it. @type {Pick<EmbedOptions, "source"|"at">} */
   #shown = { source: null, at: null };
   #endTimer = 0;
+  #isPlayOnly = false;
   /** @type {number[]} */
   #failures = [];
   #isRecovering = false;
@@ -100,12 +101,16 @@ export class Embedded extends RunPage {
     return this.taken && at !== null && "index" in at && this.run.frame.cursor.index > at.index;
   }
 
-  /** An embed has no choice of pace, so the reader's own manual run goes on by time from its end. */
+  /** Plays or pauses. With `controls="play"`, a reader can only watch, so a manual run starts again at its end. */
   togglePlay() {
     const { run, playback } = this;
-    const isStalled = this.isOwn && run.byHand && run.frame.cursor.index === run.frame.cursor.length;
-    if (isStalled && !playback.playing) playback.togglePace();
+    if (this.#isPlayOnly && run.byHand && !playback.playing && run.frame.cursor.index >= this.recorded) this.#rewind();
     playback.toggle();
+  }
+
+  #rewind() {
+    const { about, frame } = this.run;
+    this.playback.seek(frame.cursor.branch, about.openAt < this.recorded ? about.openAt : 0);
   }
 
   /** Goes back to the run that is shown, to where the reader left it. */
@@ -122,7 +127,8 @@ export class Embedded extends RunPage {
   }
 
   /** @param {import("./attributes.js").EmbedOptions} options */
-  configure({ loop, speed, theme }) {
+  configure({ loop, speed, theme, controls }) {
+    this.#isPlayOnly = controls === "play";
     this.loops = loop;
     this.theme = theme;
     this.playback.setSpeed(speed);
@@ -151,7 +157,7 @@ export class Embedded extends RunPage {
     if (loop && loop.start < loop.end) return false;
     const { index, nowMs } = this.run.frame.cursor;
     const isOver = this.recorded > 0 ? index >= this.recorded : nowMs > UNRECORDED_MS;
-    return isOver && (playing || this.run.playground.nextMs() === undefined);
+    return isOver && (playing || this.run.byHand || this.run.playground.nextMs() === undefined);
   }
 
   #noticeEnd() {
@@ -164,8 +170,7 @@ export class Embedded extends RunPage {
     this.#endTimer ||= window.setTimeout(() => {
       this.#endTimer = 0;
       if (!this.run.playground) return;
-      const { openAt } = this.run.about;
-      this.playback.seek(this.run.frame.cursor.branch, openAt < this.recorded ? openAt : 0);
+      this.#rewind();
       this.playback.play();
     }, END_MS);
   }

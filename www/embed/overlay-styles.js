@@ -2,6 +2,6 @@
 
 import { textOfStyles } from "./styles.js";
 
-const FILES = ["../ui/popover.css", "../stage/menus.css", "overlays.css"];
+const FILES = ["../ui/popover.css", "../stage/menus.css", "../stage/play/play.css", "overlays.css"];
 
 export const overlayStyles = () => textOfStyles(FILES);

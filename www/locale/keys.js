@@ -18,6 +18,7 @@
  *   | keyof typeof import("./en.modules.js").default
  *   | keyof typeof import("./en.more.js").default
  *   | keyof typeof import("./en.overlays.js").default
+ *   | keyof typeof import("./en.play.js").default
  *   | keyof typeof import("./en.programs.js").default
  *   | keyof typeof import("./en.rows.js").default
  *   | keyof typeof import("./en.editor.js").default

@@ -15,35 +15,41 @@ const FIRST = {
   expected: "1",
   queue: "jobs",
   file: "notes",
-  payer: "account-A",
-  payee: "account-B",
+  payer: "a",
+  payee: "b",
   amount: "10",
 };
 
-/** @type {Map<string, string>} */
-const remembered = new Map();
-let operationAsked = "";
+/** In a bank, a key is an account and a value is a balance. */
+const FIRST_IN_BANK = { key: "a", value: "100", payer: "a", payee: "b", amount: "10" };
+
+/** By protocol, because a value that suits one protocol may be refused by another. @type {Map<string, {operation: string, values: Record<string, string>}>} */
+const nextRequests = new Map();
+
+/** The request that the form offers next. The first is a transfer in a bank, and otherwise a write. @param {RunPage} app */
+function nextRequest({ run: { about, sheet } }) {
+  const { operations } = sheet;
+  const withPart = (/** @type {string} */ part) => operations.find(({ parts }) => parts.includes(part));
+  const isBank = withPart("payer") && operations.every(({ parts }) => parts.every((part) => part in FIRST_IN_BANK));
+  const key = [about.protocol, ...operations.map(({ name }) => name)].join();
+  const request = nextRequests.get(key) ?? {
+    operation: (withPart(isBank ? "payer" : "value") ?? operations[0])?.name ?? "",
+    values: { ...(isBank ? FIRST_IN_BANK : FIRST) },
+  };
+  nextRequests.set(key, request);
+  return request;
+}
 
 /** @param {RunPage} app @param {string} name */
 export function partsOf(app, name) {
   return app.run.sheet.operations.find((operation) => operation.name === name)?.parts ?? [];
 }
 
-/**
- * The operation that is offered first: the last one, else one that writes, for it sets things going.
- * @param {RunPage} app
- * @returns {string} empty where the protocol offers none
- */
-export function offeredOperation(app) {
-  const { operations } = app.run.sheet;
-  if (operations.some(({ name }) => name === operationAsked)) return operationAsked;
-  return (operations.find(({ parts }) => parts.includes("value")) ?? operations[0])?.name ?? "";
-}
+/** Empty where the protocol has no operation. @param {RunPage} app */
+export const offeredOperation = (app) => nextRequest(app).operation;
 
-/** @param {string} part */
-export function lastValue(part) {
-  return remembered.get(part) ?? FIRST[part] ?? "x";
-}
+/** @param {RunPage} app @param {string} part */
+export const offeredValue = (app, part) => nextRequest(app).values[part] ?? "x";
 
 /**
  * The name of a part in the page's language; a part that the page has no word for keeps its own.
@@ -72,10 +78,11 @@ export function phrase(app, name, valueOf) {
  * @param {(part: string) => string} valueOf
  */
 export function rememberAsked(app, name, valueOf) {
-  operationAsked = name;
-  for (const part of partsOf(app, name)) remembered.set(part, valueOf(part).trim());
+  const request = nextRequest(app);
+  const { values } = request;
+  request.operation = name;
+  for (const part of partsOf(app, name)) values[part] = valueOf(part).trim();
   if (!partsOf(app, name).includes("value")) return;
-  const written = valueOf("value").trim();
-  remembered.set("expected", written);
-  remembered.set("value", /^\d{1,9}$/.test(written) ? String(Number(written) + 1) : written);
+  values.expected = values.value;
+  if (/^\d{1,9}$/.test(values.value)) values.value = String(Number(values.value) + 1);
 }

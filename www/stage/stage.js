@@ -123,7 +123,7 @@ export class Stage {
   /** The least height, from `min` on, at which the figure is complete; `min` if more height does not help. */
   heightNeeded(min = this.#size.height) {
     const isEnough = (/** @type {number} */ height) => {
-      const layout = this.#layOut({ ...this.#size, height });
+      const layout = this.layOut({ ...this.#size, height });
       return !layout || layout.isComplete;
     };
     return (
@@ -189,7 +189,7 @@ export class Stage {
   }
 
   /** @param {{width: number, height: number}} size */
-  #layOut(size) {
+  layOut(size) {
     const { page, source } = this;
     const { frame, playground, sheet, view, selection, next, byHand: isManual } = source;
     if (!frame || size.width < 1 || size.height < 1) return null;
@@ -218,7 +218,7 @@ export class Stage {
       // No event reports a new CSS transform, which needs another resolution.
       if (!page.playback.playing) this.surface.measure();
       const previous = this.layout?.context.figure.arrangement;
-      this.layout = this.#layOut(this.#size);
+      this.layout = this.layOut(this.#size);
       if (this.layout?.context.figure.arrangement !== previous) this.#omitted.clear();
       if (this.layout) page.emit("layout");
     }

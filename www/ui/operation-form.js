@@ -1,7 +1,7 @@
 // The state and the fields of a client's request, which the stage's form and the inspector lay out in their own ways.
 
 import { fill, h } from "../lib/dom.js";
-import { lastValue, offeredOperation, partsOf, partWords, phrase, rememberAsked } from "../run/operations.js";
+import { offeredOperation, offeredValue, partsOf, partWords, phrase, rememberAsked } from "../run/operations.js";
 
 /** Replaces the options of a select if they differ, and keeps the choice. @param {HTMLSelectElement} select @param {string[][]} options words and values */
 function setOptions(select, options) {
@@ -23,7 +23,7 @@ export class OperationForm {
   #inputs = new Map();
   /** What was typed, by part. It stays when another operation is chosen. @type {Map<string, string>} */
   #values = new Map();
-  #valueOf = (/** @type {string} */ part) => this.#values.get(part) ?? lastValue(part);
+  #valueOf = (/** @type {string} */ part) => this.#values.get(part) ?? offeredValue(this.app, part);
 
   /** @param {import("../run/run-page.js").RunPage} app @param {number} client @param {string} prefix of the fields' ids */
   constructor(app, client, prefix) {

@@ -3,7 +3,7 @@
 import { clamp, inflate } from "../geometry.js";
 import { LAYER } from "../scene.js";
 import { CARD, RACE } from "../sizes.js";
-import { addStopwatch, nextTimer } from "./symbols.js";
+import { addStopwatch, addTimerButton, nextTimer } from "./symbols.js";
 
 /**
  * @import { Race } from "../../../src/page/picture.js"
@@ -37,7 +37,8 @@ export function addRace(context, race, box) {
 }
 
 /** @type {(context: Context, race: Race, area: Rect, nameSize: number) => void} */
-function addBars({ moving, measurer, frame, small: size, isNarrow }, { timers, marks, frozenMs }, area, nameSize) {
+function addBars(context, { timers, marks, frozenMs }, area, nameSize) {
+  const { moving, measurer, frame, small: size, isNarrow } = context;
   const left = area.x + 2.2 * nameSize;
   const labelWidth = Math.max(...timers.map(({ text }) => measurer.width(text, { size }))) + 8;
   const scale =
@@ -50,6 +51,9 @@ function addBars({ moving, measurer, frame, small: size, isNarrow }, { timers, m
     const xAt = (/** @type {number} */ ms) => left + (clamp(ms, armedMs, dueMs) - armedMs) * scale;
     const barUntil = (/** @type {number} */ ms) => ({ x: left, y: y - h / 2, w: xAt(ms) - left, h });
     const end = xAt(dueMs);
+    // A finished race shows timers that have since been reset. A phone's bars are too thin for a finger.
+    if (!isNarrow && nextTimer(frame.nodes[node])?.dueMs === dueMs)
+      addTimerButton(context, `race ${node}`, node, barUntil(dueMs));
     moving.push((scene, { nowMs }) =>
       scene.group({ key: `race ${node}`, role: "race-bar", motion: "none" }, () => {
         scene.rect(barUntil(dueMs), { radius: 4, fill: "client", opacity: 0.16 });

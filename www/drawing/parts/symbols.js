@@ -1,6 +1,6 @@
 // Small symbols that several parts share.
 
-import { arc, clamp } from "../geometry.js";
+import { arc, clamp, rectAround } from "../geometry.js";
 import { LAYER } from "../scene.js";
 
 /**
@@ -12,6 +12,7 @@ import { LAYER } from "../scene.js";
 const CROWN = { x: [-4, -5, -2, 0, 2, 5, 4], y: [4, -3, 0, -4, 0, -3, 4] };
 /** A stopwatch moves in steps, so that a saved replay stores few distinct shapes. */
 const STOPWATCH_STEPS = 16;
+const MIN_BUTTON = 24;
 
 /** @type {(scene: SceneBuilder, centre: Point, width: number) => void} */
 export function addCrown(scene, { x, y }, width) {
@@ -63,12 +64,33 @@ export const nextTimer = ({ status, timers }) =>
  * @type {(context: import("../layouts/context.js").Context, tile: {id: string, node: number}, centre: Point,
  *   radius: number, colour: Colour) => void}
  */
-export function addTimer({ frame, next, moving }, { id, node }, centre, radius, colour) {
+export function addTimer(context, { id, node }, centre, radius, colour) {
+  const { frame, next, moving } = context;
   const timer = nextTimer(frame.nodes[node]);
   if (!timer) return;
   const group = { key: `timer ${id}`, role: "timer", layer: LAYER.marks };
+  addTimerButton(context, group.key, node, rectAround(centre, Math.max(MIN_BUTTON, 2 * radius)));
   moving.push((scene, { nowMs }) => {
     const remaining = ((timer.dueMs ?? 0) - nowMs) / Math.max(1, timer.spanMs);
     scene.group(group, () => addStopwatch(scene, centre, radius, { remaining, colour, isBold: next?.node === node }));
+  });
+}
+
+/**
+ * A button that fires a node's next timer. For hovering, dragging and the context menu, the button is part of the node.
+ * @type {(context: import("../layouts/context.js").Context, key: string, node: number,
+ *   bounds: import("../geometry.js").Rect) => void}
+ */
+export function addTimerButton({ scene, frame, selection, t }, key, node, bounds) {
+  const timer = nextTimer(frame.nodes[node]);
+  if (!timer) return;
+  const title = t("stage.fire", { node: frame.nodes[node].name, name: timer.name });
+  // Keyboard focus selects a node, so one tab stop is enough.
+  const tabindex = selection?.type === "node" && selection.node === node ? "0" : "-1";
+  scene.controls.push({
+    key,
+    bounds,
+    target: { type: "node", node, actions: [{ type: "fire", node, timer: timer.timer }] },
+    attributes: { title, "aria-label": title, tabindex, "data-timer": String(node) },
   });
 }

@@ -6,6 +6,7 @@ import { jsonOf, scenarioList } from "../../core/json-files.js";
 import { termTable } from "../../core/search-terms.js";
 import { pageSettings } from "../../lib/query.js";
 import { SITE } from "../../lib/root.js";
+import { isPlayScenario, subjectOf } from "../../run/subjects.js";
 import { button, details, icon, withValue } from "../../ui/components.js";
 import { createDialog } from "../../ui/dialog.js";
 import { html, keyed, render } from "../../ui/html.js";
@@ -27,12 +28,16 @@ let openDialog = null;
 /**
  * @param {import("../../run/app.js").App} app
  * @param {(error: import("../../core/types.js").CoreError) => void} onError
- * @param {{list: () => unknown, lesson: (id: string) => unknown}} course what opens its list, and one of its lessons
+ * @param {object} options
+ * @param {() => unknown} options.course opens the list of lessons
+ * @param {(id: string) => unknown} options.lesson
+ * @param {(subject?: string) => unknown} options.newRun
+ * @param {boolean} [options.atSubject] whether to begin with the runs of the open run's subject
  */
-export async function openGallery(app, onError, course) {
+export async function openGallery(app, onError, options) {
   closePopover();
   const fetched = await Promise.all([scenarioList(), termTable(), jsonOf("pkg/lessons.json")]).catch((error) =>
-    app.fail(withRetry(error, () => openGallery(app, onError, course))),
+    app.fail(withRetry(error, () => openGallery(app, onError, options))),
   );
   if (!fetched) return;
   const [scenarios, table, lessons] = fetched;
@@ -86,7 +91,7 @@ export async function openGallery(app, onError, course) {
     const words = subject ? `${app.words(subject.name)} · ${about}` : about;
     if (entry.kind === "run") return row(title, words, () => app.run.openScenario(entry.id), entry === present);
     const marked = [title, query && html`<i class="gallery-kind">${app.t("gallery.lesson")}</i>`];
-    return row(marked, words, () => course.lesson(nameOf(entry)), entry === present);
+    return row(marked, words, () => options.lesson(nameOf(entry)), entry === present);
   }
 
   function savedRuns() {
@@ -131,7 +136,7 @@ export async function openGallery(app, onError, course) {
       );
     const first = [
       ...pages,
-      tile("course", app.t("gallery.course"), app.t("header.courseHint"), leaving(course.list)),
+      tile("course", app.t("gallery.course"), app.t("header.courseHint"), leaving(options.course)),
       tile("own", app.t("gallery.own"), app.t("gallery.ownHint"), leaving(writeOwn)),
     ];
     const subjectTile = (/** @type {Subject} */ subject) =>
@@ -147,9 +152,12 @@ export async function openGallery(app, onError, course) {
   /** @param {Subject} subject */
   function subjectView({ id, name, about }) {
     const own = entries.filter(({ subject }) => subject === id);
+    const play = own.find((entry) => entry.kind === "run" && isPlayScenario(entry.id));
+    const playTitle = [icon("play"), app.t("gallery.play")];
+    const newTitle = [icon("plus"), app.t("gallery.new")];
     /** @type {(kind: Entry["kind"], heading: string) => Content} */
     const list = (kind, heading) => {
-      const rows = own.filter((entry) => entry.kind === kind).map(entryRow);
+      const rows = own.filter((entry) => entry.kind === kind && entry !== play).map(entryRow);
       return rows.length > 0 && html`<h3>${heading}</h3><div class="gallery-list" data-kind=${kind}>${rows}</div>`;
     };
     return html`
@@ -158,7 +166,11 @@ export async function openGallery(app, onError, course) {
         ${thumbnail(id)}
         <div><h3>${app.words(name)}</h3><p>${app.words(about)}</p></div>
       </div>
-      ${list("lesson", app.t("gallery.lessons"))}${list("run", app.t("gallery.runs"))}`;
+      <div class="gallery-list gallery-start">
+        ${play && row(playTitle, app.words(play.about), () => app.run.openScenario(play.id), play === present, "gallery-play")}
+        ${app.run.playground && row(newTitle, app.t("gallery.newHint"), () => options.newRun(id), false, "gallery-new")}
+      </div>
+      ${list("run", app.t("gallery.runs"))}${list("lesson", app.t("gallery.lessons"))}`;
   }
 
   function show() {
@@ -175,6 +187,10 @@ export async function openGallery(app, onError, course) {
         <h2 id="gallery-title">${app.t("gallery.title")}</h2>
         <input type="text" class="gallery-search" enterkeyhint="go" autocomplete="off" spellcheck="false"
           placeholder=${app.t("gallery.searchHint")} aria-label=${app.t("header.search")} @input=${withValue(search)}>
+        <button type="button" id="new-run" class="edge with-icon"
+          ?hidden=${!app.run.playground || (chosen && !query)} @click=${leaving(() => options.newRun())}>
+          ${icon("plus", 15)}${app.t("gallery.new")}
+        </button>
         ${button(icon("cross"), () => dialog.close(), { look: "plain square", label: app.t("toast.close") })}
       </header>
       <div class="gallery-body"><p class="gallery-status" role="status">${status}</p>${body}</div>`;
@@ -195,7 +211,7 @@ export async function openGallery(app, onError, course) {
     chosen = subject;
     show();
     if (!subject) focus(`[data-tile="${former?.id}"]`);
-    else focus(subject.id === present?.subject ? "[aria-current]" : '[data-kind="run"] .scenario-entry');
+    else focus(subject.id === present?.subject ? "[aria-current]" : ".scenario-entry");
   }
 
   dialog.addEventListener("keydown", (event) => {
@@ -214,5 +230,7 @@ export async function openGallery(app, onError, course) {
   app.changed();
   dialog.addEventListener("close", () => app.changed());
   // On a touch screen the keyboard would cover half of the gallery.
-  if (matchMedia("(pointer: coarse)").matches) focus("header button");
+  if (matchMedia("(pointer: coarse)").matches) focus("header .square");
+  const subject = options.atSubject && subjects.find(({ id }) => id === (present?.subject ?? subjectOf(app.run)));
+  if (subject) choose(subject);
 }

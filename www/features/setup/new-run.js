@@ -1,13 +1,14 @@
 // The dialog for a new run: protocol, nodes, clients, workload and network, each with its meaning in the core's words.
-// It starts from the setup of the open run, without its steps.
+// A subject starts from its play scenario. The user's own source or module starts from the setup of the open run.
 
 import { fetchMore } from "../../core/engine.js";
-import { isCoreError, withRetry } from "../../core/errors.js";
+import { isCoreError } from "../../core/errors.js";
+import { scenarioList } from "../../core/json-files.js";
 import { plain } from "../../core/names.js";
 import { sourceOf, termTable } from "../../core/search-terms.js";
 import { nameOf, referenceIn } from "../../core/user-modules.js";
 import { pageSettings } from "../../lib/query.js";
-import { prefersReducedMotion } from "../../lib/theme.js";
+import { isPlayScenario, subjectOf } from "../../run/subjects.js";
 import {
   button,
   details,
@@ -27,7 +28,7 @@ import { Draft } from "./draft.js";
 import { protocolField, seedField } from "./setting-fields.js";
 
 /** @typedef {import("../../run/app.js").App} App */
-/** @typedef {import("../../core/search-terms.js").Example & {nodes?: number}} Subject */
+/** @typedef {import("../../core/search-terms.js").Example} Subject */
 /** @typedef {import("../../ui/html.js").Content} Content */
 
 /** @type {HTMLDialogElement | null} */
@@ -36,18 +37,19 @@ let openDialog = null;
 /**
  * @param {App} app
  * @param {(error: import("../../core/types.js").CoreError) => void} onError
+ * @param {string} [subjectId] the first choice
  */
-export async function openNewRun(app, onError) {
+export async function openNewRun(app, onError, subjectId) {
   closePopover();
-  const fetched = await Promise.all([termTable(), fetchMore()]).catch((error) =>
-    app.fail(withRetry(error, () => openNewRun(app, onError))),
-  );
-  if (!fetched) return;
-  const [{ families, own }] = fetched;
+  const [{ families, own }, scenarios] = await Promise.all([termTable(), scenarioList(), fetchMore()]);
   const comparison = comparisonAddress(app);
   const steps = { less: app.t("new.less"), more: app.t("new.more") };
-  const draft = new Draft(app);
   const modules = openModule(app);
+  const subjects = [...families.flatMap((family) => family.subjects), ...modules];
+  /** Null for the user's own source. @type {Subject | null} */
+  let chosen = subjects.find(({ id }) => id === (subjectId ?? subjectOf(app.run))) ?? null;
+  let copiesSetup = false;
+  let draft = await draftOf(chosen);
   openDialog?.close();
   const dialog = (openDialog = createDialog({ class: "new-run", "aria-labelledby": "new-run-title" }));
   dialog.addEventListener("close", app.playback.hold());
@@ -56,8 +58,6 @@ export async function openNewRun(app, onError) {
   let meaning = "";
   let problem = "";
   let ticket = 0;
-  /** @type {Subject | null} */
-  let chosen = null;
   /** The last choice, which waits for its protocol's code. @type {Promise<void> | undefined} */
   let choosing;
 
@@ -80,35 +80,44 @@ export async function openNewRun(app, onError) {
     render(form(), dialog);
   }
 
-  /** @param {Subject | null} subject none for the user's own source: the open run's, if it has one */
-  function choose(subject) {
-    return (choosing = adopt(subject));
+  /** @param {Subject | null} subject */
+  async function draftOf(subject) {
+    const { about, playground } = app.run;
+    if (!subject) {
+      const { protocol, subject: start } = own;
+      return about.protocol === protocol
+        ? new Draft(app, { protocol }, playground)
+        : Draft.load(app, { protocol, start });
+    }
+    const origin = { protocol: subject.protocol, start: sourceOf(subject) };
+    if (copiesSetup || modules.includes(subject)) return new Draft(app, origin, playground);
+    return Draft.load(app, origin, scenarios.find((one) => one.subject === subject.id && isPlayScenario(one.id))?.id);
   }
 
-  /** @param {Subject | null} subject */
-  async function adopt(subject) {
-    chosen = subject;
-    if (subject) await draft.choose(subject.protocol, sourceOf(subject));
-    else await draft.choose(own.protocol, draft.present.protocol === own.protocol ? "" : own.subject);
-    // The user's own source may yet get requests.
-    if (subject && subject === chosen && draft.sheet.operations.length === 0) draft.clients = 0;
-    await change(subject?.nodes && subject === chosen ? { nodes: subject.nodes } : {});
+  /** @param {Subject | null} subject @param {boolean} [copies] whether to start from the open run's setup */
+  function choose(subject, copies = false) {
+    [chosen, copiesSetup] = [subject, copies];
+    choosing = draftOf(subject).then(
+      async (loaded) => {
+        if (subject !== chosen || copies !== copiesSetup) return;
+        draft = loaded;
+        await change();
+      },
+      (error) => {
+        dialog.close();
+        app.reportError(error);
+      },
+    );
   }
 
   async function start() {
     // Until then the draft has the former protocol's numbers.
     await choosing;
     if (problem || !dialog.open) return;
-    const text = draft.text();
     app.playback.pause();
     dialog.close();
     try {
-      if (!(await app.run.openText(text))) return;
-      if (app.run.playground.nextMs() === undefined) {
-        app.playback.pause();
-        app.toast(app.t("new.idle"));
-      } else if (!prefersReducedMotion() && !app.run.byHand) app.playback.play();
-      if (!chosen) app.panels.show("protocol");
+      if ((await app.run.openText(await draft.text())) && !chosen) app.panels.show("protocol");
     } catch (error) {
       if (isCoreError(error)) onError(error);
       else app.fail(error);
@@ -185,7 +194,7 @@ export async function openNewRun(app, onError) {
     </label>`;
 
   const chosenAbout = () =>
-    chosen ? app.words(chosen.about) : app.t(draft.start ? "new.own.about" : "new.own.present");
+    chosen ? app.words(chosen.about) : app.t(draft.origin.start ? "new.own.about" : "new.own.present");
 
   /** @param {"compare" | "programs" | "module"} name */
   const twoLines = (name) => html`<b>${app.t(`new.${name}`)}</b><small>${app.t(`new.${name}About`)}</small>`;
@@ -222,6 +231,11 @@ export async function openNewRun(app, onError) {
           ${counter("clients", 0, Infinity)}
           ${select("asks", draft.workload, draft.workloads(), (workload) => change({ workload }))}
           ${select("network", draft.network, draft.networks(), (network) => change({ network }))}
+          <label class="new-without" ?hidden=${chosen?.id !== subjectOf(app.run) || modules.length > 0}>
+            <input type="checkbox" .checked=${live(copiesSetup)}
+              @change=${withValue((_, { checked }) => choose(chosen, checked))}>
+            <span>${app.t("new.copySetup")}</span>
+          </label>
           <label class="new-without" ?hidden=${draft.rulesOff.length === 0}>
             <input type="checkbox" id="new-without" .checked=${live(draft.keepsOff)}
               @change=${withValue((_, { checked }) => change({ keepsOff: checked }))}>
@@ -237,11 +251,7 @@ export async function openNewRun(app, onError) {
       </footer>
     </form>`;
 
-  // A built-in scenario names its source; an edit of that source ends the run's tie to the scenario.
-  const named =
-    /^protocol \w+ ([\w@-]+)$/m.exec(app.run.scenarioId ? app.run.scenarioText : app.run.recoveryText)?.[1] ??
-    draft.protocol;
-  await choose([...families.flatMap(({ subjects }) => subjects), ...modules].find(({ id }) => id === named) ?? null);
+  await change();
   dialog.showModal();
   /** @type {HTMLElement | null} */ (dialog.querySelector(".new-kinds :checked"))?.focus();
 }

@@ -1,5 +1,7 @@
 // A failing run and its reduction. One is open on the page; the other keeps its branches, undo stack and drafts.
 
+import { setAside } from "../../run/set-aside.js";
+
 /** @typedef {import("../../run/app.js").App} App */
 
 export class RunPair {
@@ -45,29 +47,6 @@ export class RunPair {
   }
 
   end() {
-    try {
-      this.#other?.playground.free();
-    } catch {
-      // Its memory went with a panic.
-    }
+    this.#other?.free();
   }
-}
-
-/** Keeps the run that is closing. @param {App} app */
-function setAside(app) {
-  const { run, savedRuns } = app;
-  const [{ scenarioId, isModified }, { drafts }] = [run, savedRuns];
-  const [playground, restoreUndo] = [run.retain(), app.undo.clear()];
-  function restore() {
-    app.emit("closing");
-    playground.translator = run.playground.translator;
-    run.setOrigin({ scenarioId, isModified });
-    run.resume(playground, true, {});
-    restoreUndo();
-    savedRuns.setDraft("protocol", drafts.protocol);
-    savedRuns.setDraft("scenario", drafts.scenario);
-    app.emit("undo");
-    app.emit("restored");
-  }
-  return { playground, restore };
 }

@@ -1,4 +1,4 @@
-// The header: a new run, the gallery, the course, the share panel, and what is asked for rarely behind one button.
+// The header: the gallery, the course, the share panel, and what is asked for rarely behind one button.
 
 import { fill, h, icon } from "../../lib/dom.js";
 
@@ -13,21 +13,15 @@ import { fill, h, icon } from "../../lib/dom.js";
  */
 export function createHeader(host, app, overlays, onError) {
   const about = h("span", { class: "header-about wide-only" });
-  const newRun = h("button", {
-    type: "button",
-    id: "new-run",
-    class: "edge with-icon",
-    "aria-haspopup": "dialog",
-    onclick: () => overlays.open(({ forms }) => void forms(app).then(({ openNewRun }) => openNewRun(app, onError))),
-  });
   /** @param {string} look @param {"gallery" | "openCourse" | "openOverflowMenu"} name */
   const opener = (look, name) => {
     const onclick = () => overlays.open((all) => all[name](app, button, onError));
     const button = h("button", { type: "button", class: look, "aria-haspopup": "dialog", onclick });
     return button;
   };
-  const gallery = opener("plain wide-only", "gallery");
-  const course = opener("plain", "openCourse");
+  const gallery = opener("plain", "gallery");
+  gallery.id = "gallery";
+  const course = opener("plain wide-only", "openCourse");
   const share = h("button", {
     type: "button",
     id: "share",
@@ -45,13 +39,11 @@ export function createHeader(host, app, overlays, onError) {
     host,
     h("h1", null, "Consensus Playground"),
     about,
-    h("nav", { class: "header-end" }, newRun, gallery, course, share, language, more),
+    h("nav", { class: "header-end" }, gallery, course, share, language, more),
   );
 
   const relabel = () => {
     about.textContent = app.t("header.about");
-    fill(newRun, icon("plus", 15), h("span", { class: "wide-only" }, app.t("header.new")));
-    newRun.setAttribute("aria-label", app.t("header.new"));
     fill(share, icon("share", 15), h("span", { class: "wide-only" }, app.t("header.share")));
     share.setAttribute("aria-label", app.t("header.share"));
     gallery.textContent = app.t("header.gallery");

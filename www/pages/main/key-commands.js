@@ -1,4 +1,4 @@
-// The commands of keys that need a selected node or a second branch. Those take an interaction, which loads the overlays.
+// The commands of keys that the first load leaves out. A key press loads the overlays.
 
 import { inboxes, takeItem } from "../../stage/input/inbox.js";
 
@@ -30,4 +30,20 @@ export function nextBranch(app) {
   }
   const ids = app.run.playground.branches().map((/** @type {{id: number}} */ { id }) => id);
   app.playback.seek(ids[(ids.indexOf(branch) + 1) % ids.length], index);
+}
+
+/**
+ * Opens the form of the client that can ask: the selected one, else the first that waits for nothing.
+ * @param {App} app
+ * @param {import("../../stage/input/controls.js").StageControls} controls
+ */
+export function askAsClient(app, controls) {
+  const { clients } = app.run.frame;
+  if (clients.length === 0) {
+    app.toast(app.t("client.none"));
+    return;
+  }
+  const selected = app.run.selection?.type === "client" ? app.run.selection.client : -1;
+  const free = clients.findIndex(({ open }) => !open);
+  controls.openClient(selected >= 0 ? selected : Math.max(0, free));
 }

@@ -1,7 +1,5 @@
 // The keyboard: single keys that act while focus is not in a field. The help lists them.
 
-import { askAsClient } from "./transport.js";
-
 /** @typedef {import("../../run/app.js").App} App */
 
 /** @type {Record<string, Parameters<typeof import("./key-commands.js").takeNext>[2] | undefined>} */
@@ -96,7 +94,7 @@ function handler(app, controls, overlays, helpButton, event) {
     case "p":
       return needNode(app, state, () => app.run.act({ type: state.status === "paused" ? "resume" : "pause", node }));
     case "r":
-      return () => askAsClient(app, controls);
+      return () => overlays.open(({ askAsClient }) => askAsClient(app, controls));
     case "v":
       return () => app.run.setView({ figure: "circle", circle: "lanes", lanes: "figure" }[app.run.view]);
     case "b":

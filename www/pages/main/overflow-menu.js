@@ -6,7 +6,6 @@ import { fetchMore, isMoreThere } from "../../core/engine.js";
 import { openHelp } from "./help.js";
 import { chooseFile } from "./open-file.js";
 import { togglePresentation } from "./presentation.js";
-import { openSpeedMenu } from "./speed-menu.js";
 import { closePopover, openMenu, standBelow } from "../../ui/popover.js";
 import { icon } from "../../ui/components.js";
 import { html, nodesOf } from "../../ui/html.js";
@@ -43,7 +42,8 @@ export function openOverflowMenu(app, button, onError) {
       run: () => openViewMenu(app, button),
     },
     ...manualRows(app),
-    { heading: app.t("more.run") },
+    { heading: app.t("header.run") },
+    ...diagramRows(app),
     { label: app.t("more.nodes"), icon: "search", run: () => app.panels.show("inspector") },
     {
       label: app.t(app.run.hasSource ? "code.open" : "code.openBuiltIn"),
@@ -63,7 +63,6 @@ export function openOverflowMenu(app, button, onError) {
       },
     },
     { label: app.t("more.quiz"), icon: "help", run: () => void openQuiz(app) },
-    { label: app.t("bar.speed"), icon: "step-forward", run: () => openSpeedMenu(app, button) },
     { heading: app.t("more.page") },
     { label: app.t("header.help"), icon: "help", hint: "?", run: () => openHelp(app, button) },
     ...["auto", "light", "dark"].map((theme) => ({
@@ -137,4 +136,13 @@ function manualRows(app) {
       ${icon("book")}<span class="menu-words">${app.t("manual.name")}</span>
     </a>`;
   return href ? [{ content: nodesOf(row) }] : [];
+}
+
+/** The bar of a narrow page has no room for the diagram's button. @param {App} app */
+function diagramRows(app) {
+  const toggle = document.getElementById("diagram-toggle");
+  if (!toggle || toggle.checkVisibility()) return [];
+  return [
+    { label: app.t("bar.diagram"), icon: "up", checked: toggle.ariaExpanded === "true", run: () => toggle.click() },
+  ];
 }

@@ -2,11 +2,8 @@
 
 import { offerLessonAfterCrash } from "./landing.js";
 import { createWhyButton } from "../../features/why/button.js";
-import { openGallery } from "../../features/scenarios/gallery.js";
-import { fetchWords } from "../../i18n/i18n.js";
 import { addStyles } from "../../lib/workers.js";
 import { submits } from "../../ui/popover.js";
-import { openCourse, openLesson } from "./course-loader.js";
 import { modules, openFile } from "./open-file.js";
 import { createSourceButtons } from "./source-buttons.js";
 
@@ -28,28 +25,6 @@ export async function prepare(app) {
   createSourceButtons(app);
 }
 
-/**
- * The forms, with their words; where only these cannot be had, English stands in.
- * @param {import("../../run/app.js").App} app
- */
-export async function forms(app) {
-  const module = await import("./forms.js");
-  await fetchWords(app.language).catch(() => {});
-  return module;
-}
-
-/**
- * The gallery, with its ways into the course.
- * @param {import("../../run/app.js").App} app
- * @param {HTMLElement | null} opener null where the address asks for it
- * @param {(error: import("../../core/types.js").CoreError) => void} onError
- */
-export function gallery(app, opener, onError) {
-  const anchor = opener ?? /** @type {HTMLElement} */ (document.querySelector(".chooser"));
-  const list = () => openCourse(app, anchor, onError);
-  return openGallery(app, onError, { list, lesson: (id) => openLesson(app, id) });
-}
-
 /** @param {import("../../run/app.js").App} app @param {import("../../core/types.js").CoreError} missing */
 export async function requestModule(app, missing) {
   await (await modules()).requestModule(app, missing);
@@ -59,10 +34,10 @@ export * from "../../stage/input/menus-and-forms.js";
 export { openBranchMenu } from "./branch-menu.js";
 export { createDiagramDrawer } from "./diagram-drawer.js";
 export { openNotesForm } from "../../features/scenarios/notes-form.js";
-export { openPartitionForm } from "../../stage/input/partition-form.js";
-export { anchorOf, standBelow } from "../../ui/popover.js";
 export { openCourse, openLesson } from "./course-loader.js";
-export { nextBranch, takeNext } from "./key-commands.js";
+export { forms, gallery } from "./dialogs.js";
+export { openRunMenu } from "./run-menu.js";
+export { askAsClient, nextBranch, takeNext } from "./key-commands.js";
 export { openHelp } from "./help.js";
 export { openOverflowMenu } from "./overflow-menu.js";
 export { openSpeedMenu } from "./speed-menu.js";

@@ -1,4 +1,4 @@
-// The name of the open run, above the stage: the protocol and the run's name, which opens the gallery.
+// The name of the open run, above the stage: the protocol and the run's name, which opens the run's menu.
 
 import { fill, h, icon } from "../../lib/dom.js";
 
@@ -6,9 +6,10 @@ import { fill, h, icon } from "../../lib/dom.js";
  * @param {HTMLElement} host
  * @param {import("../../run/app.js").App} app
  * @param {import("./overlays.js").Overlays} overlays
+ * @param {import("../../stage/input/controls.js").StageControls} controls
  * @param {(error: import("../../core/types.js").CoreError) => void} onError
  */
-export function createRunName(host, app, overlays, onError) {
+export function createRunName(host, app, overlays, controls, onError) {
   const protocol = h("span", { class: "crumb-protocol" });
   const title = h("span", { class: "crumb-title" });
   const asks = h("span", { class: "unseen" });
@@ -21,7 +22,9 @@ export function createRunName(host, app, overlays, onError) {
     title,
     icon("down", 14),
   );
-  chooser.addEventListener("click", () => overlays.open(({ gallery }) => gallery(app, chooser, onError)));
+  chooser.addEventListener("click", () =>
+    overlays.open(({ openRunMenu }) => openRunMenu(app, chooser, controls, onError)),
+  );
   const undo = h("button", { type: "button", class: "plain with-icon undo", hidden: true });
   undo.addEventListener("click", () => void app.undo.pop());
   fill(host, chooser, undo);
@@ -37,7 +40,7 @@ export function createRunName(host, app, overlays, onError) {
       app.words(app.lesson.title ?? app.run.about.title) || app.t("header.unnamed", { nodes: app.run.about.nodes });
     protocol.textContent = app.words(app.lesson.chapter) || app.run.sheet.title;
     title.textContent = name;
-    asks.textContent = `${app.t("header.choose")}: `;
+    asks.textContent = `${app.t("header.run")}: `;
     chooser.title = name;
     document.title = `${name} · ${protocol.textContent} · Consensus Playground`;
   };

@@ -33,12 +33,6 @@ export function openSpeedMenu(app, button) {
     mode("by-time", "byTime"),
     mode("by-hand", "byHand"),
     ...(pace === "at-random" ? [mode("at-random", "atRandom")] : []),
-    { heading: app.t("bar.goTo") },
-    {
-      label: app.t("bar.start"),
-      icon: "start",
-      run: () => app.playback.seek(app.run.frame.cursor.branch, 0),
-    },
   ]);
   standBelow(panel, button);
 }

@@ -13,7 +13,7 @@ export function createTimeControls(drawer, app, overlays) {
   const number = h("span");
   const branchButton = h(
     "button",
-    { type: "button", class: "edge with-icon", "aria-haspopup": "dialog", hidden: true },
+    { type: "button", class: "edge with-icon wide-only", "aria-haspopup": "dialog", hidden: true },
     icon("branch"),
     number,
   );
@@ -47,7 +47,12 @@ function createDiagramButton(drawer, app, overlays) {
   /** @type {(() => void) | undefined} */
   let toggleDrawer;
   let isOpenedByPanel = false;
-  const button = h("button", { type: "button", id: "diagram-toggle", class: "edge with-icon", onclick: toggle });
+  const button = h("button", {
+    type: "button",
+    id: "diagram-toggle",
+    class: "edge with-icon wide-only",
+    onclick: toggle,
+  });
 
   function relabel() {
     fill(button, icon(drawer.hidden ? "up" : "down"), app.t("bar.diagram"));

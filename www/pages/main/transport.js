@@ -1,5 +1,4 @@
-// The row below the picture: step back, play, step on, speed, the moment and what happens next; and what people do:
-// ask as a client, cut the network, look at the rules.
+// The bar below the picture: step back, play, step on, the speed, the present and the next step, and the rules.
 
 import { fill, h, icon } from "../../lib/dom.js";
 import { nextWords } from "./next-action.js";
@@ -17,10 +16,9 @@ const PACE_KEYS = { "by-hand": "bar.byHand", "at-random": "bar.atRandom" };
  * @param {HTMLElement} host
  * @param {App} app
  * @param {import("./overlays.js").Overlays} overlays
- * @param {import("../../stage/input/controls.js").StageControls} controls
  * @param {HTMLElement} timeControls
  */
-export function createTransport(host, app, overlays, controls, timeControls) {
+export function createTransport(host, app, overlays, timeControls) {
   const step = (/** @type {string} */ name, /** @type {() => void} */ onclick) =>
     h("button", { type: "button", class: "edge square", onclick }, icon(name));
   const back = step("step-back", () => app.playback.step(-1));
@@ -33,34 +31,16 @@ export function createTransport(host, app, overlays, controls, timeControls) {
     playIcon,
     playWords,
   );
-  const pace = h("button", { type: "button", class: "pace plain with-icon wide-only", "aria-haspopup": "dialog" });
+  const pace = h("button", { type: "button", class: "pace edge with-icon", "aria-haspopup": "dialog" });
   pace.addEventListener("click", () => overlays.open(({ openSpeedMenu }) => openSpeedMenu(app, pace)));
   const moment = h("span", { class: "position" });
-  const next = h("span");
-  const now = h("span", { class: "now wide-only" }, moment, next);
-  const opens = (/** @type {string} */ name, /** @type {string} */ id) => {
-    const words = h("span");
-    const button = h(
-      "button",
-      { type: "button", id, class: "edge with-icon", "aria-haspopup": "dialog" },
-      h("span", { class: "wide-only button-icon" }, icon(name)),
-      words,
-    );
-    return { button, words };
-  };
-  const ask = opens("person", "ask");
-  const cut = opens("cut", "cut");
-  const rules = opens("rule", "rules");
+  const clock = h("span", { class: "wide-only" });
+  const next = h("span", { class: "wide-only" });
+  const now = h("span", { class: "now" }, moment, clock, next);
   const off = h("span", { class: "off-count" });
-  rules.button.append(off);
-  ask.button.addEventListener("click", () => askAsClient(app, controls));
-  cut.button.addEventListener("click", () => {
-    overlays.open(({ anchorOf, openPartitionForm, standBelow }) => {
-      standBelow(openPartitionForm(app, anchorOf(cut.button), controls), cut.button);
-    });
-  });
-  rules.button.addEventListener("click", () => app.panels.show("rules"));
-  fill(host, back, play, forward, pace, now, timeControls, ask.button, cut.button, rules.button);
+  const rules = h("button", { type: "button", id: "rules", class: "edge with-icon", "aria-haspopup": "dialog" });
+  rules.addEventListener("click", () => app.panels.show("rules"));
+  fill(host, back, play, forward, pace, now, timeControls, rules);
 
   const relabel = () => {
     for (const [element, key] of /** @type {const} */ ([
@@ -70,45 +50,39 @@ export function createTransport(host, app, overlays, controls, timeControls) {
       element.setAttribute("aria-label", app.t(key));
       element.title = app.t(key);
     }
-    ask.words.textContent = app.t("bar.ask");
-    cut.words.textContent = app.t("bar.cut");
-    rules.words.textContent = app.t("tabs.rules");
-    ask.button.hidden = app.run.about.clients === 0 || app.run.sheet.operations.length === 0;
-    cut.button.hidden = app.run.about.nodes < 2;
+    fill(rules, icon("rule"), app.t("tabs.rules"), off);
     told = "";
     showPlaying();
     show();
   };
   const showPlaying = () => {
     fill(playIcon, icon(app.playback.playing ? "pause" : "play", 15));
-    // At the end of the recording, playing starts again.
-    const isOver = app.run.byHand && app.run.frame?.cursor.index > 0 && !app.run.frame.next;
-    const idle = isOver ? "bar.replay" : app.playback.isInvited ? "bar.playSent" : "bar.play";
+    const idle = app.playback.isInvited ? "bar.playSent" : "bar.play";
     playWords.textContent = app.t(app.playback.playing ? "bar.pause" : idle);
     play.classList.toggle("playing", app.playback.playing);
     play.classList.toggle("invites", app.playback.isInvited);
     play.setAttribute("aria-label", playWords.textContent);
     play.title = app.t("bar.playHint");
     const key = PACE_KEYS[app.run.about?.pace];
-    const speed = app.t("bar.times", { speed: SPEED_WORDS[app.playback.speed] ?? app.playback.speed });
-    // The line break shows only where the bar is crowded.
-    fill(pace, key ? `${app.t(key)} ·\n${speed}` : speed, icon("down", 14));
-    pace.title = app.t("bar.speed");
+    const speed = `${SPEED_WORDS[app.playback.speed] ?? app.playback.speed}×`;
+    fill(pace, key && h("span", { class: "wide-only" }, `${app.t(key)} · `), speed);
+    pace.title = pace.ariaLabel = app.t("bar.speed") + app.t("page.colon") + pace.textContent;
   };
   let told = "";
   let toldAt = 0;
   const show = () => {
     const { index, length, branch } = app.run.frame.cursor;
-    const words = app.run.byHand
-      ? app.t(index < length ? "bar.actionOf" : "bar.action", { index, length })
-      : app.t("bar.ms", { ms: Math.floor(app.playback.viewMs).toLocaleString("en") });
+    const words = app.t(index < length ? "bar.actionOf" : "bar.action", { index, length });
+    const time = app.run.byHand
+      ? ""
+      : ` · ${app.t("bar.ms", { ms: Math.floor(app.playback.viewMs).toLocaleString("en") })}`;
+    if (clock.textContent !== time) clock.textContent = time;
     if (moment.textContent !== words) moment.textContent = words;
     back.disabled = index === 0;
     const key = `${branch} ${index} ${length}`;
     if (key === told || (app.playback.playing && performance.now() - toldAt < TOLD_EVERY_MS)) return;
     told = key;
     toldAt = performance.now();
-    if (!app.playback.playing) showPlaying();
     const ahead = wordsAhead(app);
     fill(next, ahead ? [app.t("bar.next"), h("b", null, ahead)] : []);
     next.title = ahead;
@@ -140,19 +114,3 @@ function wordsAhead(app) {
 
 /** @type {Record<number, string>} */
 export const SPEED_WORDS = { 0.25: "¼", 0.5: "½" };
-
-/**
- * Opens the form of the client that can ask: the selected one, else the first that waits for nothing.
- * @param {App} app
- * @param {import("../../stage/input/controls.js").StageControls} controls
- */
-export function askAsClient(app, controls) {
-  const { clients } = app.run.frame;
-  if (clients.length === 0) {
-    app.toast(app.t("client.none"));
-    return;
-  }
-  const selected = app.run.selection?.type === "client" ? app.run.selection.client : -1;
-  const free = clients.findIndex(({ open }) => !open);
-  controls.openClient(selected >= 0 ? selected : Math.max(0, free));
-}

@@ -20,8 +20,8 @@ let Inboxes;
 export class StageControls {
   /** Created when the run first pauses. @type {import("./inbox-buttons.js").default | undefined} */
   inboxes;
-  /** True once the design bar is requested, or else the run for which the request failed. @type {unknown} */
-  #designBarRequest;
+  /** For each row below the figure: true once it is requested, or else the run for which the request failed. @type {Record<string, unknown>} */
+  #rowRequests = {};
 
   /**
    * @param {import("../stage.js").Stage} stage
@@ -37,7 +37,10 @@ export class StageControls {
     this.buttons = new SceneButtons(stage.overlay.appendChild(h("div", { role: "group", class: "endpoints" })));
     this.gestures = new Gestures(this);
     nameEndpoints(this.buttons.host, app);
-    app.on("change", () => this.#requestDesignBar());
+    app.on("change", () => {
+      if (app.run.frame.figure.isDesign) this.#requestRow("addDesignBar");
+      if (!stage.watched && app.guard(app.run.playground.hasPlay)) this.#requestRow("addPlay");
+    });
     app.on("layout", () => {
       if (!stage.layout) return;
       const { context } = stage.layout;
@@ -48,15 +51,16 @@ export class StageControls {
     });
   }
 
-  #requestDesignBar() {
-    const { frame, playground } = this.app.run;
-    if (!frame.figure.isDesign || this.#designBarRequest === true || this.#designBarRequest === playground) return;
-    this.#designBarRequest = true;
+  /** @param {"addDesignBar" | "addPlay"} name */
+  #requestRow(name) {
+    const { playground } = this.app.run;
+    if (this.#rowRequests[name] === true || this.#rowRequests[name] === playground) return;
+    this.#rowRequests[name] = true;
     this.overlays
       .load()
-      .then(({ addDesignBar }) => addDesignBar(this))
+      .then((module) => module[name](this))
       .catch((error) => {
-        this.#designBarRequest = playground;
+        this.#rowRequests[name] = playground;
         this.app.reportNotFetched(error);
       });
   }
@@ -67,7 +71,7 @@ export class StageControls {
     if (!target) {
       this.overlays.close();
       if (run.selection) run.select(null);
-    } else if (target.type === "actions") {
+    } else if (target.actions) {
       for (const action of target.actions) run.act(action);
     } else if (target.type === "level") {
       if (!target.isChosen) this.overlays.open(({ openLevel }) => openLevel(this.app, target.level));

@@ -11,3 +11,4 @@ export { openMessageMenu, openNodeMenu, openTimerMenu } from "./menus.js";
 export { addDesignBar } from "./design-bar.js";
 export { openLevel } from "./level.js";
 export { dropNode } from "./drop-node.js";
+export { addPlay } from "../play/play.js";

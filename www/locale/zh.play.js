@@ -1,0 +1,20 @@
+// The words of moves and goals, in Chinese.
+
+/** @satisfies {import("./keys.js").Chinese<typeof import("./en.play.js").default>} */
+export default {
+  "play.moves": "轮到你",
+  "play.more": "更多",
+  "play.impossible": "在这一步无法执行",
+  "play.goals": "你能否…？",
+  "play.goal": "你能否{title}？",
+  "play.state.open": "提示",
+  "play.state.shown": "已演示",
+  "play.state.earlier": "此前的运行",
+  "play.ticked": "已完成：",
+  "play.reached": "目标达成：{titles}（{count}）。",
+  "play.showMe": "演示一下",
+  "play.solving": "正在演示：{title}。",
+  "play.solved": "演示完毕：{title}。",
+  "play.back": "回到我的运行",
+  "play.mistake": "场景第 {line} 行有错：{why}",
+};

@@ -1,0 +1,41 @@
+// The menu under the run's name: requests, partitions, moving within the run, and the ways to other runs.
+
+import { openPartitionForm } from "../../stage/input/partition-form.js";
+import { anchorOf, openMenu, standBelow } from "../../ui/popover.js";
+import { openBranchMenu } from "./branch-menu.js";
+import { askAsClient } from "./key-commands.js";
+import { gallery, newRun } from "./dialogs.js";
+
+/**
+ * @param {import("../../run/app.js").App} app
+ * @param {HTMLElement} button
+ * @param {import("../../stage/input/controls.js").StageControls} controls
+ * @param {(error: import("../../core/types.js").CoreError) => void} onError
+ */
+export function openRunMenu(app, button, controls, onError) {
+  const { about, sheet, frame, scenarioId } = app.run;
+  const { branch, branches } = frame.cursor;
+  const cut = () => standBelow(openPartitionForm(app, anchorOf(button), controls), button);
+  const canRequest = about.clients > 0 && sheet.operations.length > 0;
+  const rows = [
+    canRequest && { label: app.t("run.request"), icon: "person", run: () => askAsClient(app, controls) },
+    about.nodes > 1 && { label: app.t("bar.cut"), icon: "cut", run: cut },
+    { label: app.t("run.start"), icon: "start", run: () => app.playback.seek(branch, 0) },
+    branches > 1 && {
+      label: app.t("bar.branchOf", { branch: branch + 1, branches }),
+      icon: "branch",
+      run: () => openBranchMenu(app, button),
+    },
+    { heading: app.t("run.others") },
+    scenarioId !== null &&
+      !app.lesson.id && {
+        label: app.t("run.again"),
+        hint: app.t("run.againHint"),
+        icon: "restart",
+        run: () => void app.run.openScenario(scenarioId).catch((error) => app.reportError(error)),
+      },
+    { label: app.t("run.narrated"), icon: "book", run: () => void gallery(app, button, onError, { atSubject: true }) },
+    { label: app.t("gallery.new"), icon: "plus", run: () => void newRun(app, onError) },
+  ].filter((row) => row !== false);
+  standBelow(openMenu(anchorOf(button), { title: app.t("header.run") }, rows), button);
+}

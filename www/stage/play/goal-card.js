@@ -1,0 +1,123 @@
+// The “Can you…?” card: a list of goals, or one line where the list has no room. A click opens hints and “Show me”.
+
+import { fill, h, icon } from "../../lib/dom.js";
+import { closing, openPanel, popTitle } from "../../ui/popover.js";
+import { setText } from "./text.js";
+
+/** @import { Goal, TickedGoal } from "./ticks.js" */
+
+/** @param {TickedGoal} goal */
+const isTicked = ({ state }) => state === "earned" || state === "earlier";
+
+export class GoalCard {
+  #head = h("div", { class: "goals-head" });
+  #list = h("div", { class: "goals-list" });
+  #line = h("button", { type: "button", class: "goals-line", "aria-haspopup": "dialog" });
+  #announcement = h("span", { class: "unseen", role: "status" });
+  element = h(
+    "div",
+    { class: "goals", role: "group", hidden: true },
+    this.#head,
+    this.#list,
+    this.#line,
+    this.#announcement,
+  );
+  /** @type {TickedGoal[]} */
+  #goals = [];
+  /** The id of the goal that was reached last. The folded card shows that goal until the user acts again. */
+  #latest = "";
+  /** The displayed data, as text. */
+  #shown = "";
+
+  /** @param {import("../input/controls.js").StageControls} controls @param {(goal: Goal) => void} showSolution */
+  constructor({ app, overlays }, showSolution) {
+    this.app = app;
+    this.overlays = overlays;
+    this.showSolution = showSolution;
+    this.#line.addEventListener("click", () => this.#openHints(this.#goals, this.#line));
+    app.on(["act", "open"], () => {
+      this.#latest = "";
+      setText(this.#announcement, "");
+    });
+  }
+
+  focus() {
+    [...this.element.querySelectorAll("button")]
+      .find((button) => button.checkVisibility())
+      ?.focus({ preventScroll: true });
+  }
+
+  /** @param {TickedGoal[]} goals */
+  update(goals) {
+    const { app } = this;
+    this.#goals = goals;
+    this.element.hidden = goals.length === 0;
+    const count = app.t("stage.of", { count: goals.filter(isTicked).length, of: goals.length });
+    const reached = goals.filter(({ isNew }) => isNew);
+    if (reached.length > 0) {
+      this.#latest = reached[0].id;
+      const titles = reached.map(({ title }) => app.words(title)).join(app.t("page.and"));
+      setText(this.#announcement, app.t("play.reached", { titles, count }));
+    }
+    const data = JSON.stringify([goals.map(({ title, state }) => [title, state]), this.#latest, app.language]);
+    if (goals.length > 0 && data !== this.#shown) this.#render(count);
+    this.#shown = data;
+  }
+
+  /** @param {string} count */
+  #render(count) {
+    const goals = this.#goals;
+    const heading = (this.element.ariaLabel = this.app.t("play.goals"));
+    fill(this.#head, h("b", null, heading), h("small", null, count));
+    for (const button of [...this.#list.children].slice(goals.length)) button.remove();
+    goals.forEach((goal, index) => fill(this.#list.children[index] ?? this.#addButton(index), this.#row(goal)));
+    const featured = goals.find(({ id }) => id === this.#latest) ?? goals.find((goal) => !isTicked(goal)) ?? goals[0];
+    fill(this.#line, h("b", null, heading), this.#title(featured), h("small", null, count), icon("up", 14));
+  }
+
+  /** @param {number} index */
+  #addButton(index) {
+    const button = h("button", { type: "button", class: "goal", "aria-haspopup": "dialog" });
+    button.addEventListener("click", () => this.#openHints([this.#goals[index]], button));
+    return this.#list.appendChild(button);
+  }
+
+  /** @param {TickedGoal} goal */
+  #title(goal) {
+    const tick = isTicked(goal)
+      ? h("span", { class: "goal-tick", role: "img", "aria-label": this.app.t("play.ticked") }, icon("check", 13))
+      : h("span", { class: "goal-tick" });
+    return h(
+      "span",
+      { class: "goal-title", data: { state: goal.state } },
+      tick,
+      h("span", null, this.app.words(goal.title)),
+    );
+  }
+
+  /** @param {TickedGoal} goal */
+  #row(goal) {
+    return [this.#title(goal), goal.state !== "earned" && h("small", null, this.app.t(`play.state.${goal.state}`))];
+  }
+
+  /** Of several goals, each hint stays folded until it is asked for. @param {TickedGoal[]} goals @param {HTMLElement} opener */
+  #openHints(goals, opener) {
+    const { app } = this;
+    const help = (/** @type {Goal} */ goal) => {
+      const onclick = closing(() => this.showSolution(goal));
+      const button = h("button", { type: "button", class: "edge", onclick }, app.t("play.showMe"));
+      return h("div", { class: "goal-help" }, h("p", null, app.words(goal.hint)), button);
+    };
+    const folded = (/** @type {TickedGoal} */ goal) =>
+      h("details", { name: "goal" }, h("summary", { class: "goal", "data-first": true }, this.#row(goal)), help(goal));
+    const isSingle = goals.length === 1;
+    const title = isSingle ? app.t("play.goal", { title: app.words(goals[0].title) }) : app.t("play.goals");
+    this.overlays.open(() => {
+      const content = [popTitle(title), ...goals.map(isSingle ? help : folded)];
+      const panel = openPanel(opener.getBoundingClientRect(), { title, className: "pop-goals" }, content);
+      // The folded card is at the foot of the window, so an unfolding hint must extend the popover upwards.
+      const bottom = parseFloat(panel.style.top) + panel.offsetHeight;
+      panel.addEventListener("toggle", () => (panel.style.top = `${Math.max(0, bottom - panel.offsetHeight)}px`), true);
+    });
+  }
+}

@@ -1,0 +1,111 @@
+// Chooses the place of the goals' card, so that the card neither covers the figure nor makes its layout poorer.
+// Within one run and one size of the stage, the card only moves down its list of places, so it cannot oscillate.
+
+import { contains, crossesRect, inflate, overlaps, sum } from "../../drawing/geometry.js";
+import { STAGE } from "../../drawing/sizes.js";
+
+/**
+ * @import { Rect } from "../../drawing/geometry.js"
+ * @import { Scene } from "../../drawing/scene.js"
+ * @import { Stage } from "../stage.js"
+ * @typedef {NonNullable<Stage["layout"]>} Layout
+ */
+
+/** In order of preference; play.css has a rule for each. In the "corner", the card lies over an empty part of the canvas. */
+const PLACES = { wide: ["corner", "beside", "folded"], narrow: ["below", "folded"] };
+const CLEARANCE = 4;
+/** A comparison takes a second layout, so a playing run compares at most this often. */
+const COMPARE_EVERY_MS = 500;
+
+/** True if a rectangle hides anything but the plain band of a tier. @param {Rect} rect @param {Scene} scene */
+const covers = (rect, { groups, controls }) =>
+  controls.some(({ bounds }) => overlaps(rect, bounds)) ||
+  groups.some(({ key, role, shapes }) =>
+    shapes.some((shape) => {
+      if (key === "drag" || (role === "tier" && shape.type === "rect")) return false;
+      if (shape.type !== "path") return overlaps(rect, shape);
+      return contains(rect, shape.points[0]) || crossesRect(shape.points, rect);
+    }),
+  );
+
+/** Measures of a layout's quality; more is better in each. @param {Layout} layout */
+function qualityOf({ context, isComplete, isFallback }) {
+  const { groups, omitted } = context.scene.finish();
+  const letters = groups.flatMap(({ shapes }) =>
+    shapes.map((shape) => (shape.type === "text" ? shape.text.length : 0)),
+  );
+  return [isComplete, !isFallback, !context.isNarrow, context.em, context.small, -omitted.length, sum(letters)].map(
+    Number,
+  );
+}
+
+export class CardPlacement {
+  /** The present place, followed by the remaining ones. Empty while the card is hidden. @type {string[]} */
+  #places = [];
+  /** The height that the folded card would give back to the figure. */
+  #extraHeight = 0;
+  /** @type {unknown} */
+  #comparedFrame = null;
+  #comparedMs = -Infinity;
+  #isStale = true;
+
+  /** @param {Stage} stage @param {HTMLElement} card */
+  constructor(stage, card) {
+    this.stage = stage;
+    this.card = card;
+    const { page, host } = stage;
+    let width = host.clientWidth;
+    const observer = new ResizeObserver(() => {
+      // An embedded run grows with its figure, so a new height must not unfold the card again.
+      this.#isStale ||= width !== host.clientWidth || host.getRootNode() === document;
+      [width, this.#comparedFrame] = [host.clientWidth, null];
+      page.changed();
+    });
+    observer.observe(host);
+    page.on("open", ({ isSame }) => (this.#isStale ||= !isSame));
+    page.on("language", () => (this.#isStale = true));
+    page.on("draw", () => this.#settle());
+  }
+
+  /** Runs after the stage has drawn and before the browser paints, so a rejected place is never seen. */
+  #settle() {
+    const { stage, card } = this;
+    if (stage.surface.isPrinting) return;
+    if (this.#isStale || card.hidden !== (this.#places.length === 0)) this.#restart();
+    while (this.#places.length > 1 && stage.layout && !this.#fits(stage.layout)) this.#moveTo(this.#places.slice(1));
+  }
+
+  #restart() {
+    const { host, area } = this.stage;
+    const isNarrow = host.clientWidth < STAGE.narrowBelow;
+    this.#isStale = false;
+    host.classList.toggle("is-narrow", isNarrow);
+    host.dataset.goals = "folded";
+    const height = area.clientHeight;
+    this.#moveTo(this.card.hidden ? [] : PLACES[isNarrow ? "narrow" : "wide"]);
+    this.#extraHeight = Math.max(0, height - area.clientHeight);
+  }
+
+  /** @param {string[]} places */
+  #moveTo(places) {
+    const { host, area, layout } = this.stage;
+    [this.#places, this.#comparedFrame, this.#comparedMs] = [places, null, -Infinity];
+    host.dataset.goals = places[0] ?? "";
+    if (layout?.context.width !== area.clientWidth || layout.context.height !== area.clientHeight) this.stage.render();
+  }
+
+  /** @param {Layout} layout */
+  #fits(layout) {
+    const { host, area, surface, source, page } = this.stage;
+    const { offsetLeft: x, offsetTop: y, offsetWidth: w, offsetHeight: h } = this.card;
+    const [place] = this.#places;
+    if ((place === "below" ? h : y + h) > area.clientHeight) return false;
+    if (place === "corner") return !surface.scene || !covers(inflate({ x, y, w, h }, CLEARANCE), surface.scene);
+    const isRecent = page.playback.playing && performance.now() - this.#comparedMs < COMPARE_EVERY_MS;
+    if (isRecent || source.frame === this.#comparedFrame) return true;
+    [this.#comparedFrame, this.#comparedMs] = [source.frame, performance.now()];
+    const full = this.stage.layOut({ width: host.clientWidth, height: area.clientHeight + this.#extraHeight });
+    const quality = qualityOf(layout);
+    return !full || qualityOf(full).every((measure, index) => quality[index] >= measure);
+  }
+}

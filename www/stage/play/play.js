@@ -1,0 +1,87 @@
+// Shows a scenario's moves, goals and setback on the stage. Embedded runs have them too, so this folder uses no lit-html.
+
+import { callCoreAsync } from "../../core/engine.js";
+import { isCoreError } from "../../core/errors.js";
+import { addWords } from "../../i18n/i18n.js";
+import { h } from "../../lib/dom.js";
+import english from "../../locale/en.play.js";
+import { GoalCard } from "./goal-card.js";
+import { createMoves } from "./moves.js";
+import { CardPlacement } from "./placement.js";
+import { Solution } from "./solution.js";
+import { setText } from "./text.js";
+import { Ticks } from "./ticks.js";
+
+/** @import { PlayView } from "../../../src/page/play.js" */
+
+addWords(english, () => import("../../locale/zh.play.js"));
+
+/** @type {PlayView} */
+const NOTHING = { moves: [], goals: [], setback: null };
+
+/** Adds a row to a stage, which shows whenever the run has something for it. @param {import("../input/controls.js").StageControls} controls */
+export function addPlay(controls) {
+  const { app, stage } = controls;
+  const { run } = app;
+  const moves = createMoves(app, stage.host);
+  const solution = new Solution(app, () => card.focus());
+  const ticks = new Ticks(app);
+  /** @type {GoalCard} */
+  const card = new GoalCard(controls, (goal) => void solution.show(goal));
+  new CardPlacement(stage, card.element);
+  const setback = h("p", { class: "play-setback", role: "status" });
+  const mistake = h("p", { class: "play-mistake", role: "alert" });
+  const parts = [mistake, setback, solution.element, moves.element, card.element];
+  const row = stage.host.appendChild(h("div", { class: "play-row", hidden: true }, parts));
+  /** The state of the last update. @type {unknown[]} */
+  let shown = [];
+  /** The run for which code is being fetched, or could not be fetched. @type {unknown} */
+  let waiting = null;
+
+  /** @param {PlayView} view @param {string} [problem] */
+  function show(view, problem = "") {
+    row.hidden = view === NOTHING && !problem;
+    setText(mistake, problem);
+    setText(setback, solution.isOpen ? "" : app.words(view.setback));
+    moves.update(view.moves, solution.isOpen);
+    card.update(ticks.update(view.goals, !solution.isOpen));
+  }
+
+  async function fetchCode() {
+    const { playground } = run;
+    waiting = playground;
+    try {
+      await callCoreAsync(() => playground === run.playground && playground.play());
+    } catch (error) {
+      // The next update shows a mistake in the scenario.
+      if (!isCoreError(error)) return app.reportNotFetched(error);
+    }
+    [waiting, shown] = [null, []];
+    app.changed();
+  }
+
+  function update() {
+    const { playground, frame } = run;
+    const state = [frame, stage.watched, app.language];
+    if (playground === waiting || state.every((value, index) => value === shown[index])) return;
+    shown = state;
+    try {
+      show(!stage.watched && playground.hasPlay() ? playground.play() : NOTHING);
+    } catch (error) {
+      if (!isCoreError(error)) throw error;
+      if (error.kind === "part") {
+        show(NOTHING);
+        void fetchCode();
+      } else show(NOTHING, mistakeText(app, error));
+    }
+  }
+
+  app.on("change", () => app.guard(update));
+  app.changed();
+}
+
+/** @param {import("../../run/run-page.js").RunPage} app @param {import("../../core/types.js").CoreError} error */
+function mistakeText(app, { line, message }) {
+  const why = app.say(message);
+  return line ? app.t("play.mistake", { line, why }) : why;
+}

@@ -1,0 +1,59 @@
+// Which goals the user has reached, in this run or an earlier one. Ticks are stored with the course's progress.
+
+import { done, keepDone } from "../../run/course-progress.js";
+
+/**
+ * @typedef {import("../../../src/page/play.js").PlayView["goals"][number]} Goal
+ * @typedef {"open" | "shown" | "earned" | "earlier"} GoalState a goal is "shown" if the run reaches it without the user
+ * @typedef {Goal & {state: GoalState, isNew: boolean}} TickedGoal `isNew` in the update that earns the tick
+ */
+
+export class Ticks {
+  #stored = done();
+  /** The keys of the ticks of this run. @type {Set<string>} */
+  #earned = new Set();
+  /** The earliest step at which the user has acted in this run. */
+  #actedAt = Infinity;
+
+  /** @param {import("../../run/run-page.js").RunPage} app */
+  constructor(app) {
+    this.app = app;
+    app.on("act", ({ index }) => (this.#actedAt = Math.min(this.#actedAt, index)));
+    app.on("open", ({ isSame }) => {
+      if (isSame) return;
+      // Without storage, ticks last as long as the page.
+      this.#stored = new Set([...this.#stored, ...this.#earned, ...done()]);
+      this.#earned.clear();
+      this.#actedAt = Infinity;
+    });
+  }
+
+  /** Stores the ticks that the present step earns. @param {Goal[]} goals @param {boolean} canEarn @returns {TickedGoal[]} */
+  update(goals, canEarn) {
+    return goals.map((goal) => {
+      // Authors choose ids freely, so the title is part of the key. No lesson's id has a space.
+      const key = `goal ${this.app.run.about.protocol} ${goal.id} ${goal.title.en ?? goal.title.zh}`;
+      const isNew = canEarn && !this.#earned.has(key) && this.#followsAction(goal.reachedAt);
+      if (isNew) {
+        this.#earned.add(key);
+        keepDone(key);
+      }
+      return { ...goal, isNew, state: this.#stateOf(key, goal) };
+    });
+  }
+
+  /** @param {number | null} step */
+  #followsAction(step) {
+    if (step === null) return false;
+    const { last } = this.app.undo;
+    // A restored run has a last action, but has sent no `act` event.
+    return last !== null && (step > this.#actedAt || step >= last.index);
+  }
+
+  /** @param {string} key @param {Goal} goal @returns {GoalState} */
+  #stateOf(key, { reachedAt }) {
+    if (this.#earned.has(key)) return "earned";
+    if (this.#stored.has(key)) return "earlier";
+    return reachedAt === null ? "open" : "shown";
+  }
+}
