@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { ELEMENT, SCENARIO, opened, useHost, visit } from "./host.mjs";
 import { idle } from "./idle.mjs";
 import { act, openText } from "./internals.mjs";
-import { STILL, browser, open, plays, server } from "./lib.mjs";
+import { STILL, browser, fromRunMenu, open, plays, server } from "./lib.mjs";
 
 useHost();
 

@@ -145,8 +145,10 @@ function addCountOrTimer(context, { tile, node, tally, colour, isInverted, emble
     return;
   }
   const { isNext, isHovered, isSelected } = focusOf(context, tile.node);
-  // While no time passes, a timer matters only if it fires next or the reader looks at its node.
-  const isRelevant = isNext || (!hidesTimer && (!isManual || isHovered || isSelected));
+  const { index, length } = context.frame.cursor;
+  const isUsersTurn = context.isInteractive && index === length;
+  // Within a manual recording, a timer matters only if it fires next or the reader looks at its node.
+  const isRelevant = isNext || (!hidesTimer && (!isManual || isUsersTurn || isHovered || isSelected));
   if (!isRelevant || !isWide || emblem || !nextTimer(node)) return;
   addTimer(context, tile, { x: line.right - em / 2, y: line.y + 1 }, 0.45 * em, isInverted ? colour : "client");
   line.right -= em + CELL.gap;

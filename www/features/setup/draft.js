@@ -46,11 +46,13 @@ export class Draft {
     this.nodes = about.nodes;
     this.clients = about.clients;
     this.seed = about.seed;
-    this.workload = playground.setup().workload;
+    this.defaultWorkload = playground.setup().workload;
+    this.workload = this.defaultWorkload;
     this.network = about.pace === BY_HAND ? BY_HAND : about.network;
     /** @type {Record<string, string>} */
     this.settings = Object.fromEntries(about.settings.map(({ id, value }) => [id, value]));
-    this.rulesOff = about.rulesOff;
+    /** The rules that the form offers to leave off. A template keeps its own rules. */
+    this.rulesOff = origin.template ? [] : about.rulesOff;
     this.keepsOff = true;
   }
 
@@ -106,11 +108,12 @@ export class Draft {
 
   /** The scenario. */
   text() {
-    const { app, origin, nodes, clients, seed, workload, network } = this;
+    const { app, origin, nodes, clients, seed, network } = this;
     const name = app.t("new.name", { title: this.sheet.title, count: nodes });
     const title = { [app.language === "zh" ? "title.zh" : "title"]: name };
-    // An absent field would keep the template's value, so no rules are sent as an empty value.
-    const [settings, rulesOff] = [Object.entries(this.settings), this.keepsOff ? this.rulesOff : ""];
+    const [settings, rulesOff] = [Object.entries(this.settings), this.keepsOff ? this.rulesOff : []];
+    // An absent workload stays the template's, with its rests between requests.
+    const workload = origin.template && this.workload === this.defaultWorkload ? [] : this.workload;
     const fields = fieldsOf({ ...origin, ...title, nodes, clients, seed, network, workload, settings, rulesOff });
     return callCoreAsync(() => app.run.playground.newRun(fields));
   }

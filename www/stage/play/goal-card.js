@@ -113,7 +113,7 @@ export class GoalCard {
     const isSingle = goals.length === 1;
     const title = isSingle ? app.t("play.goal", { title: app.words(goals[0].title) }) : app.t("play.goals");
     this.overlays.open(() => {
-      const content = [popTitle(title), ...goals.map(isSingle ? help : folded)];
+      const content = [popTitle(title), ...(isSingle ? goals.map(help) : goals.map(folded))];
       const panel = openPanel(opener.getBoundingClientRect(), { title, className: "pop-goals" }, content);
       // The folded card is at the foot of the window, so an unfolding hint must extend the popover upwards.
       const bottom = parseFloat(panel.style.top) + panel.offsetHeight;

@@ -29,7 +29,8 @@ export function createMoves(app, host) {
     if (ariaDisabled === "true" || !run.act({ type: "move", outcomes: [] }, () => run.playground.makeMove(move)))
       return;
     const staysPaused = run.byHand || isPausedByUser() || prefersReducedMotion() || run.frame.last.violated.length > 0;
-    if (!staysPaused && run.frame.next) playback.play();
+    // In a challenge of the course, the student decides when time passes.
+    if (!staysPaused && !app.lesson.id && run.frame.next) playback.play();
   }
 
   function addButton() {

@@ -17,7 +17,7 @@ import { Ticks } from "./ticks.js";
 addWords(english, () => import("../../locale/zh.play.js"));
 
 /** @type {PlayView} */
-const NOTHING = { moves: [], goals: [], setback: null };
+const NOTHING = { moves: [], goals: [], setback: null, isPending: false };
 
 /** Adds a row to a stage, which shows whenever the run has something for it. @param {import("../input/controls.js").StageControls} controls */
 export function addPlay(controls) {
@@ -40,11 +40,15 @@ export function addPlay(controls) {
 
   /** @param {PlayView} view @param {string} [problem] */
   function show(view, problem = "") {
-    row.hidden = view === NOTHING && !problem;
+    row.hidden = view.moves.length + view.goals.length === 0 && !view.setback && !problem;
     setText(mistake, problem);
     setText(setback, solution.isOpen ? "" : app.words(view.setback));
     moves.update(view.moves, solution.isOpen);
     card.update(ticks.update(view.goals, !solution.isOpen));
+    if (!view.isPending) return;
+    // The core checks the goals of a long run in several calls.
+    shown = [];
+    app.changed();
   }
 
   async function fetchCode() {

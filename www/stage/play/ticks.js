@@ -3,7 +3,7 @@
 import { done, keepDone } from "../../run/course-progress.js";
 
 /**
- * @typedef {import("../../../src/page/play.js").PlayView["goals"][number]} Goal
+ * @typedef {import("../../../src/page/play.js").GoalView} Goal
  * @typedef {"open" | "shown" | "earned" | "earlier"} GoalState a goal is "shown" if the run reaches it without the user
  * @typedef {Goal & {state: GoalState, isNew: boolean}} TickedGoal `isNew` in the update that earns the tick
  */
@@ -32,7 +32,7 @@ export class Ticks {
   update(goals, canEarn) {
     return goals.map((goal) => {
       // Authors choose ids freely, so the title is part of the key. No lesson's id has a space.
-      const key = `goal ${this.app.run.about.protocol} ${goal.id} ${goal.title.en ?? goal.title.zh}`;
+      const key = `goal ${this.app.run.about.protocol} ${goal.id} ${goal.title.en || goal.title.zh}`;
       const isNew = canEarn && !this.#earned.has(key) && this.#followsAction(goal.reachedAt);
       if (isNew) {
         this.#earned.add(key);

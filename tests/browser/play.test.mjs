@@ -1,0 +1,322 @@
+// Moves, goals and stopwatches, on the main page and in embedded runs.
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { test } from "node:test";
+import { ELEMENT, opened, stateOf, useHost, visit } from "./host.mjs";
+import { idle } from "./idle.mjs";
+import { openScenario, openText, seek, state } from "./internals.mjs";
+import {
+  browser,
+  fromRunMenu,
+  open,
+  openGallery,
+  openNewRun,
+  plays,
+  server,
+  showPanel,
+  stepForward,
+  STILL,
+} from "./lib.mjs";
+
+useHost();
+
+const LAPTOP = { viewport: { width: 1280, height: 720 }, ...STILL };
+const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true, ...STILL };
+const MOVES = `protocol raft
+nodes 3
+move pair
+  title Restart n1
+  restart n1
+move pair
+  title Crash the first two nodes
+  crash n1
+  crash n2
+move last
+  title Crash n3
+  crash n3
+setback nobody
+  say Nobody is left.
+  if n1 crashed
+  if n3 crashed
+`;
+const GOALS = `${MOVES}challenge elect
+  title elect a leader without n3
+  hint Two of three are a majority.
+  goal n3 crashed
+  goal leaders 1
+  solution
+    move last
+    run 1000
+challenge down
+  title stop n1
+  hint The first button does.
+  goal n1 crashed
+  solution
+    move pair
+`;
+
+const button = (page, name) => page.getByRole("button", { name });
+const progress = (page) => page.evaluate(() => JSON.parse(localStorage["consensus-playground.course"] ?? "[]"));
+const statuses = (page) => page.evaluate(() => probe.frame.nodes.map(({ status }) => status).join());
+
+async function start(text, options = LAPTOP) {
+  const tab = await open(browser, server.address, "?lang=en", options);
+  await openText(tab.page, text);
+  await tab.page.locator(".play-row").waitFor();
+  await idle(tab.page);
+  return tab;
+}
+
+/** Opens the hint of a goal, whether the card is folded or not. */
+async function openHint(page, title) {
+  if (await page.locator(".goals-line").isVisible()) await page.locator(".goals-line").click();
+  await page.locator(".goal:visible", { hasText: title }).click();
+}
+
+test("moves follow the state in place, a setback shows without goals, and Undo takes back a whole move", async () => {
+  const { page, calm } = await start(MOVES);
+  const boxes = async () => Promise.all((await page.locator(".play-move").all()).map((move) => move.boundingBox()));
+  const before = await boxes();
+  await button(page, "Crash n3").press("Enter");
+  await page.locator('.play-move[aria-disabled="true"]:focus').waitFor();
+  await button(page, "Crash the first two").press("Enter");
+  await page.locator(":focus", { hasText: "Restart n1" }).waitFor();
+  await page.getByRole("status").getByText("Nobody is left.").waitFor();
+  assert.deepEqual(await boxes(), before);
+  assert.equal(await page.locator(".goals").isVisible(), false);
+  assert.equal((await state(page)).playing, false, "the user prefers reduced motion");
+  await button(page, "Undo").click();
+  await button(page, "Crash the first two").waitFor();
+  assert.equal(await statuses(page), "up,up,down");
+  assert.equal(await page.getByText("Nobody is left.").count(), 0);
+  await openScenario(page, "raft/figure-8");
+  await page.locator(".play-row").waitFor({ state: "hidden" });
+  calm();
+  await page.close();
+});
+
+test("a run plays on after a move, also after Undo, unless the user has paused it", async () => {
+  const { page } = await start(MOVES);
+  await page.emulateMedia({ reducedMotion: "no-preference" });
+  await button(page, "Crash n3").click();
+  await plays(page);
+  await button(page, "Undo").click();
+  await button(page, "Undo").waitFor({ state: "hidden" });
+  await button(page, "Crash the first two").click();
+  await button(page, /^Pause$/).click();
+  await button(page, "Restart n1").click();
+  assert.deepEqual([await statuses(page), (await state(page)).playing], ["up,down,up", false]);
+  await page.close();
+});
+
+test("only the user earns a tick, which is announced, kept, and no part of the course's count", async () => {
+  const { page, calm } = await start(`${GOALS}crash n1\n`);
+  const goal = (kind) => page.locator(`.goal [data-state="${kind}"]`, { hasText: "stop n1" });
+  await stepForward(page);
+  await button(page, "Crash n3").click();
+  await idle(page);
+  assert.deepEqual([await goal("shown").count(), await progress(page)], [1, []]);
+
+  await openText(page, GOALS);
+  await button(page, "Crash the first two").click();
+  await page.getByRole("status").getByText("Goal reached: stop n1 (1 of 2).").waitFor();
+  await page.goto(`${server.address}?lang=en`);
+  await button(page, /^Course$/).click();
+  await page
+    .locator(".pop-course")
+    .getByText(/\b0 of \d+/)
+    .waitFor();
+  await page.keyboard.press("Escape");
+  await openText(page, GOALS);
+  await goal("earlier").waitFor({ state: "attached" });
+  await openText(page, GOALS.replace("stop n1", "stop n1 again"));
+  await goal("open").waitFor({ state: "attached" });
+  calm();
+  await page.close();
+});
+
+for (const [screen, options] of Object.entries({ laptop: LAPTOP, phone: PHONE })) {
+  test(`Show me stops at the goal, earns no tick, and keeps the user's run with its Undo, ${screen}`, async () => {
+    const { page, calm } = await start(GOALS, options);
+    await button(page, "Crash n3").click();
+    await button(page, /^Speed/).click();
+    await page.getByRole("menuitemradio", { name: "8×" }).click();
+    const own = await state(page);
+    await openHint(page, "elect a leader");
+    await page.getByText("Two of three are a majority.").waitFor();
+    await button(page, "Show me").click();
+    await page.getByText("That is how to elect a leader without n3.").waitFor();
+    const { index, playing } = await state(page);
+    assert.deepEqual([index, playing], [await page.evaluate(() => probe.core.play().goals[0].reachedAt), false]);
+    await openHint(page, "stop n1");
+    await button(page, "Show me").click();
+    await page.getByText("That is how to stop n1.").waitFor();
+    await button(page, "Back to my run").click();
+    assert.deepEqual([await state(page), await progress(page)], [own, []]);
+    await button(page, "Undo").click();
+    await idle(page);
+    assert.equal(await statuses(page), "up,up,up");
+    calm();
+    await page.close();
+  });
+
+  test(`every subject has moves and goals that cover nothing of its figure, ${screen}`, async () => {
+    const { page, calm } = await start(GOALS, options);
+    const ids = JSON.parse(readFileSync("pkg/scenarios.json", "utf8")).flatMap(({ id }) =>
+      /[/-]play$/.test(id) ? id : [],
+    );
+    const places = new Set();
+    for (const [position, id] of ids.entries()) {
+      if (position === ids.length - 5) await showPanel(page, "rules");
+      await openScenario(page, id);
+      for (const steps of [0, 9]) {
+        await page.evaluate((count) => Array.from({ length: count }, probe.step), steps);
+        await idle(page);
+        assert.ok((await page.locator(".play-move").count()) > 0, id);
+        assert.equal(await page.locator(".design-actions").isVisible(), false, id);
+        assert.deepEqual(await page.evaluate(inspectCard), { isInSight: true, coversInk: false }, id);
+        places.add(await page.locator("#stage").getAttribute("data-goals"));
+      }
+    }
+    assert.ok(places.has("folded") && places.size > 1, [...places].join());
+    calm();
+    await page.close();
+  });
+}
+
+/** Runs in the page. Under the card, each line of pixels must have one colour: that of the paper or of a tier's band. */
+function inspectCard() {
+  const canvas = document.querySelector(".stage-canvas");
+  const [card, figure, bar] = [".goals", ".stage-canvas", "#bar"].map((part) =>
+    document.querySelector(part).getBoundingClientRect(),
+  );
+  const scale = canvas.width / figure.width;
+  const area = [card.x - figure.x, card.y - figure.y, card.width, card.height].map((length) =>
+    Math.round(length * scale),
+  );
+  const { data, width } = canvas.getContext("2d").getImageData(...area);
+  const pixels = new Uint32Array(data.buffer);
+  return {
+    isInSight: card.right <= innerWidth && card.bottom <= bar.top,
+    coversInk: pixels.some((pixel, index) => index % width > 0 && pixel !== pixels[index - 1]),
+  };
+}
+
+test("the card folds where a panel leaves no room for it, and unfolds again", async () => {
+  const { page } = await start(GOALS.replace("nodes 3", "nodes 7"), {
+    ...LAPTOP,
+    viewport: { width: 1280, height: 640 },
+  });
+  await page.locator(".goals-list").waitFor();
+  await showPanel(page, "rules");
+  await page.locator(".goals-line").waitFor();
+  await button(page, "Close the panel").click();
+  await page.locator(".goals-list").waitFor();
+  await page.close();
+});
+
+test("More brings back the actions that the moves replace", async () => {
+  const { page } = await start("protocol written logical-clocks\nnodes 3\nmove down\n  title Crash n1\n  crash n1\n");
+  assert.equal(await page.locator(".design-actions").isVisible(), false);
+  await page.getByRole("button", { name: "More", expanded: false }).click();
+  await page.locator(".design-actions button").first().click();
+  assert.equal((await state(page)).index, 1);
+  await page.close();
+});
+
+test("an error in a block is shown with its line, and the run still works", async () => {
+  const { page, calm } = await start(MOVES.replace("  crash n3", "  smash n3"));
+  await page
+    .getByRole("alert")
+    .getByText(/line 12: .*smash/)
+    .waitFor();
+  await stepForward(page);
+  assert.equal((await state(page)).index, 1);
+  calm();
+  await page.close();
+});
+
+test("a stopwatch and a race's bar fire their timer, by click and by key", async () => {
+  const { page, calm } = await open(browser, server.address, "?lang=en&scenario=raft/who-leads&at=0", LAPTOP);
+  for (const place of [0, 1]) {
+    await page.getByTitle("Fire n2’s election timer now").nth(place).click();
+    assert.match((await state(page)).last, /n2 election/);
+    await seek(page, 0);
+  }
+  assert.equal(await page.locator("#side").isVisible(), false);
+  await page.keyboard.press("Tab");
+  await button(page, /^Node n3/).focus();
+  await idle(page);
+  await page.keyboard.press("Tab");
+  await page.keyboard.press("Enter");
+  assert.match((await state(page)).last, /n3 election/);
+  calm();
+  await page.close();
+});
+
+test("the gallery offers free play first, and the run's menu leads to the start and to the narrated runs", async () => {
+  const { page, calm } = await open(browser, server.address, "?lang=en", LAPTOP);
+  await openGallery(page);
+  await page.locator('[data-tile="two_phase_commit"]').click();
+  await page.keyboard.press("Enter");
+  await button(page, "Crash the coordinator").click();
+  await fromRunMenu(page, "Start again");
+  await button(page, "Crash the coordinator").waitFor();
+  await fromRunMenu(page, "Go to the start");
+  assert.equal((await state(page)).index, 0);
+  await fromRunMenu(page, "Narrated runs");
+  await page.locator('[data-kind="run"] .scenario-entry').first().click();
+  await page.waitForFunction(() => /^two_phase_commit\/(?!play)/.test(probe.scenarioId));
+  calm();
+  await page.close();
+});
+
+test("New run starts from the play scenario at seven nodes, where the default request commits", async () => {
+  const { page, calm } = await open(browser, server.address, "?lang=en&scenario=raft/figure-8", LAPTOP);
+  await fromRunMenu(page, "Request…");
+  await page.locator("#client-value").fill("tea");
+  await page.keyboard.press("Enter");
+  await openNewRun(page);
+  await page.getByRole("radio", { name: "Two-phase commit" }).check();
+  await page.getByText("All settings of Two-phase commit").waitFor();
+  assert.equal(await page.locator("#new-nodes").inputValue(), "3");
+  await page.locator("#new-nodes").fill("7");
+  await button(page, /^Start$/).click();
+  await button(page, "Crash the coordinator").waitFor();
+  assert.deepEqual(await page.evaluate(() => [probe.about.nodes, probe.about.pace]), [7, "by-time"]);
+  const finish = () => page.evaluate(() => Array.from({ length: 40 }, probe.step));
+  await finish();
+  for (const request of ["transfer a b 10", "put a 100"]) {
+    await fromRunMenu(page, "Request…");
+    if (request.startsWith("put")) await page.locator("#client-operation").selectOption("put");
+    await button(page, /^Send$/).click();
+    await finish();
+    await button(page, `“${request}” returned ok`).waitFor();
+  }
+  calm();
+  await page.close();
+});
+
+test("an embedded run has moves and goals under a strict policy, unless it is only watched", async () => {
+  const policy = `default-src 'none'; script-src ${server.address} 'wasm-unsafe-eval'; connect-src ${server.address}; trusted-types 'none'`;
+  const body = `<${ELEMENT} scenario="${GOALS}" speed="8" controls="watch"></${ELEMENT}>`;
+  const { page, fetched, calm } = await visit("play", body, { headers: { "content-security-policy": policy } });
+  await opened(page);
+  await idle(page);
+  assert.ok(!fetched.some((path) => path.includes("part_play")));
+  await page.locator(ELEMENT).evaluate((element) => element.removeAttribute("controls"));
+  await button(page, "Crash n3").click();
+  await page.getByRole("status").getByText("Goal reached: elect a leader").waitFor();
+  await button(page, /^Pause$/).click();
+  const own = await stateOf(page);
+  await openHint(page, "stop n1");
+  await button(page, "Show me").click();
+  await page.getByText("That is how to stop n1.").waitFor();
+  await button(page, "Back to my run").click();
+  const { index, taken } = await stateOf(page);
+  assert.deepEqual([index, taken, (await progress(page)).length], [own.index, true, 1]);
+  await button(page, "Back to the shown run").click();
+  await page.locator('.goal [data-state="earlier"]').waitFor({ state: "attached" });
+  calm();
+  await page.close();
+});
