@@ -91,3 +91,39 @@ def progress():
 
 def lines():
     return [("n%d #%d" % (writer + 1, clock[writer]), "", "", writer + 1) for writer, clock in my.chat]
+
+# The captions of steps, and the reasons for violations.
+
+show(sentence = "sentence")
+
+def sentence(event, before):
+    if event["kind"] == "command_write":
+        return {"says": ("{node} writes a line and broadcasts it with the vector {}", me, str(my.clock))}
+    if event["kind"] == "crash" and before.delay_queue:
+        return "loses all that it held back"
+    if event["kind"] != "Line":
+        return None
+    line, count = (event["sender"], event["clock"]), len(my.chat) - len(before.chat)
+    if line in before.chat + before.delay_queue:
+        return None if count else {"ignores": "it already has this line"}
+    if line in my.delay_queue:
+        return ("holds it back until {} is delivered", first_missing(line, my.chat))
+    if missing := first_missing(line, my.chat):
+        return ("delivers it although {} is missing", missing)
+    if count > 1:
+        return ("delivers it with {} more that it had held back", count - 1)
+    return "delivers it, as no earlier line is missing"
+
+def first_missing(line, chat):
+    """The first line that the writer had read and the chat lacks."""
+    present = {(writer, clock[writer]) for writer, clock in chat + [line]}
+    for node, count in enumerate(line[1]):
+        for number in range(1, count + 1):
+            if (node, number) not in present:
+                return ("{node}’s line {}", node, number)
+
+def why_causes_first(nodes):
+    for place, line in enumerate(my.chat):
+        if missing := first_missing(line, my.chat[:place]):
+            return ("{} from {node} is delivered before {}, on which it depends",
+                    str(line[1]), line[0], missing)

@@ -203,3 +203,75 @@ def effect(message):
             return (stored, "", "locked")
         return ("lease revoked", "", "gone") if rule("lease-tokens") else (stored, "lease revoked", "bad")
     return None
+
+# The captions of steps, and the reasons for violations.
+
+show(sentence="sentence")
+
+def sentence(event, before):
+    kind, key, order = event["kind"], event.get("key"), event.get("order")
+    if kind == "action_buy" and my.bought > before.bought:
+        return {"says": ("The app {node} sends a new purchase with idempotency key {}", me, my.bought)}
+    if kind == "action_look" and my.looked > before.looked:
+        return {"says": ("The app {node} asks the cache for the number of orders", me)}
+    if kind == "timeout_retry":
+        return "retries with the same key" if my.pending else ("gives up on key {}", before.pending)
+    if kind == "PlaceOrder":
+        if my.orders == before.orders:
+            return "recognises the key"
+        return ("stores the repeat as order #{}" if key in before.orders else "stores order #{}",
+                len(my.orders))
+    if kind == "Confirmed":
+        if key != before.pending:
+            return {"ignores": "it no longer waits for this purchase"}
+        return "stops its retry timer"
+    if kind == "timeout_relay" and my.outbox:
+        return "publishes its outbox"
+    if kind == "Ack":
+        if my.outbox != before.outbox:
+            return "removes the event from its outbox"
+        return "forgets the event" if my.unsent != before.unsent else {"ignores": "no such event is pending"}
+    if kind == "Charge":
+        if my.charges == before.charges:
+            return "finds the order already charged"
+        return "charges for the order again" if order in before.charges else "charges for the order"
+    if kind == "Set":
+        if event["token"] != before.lease and rule("lease-tokens"):
+            return {"refuses": ("lease {} is no longer valid", event["token"])}
+        return ("caches {}", my.cached)
+    if kind == "Invalidate":
+        if before.lease:
+            return ("revokes lease {}", before.lease)
+        return "has nothing cached" if before.cached is None else "deletes the cached value"
+    if kind == "crash" and before.unsent:
+        return "loses the events in its memory"
+    if kind in ["crash", "start"] and my.outbox:
+        return "still has its outbox on disk"
+    return {"Hit": "displays the number", "Miss": "turns to the database", "Select": "counts the orders",
+            "Get": "looks in the cache", "Result": "tries to fill the cache"}.get(kind)
+
+def why_no_purchase_lost(everyone, messages):
+    app = everyone[APP]
+    known = everyone[SHOP].orders + [app.pending] + [it.key for it in messages if it.kind == "PlaceOrder"]
+    key = min(key for key in range(1, app.bought + 1) if key not in known)
+    return ("the shop {node} has no order for key {}, and the app {node} does not retry", SHOP, key, APP)
+
+def why_ordered_once(everyone):
+    key = my.orders[-1]
+    return ("key {} has the orders #{} and #{}", key, my.orders.index(key) + 1, len(my.orders))
+
+def why_no_event_lost(everyone):
+    shop = everyone[SHOP]
+    known = everyone[BILLING].charges + [order for to, order in shop.outbox + shop.unsent if to == BILLING]
+    return ("order #{} is confirmed, but {node} has no charge for it and {node} no event",
+            min(ghost.confirmed - set(known)), BILLING, SHOP)
+
+def why_charged_once(everyone):
+    charges = everyone[BILLING].charges
+    if charges[-1] in charges[:-1]:
+        return ("{node} has charged for order #{} twice", BILLING, charges[-1])
+    return ("{node} has charged for order #{}, which the shop lacks", BILLING, max(charges))
+
+def why_no_stale_set(everyone):
+    return ("the number of orders is {} in the cache {node}, but {} at the shop {node}",
+            everyone[CACHE].cached, CACHE, len(everyone[SHOP].orders), SHOP)

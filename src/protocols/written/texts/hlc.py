@@ -128,3 +128,42 @@ def timestamp():
     else:
         note = "behind: counter +1" if my.c > 0 else "behind: time +1"
     return (stamp, note, "", write_colour(my.l))
+
+# The captions of steps, and the reasons for violations.
+
+show(sentence="sentence")
+
+def sentence(event, before):
+    kind, stamp = event["kind"], str((my.l, my.c))
+    if kind in ["crash", "start"]:
+        return ("still has clock {} on disk", stamp)
+    if kind == "client_get":
+        return None
+    outcome, pt, what = my.event
+    if outcome == "rewind":
+        return {"says": ("{node}’s physical clock is set back to {} ms; its hybrid clock stays at {}",
+                         me, pt, stamp)}
+    if outcome == "ignore":
+        return {"refuses": ("it is {} ms ahead, and the limit is {} ms", what - pt, max_offset)}
+    if outcome == "lost":
+        return ("stamps it {}, too low to win", stamp)
+    if outcome == "write":
+        return ("stamps it {}", stamp)
+    clock = ("sets its clock to {} at physical time {}", stamp, pt)
+    if my.store == before.store:
+        return [clock, ("keeps {} = {}", event["key"], my.store[event["key"]][3])]
+    return ["stores it", clock]
+
+def why_causal_timestamps():
+    return ("an event for “{}” gets the timestamp {}, but an earlier one has {}",
+            my.event[2], str(ghost.effect), str(max(ghost.causes)))
+
+def why_overwrites_win():
+    return ("the write of “{}” gets the timestamp {}, and loses to the stored value",
+            my.event[2], str(ghost.effect))
+
+def why_physical_origin(nodes):
+    return ("l is {}, but no physical clock has read more than {}", my.l, max(ghost.highest_pt.values()))
+
+def why_bounded_offset(nodes):
+    return ("l is {}, more than {} ms ahead of the reading {}", my.l, max_offset, ghost.highest_pt[me])

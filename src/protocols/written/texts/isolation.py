@@ -244,3 +244,49 @@ def gauge():
 def compared(name, value, right):
     state = "open" if value is None else "" if value == right else "bad"
     return [name, ("?" if value is None else value, ("must be {}", right), state)]
+
+# The captions of steps, and the reasons for violations.
+
+show(sentence = "sentence")
+
+def sentence(event, before):
+    if event["kind"] == "crash":
+        return None
+    new = [it for it in my.schedule[len(before.schedule):] if it[0] and it[1] != "lock"]
+    if event["kind"] == "start" and not new:
+        return None if my.sent[1] + my.sent[2] else "has only its initial rows"
+    if not new:
+        t = int(event["kind"][-1])
+        if t in my.waits_for:
+            return {"says": ("T{} still waits for T{}’s lock", t, my.waits_for[t])}
+        return {"says": ("T{} has already ended", t)}
+    words = [described(entry) for entry in new if entry[1] != "wait" or entry[0] in my.waits_for]
+    return {"says": words[0] if len(words) == 1 else ("{}; then {}", words[0], words[1])}
+
+ABORTS = {
+    None: "T{} rolls back",
+    "conflict": "T{} is aborted, as the row has changed since its snapshot",
+    "deadlock": "T{} is aborted, as its wait would be a deadlock",
+    "pivot": "T{} is aborted at its commit, as each transaction has missed the other’s write",
+    "crash": "T{} is rolled back after the crash",
+}
+
+def described(entry):
+    t, kind, key, value = entry
+    if kind == "read":
+        writer, newest = my.versions[key][-1]
+        if writer != t and newest != value:
+            return ("T{} reads {} = {}, and does not see T{}’s write", t, key, value, writer)
+        if writer != t and my.outcome[writer] == "active":
+            return ("T{} reads {} = {}, which T{} has not committed", t, key, value, writer)
+    if kind == "skip" and my.outcome[t] == "aborted":
+        return ("T{} skips a statement, as it has been aborted", t)
+    return (ABORTS[value], t) if kind == "abort" else {
+        "begin": ("T{} begins", t),
+        "snapshot": ("T{} begins, with a snapshot of the committed rows", t),
+        "read": ("T{} reads {} = {}", t, key, value),
+        "write": ("T{} writes a new version, {} = {}", t, key, value),
+        "wait": ("T{} waits for T{}’s lock on {}", t, 3 - t, key),
+        "skip": ("T{} writes nothing, as the other doctor is on leave", t),
+        "commit": ("T{} commits", t),
+    }[kind]

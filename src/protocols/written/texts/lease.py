@@ -101,3 +101,36 @@ def outcome(message):
 show(message = "Acquire", label = "lock?")
 show(message = "Grant", label = "token {token}", colour = "token")
 show(message = "Write", label = "write, token {token}", colour = "token")
+
+# The captions of steps, and the reasons for violations.
+
+show(sentence = "sentence")
+
+def sentence(event, before, sent, nodes):
+    kind, token = event["kind"], event.get("token")
+    grants = [("grants the lock to {node}", my.holder)] if my.last_token > before.last_token else []
+    if kind == "command_write":
+        if not sent:
+            return {"refuses": "the server does not write"}
+        return {"says": ("{node} wants to write, and asks n1 for the lock", me)}
+    if kind == "Acquire":
+        return grants or ("queues the request behind lease {}", my.last_token)
+    if kind == "Grant":
+        return "starts to prepare its write"
+    if kind == "timeout_work":
+        if my.token < nodes[0].last_token:
+            return "still believes that it holds the lock"
+        return "finishes its work"
+    if kind == "timeout_expire":
+        return [("ends lease {}", before.last_token)] + grants
+    if kind == "Write":
+        if my.file == before.file:
+            return {"refuses": ("the file has already seen token {}", my.file[-1])}
+        if before.file and token < before.file[-1]:
+            return ("overwrites the newer write of token {}", before.file[-1])
+        return ["writes the file"] + (grants or (["frees the lock"] if my.holder != before.holder else []))
+    if kind == "start" and my.holder is not None:
+        return ("waits out lease {}", my.last_token)
+
+def why_in_turn(nodes):
+    return ("the file accepts a write with token {} after one with token {}", my.file[-1], my.file[-2])

@@ -105,3 +105,31 @@ def locks():
         names = [letter(who) for who in holders]
         rows.append((file, ("held by {}", names), state, holders[0] + 1) if holders else (file, "free", state))
     return (rows or [("no lock is held", "", "missing")]) if me == 0 else None
+
+# The captions of steps, and the reasons for violations.
+
+show(sentence = "sentence")
+
+def sentence(event, before):
+    kind = event["kind"]
+    if kind in ["crash", "start"]:
+        held = [letter(who) for holders in my.holders.values() for who in holders]
+        return ("still has {}’s lock on disk", held[0]) if held else None
+    if me != 0:
+        return "acts as a proxy"
+    if my.answers == before.answers:
+        return "recognises an old request"
+    who = letter(event["client"][0]) if kind == "Ask" else event["client"]
+    file = event.get("file", event.get("key"))
+    old = [letter(it) for it in before.holders.get(file, [])]
+    if kind == "client_unlock" or event.get("what") == "unlock":
+        return ("releases {}’s lock" if who in old else "finds that {} does not hold the lock", who)
+    if len(my.holders.get(file, [])) == len(old):
+        return ("finds the lock held by {}", old)
+    return ("grants the lock although {} holds it", old[0]) if old else ("grants the lock to {}", who)
+
+def why_one_holder(nodes):
+    for file, holders in my.holders.items():
+        if len(holders) > 1:
+            return ("{} gets the lock on “{}” while {} holds it",
+                    letter(holders[1]), file, letter(holders[0]))

@@ -94,3 +94,39 @@ def timestamp():
     if my.C <= Tm:
         return (my.C, ("but sent at {}", Tm), "bad")
     return (my.C, ("max({}, {}) + 1", previous, Tm), "", Tm)
+
+# The captions of steps, and the reasons for violations.
+
+show(sentence="sentence")
+
+def sentence(event, before):
+    kind = event["kind"]
+    if kind in ["crash", "start"]:
+        return ("still has clock {} on disk", my.C)
+    clock = ("advances its clock to {}" if my.C > before.C else "leaves its clock at {}", my.C)
+    if kind == "command_work":
+        return {"says": ("{node} has a local event and {}", me, clock)}
+    if kind == "command_tell":
+        return {"says": ("{node} {} and sends this timestamp to {node}", me, clock, event["node"])}
+    if kind == "command_request":
+        return {"says": ("{node} {} and broadcasts a request with this timestamp", me, clock)}
+    if my.C == max(before.C, event["Tm"]) + 1:
+        clock = ("sets its clock to max({}, {}) + 1 = {}", before.C, event["Tm"], my.C)
+    tied = [f"n{process + 1}" for Tm, process in my.queue if Tm == event["Tm"]]
+    if my.queue != before.queue and len(tied) > 1:
+        return [clock, ("orders the tie as {}", " ⇒ ".join(tied))]
+    return clock
+
+def why_clock_condition():
+    kind, previous, Tm = my.event
+    if Tm is not None and my.C <= Tm:
+        return ("a message sent at {} is received at {}", Tm, my.C)
+    return ("two successive events have the timestamp {}", my.C)
+
+def why_one_total_order(nodes):
+    for other in nodes:
+        for ours, theirs in zip([it for it in my.queue if it in other.queue],
+                                [it for it in other.queue if it in my.queue]):
+            if ours != theirs:
+                return ("of the requests at {}, {node} puts {node}’s first, but {node} puts {node}’s first",
+                        ours[0], me, ours[1], other.id, theirs[1])

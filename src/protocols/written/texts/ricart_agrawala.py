@@ -97,3 +97,41 @@ def deferral(message):
     if (my.our_sequence, me) < (sequence, sender):
         return (words, ("{} < {}", ticket(my.our_sequence, me), ticket(sequence, sender)), "", 2)
     return (words, "", "", 2) if my.role == "inside" else None
+
+# The captions of steps, and the reasons for violations.
+
+show(sentence = "sentence")
+
+def sentence(event, before):
+    kind = event["kind"]
+    if kind == "crash" and before.reply_deferred:
+        return ("forgets that it owes {node} a reply", {it[0] for it in before.reply_deferred})
+    if kind in ["crash", "start"]:
+        return None
+    if my.role == "inside" and before.role != "inside":
+        return ["has all replies", "enters the critical section"]
+    if kind == "command_enter":
+        if before.role != "outside":
+            return {"refuses": "its last request is not finished"}
+        return {"says": ("{node} asks all others for the critical section, with sequence number {}",
+                         me, my.our_sequence)}
+    if kind == "timeout_leave":
+        return "leaves the critical section"
+    if kind == "REPLY":
+        if my.replies == before.replies:
+            return {"ignores": "it is not waiting for this reply"}
+        return ("has {} of {} replies", len(my.replies), others())
+    if my.role == "outside":
+        return "has no request of its own"
+    ours, theirs = ticket(my.our_sequence, me), ticket(event["sequence"], event["sender"])
+    if my.reply_deferred != before.reply_deferred:
+        if my.role == "inside":
+            return "defers its reply until it leaves"
+        return ("defers its reply, as {} comes before {}", ours, theirs)
+    if my.role == "inside" or (my.our_sequence, me) < (event["sequence"], event["sender"]):
+        return "yields although it is first"
+    return ("lets {} go before its own {}", theirs, ours)
+
+def why_one_inside(nodes):
+    return ("{node} enters while {node} is in the critical section",
+            me, [a.id for a in nodes if a.role == "inside" and a.id != me])

@@ -113,3 +113,43 @@ def channel(nodes, to):
 
 def at_start():
     return 10 * node_count()
+
+# The captions of steps, and the reasons for violations.
+
+show(sentence = "sentence")
+
+def sentence(event, before, sent, nodes):
+    kind = event["kind"]
+    if kind == "command_pay":
+        if not sent:
+            return {"refuses": "it cannot pay itself" if event["node"] == me else "it has no coin left"}
+        return {"says": ("{node} sends a coin to {node} and has {} left", me, event["node"], my.money)}
+    records = ("records its balance of {}", my.recorded)
+    if kind == "command_count":
+        if before.recorded is not None:
+            return {"refuses": "it has already recorded its state"}
+        return {"says": ("{node} {} and sends a marker on each channel", me, records)}
+    if kind in ["crash", "start"]:
+        return ("still has its balance of {} on disk", my.money)
+    if my.heard == before.heard and my.money == before.money:
+        if len(my.early) > len(before.early):
+            return "holds it back, as an earlier message on this channel is missing"
+        return {"ignores": "it is a duplicate"}
+    clauses = [("raises its balance to {}", my.money)] if my.money > before.money else []
+    if my.channel_state > before.channel_state:
+        clauses.append(("adds {} to the channel’s recorded state", my.channel_state - before.channel_state))
+    if my.recorded != before.recorded:
+        clauses.insert(0 if kind == "Marker" else len(clauses), records)
+    elif my.recording != before.recording:
+        clauses.append("stops recording this channel")
+        if all(a.recorded is not None and not a.recording for a in nodes):
+            clauses[-1] = ("completes the snapshot, which has {} coins", counted(nodes))
+    return clauses or None
+
+def counted(nodes):
+    return sum(a.recorded + a.channel_state for a in nodes)
+
+def why_no_coin_lost_or_doubled(nodes):
+    return ("the snapshot has {} coins at the nodes and {} in channels, which makes {} instead of {}",
+            " + ".join([str(a.recorded) for a in nodes]), sum(a.channel_state for a in nodes),
+            counted(nodes), at_start())

@@ -137,3 +137,47 @@ def commit_wait():
 
 def blocked_read():
     return ("read waits", "", "open") if my.blocked else None
+
+# The captions of steps, and the reasons for violations.
+
+show(sentence="sentence")
+
+def sentence(event, before, sent):
+    kind = event["kind"]
+    if kind == "client_put":
+        if me != leader_of(event["key"]):
+            return ("is not the leader of {}", event["key"])
+        if my.sessions == before.sessions:
+            return "recognises an old request"
+        return [("picks timestamp {}", my.s_max),
+                "waits until that time is surely past" if my.waiting else "commits without waiting"]
+    if kind == "client_get":
+        return ("picks timestamp {}", my.event[1])
+    if kind == "Read":
+        if my.blocked != before.blocked:
+            return ("holds it until the write at {} commits", my.waiting[0][0])
+        if not sent:
+            return {"ignores": "that version has been garbage collected", "routine": False}
+        s = version_at(my.versions, event["key"], event["s_read"])[0]
+        return "finds no version up to that time" if s < 0 else ("finds the version at {}", s)
+    if kind == "Value" or not before.waiting:
+        return None
+    s, key, value, client = before.waiting[0]
+    if my.waiting != before.waiting:
+        return ("commits {} = {} with timestamp {}", key, value, s)
+    if kind == "crash":
+        return ("keeps the waiting write of {} on disk", key)
+    return ("waits on, as {} may not be past yet", s)
+
+def why_external_consistency():
+    s, committed = ghost.started
+    return ("{} gets the timestamp {}, although a write has already committed at {}",
+            "a read" if my.event[0] == "read" else "a write", s, committed)
+
+def why_repeatable_snapshots(everyone):
+    for (reader, key), (s_read, value) in ghost.snapshots.items():
+        version = version_at(everyone[leader_of(key)].versions, key, s_read)
+        if version is not None and version[1] != value:
+            old, new = ["no value" if it is None else it for it in (value, version[1])]
+            return ("{node}’s read of {} at {} returned “{}”, but would now return “{}”",
+                    reader, key, s_read, old, new)
