@@ -97,3 +97,34 @@ def belief():
     if my.leader is None:
         return [("knows no leader", "", "missing")]
     return [(("{} leads", "n%d" % (my.leader + 1)), "", "", my.leader + 1)]
+
+# The sentences of steps and violations.
+
+show(sentence = "sentence")
+
+def sentence(event, before):
+    kind = event["kind"]
+    if kind == "timeout_silence":
+        return "starts an election" if me + 1 < node_count() else "starts an election as the highest id"
+    if kind == "timeout_answer":
+        return "wins without an answer from a higher id"
+    if kind == "timeout_heartbeat":
+        return {"routine": True} if before.role == "leader" else "becomes the leader"
+    if kind == "Election":
+        return "starts its own election" if before.role == "follower" else "overrules the lower id"
+    if kind == "Answer" and before.role == "candidate":
+        return "leaves the election to the higher id"
+    if kind == "Answer":
+        return {"ignores": "it is not a candidate"}
+    if kind != "Coordinator":
+        return None
+    if my.leader == event["sender"]:
+        steps = ["steps down"] * (before.role == "leader") + [("accepts {node} as the leader", my.leader)]
+        return {"routine": True} if before.leader == my.leader else steps
+    if before.role == "follower":
+        return "challenges the lower id with an election"
+    return {"ignores": "its own id is higher" if event["sender"] < me else "it leads, and does not give way"}
+
+def why_one_leader(nodes):
+    others = [a.id for a in nodes if a.role == "leader" and a.id != me]
+    return ("{node} becomes the leader while {node} still leads", me, others)

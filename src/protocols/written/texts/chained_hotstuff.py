@@ -260,3 +260,94 @@ def cell(b, nodes):
     if b == my.genericQC or b != my.b_leaf:
         return (cmd, "genericQC · QC" if b == my.genericQC else "QC", "", 2)
     return (cmd, "proposed · ?", "open", 0)
+
+# The sentences of steps and violations.
+
+show(sentence = "sentence")
+
+def sentence(event, before):
+    kind = event["kind"]
+    if kind in ["crash", "start"]:
+        return None
+    if kind == "timeout_resend":
+        return {"routine": True}
+    if kind == "command_request" and my.requests == before.requests:
+        return {"refuses": "it has taken its share of this run’s commands"}
+    steps = changes(kind, before)[-2:]
+    if steps:
+        return steps
+    if kind == "timeout_next_view":
+        return ("calls for view {}", my.new_views[me])
+    if my.pending != before.pending:
+        return ("queues “{}”", my.pending[-1])
+    if kind in ["ClientRequest", "command_request"]:
+        return {"ignores": "it already knows that command"}
+    if kind == "NewView" and event["view"] <= my.view:
+        return {"does": ("is already in view {}", my.view), "routine": True}
+    if kind == "NewView":
+        calls = len([view for view in my.new_views.values() if view >= event["view"]])
+        words = ("has {} of the {} calls that this view needs", calls, QUORUM)
+        return {"does": words, "routine": my.new_views == before.new_views}
+    return vote_words(event["b"], before) if kind == "Vote" else refusal(event["b"], event["sender"])
+
+def changes(kind, before):
+    steps, has_voted = [], my.voted != before.voted
+    if my.new_views.get(me) != before.new_views.get(me):
+        steps.append(("calls for view {}", my.new_views[me]))
+    if my.view > before.view and not has_voted:
+        steps.append(("enters view {}", my.view))
+    if my.genericQC != before.genericQC:
+        steps.append(("forms a QC for block {}" if kind == "Vote" else "has a QC for block {}",
+                      height(my.genericQC)))
+    if has_voted and kind != "Generic":
+        cmd = my.voted[-1][-1][0]
+        steps.append(("proposes “{}”", cmd) if cmd else "proposes an empty block")
+    elif my.lockedQC != before.lockedQC:
+        steps.append(("locks block {}", height(my.lockedQC)))
+    elif has_voted:
+        steps.append(("votes for block {}", height(my.voted[-1])))
+    if my.executed != before.executed:
+        steps.append(("commits “{}”", ", ".join(my.executed[len(before.executed):])))
+    elif my.b_exec != before.b_exec:
+        steps.append(("commits block {}", height(my.b_exec)))
+    return steps
+
+def vote_words(b, before):
+    if getLeader(height(b) + 1) != me:
+        return {"ignores": ("{node} collects these votes", getLeader(height(b) + 1))}
+    if obsolete_Vote(b):
+        return {"ignores": ("it already has a QC for block {}", height(my.genericQC))}
+    if my.ballots == before.ballots:
+        return {"ignores": "each node counts only once"}
+    return ("has {} of the {} votes that it needs", len([i for block, i in my.ballots if block == b]), QUORUM)
+
+def refusal(b, sender):
+    if b in my.voted:
+        return {"ignores": "it has already voted for that block"}
+    if sender != getLeader(height(b)):
+        return {"ignores": ("{node} does not lead view {}", sender, height(b))}
+    if height(b) > max(my.view, my.new_views.get(me, 0)):
+        return {"refuses": ("it is still in view {}", my.view)}
+    if height(b) < my.view and rule("monotonic-votes"):
+        return {"refuses": ("it is already in view {}", my.view)}
+    return {"refuses": ("the block neither extends its locked block {} nor has a newer QC",
+                        height(my.lockedQC))}
+
+def named(b):
+    return ("block {} (“{}”)", height(b), b[-1][0]) if b[-1][0] else block_label(b)
+
+def why_agreement():
+    rivals = [b for b in ghost.committed if not extends(b, my.b_exec) and not extends(my.b_exec, b)]
+    return ("{node} commits {}, but {} is committed on another branch", me, named(my.b_exec),
+            named(rivals[0]))
+
+def why_validity(nodes):
+    forged = [cmd for cmd in my.executed if cmd not in ghost.requested]
+    return ("{node} has “{}” in its state, which no client has sent", me, forged[0]) if forged else None
+
+def why_no_certified_fork(nodes):
+    for a in nodes:
+        for b in [b for b in ghost.committed
+                  if height(b) <= height(a.genericQC) and not extends(a.genericQC, b)]:
+            return ("{node} has a QC for {}, which does not extend the committed {}",
+                    a.id, named(a.genericQC), named(b))

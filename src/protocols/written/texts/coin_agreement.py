@@ -106,3 +106,44 @@ def latest(nodes):
     if is_tossed:
         return (value, "coin toss", "now", value + 1)
     return (value, "majority" if step % 2 == 1 else "estimate", "", value + 1)
+
+# The sentences of steps and violations.
+
+show(sentence = "sentence")
+
+def sentence(event, before):
+    kind, step = event["kind"], len(before.said)
+    if kind in ["crash", "start"]:
+        return None
+    if len(my.said) == step and my.decided != before.decided:
+        return ("adopts the decision {}", my.decided)
+    if len(my.said) == step and kind != "Said":
+        return {"routine": my.decided is not None or step > 1, "does": []}
+    if before.decided is not None:
+        return {"ignores": ("it has already decided {}", my.decided)}
+    heard = [other[step - 1] for other in my.heard.values() if len(other) >= step]
+    if len(my.said) == step and len(event["said"]) < step:
+        return {"ignores": "it has finished that phase"}
+    if len(my.said) == step:
+        words = "has {} of {} reports for round {}" if step % 2 else "has {} of {} proposals for round {}"
+        return {"does": (words, len(heard), majority(), my.round), "routine": my.heard == before.heard}
+    value = my.said[-1]
+    if step % 2 and value is None:
+        return ("lacks {} equal reports", majority())
+    if step % 2:
+        return ("sees a majority for {}", value)
+    if my.decided is not None:
+        return ("decides {} on the proposals of {} of {} nodes", value, heard.count(value), node_count())
+    if value in heard:
+        return ("adopts the proposed {} without deciding", value)
+    choice = ("tosses a coin and reports {}" if rule("toss-a-coin") else "reports its {} again", value)
+    return {"says": ("{node} has received only “?” in round {}, so it {}", me, before.round, choice)}
+
+def why_one_decision(nodes):
+    others = [a.id for a in nodes if a.decided == 1 - my.decided]
+    return ("{node} decided {}, but {node} decided {}", me, my.decided, others, 1 - my.decided)
+
+def why_validity(nodes):
+    wrong = 1 - my.said[0]
+    return ("{node} decided {}, which was no node’s input", [a.id for a in nodes if a.decided == wrong],
+            wrong)

@@ -111,3 +111,43 @@ def ballot():
     if my.votes:
         return [(("{} of {} votes", len(my.votes), node_count()), "", "", me + 2)]
     return [(("voted for {}", "n%d" % (my.voted_for + 1)), "", "", my.voted_for + 2)]
+
+# The sentences of steps and violations.
+
+show(sentence = "sentence")
+
+def sentence(event, before):
+    kind, term = event["kind"], event.get("term")
+    if kind in ["crash", "start"]:
+        return None
+    if my.role == "leader" and before.role != "leader":
+        return ("wins term {} with {} of {} votes", my.term, len(my.votes), node_count())
+    if kind == "timeout_election":
+        return ("becomes a candidate in term {}", my.term)
+    if kind == "timeout_heartbeat":
+        return {"routine": True}
+    if term < my.term:
+        return {"refuses" if kind == "RequestVote" else "ignores": ("it is already in term {}", my.term)}
+    steps = ["steps down"] * (before.role == "leader" and my.role != "leader")
+    if kind == "RequestVote" and my.voted_for != event["sender"]:
+        voted = "itself" if my.voted_for == me else ("{node}", my.voted_for)
+        return {"refuses": ("it has already voted for {} in term {}", voted, term)}
+    if kind == "RequestVote" and term == before.term and before.voted_for not in [None, my.voted_for]:
+        return ("votes again in term {}, now for {node}", term, my.voted_for)
+    if kind == "RequestVote":
+        return steps + [("gives {node} its vote for term {}", my.voted_for, term)]
+    if kind == "Heartbeat" and my.role == "leader":
+        return {"ignores": ("it leads term {} too", term)}
+    if kind == "Heartbeat" and (my.leader, term) == (before.leader, before.term):
+        return {"routine": True}
+    if kind == "Heartbeat":
+        return steps + [("follows {node} in term {}", my.leader, term)]
+    if term > before.term:
+        return steps + [("becomes a follower in term {}", term)]
+    if my.role != "candidate":
+        return {"ignores": "it has already won" if my.role == "leader" else "it is not a candidate"}
+    return ("has {} of the {} votes that it needs", len(my.votes), majority())
+
+def why_one_leader_a_term(nodes):
+    leaders = [a.id for a in nodes if a.role == "leader" and a.term == my.term]
+    return ("{node} have both won term {}", leaders, my.term)

@@ -102,3 +102,33 @@ def reports():
         state = "" if plan == my.plan else "open" if told else "missing"
         rows.append((("{} × {}", len(told), plan), ["n%d" % number for number in told], state, colour(plan)))
     return rows
+
+# The sentences of steps and violations.
+
+show(sentence = "sentence")
+
+def sentence(event, before):
+    kind, votes = event["kind"], my.heard.count(my.plan)
+    if kind in ["crash", "start"]:
+        return None
+    if "sender" not in event and my.plan == before.plan:
+        return {"refuses": "only n1 is the commander" if me else ("it has already commanded “{}”", my.plan)}
+    if my.plan != before.plan and (me == 0 or kind == "Order" and not rule("compare-notes")):
+        return ("decides to {}", my.plan)
+    if my.plan != before.plan and 2 * votes == node_count() - 1:
+        return "decides to retreat on a tie"
+    if my.plan != before.plan:
+        return ("decides to {} by {} to {}", my.plan, votes, node_count() - 1 - votes)
+    if my.heard == before.heard:
+        return {"ignores": "only a general’s first message counts" if me else "it is the commander"}
+    counts = ("counts {} for attack, {} for retreat", my.heard.count("attack"), my.heard.count("retreat"))
+    missing = [0 if node == me else node for node in range(1, node_count()) if my.heard[node] is None]
+    return [counts] + [("waits for {node}", sorted(missing))] * (kind == "Relay" and my.plan is None)
+
+def why_one_plan(nodes):
+    others = [a for a in nodes if a.plan not in [None, my.plan]]
+    return ("{node} will {}, but {node} will {}", me, my.plan, [a.id for a in others], others[0].plan)
+
+def why_validity(nodes):
+    other = [a for a in nodes if a.plan not in [None, nodes[0].plan]][0]
+    return ("the loyal n1 has commanded “{}”, but {node} will {}", nodes[0].plan, other.id, other.plan)

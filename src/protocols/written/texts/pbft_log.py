@@ -419,3 +419,128 @@ def outcome():
 def progress():
     marks = [] if me == CLIENT else [f"h = {my.h}, H = {my.h + K}"]
     return [it[0] for it in [outcome()] if it] + marks
+
+# The sentences of steps and violations.
+
+show(sentence = "sentence")
+
+def sentence(event, before):
+    kind = event["kind"]
+    if kind in ["crash", "start"]:
+        return None
+    if me == CLIENT:
+        return at_the_client(event, kind, before)
+    if kind in ["action_request", "ClientReply"]:
+        return {"refuses": "it is not the client"}
+    return changes(before)[-2:] or unchanged(event, kind, before)
+
+def at_the_client(event, kind, before):
+    if kind == "action_request" and my.sent == before.sent:
+        return {"refuses": "all its requests are sent" if len(my.sent) >= requests
+                else "two requests still wait"}
+    if kind == "timeout_retransmit":
+        return "still lacks a result"
+    if kind != "ClientReply":
+        return {"ignores": "it is not a replica"} if "sender" in event else []
+    m, r = event["m"], event["r"]
+    if m[1] in before.results:
+        return {"ignores": ("it has already accepted result #{}", my.results[m[1]])}
+    if m[1] in my.results:
+        senders = set(voters(before.replies, (m, r))) | {event["sender"]}
+        return ("accepts result #{}, reported by {node}", r, senders)
+    return ("has {} of the {} matching replies that it needs", len(voters(my.replies, (m, r))), F + 1)
+
+def changes(before):
+    steps = []
+    for v, n, m in my.pre_prepares - before.pre_prepares:
+        steps.append(("gives “{}” number {}" if me == primary(v) else "accepts “{}” as number {}", m[0], n))
+    for n, (v, m) in my.prepared.items():
+        if before.prepared.get(n) != (v, m):
+            steps.append(("is prepared for “{}” as number {}", m[0], n))
+    for n in [n for n in my.committed_local if n > my.executed and n not in before.committed_local]:
+        steps.append(("commits number {}, which must wait for number {}", n, my.executed + 1))
+    for n, m in my.committed_local.items():
+        if before.executed < n <= my.executed:
+            is_old = m == NULL or any(c == m[2] and t >= m[1] for r, (o, t, c) in before.last_replies)
+            steps.append(("passes over number {}", n) if is_old else ("executes “{}”", m[0]))
+    if my.h > before.h:
+        steps.append(("advances to checkpoint {}" if my.h > before.executed
+                      else "makes checkpoint {} stable", my.h))
+    if (my.view, my.is_active) != (before.view, before.is_active):
+        entry = "starts view {} as its primary" if my.role == "primary" else "enters view {}"
+        steps.append((entry if my.is_active else "calls for view {}", my.view))
+    return steps
+
+def unchanged(event, kind, before):
+    """The words for a message that completes no phase."""
+    v, n, d = event.get("v", my.view), event.get("n"), event.get("d")
+    if kind == "ClientRequest" and is_executed(event["m"]):
+        return {"does": "has already executed it", "routine": True}
+    if kind == "ClientRequest":
+        return {"does": "waits for its execution", "routine": event["m"] in before.waiting}
+    if v < my.view:
+        return {"ignores": ("it has left view {}", v)}
+    if "View" in kind and obsolete_NewView(v, ()):
+        return {"ignores": ("view {} has already started", v)}
+    if kind == "NewView":
+        return {"refuses": "it lacks the proof of a quorum"}
+    if kind == "ViewChange":
+        callers = {i for i, it in my.view_changes.items() if it[0] >= v}
+        return {"does": ("knows that {node} left view {}", callers, v - 1),
+                "routine": my.view_changes == before.view_changes}
+    if n <= my.h:
+        return {"ignores": ("checkpoint {} is already stable", my.h)}
+    if kind == "Checkpoint":
+        return counted(my.checkpoints, before.checkpoints, (n, d))
+    known = assigned(v).get(n)
+    if known is not None and (kind == "PrePrepare" or known != d):
+        return {"ignores": ("it already has “{}” as number {}", known[0], n),
+                "routine": known == event.get("m")}
+    if kind == "PrePrepare" and (v > my.view or not my.is_active):
+        return {"ignores": ("it has not started view {} yet", v)}
+    if kind == "PrePrepare":
+        return {"refuses": ("number {} is above its high water mark {}", n, my.h + K)}
+    if kind == "Prepare" and obsolete_Prepare(v, n, d):
+        return {"ignores": "it is already prepared"}
+    if kind == "Commit" and n in my.committed_local:
+        return {"ignores": ("it has already committed number {}", n)}
+    if known is None:
+        return "keeps it until it has the pre-prepare"
+    if kind == "Prepare":
+        # The pre-prepare is the primary's vote.
+        vote = {(v, n, d, primary(v))}
+        return counted(my.prepares | vote, before.prepares | vote, (v, n, d))
+    if my.prepared.get(n) != (v, d):
+        return "keeps it until it is prepared"
+    return counted(my.commits, before.commits, (v, n, d))
+
+def counted(votes, earlier, subject):
+    if votes == earlier:
+        return {"ignores": "each node counts only once"}
+    return ("has {} of the {} votes that it needs", len(voters(votes, subject)), QUORUM)
+
+def why_agreement():
+    for n, m, i in ghost.order:
+        for other, j in [it[1:] for it in ghost.order if i == me and it[0] == n and it[1] != m]:
+            return ("{node} executes “{}” as number {}, where {node} executed “{}”", i, m[0], n, j, other[0])
+
+def why_validity(nodes):
+    forged = [m[0] for r, m in my.last_replies if m not in ghost.requested]
+    return ("{node} has “{}” in its state, which no client has sent", me, forged[0])
+
+def why_right_result(nodes):
+    for t, r in nodes[-1].results.items():
+        results = [(i, it) for it, m, n, i in ghost.results if m[1] == t]
+        others = [("{node} computed #{}", i, it) for i, it in results if it != r]
+        if others or not results:
+            truth = others[0] if others else "no honest replica has executed it"
+            return ("the client has accepted #{} for “{}”, but {}", r, nodes[-1].sent[t - 1][0], truth)
+
+def why_bounded_log(nodes):
+    n, m = max([it[1:] for it in my.pre_prepares])
+    return ("{node} accepts “{}” as number {}, above the limit {}", me, m[0], n, my.executed + K)
+
+def why_views_in_step():
+    reached = {i for i, v in ghost.views.items() if v >= my.view - 1}
+    return ("{node} calls for view {}, although only {node} reached view {}", me, my.view, reached,
+            my.view - 1)

@@ -172,3 +172,45 @@ def cause(message):
 
 def delivery():
     return None if my.delivered is None else (my.delivered, "", "", colour(my.delivered))
+
+# The sentences of steps and violations.
+
+show(sentence = "sentence")
+
+def sentence(event, before):
+    kind, value = event["kind"], event.get("value")
+    if kind in ["crash", "start"]:
+        return None
+    if kind == "timeout_again":
+        is_silent = my.echoed is None and my.ready is None
+        return {"routine": True, "does": ["has nothing to repeat"] * is_silent}
+    steps = []
+    if my.ready != before.ready and kind == "Ready":
+        steps = [("joins f + 1 = {} ready nodes", liars() + 1)]
+    elif my.ready != before.ready:
+        steps = [("has enough echoes for “{}”", my.ready)]
+    if my.delivered != before.delivered:
+        return (steps or ["counts enough ready nodes"]) + [("delivers “{}”", my.delivered)]
+    if steps or my.echoed != before.echoed:
+        return steps or ("gives its one echo to “{}”", my.echoed)
+    if kind == "command_say":
+        return {"refuses": "it has already broadcast" if me == 0 else "only n1 is the sender"}
+    if kind == "Initial":
+        return {"ignores": ("it has already echoed “{}”", my.echoed)}
+    if my.delivered is not None:
+        return {"ignores": ("it has already delivered “{}”", my.delivered)}
+    if kind == "Echo" and my.ready is not None:
+        return {"ignores": ("it is already ready for “{}”", my.ready)}
+    if (my.echoes, my.readies) == (before.echoes, before.readies):
+        return {"ignores": "each node counts only once"}
+    if kind == "Echo":
+        return ("has {} of the {} echoes that “{}” needs", count(my.echoes, value), enough(), value)
+    return ("counts {} of the {} ready nodes that “{}” needs", count(my.readies, value), enough(), value)
+
+def why_one_value(nodes):
+    other = [a for a in nodes if a.delivered not in [None, my.delivered]][0]
+    return ("{node} delivered “{}”, but {node} delivered “{}”", me, my.delivered, other.id, other.delivered)
+
+def why_validity(nodes):
+    other = [a for a in nodes if a.delivered not in [None, nodes[0].echoed]][0]
+    return ("n1 broadcast “{}”, but {node} delivered “{}”", nodes[0].echoed, other.id, other.delivered)

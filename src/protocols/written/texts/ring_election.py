@@ -97,3 +97,39 @@ def stops(message):
     if message["kind"] == "Election" and message["number"] < me and rule("smaller-stops"):
         number = message["number"]
         return [(("{} stops", name(number)), ("{} < {}", name(number), name(me)), "bad", colour(number))]
+
+# The sentences of steps and violations.
+
+show(sentence = "sentence")
+
+def sentence(event, before):
+    kind, number = event["kind"], event.get("number")
+    if kind in ["crash", "start"]:
+        return None
+    if kind == "Ack":
+        return {"routine": True}
+    if kind == "Elected" and event["leader"] == me:
+        return "ends the announcement, which has gone round the ring"
+    if kind == "Elected" and event["leader"] in my.skipped:
+        return {"ignores": ("it has taken {node} out of the ring", event["leader"])}
+    if kind == "Elected":
+        return ("accepts {node} as the leader", my.leader)
+    if kind == "timeout_silence" and my.skipped == before.skipped:
+        return ("has no ack from {node}, but may not skip it", next_node()) if next_node() != me else None
+    if next_node() == me:
+        return "leads a ring with no other node" if my.role == "leader" else None
+    if kind == "timeout_silence":
+        return ("skips the silent {node}", my.skipped[-1])
+    if kind == "command_elect":
+        return "becomes a candidate"
+    if number == me:
+        return "wins with its own id back"
+    if number < me and rule("smaller-stops"):
+        return "stops the smaller id" if before.role == "candidate" else "replaces the smaller id by its own"
+    if number in my.skipped:
+        return "replaces the skipped node’s id by its own"
+    return "lets the greater id pass" if number > me else "lets the smaller id pass"
+
+def why_one_leader(nodes):
+    others = [a.id for a in nodes if a.role == "leader" and a.id != me]
+    return ("{node} becomes the leader while {node} still leads", me, others)

@@ -309,3 +309,92 @@ def turns(nodes):
     notes = {view: "primary" if has_begun else "view change", view + 1: "next in turn"}
     return [(("view {}: {}", v, f"n{primary(v) + 1}"), notes.get(v, ""), "now" if v == view else "missing")
             for v in range(max(0, view - 1), max(3, view + 2))]
+
+# The sentences of steps and violations.
+
+show(sentence = "sentence")
+
+def sentence(event, before):
+    kind = event["kind"]
+    if kind == "crash":
+        return "loses its whole state"
+    if kind == "start":
+        return "begins to recover" if my.status == "recovering" else "takes part at once, with an empty log"
+    if kind in ["timeout_idle", "timeout_recovery"]:
+        return {"routine": True}
+    if my.status == "recovering" and kind != "RecoveryResponse":
+        return {"ignores": "it is still recovering"}
+    if kind == "RecoveryResponse":
+        return recovery_words(event, before)
+    if event.get("view", my.view) < my.view:
+        return {"ignores": ("it is already in view {}", my.view)}
+    return changes(before) or unchanged(event, kind)
+
+def changes(before):
+    steps = []
+    if my.op_number < before.op_number:
+        steps.append(("drops its log from op {} on", my.op_number + 1))
+    if my.op_number > before.op_number:
+        steps.append(("logs {}", ops(before.op_number, my.op_number)))
+    if my.commit_number > before.commit_number:
+        steps.append(("commits {}", ops(before.commit_number, my.commit_number)))
+    if (my.view, my.status) != (before.view, before.status):
+        steps.append(({
+            "normal": "starts view {} as its primary" if my.role == "primary" else "enters view {}",
+            "view-change": "calls for view {}",
+            "state-transfer": "needs the log of view {}",
+        }[my.status], my.view))
+    return steps
+
+def ops(after, last):
+    return ("op {}", last) if last == after + 1 else ("ops {}–{}", after + 1, last)
+
+def recovery_words(event, before):
+    if before.status != "recovering":
+        return {"ignores": "it is not recovering any more"}
+    if my.status == "normal":
+        return ("recovers the log up to op {}", my.op_number) if my.op_number else "recovers an empty log"
+    if event["nonce"] != my.crashes[me] or event["sender"] not in my.quorum:
+        return {"ignores": "it dates from before a crash"}
+    if len(my.quorum) >= majority():
+        return "still needs the log of the latest primary"
+    return ("has {} of the {} answers that it needs", len(my.quorum), majority())
+
+def unchanged(event, kind):
+    """The words for a step that leaves the log, the view and the status as they are."""
+    if kind == "StartViewChange" and event["crashes"][event["sender"]] < my.crashes[event["sender"]]:
+        if rule("crash-vectors"):
+            return {"ignores": "it dates from before a crash"}
+    if event.get("view", 0) > my.view:
+        return {"ignores": ("it is still in view {}", my.view)}
+    if "View" in kind and my.status != "view-change":
+        return {"ignores": ("view {} has already started", my.view)}
+    if kind == "StartViewChange":
+        return ("has {} replicas in favour", len(my.quorum) + 1)
+    if kind == "DoViewChange" and len(my.do_view_changes) >= majority():
+        return "still needs a majority’s STARTVIEWCHANGE"
+    if kind == "DoViewChange":
+        return ("has {} of the {} logs that it needs", len(my.do_view_changes), majority())
+    if kind in ["Prepare", "Commit"]:
+        is_behind = my.status != "normal" or event.get("op_number", event["commit_number"]) > my.op_number
+        return "finds its log out of date" if is_behind else {"routine": True}
+    if my.status != "normal":
+        return {"ignores": ("it has not started view {} yet", my.view)}
+    if "client" in event and my.role == "primary":
+        return "recognises an old request"
+    if "client" in event:
+        return {"refuses": ("the primary of view {} is {node}", my.view, primary(my.view))}
+    if kind == "PrepareOk" and event["op_number"] <= my.commit_number:
+        return {"does": ("has already committed op {}", event["op_number"]), "routine": True}
+    if kind == "PrepareOk":
+        copies = len([n for n in my.prepared.values() if n >= event["op_number"]])
+        return ("knows of {} of the {} copies that a commit needs", copies, majority())
+    return {"ignores": "it already has that state"} if kind == "NewState" else []
+
+def why_committed_operations_survive(nodes):
+    for a in [a for a in nodes if a.role == "primary"]:
+        for n, (view, it) in ghost.committed.items():
+            index = n - a.checkpoint[0] - 1
+            if index >= 0 and view <= a.view and (n > a.op_number or a.log[index][1:] != it):
+                return ("{node} is the primary of view {} without “{}”, committed as op {} in view {}",
+                        a.id, a.view, words(it[1], it[2], it[3]), n, view)

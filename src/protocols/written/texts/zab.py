@@ -273,3 +273,97 @@ def phases(nodes):
     now = max(leaders, default = (0, ""))[1].replace("election", "discovery")
     steps = [("discovery", "find the history"), ("synchronisation", "copy it"), ("broadcast", "extend it")]
     return [(phase, note, "now" if phase == now else "missing") for phase, note in steps]
+
+# The sentences of steps and violations.
+
+show(sentence = "sentence")
+
+def sentence(event, before):
+    kind, epoch = event["kind"], event.get("epoch", 0)
+    if kind in ["crash", "start"]:
+        return None
+    steps = changes(kind, before)
+    if steps or kind == "Nominate":
+        return steps
+    if kind == "timeout_ping":
+        return {"routine": True}
+    if "client" in event and my.role == "follower":
+        return {"refuses": ("it follows {node}", my.leader)}
+    if "client" in event:
+        return "recognises an old request" if leads("broadcast") else {"ignores": "it cannot broadcast yet"}
+    if kind == "CEpoch" and leads("broadcast"):
+        return ("begins to synchronise {node}", event["sender"])
+    if kind != "CEpoch" and (epoch < my.accepted_epoch or kind == "NewEpoch" and epoch == my.accepted_epoch):
+        return {"ignores": ("it has already accepted epoch {}", my.accepted_epoch)}
+    if kind in ["CEpoch", "AckE", "AckLd", "Ack"]:
+        return count_words(event, kind)
+    if kind == "Ping":
+        is_level = follows(epoch) and last_zxid(my.history) >= event["proposed"]
+        return {"routine": True} if is_level else "asks to be synchronised"
+    if epoch > my.accepted_epoch:
+        return {"ignores": ("it has not accepted epoch {}", epoch)}
+    if not follows(epoch):
+        return {"ignores": "it has not finished synchronising"}
+    if event.get("transaction", event.get("zxid"))[:2] > last_zxid(my.history):
+        return {"ignores": "it has missed a proposal", "routine": False}
+    if kind == "CommitLd":
+        return {"ignores": ("it has already joined epoch {}", epoch)}
+    return {"ignores": "it has already logged that" if kind == "Propose" else "it has already delivered that"}
+
+def changes(kind, before):
+    steps, last = [], written_zxid(last_zxid(my.history))
+    lost = [it for it in before.history if it not in my.history] if kind in ["timeout_fsync", "AckE"] else []
+    if kind == "timeout_election":
+        steps.append("nominates itself")
+    if my.accepted_epoch != before.accepted_epoch:
+        steps.append(("opens epoch {}" if my.leader == me else "accepts epoch {}", my.accepted_epoch))
+    elif kind == "AckE" and my.phase != before.phase:
+        steps.append("keeps its own history" if my.history == before.history
+                     else ("adopts the history up to {}", last))
+    elif kind == "timeout_fsync":
+        steps.append("writes the leader’s history to its disk")
+    elif kind == "NewLeader" and my.unlogged != before.unlogged:
+        steps.append("stores the epoch before the history" if my.epoch > before.epoch
+                     else "begins to store the history")
+    elif kind == "Propose" and my.unlogged != before.unlogged:
+        steps.append("adds it to the history that it is storing")
+    elif len(my.history) > len(before.history):
+        steps.append(("logs “{}” as {}", words(my.history[-1]), last))
+    if lost:
+        steps.append(("discards “{}”", words(lost[0])) if len(lost) == 1
+                     else ("discards {} transactions", len(lost)))
+    if my.phase == "broadcast" and before.phase != "broadcast":
+        steps.append(("establishes epoch {}" if my.leader == me else "joins epoch {}", my.epoch))
+    if my.committed == before.committed + 1:
+        steps.append(("delivers “{}”", words(my.history[before.committed])))
+    elif my.committed > before.committed:
+        steps.append(("delivers {} transactions", my.committed - before.committed))
+    return steps
+
+def count_words(event, kind):
+    """The words for an answer to the leader that completes no quorum."""
+    if my.leader != me:
+        return {"ignores": "it is not the leader"}
+    if leads("broadcast") and kind == "AckLd":
+        return ("has synchronised {node}", event["sender"])
+    if leads("broadcast") and kind == "Ack":
+        if event["zxid"] <= last_zxid(my.history[:my.committed]):
+            return {"does": "has already committed that transaction", "routine": True}
+        copies = len([zxid for zxid in my.acked.values() if zxid >= event["zxid"]])
+        return ("knows of {} of the {} copies that a commit needs", copies, majority())
+    answers = {("CEpoch", "election"): my.cepochs, ("AckE", "discovery"): my.histories,
+               ("AckLd", "synchronisation"): my.acked}.get((kind, my.phase))
+    if answers is None:
+        return {"ignores": "it no longer collects these answers"}
+    return ("has {} of the {} answers that it needs", len(answers), majority())
+
+def words(transaction):
+    key, value = transaction[2:4]
+    return ("get {}", key) if value is None else f"{key} = {value}"
+
+def why_committed_transactions_survive(nodes):
+    for a in [a for a in nodes if a.role == "leader"]:
+        count = max([0] + [count for epoch, count in ghost.delivered_in.items() if epoch <= a.epoch])
+        for it in [it for it in ghost.delivered[:count] if it not in a.history]:
+            return ("{node} leads epoch {} without “{}”, which was delivered with zxid {}",
+                    a.id, a.epoch, words(it), written_zxid(it))
