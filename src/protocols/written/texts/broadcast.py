@@ -69,8 +69,8 @@ def own():
 def wait():
     if not my.hold_back:
         return None
-    number = my.hold_back[0][1]
-    return (("{} held back", f"#{number}"), "", "open", number)
+    who, number = my.hold_back[0]
+    return (("{}’s {} held back", f"n{who + 1}", f"#{number}"), "", "open", number)
 
 def delivery(message):
     who, number = message["sender"], message["number"]

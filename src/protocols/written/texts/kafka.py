@@ -378,7 +378,7 @@ def without_change(kind, event, before, sent):
     if kind == "timeout_lag" and my.isr - before.heard:
         return ("finds {node} lagging", my.isr - before.heard)
     if kind == "BrokerRegistration":
-        return ("registers {node}", sender)
+        return "accepts the registration"
     idle = {"BrokerHeartbeat": ("notes that {node} is alive", sender),
             "timeout_lag": "finds no lag in the ISR", "timeout_session": "leaves the ISR as it is",
             "timeout_fetch": "has no new records" if sent else None}
