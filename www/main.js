@@ -7,7 +7,6 @@ import { takeDrops } from "./lib/drop.js";
 import { applyTheme, watchSystemTheme } from "./lib/theme.js";
 import { createCaption } from "./pages/main/caption.js";
 import { errorNotices } from "./pages/main/error-notices.js";
-import { createEventLog } from "./pages/main/event-log.js";
 import { createHeader } from "./pages/main/header.js";
 import { createKeys } from "./pages/main/keys.js";
 import { createMeters } from "./pages/main/meters.js";
@@ -78,8 +77,7 @@ async function boot() {
   const { more } = createHeader(part("header"), app, overlays, showError);
   const controls = new StageControls(new Stage(part("stage"), app, app.run), app, overlays);
   createRunName(part("name"), app, overlays, controls, showError);
-  createEventLog(part("log"), app);
-  createCaption(part("sentence"), app, overlays);
+  createCaption(part("sentence"), part("log"), app, overlays);
   createMeters(part("name"), app);
   createTransport(part("bar"), app, overlays, createTimeControls(part("time"), app, overlays));
   prepareSide(part("side"), app, overlays);

@@ -39,7 +39,7 @@ const replace = replacing({
  * and they pack better.
  */
 const LATER = [
-  ...["overlays", "panels", "forms", "modules"].map((name) => `pages/main/${name}`),
+  ...["overlays", "panels", "forms", "modules", "caption-details"].map((name) => `pages/main/${name}`),
   ...["explore", "share", "course", "editor"].map((name) => `features/${name}/${name}`),
   "features/scenarios/scenario",
   "features/code/code",
@@ -47,6 +47,7 @@ const LATER = [
   "stage/input/inbox-buttons",
   "features/why/why",
   "features/why/words",
+  "run/narrator",
 ].map((name) => join(root, `www/${name}.js`));
 const later = {
   name: "later",
@@ -152,6 +153,7 @@ function keepingStageWhole(inputs) {
   const common = [...(hosts[0] ?? [])].filter((path) => hosts.every((modules) => modules.has(path)));
   const imports = common.map((path) => `import ${JSON.stringify(join(root, path.replace(/^replaced:/, "")))};`);
   const lazy = inputs["www/drawing/layouts/index.js"]?.imports.map(({ path }) => join(root, path)) ?? [];
+  lazy.push(join(root, "www/run/narrator.js"));
   lazy.push(join(root, "www/embed/code.js"), join(root, "www/stage/input/inbox-buttons.js"));
   return {
     name: "stage",

@@ -16,7 +16,7 @@ import { addWords, fetchWords, pick, translate } from "../www/i18n/i18n.js";
 import pictureWords from "../www/locale/en.share.js";
 import { frameOf } from "../www/core/frame.js";
 import { coloursIn } from "../www/features/share/colours.js";
-import { momentWords, pictureScene, sentenceOf, titleOf } from "../www/features/share/picture.js";
+import { captionOf, momentWords, pictureScene, titleOf } from "../www/features/share/picture.js";
 import { svgDocument } from "../www/drawing/backends/svg.js";
 import { estimatedText } from "../www/drawing/font-metrics.js";
 import { loadAllLayouts } from "../www/drawing/layouts/index.js";
@@ -166,14 +166,15 @@ export async function picture(
   const words = (/** @type {any} */ said) => pick(lang, said);
   const t = (/** @type {string} */ key, /** @type {any} */ values) => translate(lang, key, values);
   const [about, sheet, frame] = [playground.about(), playground.sheet(), frameOf(playground)];
-  if (told) [about.title, frame.note, frame.figure.callouts] = [told.title, told.say, []];
+  if (told)
+    [about.title, frame.note, frame.figure.callouts] = [told.title, { ...told.say, index: frame.cursor.index }, []];
   const moment = { playground, frame, about, sheet, nowMs, view };
   const scene = pictureScene(moment, { width, height, measurer: estimatedText, t, words, language: lang });
   return svgDocument(scene, coloursOf(theme), {
     zoom,
     language: lang === "zh" ? "zh-Hans" : "en",
     title: titleOf(moment, words),
-    description: `${sentenceOf(moment, { words, t, language: lang })} (${momentWords(moment, t, lang)})`,
+    description: `${captionOf(moment, { words, t }).text} (${momentWords(moment, t, lang)})`,
   });
 }
 

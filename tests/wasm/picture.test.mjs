@@ -9,7 +9,7 @@ import { test } from "node:test";
 import { frameOf } from "../../www/core/frame.js";
 import { fileURLToPath } from "node:url";
 import { pick, translate } from "../../www/i18n/i18n.js";
-import { sentenceOf } from "../../www/features/share/picture.js";
+import { captionOf } from "../../www/features/share/picture.js";
 import { KeyframeRecorder } from "../../www/features/share/keyframes.js";
 import { recordReplay, stretch } from "../../www/features/share/replay.js";
 import { markupAt } from "../../www/features/share/replay-player.js";
@@ -137,7 +137,8 @@ test("a film has a step for each moment, in order, and stays within its bounds",
     });
     for (const at of [from, Math.floor((from + to) / 2), to]) {
       playground.seek(0, at);
-      const said = sentenceOf({ frame: frameOf(playground), about: playground.about() }, { words, t });
+      const moment = { playground, frame: frameOf(playground), about: playground.about(), sheet: playground.sheet() };
+      const said = captionOf(moment, { words, t }).text;
       assert.ok(steps[at - from].caption.startsWith(said), `${id} at ${at}`);
     }
     assert.ok(JSON.stringify(replay).length < 4_000_000, id);

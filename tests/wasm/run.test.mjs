@@ -1,66 +1,16 @@
 // The parts of the page that own its state, without a browser: run, playback, undo stack, saved runs, lesson, panels.
 import assert from "node:assert/strict";
-import { readFile } from "node:fs/promises";
-import { beforeEach, test } from "node:test";
+import { test } from "node:test";
+import { animate, files, frames, newApp } from "./app.mjs";
 
-/** The little that these parts need of a browser. */
-const stored = Object.create({
-  getItem: (key) => stored[key] ?? null,
-  setItem: (key, value) => (stored[key] = value),
-  removeItem: (key) => delete stored[key],
-});
-const frames = [];
-const files = { isOffline: false };
-Object.assign(globalThis, {
-  location: { search: "?lang=en" },
-  matchMedia: () => ({ matches: false }),
-  requestAnimationFrame: (callback) => frames.push(callback),
-  localStorage: stored,
-  async fetch(address) {
-    if (files.isOffline) throw new TypeError("Failed to fetch");
-    return readFile(address).then(
-      (bytes) => new Response(bytes),
-      () => new Response("", { status: 404 }),
-    );
-  },
-});
-globalThis.navigator ??= { languages: [] };
-
-const { fetchMore, start } = await import("../../www/core/engine.js");
-const { engine } = await import("../../www/core/playground.js");
 const { retry } = await import("../../www/core/errors.js");
 const { annotate } = await import("../../www/run/annotations.js");
-const { App } = await import("../../www/run/app.js");
 const { changeSetup, takeBack } = await import("../../www/run/change-setup.js");
 const { RATE } = await import("../../www/run/playback.js");
-await start();
-await fetchMore();
 
 const TIMED = "protocol raft\nnodes 3\n";
 const VIOLATING = "paxos/late-accept-without-the-rule";
 const CRASH = { type: "crash", node: 0 };
-
-let wallMs = 0;
-/** Runs animation frames until none is requested, or for so long. */
-function animate(ms) {
-  for (const end = wallMs + ms; frames.length > 0 && wallMs < end;) {
-    wallMs += 20;
-    for (const callback of frames.splice(0)) callback(wallMs);
-  }
-}
-
-function newApp() {
-  const app = new App(engine);
-  const toasts = [];
-  app.on("toast", ({ text }) => toasts.push(text));
-  app.on("failure", (error) => assert.fail(error));
-  return { ...app, app, toasts };
-}
-
-beforeEach(() => {
-  for (const key of Object.keys(stored)) delete stored[key];
-  frames.length = 0;
-});
 
 test("of two runs that are opened at once, the later one stays", async () => {
   const { app, run } = newApp();

@@ -8,6 +8,8 @@ import { fieldsOf } from "./fields.js";
 /**
  * @typedef {object} PageMethods methods that only the page uses, and that the package does not declare
  * @property {() => import("../../src/page/picture.js").Picture} picture
+ * @property {(index: number) => import("../../src/page/sentence.js").StepSentence | null} sentence
+ * @property {(from: number, to: number) => number | null} lastSignificant
  * @property {() => boolean} hasPlay
  * @property {() => import("../../src/page/play.js").PlayView} play
  * @property {(id: string) => void} makeMove

@@ -15,7 +15,7 @@
 /** @typedef {import("../../src/page/types.js").LastView} LastAction */
 /** @typedef {import("../../src/page/types.js").CheckState} Check */
 /** @typedef {import("../../src/page/types.js").RuleState} RuleState */
-/** @typedef {import("../../src/page/types.js").NoteView & {isPast?: boolean}} Note */
+/** @typedef {import("../../src/page/types.js").NoteView} Note */
 /** @typedef {import("../../src/page/types.js").LabelView} MessageLabel */
 /** @typedef {import("../../src/page/types.js").Tone} Tone */
 /** @typedef {import("../../src/page/types.js").MessageKind} MessageKind */
@@ -60,7 +60,7 @@
  * The page's cache of one moment; `app.run.frame`.
  * @typedef {{cursor: Cursor, nodes: NodeState[], figure: import("../../src/page/picture.js").Picture, clients: ClientState[], messages: Int32Array,
  *   cuts: number[][], last: LastAction, note: Note|null, checks: Check[], rules: RuleState[],
- *   notableRulesOff?: number, next: NextAction|null}} Frame
+ *   notableRulesOff?: number, next: NextAction|null, remark?: string}} Frame
  */
 
 /**

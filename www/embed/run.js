@@ -3,14 +3,15 @@
 
 import { prefersReducedMotion } from "../lib/theme.js";
 import { nodeName } from "../run/names.js";
-import { reasonOf } from "../run/reason.js";
+import { authorText } from "../run/notes.js";
 import { isCoreError, isLost } from "../core/errors.js";
-import { noteWords } from "../core/frame.js";
 import { fill, h, icon } from "../lib/dom.js";
 import { callCoreAsync, isMoreThere } from "../core/engine.js";
 import { fetchWords, pick, attachTranslator, translate } from "../i18n/i18n.js";
 import { SITE } from "../lib/root.js";
 import { Stage } from "../stage/stage.js";
+import { captionNodes } from "../ui/caption.js";
+import { fitCaption } from "../ui/fit-caption.js";
 import { createProgress } from "../ui/progress.js";
 import { manualLink, topicOf } from "../ui/manual.js";
 import { createBar } from "./bar.js";
@@ -37,7 +38,9 @@ const LETTER = 7.8,
   SIGN = 14.2;
 /** The space beside a line of the sentence. */
 const BESIDE = 20;
-const LINES = { least: 1, most: 5 };
+const LINES = { least: 2, most: 5 };
+/** The letters of a typical sentence of a step. A longer one gets a smaller font. */
+const SENTENCE_LETTERS = 110;
 /** The intervals at which listeners hear of a run that plays, and screen readers get the nodes. */
 export const NOTIFY_EVERY_MS = 250;
 const NAMED_EVERY_MS = 1500;
@@ -54,6 +57,7 @@ export class Player {
   #notifiedMs = 0;
   #namedMs = 0;
   #source = "";
+  #captionKey = "";
   /** The sentences that the run has. @type {import("../core/types.js").Words[]} */
   #notes = [];
   /** Null until the code is asked for. @type {Promise<void> | null} */
@@ -149,7 +153,7 @@ export class Player {
     const app = this.#app;
     if (app.closed || app.run.playground || text === null) return;
     this.title.textContent = pick(app.language, headerWords(text, "title"));
-    this.sentence.textContent = pick(app.language, headerWords(text, "about"));
+    this.#showCaption({ text: pick(app.language, headerWords(text, "about")) });
     this.#notes = [...text.matchAll(/^(?:about|note)(\.zh)? (.+)$/gm)].map(([, isChinese, words]) =>
       isChinese ? { zh: words } : { en: words },
     );
@@ -174,6 +178,7 @@ export class Player {
       return;
     }
     await this.#showProgram();
+    await app.caption.loading;
     if (app.closed || !app.run.playground) return;
     // An iframe outside the viewport gets no animation frames, but may be printed.
     this.#showMoment();
@@ -181,7 +186,10 @@ export class Player {
     this.whenOpen();
     if (app.closed) return;
     this.#send("consensus-ready", this.state());
-    if (options.autoplay && !prefersReducedMotion()) this.play();
+    if (!options.autoplay || prefersReducedMotion()) return;
+    // Only the reader continues a manual run beyond its recording.
+    if (app.run.isAtManualEnd) this.seek(0);
+    if (!app.run.isAtManualEnd) this.play();
   }
 
   /**
@@ -269,7 +277,7 @@ export class Player {
       playing: app.playback.playing,
       protocol: app.run.about.protocol,
       title: app.words(app.run.about.title) || app.run.sheet.title,
-      words: this.#words().text,
+      words: app.said?.text ?? (authorText(app.run, app) || app.run.frame.last.text),
       violated: app.run.frame.checks.flatMap(({ id, violated }) => (violated ? [id] : [])),
       taken: app.taken,
     };
@@ -355,7 +363,11 @@ export class Player {
         const signs = text.match(/[\u2e80-\uffef]/g)?.length ?? 0;
         return Math.ceil((signs * SIGN + (text.length - signs) * LETTER) / width);
       });
-    this.room.style.setProperty("--lines", String(Math.min(LINES.most, Math.max(LINES.least, ...lines))));
+    this.room.style.setProperty(
+      "--lines",
+      String(Math.min(LINES.most, Math.max(LINES.least, Math.ceil((SENTENCE_LETTERS * LETTER) / width), ...lines))),
+    );
+    fitCaption(this.saying, this.room);
     this.growth.reset();
     this.#app.changed();
   }
@@ -432,30 +444,22 @@ export class Player {
     }
   }
 
-  /** @returns {{text: string, bad: boolean, outcome?: string}} */
-  #words() {
-    const app = this.#app;
-    const { note, last, cursor, figure, checks } = app.run.frame;
-    if (app.said) return app.said;
-    const about = cursor.index <= app.run.about.openAt ? app.words(app.run.about.about) : "";
-    const told = app.isOwn ? "" : noteWords(note, app) || about;
-    const bad = last.violated.length > 0;
-    const text = told || last.text;
-    // The action's notation is for programs. A reader gets the outcome.
-    if (!bad) return { text, bad, outcome: told ? "" : figure?.summary };
-    const isExplained = told && note?.isPast === false;
-    const { why } = reasonOf(app, checks.find(({ id }) => last.violated.includes(id))?.violated);
-    return { text, bad, outcome: isExplained ? "" : app.t("embed.violated", { why }) };
+  /** @param {import("../run/caption.js").CaptionContent} content */
+  #showCaption(content) {
+    const key = JSON.stringify(content);
+    if (key === this.#captionKey) return;
+    this.#captionKey = key;
+    fill(this.sentence, captionNodes(content));
+    fitCaption(this.saying, this.room);
   }
 
   #showMoment() {
     const app = this.#app;
     if (!app.run.playground) return;
-    const { text, bad, outcome } = this.#words();
-    const caption = (outcome || text) + this.stage.omittedText;
-    if (this.sentence.textContent !== caption) this.sentence.textContent = caption;
-    this.sentence.classList.toggle("bad", bad);
+    this.sentence.classList.toggle("bad", app.said?.bad ?? app.run.frame.last.violated.length > 0);
     this.back.hidden = !app.taken;
+    const content = app.said ?? app.caption.read();
+    this.#showCaption({ ...content, text: content.text + this.stage.omittedText });
     this.growth.fitCaption();
     const now = performance.now();
     if (app.playback.playing && now - this.#namedMs < NAMED_EVERY_MS) return;

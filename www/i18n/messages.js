@@ -141,6 +141,14 @@ const CHINESE_LAST = /\p{Script=Han}$/u;
 const FULL_FIRST = /^[，。；：？！、（）“”]/;
 const FULL_LAST = /[，。；：？！、（）“”]$/;
 
+/** The entries of lazily fetched tables, on which every translator falls back. @type {Map<string, string>} */
+const fallback = new Map();
+
+/** @param {Table} table */
+export function addFallback({ words }) {
+  for (const [english, chinese] of Object.entries(words)) fallback.set(english, chinese);
+}
+
 export class Translator {
   /** @type {Map<string, string>} */
   #words = new Map();
@@ -172,7 +180,7 @@ export class Translator {
    * @returns {string}
    */
   say(text) {
-    const known = this.#words.get(text);
+    const known = this.#words.get(text) ?? fallback.get(text);
     if (known !== undefined) return known;
     const [template, ...values] = this.#wordingOf(text);
     if (template === undefined) return this.#list(text);
@@ -203,7 +211,9 @@ export class Translator {
     const special = values.flatMap((value, hole) =>
       typeof value === "string" ? [template.split(`{${hole}}`).join(value)] : [],
     );
-    return [...special, template].map((key) => this.#words.get(key)).find((entry) => entry !== undefined);
+    return [...special, template]
+      .map((key) => this.#words.get(key) ?? fallback.get(key))
+      .find((entry) => entry !== undefined);
   }
 
   /**

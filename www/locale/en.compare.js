@@ -16,6 +16,7 @@ export default {
   "compare.alone": "Open alone",
   "compare.stage": "{name}: nodes, clients and the messages between them. The list after the figures names every node.",
   "compare.nodes": "Nodes of {name}",
+  "compare.note": "Note at step {index}: {text}",
   "compare.nothingYet": "Nothing has happened yet.",
   "compare.broken": "Violated: {what}",
   "compare.violated.left": "The first run violates an invariant. Both stand still.",

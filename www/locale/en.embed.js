@@ -12,7 +12,6 @@ export default {
   "embed.forward": "One step forward",
   "embed.moment": "Step",
   "embed.notOpened": "This run cannot be shown",
-  "embed.violated": "Invariant violated: {why}",
   "embed.again": "Start again",
   "embed.complaint": "{name}: found “{found}”, expected {expected}.",
   "embed.missing": "{name}: expected {expected}.",

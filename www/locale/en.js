@@ -75,12 +75,6 @@ export default {
 
   "sentence.write": "Write a note for this step, or the title",
   "sentence.section": "What to watch",
-  "sentence.opening": "Introduction: {words}",
-  "sentence.past": "Earlier: {words}",
-  "sentence.nothing": "Click a node or a message to act on it.",
-  "sentence.resumed": "{title} on {nodes|node|nodes}. {down}{cut}Step back to see how the run got here, or play on.",
-  "sentence.down": "Crashed: {names}. ",
-  "sentence.cut": "The network is partitioned. ",
 
   "node.down": "crashed",
   "node.paused": "paused",
@@ -111,9 +105,6 @@ export default {
   "tabs.off": "{count} off",
 
   "toast.close": "Close",
-  "toast.end": "Nothing is left to happen. Click a node to act on it.",
-  "toast.endByHand": "Nothing more is recorded. Deliver a message, fire a timer, or switch to “by time”.",
-  "toast.nothingRecorded": "Nothing is recorded here. Click a node to act on it.",
   "toast.severalFiles": "{count} files were dropped, and none was opened. Drop one at a time.",
   "toast.violated": "Violated: {what}. The run stands still.",
   "toast.newBranch": "Branch {branch} begins here. The earlier branch keeps its steps.",

@@ -16,6 +16,7 @@ export default {
   "compare.alone": "单独打开",
   "compare.stage": "{name}：节点、客户端和它们之间的消息。指标之后的列表逐一说明每个节点。",
   "compare.nodes": "{name} 的节点",
+  "compare.note": "第 {index} 步的旁白：{text}",
   "compare.nothingYet": "还什么都没有发生。",
   "compare.broken": "被违反：{what}",
   "compare.violated.left": "第一个运行违反了不变式。两边都已停住。",

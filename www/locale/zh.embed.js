@@ -13,7 +13,6 @@ export default {
   "embed.forward": "前进一步",
   "embed.moment": "步数",
   "embed.notOpened": "无法显示这次运行",
-  "embed.violated": "不变式被违反：{why}",
   "embed.again": "重新开始",
   "embed.complaint": "{name}：却是“{found}”，应为{expected}。",
   "embed.missing": "{name}：应为{expected}。",

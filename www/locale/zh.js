@@ -72,12 +72,6 @@ export default {
 
   "sentence.write": "为这一步写旁白，或改标题",
   "sentence.section": "看点",
-  "sentence.opening": "引言：{words}",
-  "sentence.past": "此前：{words}",
-  "sentence.nothing": "点击节点或消息即可操作。",
-  "sentence.resumed": "{title}，{nodes} 个节点。{down}{cut}可以后退看经过，或继续播放。",
-  "sentence.down": "已崩溃：{names}。",
-  "sentence.cut": "网络已分区。",
 
   "node.down": "已崩溃",
   "node.paused": "已暂停",
@@ -108,9 +102,6 @@ export default {
   "tabs.off": "关闭 {count} 条",
 
   "toast.close": "关闭",
-  "toast.end": "没有待发生的事了。点击节点来操作它。",
-  "toast.endByHand": "记录到此为止。请送达消息、触发定时器，或切换到“按时间”。",
-  "toast.nothingRecorded": "这里没有已记录的步骤。点击节点来操作它。",
   "toast.severalFiles": "拖入了 {count} 个文件，均未打开。请一次拖入一个。",
   "toast.violated": "被违反：{what}。运行已停住。",
   "toast.newBranch": "从这里开始分支 {branch}。原分支的后续步骤仍然保留。",

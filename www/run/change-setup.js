@@ -84,6 +84,6 @@ async function reopen({ run, playback }, open, plays = false) {
   const wasPlaying = playback.isUnderWay || plays;
   await open();
   if (!wasPlaying) playback.pause();
-  else if (!prefersReducedMotion()) playback.play();
+  else if (!prefersReducedMotion() && !run.isAtManualEnd) playback.play();
   run.reselect(selection);
 }

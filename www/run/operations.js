@@ -86,3 +86,6 @@ export function rememberAsked(app, name, valueOf) {
   values.expected = values.value;
   if (/^\d{1,9}$/.test(values.value)) values.value = String(Number(values.value) + 1);
 }
+
+/** True if a command has a node as its argument. @param {import("./run.js").Run} run @param {number} command */
+export const takesNode = ({ frame }, command) => (frame.figure?.commands[command] ?? "about") === "about";

@@ -3,6 +3,7 @@
 /**
  * @typedef {object} PanelRequest what a panel is asked to do as it opens
  * @property {string} [without] explore: the rule to switch off; empty for none
+ * @property {string} [rule] rules: the rule to show
  * @property {boolean} [start] explore: begin the search at once
  * @property {"handler" | "invariant"} [at] code: what to show on the step of a violation
  * @property {boolean} [focus] protocol, code: take the focus

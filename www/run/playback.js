@@ -135,6 +135,5 @@ export class Playback {
   /** Called when no event is left. */
   end() {
     this.pause();
-    this.page.toast(this.page.t("toast.end"), "of-step");
   }
 }

@@ -1,6 +1,7 @@
 // A page with one run in which the user acts: the playground, or an embedded run. Each part owns its state, and the
 // others change it only through its methods.
 
+import { Caption } from "./caption.js";
 import { Lesson } from "./lesson.js";
 import { Page } from "./page.js";
 import { Run } from "./run.js";
@@ -33,6 +34,8 @@ export class RunPage extends Page {
   /** @type {UndoStack} */
   undo = new UndoStack(this);
   lesson = new Lesson();
+  /** @type {Caption} */
+  caption = new Caption(this);
   /** Null where there is no room for panels: a click on a node opens its menu. @type {import("./panels.js").Panels | null} */
   panels = null;
 

@@ -1,10 +1,11 @@
-// Playback of one run: by time, or a beat for each action in a manual run; with time to read each note, and with
+// Playback of one run: by time, or a beat for each action in a manual run; with time to read each caption, and with
 // stepping and seeking.
 
-import { CODE, Code, MESSAGE } from "../core/action-rows.js";
+import { CODE, Code } from "../core/action-rows.js";
 import { isCoreError } from "../core/errors.js";
 import { prefersReducedMotion } from "../lib/theme.js";
 import { easeInOut, mix } from "../drawing/interpolation.js";
+import { readingMs } from "./notes.js";
 import { Playback, RATE } from "./playback.js";
 import { DONE, inSlices, reportCut } from "./slices.js";
 
@@ -17,7 +18,7 @@ export const BEAT_MS = 700;
 /** The part of a beat in which a message flies, before it is delivered. */
 const FLIGHT = 0.72;
 const GLIDE_MS = 320;
-/** While a new note is read, a timed run continues at this part of its speed. */
+/** While a caption is read, a timed run approaches its next step at this part of its speed. */
 const READING_PACE = 0.15;
 
 /** No note has this index. */
@@ -32,8 +33,12 @@ export class RunPlayback extends Playback {
   #beatMs = 0;
   #beatApplied = false;
   #readMs = 0;
-  /** The reading time of the first note, which is spent after the first action instead of before it. */
-  #owedMs = 0;
+  /** The step at which Play was pressed to continue a manual run; -1 while a recording plays. */
+  #continuedFrom = -1;
+  /** The frame at which nothing was left to happen. @type {object | null} */
+  #quietFrame = null;
+  /** True if playback stopped only for that reason, so that the user's next action resumes it. */
+  #awaitsAction = false;
   #quiet = 1;
   #noteIndex = NOT_READ;
   /** After a step: the time that is drawn, on its way to the new one. @type {{from: number, to: number, passedMs: number} | null} */
@@ -42,6 +47,19 @@ export class RunPlayback extends Playback {
   get viewMs() {
     const glide = this.#glide;
     return glide ? mix(glide.from, glide.to, easeInOut(glide.passedMs / GLIDE_MS)) : this.simMs;
+  }
+
+  get isQuiet() {
+    return this.#quietFrame === this.page.run.frame;
+  }
+
+  get isWaiting() {
+    return this.#readMs > 0;
+  }
+
+  /** Delays the next step while a caption is read. @param {number} ms at speed 1 */
+  wait(ms) {
+    this.#readMs = ms;
   }
 
   get isInvited() {
@@ -72,24 +90,21 @@ export class RunPlayback extends Playback {
   /** Plays a run that was just opened, unless the user prefers no motion or must make the first move. */
   autoplay() {
     const { byHand, frame } = this.page.run;
-    if (!prefersReducedMotion() && !(byHand && frame.cursor.length === 0)) this.play();
+    if (!prefersReducedMotion() && !(byHand && frame.cursor.index === frame.cursor.length)) this.play();
     // An invariant may be false from the start.
     this.#pauseAtViolation();
   }
 
   pause() {
+    this.#awaitsAction = false;
     if (this.playing) this.#dropBeat();
     super.pause();
   }
 
-  /** Switches between manual and timed scheduling. */
-  togglePace() {
-    const { run } = this.page;
-    this.pause();
-    run.playground.setPace(run.byHand ? "by-time" : "by-hand");
-    run.reread();
-    this.jump();
-    this.page.emit("pace");
+  /** A user who presses Play has read the caption. */
+  toggle() {
+    super.toggle();
+    this.wait(0);
   }
 
   /** @param {1 | -1} direction */
@@ -104,16 +119,21 @@ export class RunPlayback extends Playback {
         return;
       }
       this.#goRound();
-      if (!run.playground.forward()) {
-        this.end();
-        return;
-      }
-      run.refresh("step");
       const from = this.viewMs;
+      if (run.isAtManualEnd && run.frame.next) this.#continueRun();
+      else if (run.playground.forward()) run.refresh("step");
+      else return this.end();
+      this.wait(0);
       const to = (this.simMs = run.frame.cursor.nowMs);
       this.#glide = prefersReducedMotion() || to <= from ? null : { from, to, passedMs: 0 };
       this.#pauseAtViolation();
     });
+  }
+
+  /** Adds the core's next step to a manual run, as an action of the user. */
+  #continueRun() {
+    const { run } = this.page;
+    if (!run.act({ type: "continue", outcomes: [] }, () => run.playground.forward())) this.pause();
   }
 
   /**
@@ -129,7 +149,7 @@ export class RunPlayback extends Playback {
   }
 
   /**
-   * Goes to a time or a step, also beyond what is recorded.
+   * Goes to a time or a step, also beyond the recording unless the run is manual.
    * @param {{ms: number} | {index: number}} at
    * @param {boolean} [isBlocking] true to arrive before this returns, instead of in time slices
    */
@@ -140,7 +160,9 @@ export class RunPlayback extends Playback {
     const isLeft = () => page.run.frame !== frame || this.playing;
     const piece = () => {
       const { index, nowMs } = playground.cursor();
+      playground.setContinuing(false);
       const goesOn = "ms" in at ? playground.playUntil(at.ms) > 0 : index < at.index && playground.forward();
+      playground.setContinuing(true);
       if (goesOn) return (DONE - 1) * ("ms" in at ? nowMs / (at.ms + 1) : index / at.index);
       // A short way is over before anybody waits for it.
       this.jump();
@@ -164,7 +186,7 @@ export class RunPlayback extends Playback {
     this.simMs = run.frame.cursor.nowMs;
     this.#glide = null;
     this.#quiet = 1;
-    this.#readMs = this.#owedMs = 0;
+    this.#readMs = 0;
     this.#noteIndex = NOT_READ;
     this.#dropBeat();
   }
@@ -174,6 +196,7 @@ export class RunPlayback extends Playback {
     const { nowMs } = this.page.run.frame.cursor;
     if (nowMs > this.simMs || this.simMs - nowMs >= 1) this.simMs = nowMs;
     this.#dropBeat();
+    if (this.#awaitsAction) this.play();
     this.#pauseAtViolation();
   }
 
@@ -181,27 +204,21 @@ export class RunPlayback extends Playback {
   tick(passedMs) {
     if (this.#glide && (this.#glide.passedMs += passedMs) >= GLIDE_MS) this.#glide = null;
     if (!this.playing) return this.#glide !== null;
-    if (!this.page.run.byHand && !this.loop) return super.tick(passedMs);
-    this.#tickByHand(passedMs);
+    const { run, caption } = this.page;
+    this.#readMs -= passedMs * Math.max(1, this.speed);
+    if (!this.isWaiting) void caption.load();
+    if (run.byHand || this.loop) this.#tickByHand(passedMs);
+    else super.tick(passedMs);
+    caption.narrator?.tick(passedMs);
     return this.playing;
   }
 
   start() {
-    const { page } = this;
-    const { byHand, about, frame } = page.run;
-    if (!this.#goRound() && byHand && this.nextMs() === null) {
-      // At the end of a recording, playing starts it again.
-      this.seek(frame.cursor.branch, about.openAt < frame.cursor.length ? about.openAt : 0);
-      if (this.nextMs() === null) {
-        page.toast(page.t("toast.nothingRecorded"));
-        return false;
-      }
-    }
+    const { run } = this.page;
+    this.#goRound();
+    this.#continuedFrom = run.isAtManualEnd ? run.frame.cursor.index : -1;
     this.#isInvited = false;
-    // An unread note is read first, once. The very first is read while something moves already.
-    const isFirst = byHand && this.#noteIndex === NOT_READ;
-    this.#noticeNote();
-    if (isFirst) [this.#owedMs, this.#readMs] = [this.#readMs, 0];
+    this.#noticeNote(run.frame.cursor.index);
     return true;
   }
 
@@ -211,48 +228,47 @@ export class RunPlayback extends Playback {
 
   /** @param {number} gapMs @param {number} passedMs */
   timeScale(gapMs, passedMs) {
-    if (this.#readMs > 0) {
-      this.#readMs -= passedMs * Math.max(1, this.speed);
-      return READING_PACE;
-    }
+    if (this.isWaiting) return READING_PACE;
     const wanted = this.page.run.frame.messages.length > 0 ? 1 : Math.min(QUIET_FACTOR, Math.max(1, gapMs / 6));
     // Fast time begins gently and ends at once.
-    return (this.#quiet = Math.min(wanted, this.#quiet * (1 + passedMs / 120)));
+    this.#quiet = Math.min(wanted, this.#quiet * (1 + passedMs / 120));
+    return Math.max(this.#quiet, this.page.caption.narrator?.hurry ?? 1);
   }
 
   advance() {
-    const { run } = this.page;
-    if (run.playground.playUntil(Math.floor(this.simMs)) === 0) return;
-    run.refresh("play");
+    const { run, caption } = this.page;
+    if (this.isWaiting) {
+      this.simMs = Math.min(this.simMs, this.nextMs() ?? Infinity);
+      return;
+    }
+    const player = caption.narrator?.isPacing ? caption.narrator : run.playground;
+    if (player.playUntil(Math.floor(this.simMs)) === 0) return;
+    this.#showPlayed();
     // Costly actions slow the clock.
     this.simMs = Math.min(this.simMs, run.frame.cursor.nowMs + 1);
-    this.#afterAction();
   }
 
   end() {
     const { page } = this;
     const limit = page.run.playground.limit();
+    const wasPlaying = this.playing;
     this.pause();
-    if (limit) reportCut(page, limit);
-    // The buttons of actions say what may happen next.
-    else if (page.run.byHand || !page.run.frame.figure?.commands.includes("action"))
-      page.toast(page.t(page.run.byHand ? "toast.endByHand" : "toast.end"), "of-step");
+    if (limit) return reportCut(page, limit);
+    this.#quietFrame = page.run.frame;
+    this.#awaitsAction = wasPlaying && !page.run.byHand;
+    void page.caption.load();
+    page.changed();
   }
 
   /** @param {number} passedMs */
   #tickByHand(passedMs) {
     const { run } = this.page;
-    if (this.#readMs > 0) {
-      this.#readMs -= passedMs * this.speed;
-      return;
-    }
     if (!this.beat) {
+      if (this.isWaiting) return;
       this.#goRound();
+      if (run.isAtManualEnd && this.#continuedFrom < 0) return this.pause();
       const next = this.nextMs();
-      if (next === null) {
-        this.pause();
-        return;
-      }
+      if (next === null) return this.end();
       if (next > this.simMs + 0.5) {
         const step = (passedMs / 1000) * RATE * this.speed * Math.max(1, (next - this.simMs) / 12);
         this.simMs = Math.min(next, this.simMs + step);
@@ -265,20 +281,21 @@ export class RunPlayback extends Playback {
     if (this.beat) this.beat.progress = Math.min(1, part / FLIGHT);
     if (!this.#beatApplied && part >= FLIGHT) {
       this.#beatApplied = true;
+      // One Undo takes back all steps that were added since Play was pressed.
+      if (run.frame.cursor.index === this.#continuedFrom) return this.#continueRun();
+      if (run.isAtManualEnd) run.markModified();
       run.playground.forward();
-      run.refresh("play");
+      this.#showPlayed();
       this.simMs = Math.max(this.simMs, run.frame.cursor.nowMs);
-      [this.#readMs, this.#owedMs] = [this.#owedMs, 0];
-      this.#afterAction();
     }
     if (part >= 1) this.#dropBeat();
   }
 
   #beginBeat() {
-    const { frame, playground } = this.page.run;
+    const { frame, playground, isAtManualEnd } = this.page.run;
     const { branch, index } = frame.cursor;
     const row = playground.diagram(branch, index, index + 1);
-    const message = row[CODE] === Code.DELIVER ? row[MESSAGE] : null;
+    const message = isAtManualEnd || row[CODE] === Code.DELIVER ? (frame.next?.message ?? null) : null;
     this.beat = { message, progress: 0 };
     // A fault needs no flight before it: it begins its beat nearly at once.
     this.#beatMs = message === null ? BEAT_MS * FLIGHT * 0.6 : 0;
@@ -291,22 +308,23 @@ export class RunPlayback extends Playback {
     this.#beatApplied = false;
   }
 
-  #afterAction() {
-    const { last, cursor } = this.page.run.frame;
-    this.#noticeNote();
+  #showPlayed() {
+    const { run } = this.page;
+    const from = run.frame.cursor.index;
+    run.refresh("play");
+    const { last, cursor } = run.frame;
+    this.#noticeNote(from);
     if (last.violated.length > 0) this.simMs = cursor.nowMs;
     this.#pauseAtViolation();
   }
 
-  #noticeNote() {
+  /** Waits once for each note. @param {number} from notes before this step are only headings */
+  #noticeNote(from) {
     const { page } = this;
-    const { note } = page.run.frame;
-    const index = note?.index ?? -1;
-    if (index === this.#noteIndex) return;
-    this.#noteIndex = index;
-    // Chinese says more per character.
-    const length = page.words(note).length * (page.language === "zh" ? 2.6 : 1);
-    this.#readMs = length === 0 ? 0 : Math.min(this.loop ? BEAT_MS : 4500, 700 + length * 26);
+    const { note } = page.run;
+    if (!note || note.index < from || note.index === this.#noteIndex) return;
+    this.#noteIndex = note.index;
+    this.wait(this.loop ? BEAT_MS : readingMs(page.words(note), page.language));
   }
 
   /** A lesson explains a violation itself, and plays on. */

@@ -50,6 +50,12 @@ export class Run extends Simulation {
     return isMoreThere() && this.playground?.program() !== undefined;
   }
 
+  /** True at the end of a manual run, where a further step changes the run. */
+  get isAtManualEnd() {
+    const { index, length } = this.frame.cursor;
+    return this.about.pace === "by-hand" && index >= length;
+  }
+
   /** In a lesson the next action is to be guessed. */
   get next() {
     return this.page.lesson.revealedUntil <= this.frame.cursor.index ? null : super.next;
@@ -193,6 +199,7 @@ export class Run extends Simulation {
     page.playback.pause();
     page.playback.setLoop(null);
     this.adopt(playground);
+    playground.setContinuing(true);
     page.lesson.leave();
     if (this.about.openAt > 0 && playground.cursor().index === 0) playground.seek(0, this.about.openAt);
     page.playback.jump();
@@ -283,9 +290,9 @@ export class Run extends Simulation {
       this.select(selection);
   }
 
-  /** Shows a note until the next frame. @param {string} words in the page's language */
+  /** Sets the caption's heading until the next frame. @param {string} words in the page's language */
   showNote(words) {
-    this.frame.note = { index: this.frame.note?.index ?? -1, en: words, zh: words };
+    this.frame.remark = words;
     this.page.changed();
   }
 

@@ -1,5 +1,4 @@
-// The user's changes to the present run. The last can be taken back, and is described in place of a note that no longer
-// holds.
+// The user's changes to the present run. The last can be taken back.
 
 import { fetchMore } from "../core/engine.js";
 import { replayed } from "./slices.js";
@@ -36,7 +35,7 @@ function ancestry(playground, { branch, index, branches }) {
 export class UndoStack {
   /** @type {Entry[]} */
   #entries = [];
-  /** The last action in a saved run, which is described but cannot be taken back. @type {UserAction | null} */
+  /** The last action in a saved run, which outdates earlier notes but cannot be taken back. @type {UserAction | null} */
   #restored = null;
 
   /** @param {RunPage} page */

@@ -220,7 +220,7 @@ export class Stage {
       const previous = this.layout?.context.figure.arrangement;
       this.layout = this.layOut(this.#size);
       if (this.layout?.context.figure.arrangement !== previous) this.#omitted.clear();
-      if (this.layout) page.emit("layout");
+      if (this.layout) page.emit("layout", this.layout.context);
     }
     if (!this.layout || !source.frame) return;
     const { viewMs: nowMs, beat } = page.playback;

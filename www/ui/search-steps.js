@@ -35,27 +35,38 @@ export function eventWords(app, line) {
  * @param {RunPage} app
  * @param {Story} story
  * @param {number} place of the step, from zero
- * @param {number} [before] the number of steps that the reader counts before the first one
  */
-export function reasonWords(app, { reasons = [], lines }, place, before = 0) {
+export function reasonWords(app, story, place) {
+  const { reasons = [] } = story;
   if (!reasons[place]) return "";
-  const { node, changes, sent, missed, neededBy, enables } = reasons[place];
+  const { node, changes, sent, missed } = reasons[place];
   const comma = app.t("page.and");
   const facts = changes.slice(0, CHANGES_MAX).map(({ name, value }) => `${app.say(name)} = ${app.say(value)}`);
-  const need = neededBy ? (enables ? "enables" : "changes") : place === reasons.length - 1 ? "last" : "end";
   const sentences = [
     missed.length > 0 && app.t("step.missed", { rules: app.run.named(missed) }),
     node && facts.length > 0 && app.t("step.state", { node, facts: facts.join(comma) }),
     node && sent.length > 0 && app.t("step.sends", { node, kinds: sent.join(comma) }),
-    // A loop has no final state.
-    (neededBy || !lines.includes("loop")) && app.t(`step.${need}`, { step: before + (neededBy ?? 0) }),
+    needWords(app, story, place, 0),
   ];
   return sentences.filter(Boolean).join(app.t("step.between"));
 }
 
 /**
- * Shows the reasons above the stage, as long as the found run that was just opened stays open. They are shown when it
- * stands still: playing would wait for each to be read, and take minutes.
+ * Names the later step that needs a step.
+ * @param {RunPage} app
+ * @param {Story} story
+ * @param {number} place of the step, from zero
+ * @param {number} before the number of steps that the reader counts before the first one
+ */
+function needWords(app, { reasons = [], lines }, place, before) {
+  const { neededBy, enables } = reasons[place];
+  if (neededBy) return app.t(enables ? "step.enables" : "step.changes", { step: before + neededBy });
+  // A loop has no final state.
+  return lines.includes("loop") ? "" : app.t(place === reasons.length - 1 ? "step.last" : "step.end");
+}
+
+/**
+ * Heads the sentence of each step with the reason for that step, as long as the found run stays open.
  * @param {RunPage} app
  * @param {Story} story
  */
@@ -65,11 +76,8 @@ export function narrate(app, story) {
     if (app.run.playground !== playground) return off();
     const { branch, index } = app.run.frame.cursor;
     const place = story.reasons?.findIndex(({ at }) => at === index) ?? -1;
-    // The run's own sentence for this moment comes first.
-    if (app.playback.playing || branch !== 0 || place < 0 || app.run.frame.note?.index === index) return;
-    const sentences = [eventWords(app, story.lines[place]), reasonWords(app, story, place, index - place - 1)];
-    const words = sentences.join(app.t("step.between"));
-    app.run.showNote(words);
+    if (app.playback.playing || branch !== 0 || place < 0) return;
+    app.run.showNote(needWords(app, story, place, index - place - 1));
   };
   /** @type {() => void} */
   const off = app.on(["refresh", "play", "language"], tell);

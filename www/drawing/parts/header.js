@@ -141,7 +141,8 @@ function addCountOrTimer(context, { tile, node, tally, colour, isInverted, emble
   if (node.status === "down" || line.right - line.left < 2 * em) return;
   if (tally && tally.slots > 0 && !tally.isReached) {
     const style = { size: small, weight: 700, colour, align: /** @type {const} */ ("right") };
-    line.right -= scene.text(`${tally.count}/${tally.slots}`, { x: line.right, y: line.y }, style) + CARD.chipPadding;
+    const addCount = () => scene.text(`${tally.count}/${tally.slots}`, { x: line.right, y: line.y }, style);
+    line.right -= scene.group({ key: tally.id }, addCount) + CARD.chipPadding;
     return;
   }
   const { isNext, isHovered, isSelected } = focusOf(context, tile.node);

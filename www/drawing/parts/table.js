@@ -22,7 +22,7 @@ export function addTable(context, table, box, lines) {
   rows.slice(0, lines).forEach((row, index) => {
     const rect = { ...box, y: box.y + index * pitch, h: pitch - gap };
     const hidden = index === lines - 1 ? table.rows.length - lines : 0;
-    context.scene.group({ key: `row ${index}`, role: "row" }, () =>
+    context.scene.group({ key: row.id, role: "row" }, () =>
       addRow(context, row, rect, table.style === "values", hidden),
     );
   });
@@ -93,7 +93,7 @@ function addColumns({ scene, measurer, em, small }, { rows: cells }, box, lines)
   const size = hasNotes ? clamp((small * (maxWidth - em)) / widest, small, 1.5 * em) : small;
   cells.forEach((cell, index) => {
     const [x, y] = [box.x + (index % columns) * (w + gap), box.y + Math.floor(index / columns) * (h + gap)];
-    scene.group({ key: `row ${index}`, role: "row" }, () => {
+    scene.group({ key: cell.id, role: "row" }, () => {
       const style = { colour: addCell(scene, cell, { x, y, w, h }), maxWidth, align: /** @type {const} */ ("center") };
       scene.text(cell.text, { x: x + w / 2, y: y + (hasNotes ? 0.36 : 0.5) * h }, { ...style, size, weight: 700 });
       if (hasNotes) scene.text(cell.note, { x: x + w / 2, y: y + 0.76 * h }, { ...style, size: small });

@@ -2,7 +2,6 @@
 // verdict on the prediction, the goal and whether it was reached.
 
 import { h } from "../../lib/dom.js";
-import { actionWords } from "../../run/action-words.js";
 import { icon } from "../../ui/components.js";
 import { html, render } from "../../ui/html.js";
 import { popoverIsOpen } from "../../ui/popover.js";
@@ -115,7 +114,7 @@ export function createStrip(host, app, guide, showList, following) {
       : app.t("course.step", { step: guide.step + 1, steps: guide.steps.length });
     // A lesson's text no longer holds for a run that the user has changed.
     const own = guide.isTaken && !challenge ? app.undo.last : null;
-    const text = own ? actionWords(app, own.action) : app.words(challenge ? item.about : guide.steps[guide.step].say);
+    const text = own ? app.caption.read().text : app.words(challenge ? item.about : guide.steps[guide.step].say);
     const [verdict, mood = ""] = verdictOf(app, guide);
     const view = html`
       <div class="lesson-bar">

@@ -3,7 +3,7 @@
 import { button, details, heading, options, quiet, withValue } from "../../ui/components.js";
 import { html, keyed } from "../../ui/html.js";
 import { plain } from "../../core/names.js";
-import { takesNode } from "../../run/action-words.js";
+import { takesNode } from "../../run/operations.js";
 import { actionButton, buttonGroup, factTable } from "./facts.js";
 import { logTable } from "./logs.js";
 import { lastAction } from "./overview.js";

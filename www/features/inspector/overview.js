@@ -1,6 +1,5 @@
 // The inspector's first view: all nodes and clients in brief, and the rules that decided the last action.
 
-import { actionWords } from "../../run/action-words.js";
 import { heading, link, quiet } from "../../ui/components.js";
 import { html } from "../../ui/html.js";
 import { allLogs } from "./logs.js";
@@ -51,20 +50,10 @@ export function overview(app) {
     ${clients.length > 0 && html`<table class="nodes" aria-label=${app.t("inspector.clients")}><tbody>${clients}</tbody></table>`}`;
 }
 
-/** True if the caption above the stage names the last action, as it does when the user has just taken it. @param {App} app */
-function isInCaption(app) {
-  const { last } = app.undo;
-  const { note, cursor } = app.run.frame;
-  const isLast = last?.branch === cursor.branch && last.index === cursor.index && note?.index !== cursor.index;
-  return isLast && !app.run.headline && actionWords(app, last.action) !== app.t("userAction.other");
-}
-
 /** The last action, the rules that decided it, and those that would have if they were on. @param {App} app */
 export function lastAction(app) {
   const { last, cursor } = app.run.frame;
   if (cursor.index === 0) return null;
-  const isCaptioned = isInCaption(app);
-  if (isCaptioned && last.applied.length + last.missed.length === 0 && !last.refused) return null;
   const list = (/** @type {string[]} */ ids, /** @type {boolean} */ isMissed) => {
     const rules = ids.flatMap((id) => app.run.sheet.rules.find((rule) => rule.id === id) ?? []);
     const items = rules.map(
@@ -75,7 +64,7 @@ export function lastAction(app) {
   };
   return [
     heading(app.t("inspector.justApplied")),
-    !isCaptioned && html`<p class="last">${last.text}</p>`,
+    html`<p class="last">${last.text}</p>`,
     last.refused && html`<p>${last.refused}</p>`,
     last.applied.length > 0 ? list(last.applied, false) : quiet(app.t("inspector.noRule")),
     last.missed.length > 0 && [heading(app.t("inspector.missed")), list(last.missed, true)],

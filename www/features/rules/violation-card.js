@@ -56,8 +56,8 @@ export function createCard(host, app) {
   function dismiss(plays) {
     dismissed = step();
     update();
-    // At the end of a manual run, playing would start it again.
-    if (plays && (!app.run.byHand || app.run.next)) app.playback.play();
+    // At the end of a manual run, playing would change the run.
+    if (plays && !app.run.isAtManualEnd) app.playback.play();
   }
 
   /** @param {import("../../locale/keys.js").Key} key @param {string} look @param {() => void} onclick @param {string} [iconName] */
@@ -81,7 +81,11 @@ export function createCard(host, app) {
     // A reason that was made from source code begins with the invariant, which stands above; that of a module knows
     // nothing of its code. A note says more.
     const { note } = app.run.frame;
-    const noted = (state || runsModule(app)) && !note?.isPast && !app.run.isModified && app.words(note);
+    const noted =
+      (state || runsModule(app)) &&
+      note?.index === app.run.frame.cursor.index &&
+      !app.run.isModified &&
+      app.words(note);
     const happened =
       noted || (state && why.startsWith(invariant) && why.slice(invariant.length).replace(/^[.。]?\s*/, "")) || why;
     const when =

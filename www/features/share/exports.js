@@ -3,7 +3,7 @@
 import { DONE, inSlices, replayed } from "../../run/slices.js";
 import { Playground } from "../../core/playground.js";
 import { coloursOfPage } from "./colours.js";
-import { momentWords, pictureScene, sentenceOf, titleOf } from "./picture.js";
+import { captionOf, momentWords, pictureScene, titleOf } from "./picture.js";
 import { recordReplay, stretch } from "./replay.js";
 import { replayPage } from "./replay-page.js";
 import { fileName, makePng } from "../../lib/save.js";
@@ -29,7 +29,7 @@ export function makers(app) {
   const title = () => titleOf(app.run, words);
   const description = () => {
     const present = moment();
-    return `${sentenceOf(present, { words, t })} (${momentWords(present, t, app.language)})`;
+    return `${captionOf(present, { words, t }).text} (${momentWords(present, t, app.language)})`;
   };
   const language = () => (app.language === "zh" ? "zh-Hans" : "en");
 
@@ -89,6 +89,7 @@ export function makers(app) {
      */
     async film({ link, onProgress }) {
       const { sheet } = app.run;
+      await app.caption.load();
       const copy = await copyOf(app);
       try {
         const made = await recordReplay(copy, {

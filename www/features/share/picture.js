@@ -1,13 +1,14 @@
 // A moment of a run as a scene to save: title, figure, caption and step. Runs in a browser and in Node, once the
 // figure's layout is loaded.
 
-import { noteWords } from "../../core/frame.js";
 import { figureInView, layoutFigure } from "../../drawing/figure.js";
 import { flightsAt } from "../../drawing/flights.js";
 import dots from "../../drawing/layouts/dots.js";
 import { loadedLayouts } from "../../drawing/layouts/index.js";
+import { markChanges } from "../../drawing/parts/changes.js";
 import { LAYER, SceneBuilder, translateShape } from "../../drawing/scene.js";
 import { STAGE } from "../../drawing/sizes.js";
+import { stepCaption } from "../../run/step-caption.js";
 
 /**
  * @import { About, Frame, Playground, Selection, Sheet, Words } from "../../core/types.js"
@@ -19,6 +20,7 @@ import { STAGE } from "../../drawing/sizes.js";
  * @property {Playground} playground at that frame
  * @property {Sheet} sheet
  * @property {About} about
+ * @property {import("../../drawing/parts/changes.js").Change[]} [changes] the cells to highlight
  * @property {number} [nowMs] the frame's time by default
  * @property {Selection} [selection]
  * @property {import("../../drawing/figure.js").View} [view]
@@ -37,7 +39,8 @@ const CAPTION = { size: 12 };
 const MARGIN = 16;
 const HEADER_HEIGHT = 40;
 const LINE_HEIGHT = 19;
-const NOTE_LINES_MAX = 3;
+const HEADING_LINES_MAX = 2;
+const TEXT_LINES_MAX = 4;
 const FIGURE_HEIGHT_MIN = 120;
 
 /**
@@ -69,30 +72,32 @@ export function layoutMoment(moment, { width, height, measurer, t, language }, o
   const layout = /** @type {NonNullable<ReturnType<typeof layoutFigure>>} */ (
     layoutFigure(input, { width, height }, measurer, preferred, dots)
   );
+  markChanges(layout.context, moment.changes ?? []);
   return { ...layout, scene: layout.sceneAt({ nowMs, flights: flightsAt(frame.messages, isManual ? null : nowMs) }) };
 }
 
-/** The caption of a moment. @param {Pick<Moment, "frame" | "about">} moment @param {Pick<Style, "words" | "t">} style */
-export function sentenceOf({ frame, about }, style) {
-  const opening = frame.cursor.index <= about.openAt ? style.words(about.about) : "";
-  return noteWords(frame.note, style) || opening || frame.last.text;
-}
+/** @param {Moment} moment @param {Pick<Style, "words" | "t">} style */
+export const captionOf = (moment, style) => stepCaption({ ...moment, note: moment.frame.note }, style);
 
 /** @param {Moment} moment @param {Style} style @returns {Scene} */
 export function pictureScene(moment, style) {
   /** Labels that move into the caption take height from the figure, which may omit further labels. @type {Set<string>} */
   const omitted = new Set();
+  const { heading = "", text, changes } = captionOf(moment, style);
   for (;;) {
     const page = new SceneBuilder(style, style.measurer);
     page.group({ key: "page", layer: LAYER.background }, () =>
       page.rect({ x: 0, y: 0, w: style.width, h: style.height }, { fill: "bg" }),
     );
     addTitle(page, moment, style);
-    const captionTop = addCaption(page, moment, style, [...omitted].join(" "));
-    const { scene } = layoutMoment(moment, {
-      ...style,
-      height: Math.max(FIGURE_HEIGHT_MIN, captionTop - HEADER_HEIGHT),
-    });
+    const captionTop = addCaption(page, moment, style, { heading, text, omitted: [...omitted].join(" ") });
+    const { scene } = layoutMoment(
+      { ...moment, changes },
+      {
+        ...style,
+        height: Math.max(FIGURE_HEIGHT_MIN, captionTop - HEADER_HEIGHT),
+      },
+    );
     if (scene.omitted.every(({ text }) => omitted.has(text))) {
       const frame = page.finish();
       return { ...frame, groups: [...frame.groups, ...translateGroups(scene, { x: 0, y: HEADER_HEIGHT })] };
@@ -109,19 +114,29 @@ function addTitle(page, moment, { width, words, measurer }) {
   page.text(subject, { x: width - MARGIN, y }, { ...CAPTION, colour: "soft", align: "right" });
 }
 
-/** Returns the top of the caption. @type {(page: SceneBuilder, moment: Moment, style: Style, omitted: string) => number} */
-function addCaption(page, moment, style, omitted) {
+/** Returns the top of the caption. @type {(page: SceneBuilder, moment: Moment, style: Style, caption: Record<"heading" | "text" | "omitted", string>) => number} */
+function addCaption(page, moment, style, { heading, text, omitted }) {
   const { width, height, measurer } = style;
   const maxWidth = width - 2 * MARGIN;
-  const lines = measurer.wrap(sentenceOf(moment, style), CAPTION, maxWidth);
-  if (lines.length > NOTE_LINES_MAX) lines.push(lines.splice(NOTE_LINES_MAX - 1).join(" "));
+  const headingLines = measurer.wrap(heading, CAPTION, maxWidth);
+  // An author's note can be arbitrarily long.
+  if (headingLines.length > HEADING_LINES_MAX) headingLines.length = 0;
+  const lines = measurer.wrap(text, CAPTION, maxWidth);
+  if (lines.length > TEXT_LINES_MAX) lines.push(lines.splice(TEXT_LINES_MAX - 1).join(" "));
+  lines.unshift(...headingLines);
   lines.push(...measurer.wrap(omitted, CAPTION, maxWidth));
   const step = momentWords(moment, style.t, style.language);
   if (lines.length === 0 || measurer.width(lines.at(-1) + step, CAPTION) + 2 * MARGIN > maxWidth) lines.push("");
   const top = height - MARGIN - lines.length * LINE_HEIGHT;
   const middleOf = (/** @type {number} */ line) => top + (line + 0.5) * LINE_HEIGHT + 2;
   const colour = moment.frame.last.violated.length > 0 ? "bad" : "ink";
-  lines.forEach((line, index) => page.text(line, { x: MARGIN, y: middleOf(index) }, { ...CAPTION, colour, maxWidth }));
+  lines.forEach((line, index) =>
+    page.text(
+      line,
+      { x: MARGIN, y: middleOf(index) },
+      { ...CAPTION, colour: index < headingLines.length ? "soft" : colour, maxWidth },
+    ),
+  );
   page.text(step, { x: width - MARGIN, y: middleOf(lines.length - 1) }, { ...CAPTION, colour: "soft", align: "right" });
   return top;
 }

@@ -6,9 +6,10 @@ import { flightsAt } from "../../drawing/flights.js";
 import { range } from "../../drawing/geometry.js";
 import { easeInOut, easeOut, mix } from "../../drawing/interpolation.js";
 import { loadAllLayouts } from "../../drawing/layouts/index.js";
+import { authorText, readingMs } from "../../run/notes.js";
 import { yieldToBrowser } from "../../run/page.js";
 import { KeyframeRecorder } from "./keyframes.js";
-import { layoutMoment, momentWords, sentenceOf } from "./picture.js";
+import { captionOf, layoutMoment, momentWords } from "./picture.js";
 
 /**
  * @import { Frame, Playground } from "../../core/types.js"
@@ -34,7 +35,6 @@ const FRACTION_BEFORE = 0.75;
 /** Routes are curved and a player moves in straight lines, so a flight needs several samples. */
 const TIMED = { slowdown: 25, minMs: 60, quietMaxMs: 900, sampleEveryMs: 8, samplesMax: 6 };
 const MANUAL = { sendMs: 255, sendSamples: 3, restMs: 300, deliverMs: 500, deliverSamples: 4 };
-const READING = { minMs: 700, maxMs: 4500, letterMs: 26, chineseCharacterMs: 68 };
 /** Recording yields to the page at this interval. */
 const SLICE_MS = 30;
 
@@ -59,7 +59,10 @@ export async function recordReplay(playground, { view, onProgress, ...style }) {
   const recorder = new KeyframeRecorder();
   /** @type {Step[]} */
   const steps = [];
-  let previous = { sentence: "", flights: /** @type {Flight[]} */ ([]) };
+  /** @type {Flight[]} */
+  let previous = [];
+  /** As on the page, playback waits at the first sentence of each pattern. @type {Set<string>} */
+  const patterns = new Set();
   let sliceStartMs = performance.now();
 
   for (let index = from; index <= to && recorder.bytes < BYTES_MAX; index++) {
@@ -71,18 +74,19 @@ export async function recordReplay(playground, { view, onProgress, ...style }) {
     playground.seek(branch, index);
     const frame = frameOf(playground);
     const moment = { playground, frame, about, sheet, view };
-    const { scene, sceneAt } = layoutMoment(moment, { ...SIZE, ...style });
+    const { text, changes, pattern } = captionOf(moment, style);
+    const { scene, sceneAt } = layoutMoment({ ...moment, changes }, { ...SIZE, ...style });
     const next = index < to ? playground.diagram(branch, index, index + 1) : null;
     const { before, rest, after } =
-      about.pace === "by-time" ? timedSamples(frame, next) : manualSamples(frame, next, previous.flights);
-    const sentence = sentenceOf(moment, style);
-    if (!["", previous.sentence, frame.last.text].includes(sentence))
-      rest.durationMs += readingMs(sentence, style.language);
-    previous = { sentence, flights: rest.flights };
+      about.pace === "by-time" ? timedSamples(frame, next) : manualSamples(frame, next, previous);
+    if (authorText({ ...moment, note: frame.note }, style) || (pattern && !patterns.has(pattern)))
+      rest.durationMs += readingMs(text, style.language);
+    if (pattern) patterns.add(pattern);
+    previous = rest.flights;
     steps.push({
       index,
       position: momentWords(moment, style.t, style.language),
-      caption: [sentence, ...scene.omitted.map(({ text }) => text)].join(" "),
+      caption: [text, ...scene.omitted.map((label) => label.text)].join(" "),
       violated: frame.last.violated.length > 0,
       keyframe: recorder.recording.keyframes.length + before.length,
     });
@@ -90,12 +94,6 @@ export async function recordReplay(playground, { view, onProgress, ...style }) {
   }
   onProgress?.(1);
   return { ...recorder.recording, steps, from, to: from + steps.length - 1, length };
-}
-
-/** @param {string} sentence @param {string} language */
-function readingMs({ length }, language) {
-  const characterMs = language === "zh" ? READING.chineseCharacterMs : READING.letterMs;
-  return Math.min(READING.maxMs, READING.minMs + length * characterMs);
 }
 
 /**

@@ -1,7 +1,6 @@
 // One side of the comparison: its protocol and settings, what has just happened or what is violated, the stage, the
 // guarantee and the metrics.
 
-import { noteWords } from "../../core/frame.js";
 import { h } from "../../lib/dom.js";
 import { throttle } from "../../lib/throttle.js";
 import { nodeName } from "../../run/names.js";
@@ -117,11 +116,11 @@ export function createSide(host, page, side) {
     const hasFailure = page.runs().some((other) => other.violated().length > 0);
     const own = hasFailure && run.playground.invariantsConclusion();
     const holds = own && (own.verdict === "holds" ? page.t("compare.holds") : own.summary);
-    const told = noteWords(note, page);
+    const told = page.words(note);
     last =
-      (!note?.isPast && told) ||
+      (note?.index === run.frame.cursor.index && told) ||
       holds ||
-      told ||
+      (note && told && page.t("compare.note", { index: note.index, text: told })) ||
       run.frame.figure?.summary ||
       action.text ||
       page.t("compare.nothingYet");

@@ -14,6 +14,7 @@ document.addEventListener("click", submits);
 
 /** Called before anything opens. @param {import("../../run/app.js").App} app */
 export async function prepare(app) {
+  void app.caption.load();
   offerLessonAfterCrash(app);
   // What was said of a run goes with it, but for a warning or a button: they may be about the work that is left.
   app.on("closing", () => {
@@ -43,4 +44,3 @@ export { openOverflowMenu } from "./overflow-menu.js";
 export { openSpeedMenu } from "./speed-menu.js";
 export { createTabs } from "./tabs.js";
 export { togglePresentation } from "./presentation.js";
-export { actionWords } from "../../run/action-words.js";

@@ -22,7 +22,7 @@ export function openSpeedMenu(app, button) {
     checked: pace === wanted,
     reason: pace === "at-random" && wanted !== pace ? app.t("bar.staysRandom") : null,
     run: () => {
-      if (pace !== wanted) app.playback.togglePace();
+      if (pace !== wanted) togglePace(app);
     },
   });
   const panel = openMenu(button.getBoundingClientRect(), { title: app.t("bar.speed") }, [
@@ -35,4 +35,14 @@ export function openSpeedMenu(app, button) {
     ...(pace === "at-random" ? [mode("at-random", "atRandom")] : []),
   ]);
   standBelow(panel, button);
+}
+
+/** Switches between manual and timed scheduling. @param {import("../../run/app.js").App} app */
+function togglePace(app) {
+  const { run, playback } = app;
+  playback.pause();
+  run.playground.setPace(run.byHand ? "by-time" : "by-hand");
+  run.reread();
+  playback.jump();
+  app.emit("pace");
 }

@@ -1,7 +1,7 @@
 // The menus of the stage: the actions on a node or a message, with the reason for each disabled action.
 
 import { endpointName } from "../../run/names.js";
-import { takesNode } from "../../run/action-words.js";
+import { takesNode } from "../../run/operations.js";
 import { isCoreError } from "../../core/errors.js";
 import { fetchMore, isMoreThere } from "../../core/engine.js";
 import { h, icon } from "../../lib/dom.js";

@@ -11,7 +11,7 @@ import { MATRIX } from "../../sizes/panel.js";
  */
 
 /** @type {(context: Context, matrix: Matrix, box: Rect) => void} */
-export function addMatrix(context, { columns, rows, truth }, box) {
+export function addMatrix(context, { id, columns, rows, truth }, box) {
   const { scene, em, small, count } = context;
   const size = clamp(Math.min(box.w / 7.5, box.h / MATRIX.largeEm) / (count + 1), small, em);
   const headingWidth = Math.min(MATRIX.headingWidthEm * size, box.w / (count + 1));
@@ -33,7 +33,7 @@ export function addMatrix(context, { columns, rows, truth }, box) {
         const style = cellStyle(cell);
         // Beside a disagreement, the cells on which all nodes agree recede.
         if (hasNews && cell.colour === 0) [style.stroke, style.colour] = ["line", "soft"];
-        scene.group({ key: `${row} ${column}`, role: "belief" }, () => {
+        scene.group({ key: `${id}.${row}.${column}`, role: "belief" }, () => {
           scene.rect(cellBox(left, column), style);
           addTexts(context, cell, cellBox(left, column), {
             size,

@@ -50,7 +50,7 @@ export function addRows(context) {
       const inHeader = resultBox ? undefined : result;
       addRowHeader(context, inHeader ? withResult(context, tile, inHeader) : tile, header, inHeader?.outcome);
       if (result && resultBox)
-        scene.group({ key: "result", role: "result" }, () => addResult(context, tile, result, resultBox));
+        scene.group({ key: result.id, role: "result" }, () => addResult(context, tile, result, resultBox));
     });
   }
 }

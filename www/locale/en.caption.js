@@ -1,0 +1,12 @@
+// The texts around the sentence of a step, in English.
+
+export default {
+  "caption.note": "Note at step {index}: {text}",
+  "caption.held": "at step {index}",
+  "caption.rule": "rule {name}",
+  "caption.missedRule": "rule {name} is off",
+  "caption.missedRuleText": "This rule would have applied here: {text}",
+  "caption.quiet": "Nothing more happens by itself.",
+  "caption.makeMove": "Choose a move.",
+  "caption.clickNode": "Click a node to act on it.",
+};

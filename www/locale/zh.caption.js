@@ -1,0 +1,12 @@
+// The texts around the sentence of a step, in Chinese.
+
+export default /** @satisfies {import("./keys.js").Chinese<typeof import("./en.caption.js").default>} */ ({
+  "caption.note": "第 {index} 步的旁白：{text}",
+  "caption.held": "第 {index} 步",
+  "caption.rule": "规则：{name}",
+  "caption.missedRule": "规则已关闭：{name}",
+  "caption.missedRuleText": "这条规则本应在此生效：{text}",
+  "caption.quiet": "不会再有事件自行发生。",
+  "caption.makeMove": "请选择下一步。",
+  "caption.clickNode": "点击节点即可操作。",
+});

@@ -1,0 +1,25 @@
+// The lazily loaded parts of the main page's caption: marked clause, rule chip and heading, and the screen reader's log.
+
+import { fill, h } from "../../lib/dom.js";
+import { addStyles } from "../../lib/workers.js";
+import { captionNodes } from "../../ui/caption.js";
+
+const LOG_LINES_MAX = 30;
+
+/**
+ * @param {HTMLElement} log an element with role="log"
+ * @param {import("../../run/app.js").App} app
+ * @returns {Promise<(content: import("../../run/caption.js").CaptionContent) => ReturnType<typeof captionNodes>>}
+ */
+export async function loadDetails(log, app) {
+  await addStyles("ui/caption.css");
+  app.on("open", () => fill(log));
+  app.on("change", () => {
+    // Speech cannot keep up with a fast run.
+    if (app.playback.playing && app.playback.speed > 1) return;
+    const text = app.run.frame.cursor.index > 0 && app.caption.narrator?.read().text;
+    if (text && text !== log.lastChild?.textContent) log.append(h("p", null, text));
+    if (log.childElementCount > LOG_LINES_MAX) log.firstChild?.remove();
+  });
+  return (content) => captionNodes(content, app.panels);
+}

@@ -1,0 +1,219 @@
+// Chooses the step that the caption describes, and paces playback for the reader.
+//
+// A paused run shows the sentence of its present step. A playing run holds a significant sentence. Playback waits at
+// the first sentence of each pattern, such as the first vote of an election, and passes through the repetitions.
+
+import { clamp, range } from "../drawing/geometry.js";
+import { markChanges } from "../drawing/parts/changes.js";
+import { authorText, readingMs } from "./notes.js";
+import { joinSentences, noteHeading, sentenceCaption } from "./step-caption.js";
+import "./sentences.js";
+
+/** @import { CaptionContent } from "./caption.js" */
+
+/** The longest waits at a sentence. Reading goes on while the next message flies. */
+const WAIT_MS = { first: 1600, repeated: 1000 };
+/** The longest time for which a held sentence keeps a later significant sentence from being shown. */
+const HOLD_MS = 3500;
+/** While no significant step happens, the speed-up grows by 1 every `rampMs`. */
+const HURRY = { rampMs: 500, usual: 2, afterMove: 10, afterMoveMs: 10_000 };
+/** Larger clusters have too many steps to examine each while playing. */
+const PACED_NODES_MAX = 9;
+const STEPS_PER_FRAME_MAX = 8;
+/** A move may consist of several steps. The caption describes so many before the last one. */
+const EARLIER_STEPS_MAX = 2;
+
+export class Narrator {
+  /** Wall time spent playing. */
+  #clockMs = 0;
+  /** The step that a playing run describes, and the id of its changed cell. @type {{index: number, sinceMs: number, cell?: string}} */
+  #held = { index: 0, sinceMs: 0 };
+  /** The steps up to this index have been examined. */
+  #examined = 0;
+  /** The latest significant step, and the time at which playback left it. */
+  #significant = { index: 0, leftMs: 0 };
+  /** The patterns at which playback has waited since the user's last move. @type {Set<string>} */
+  #patterns = new Set();
+  /** The user's last move led from step `from` to step `to`. @type {{from: number, to: number, atMs: number} | null} */
+  #move = null;
+  /** Sentences are costly, and the caption is read several times per frame. @type {Map<number, CaptionContent>} */
+  #cache = new Map();
+  /** False in an embed that can only be watched. */
+  #isInteractive = true;
+  #hasMoves = false;
+
+  /** @param {import("./run-page.js").RunPage} page */
+  constructor(page) {
+    this.page = page;
+    page.on("refresh", ({ kind, former }) => kind === "play" || this.#restart(kind, former?.cursor.index ?? 0));
+    page.on("play", () => page.playback.playing || page.isEmpty || this.#holdPresent());
+    page.on("language", () => this.#cache.clear());
+    page.on("layout", (context) => {
+      if (this.#isInteractive !== Boolean(context.isInteractive)) page.changed();
+      this.#isInteractive = Boolean(context.isInteractive);
+      markChanges(context, page.caption.read().changes ?? []);
+    });
+    if (page.isEmpty) return;
+    const { index } = page.run.frame.cursor;
+    this.#restart(page.undo.last?.index === index ? "act" : "jump", index - 1);
+  }
+
+  /** True if playback waits for sentences. */
+  get isPacing() {
+    const { playback, run } = this.page;
+    return playback.speed <= 1 && !playback.loop && !this.#isInLesson && run.frame.nodes.length <= PACED_NODES_MAX;
+  }
+
+  get #isInLesson() {
+    return this.page.lesson.revealedUntil !== Infinity;
+  }
+
+  /** The speed-up during routine steps. The effect of a move may be many heartbeats away. */
+  get hurry() {
+    if (!this.isPacing) return 1;
+    const { run } = this.page;
+    const followsMove = this.#move && this.#clockMs - this.#move.atMs < HURRY.afterMoveMs;
+    const isNarrated = run.note && !this.#hasMoves;
+    const limit = followsMove ? HURRY.afterMove : isNarrated ? 1 : HURRY.usual;
+    return Math.max(1, Math.min(limit, (this.#clockMs - this.#significant.leftMs) / HURRY.rampMs));
+  }
+
+  /** Applies the steps that are due, up to the first one worth showing. @param {number} ms @returns {number} their number */
+  playUntil(ms) {
+    const { playground, frame } = this.page.run;
+    let count = 0;
+    while (count < STEPS_PER_FRAME_MAX && (playground.nextMs() ?? Infinity) <= ms && playground.forward()) {
+      const index = frame.cursor.index + ++count;
+      if (playground.note()?.index === index || playground.last().violated.length > 0) break;
+      if (playground.lastSignificant(index - 1, index)) break;
+      this.#examined = index;
+    }
+    return count;
+  }
+
+  /** Called after each animation frame of a playing run. @param {number} passedMs */
+  tick(passedMs) {
+    const { run, playback } = this.page;
+    this.#clockMs += passedMs;
+    if (this.#isInLesson) return this.#holdPresent();
+    if (playback.isWaiting) this.#significant.leftMs = this.#clockMs;
+    if (run.note && run.note.index > this.#held.index && this.page.words(run.note)) this.#hold(run.note.index);
+    const isRead = this.#clockMs - this.#held.sinceMs >= HOLD_MS;
+    if (isRead || this.isPacing) this.#examine();
+    const { index } = this.#significant;
+    if (!isRead || index <= this.#held.index) return;
+    this.#hold(index, this.#sentence(index).changes?.[0]?.id);
+    this.#wait(WAIT_MS.repeated);
+  }
+
+  /** Finds the latest significant step, and waits there if its pattern is new or it outdates the held sentence. */
+  #examine() {
+    const { playground, frame } = this.page.run;
+    const present = frame.cursor.index;
+    const index = this.#examined < present && playground.lastSignificant(this.#examined, present);
+    this.#examined = present;
+    if (!index) return;
+    this.#significant = { index, leftMs: this.#clockMs };
+    if (!this.isPacing || index <= this.#held.index) return;
+    const { pattern = "", changes = [] } = this.#sentence(index);
+    const isNew = !this.#patterns.has(pattern);
+    if (!isNew && !changes.some(({ id }) => id === this.#held.cell)) return;
+    this.#patterns.add(pattern);
+    this.#hold(index, changes[0]?.id);
+    this.#wait(isNew ? WAIT_MS.first : WAIT_MS.repeated);
+  }
+
+  /** @param {import("./page.js").ChangeKind} kind @param {number} from the step shown before */
+  #restart(kind, from) {
+    this.#cache.clear();
+    this.#hasMoves = this.page.run.playground.hasPlay();
+    this.#patterns.clear();
+    this.#holdPresent();
+    this.#move = kind === "act" ? { from, to: this.#held.index, atMs: this.#clockMs } : null;
+    if (this.#move) this.#wait(WAIT_MS.first);
+  }
+
+  #holdPresent() {
+    const { index } = this.page.run.frame.cursor;
+    this.#held = { index, sinceMs: this.#clockMs };
+    this.#significant = { index, leftMs: this.#clockMs };
+    this.#examined = index;
+  }
+
+  /** @param {number} index @param {string} [cell] */
+  #hold(index, cell) {
+    this.#held = { index, sinceMs: this.#clockMs, cell };
+    this.page.changed();
+  }
+
+  /** @param {number} maxMs */
+  #wait(maxMs) {
+    const { playback, language } = this.page;
+    if (this.isPacing) playback.wait(Math.min(maxMs, readingMs(this.#sentence(this.#held.index).text, language)));
+  }
+
+  /** @returns {CaptionContent} */
+  read() {
+    const { page } = this;
+    const { run, playback } = page;
+    const present = run.frame.cursor.index;
+    const index = playback.playing ? this.#held.index : present;
+    const failure = run.failure?.branch === run.frame.cursor.branch ? run.failure : null;
+    if (failure?.index === present && run.note?.index !== present) return { text: failure.words(true), mood: "bad" };
+    const content = this.#contentAt(index);
+    if (failure && failure.index > present) content.heading ||= failure.words(false);
+    if (index < present || this.#isInLesson) content.changes = [];
+    return { ...content, aside: this.#aside(index) };
+  }
+
+  /** @param {number} index @returns {CaptionContent} */
+  #contentAt(index) {
+    const { page } = this;
+    const { run } = page;
+    const text = authorText(run, page, index);
+    if (text) return { text };
+    if (index === 0) return { text: run.frame.remark || this.#invitation() };
+    const summary = page.undo.last ? "" : page.words(run.about.about);
+    return { ...this.#sentence(index), heading: run.frame.remark || noteHeading(run.note, page) || summary };
+  }
+
+  /** @param {number} index the step that the caption describes */
+  #aside(index) {
+    const { page } = this;
+    if (index < page.run.frame.cursor.index) return index || page.run.note ? page.t("caption.held", { index }) : "";
+    return page.playback.isQuiet ? joinSentences([page.t("caption.quiet"), index ? this.#invitation() : ""]) : "";
+  }
+
+  #invitation() {
+    const { page } = this;
+    if (!this.#isInteractive) return "";
+    const hasButtons = this.#hasMoves || page.run.frame.figure?.commands.includes("action");
+    return page.t(hasButtons ? "caption.makeMove" : "caption.clickNode");
+  }
+
+  /** @param {number} index */
+  #sentence(index) {
+    const content = this.#cache.get(index) ?? this.#describe(index);
+    for (const other of this.#cache.keys()) if (other < this.#held.index) this.#cache.delete(other);
+    this.#cache.set(index, content);
+    return content;
+  }
+
+  /** The sentence of a step, after those of the earlier steps of the same move. @param {number} index @returns {CaptionContent} */
+  #describe(index) {
+    const { page } = this;
+    const { run } = page;
+    try {
+      const content = sentenceCaption(run, page, index);
+      const from = this.#move?.to === index ? this.#move.from : index;
+      const earlier = range(clamp(index - from - 1, 0, EARLIER_STEPS_MAX))
+        .flatMap((offset) => run.playground.lastSignificant(from + offset, from + offset + 1) ?? [])
+        .map((step) => sentenceCaption(run, page, step).text);
+      return { ...content, text: joinSentences([...earlier, content.text]) };
+    } catch (error) {
+      // Reporting a panic reads the caption again, so the fallback must be in the cache first.
+      queueMicrotask(() => page.reportError(error));
+      return { text: run.frame.last.text };
+    }
+  }
+}

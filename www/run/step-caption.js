@@ -1,0 +1,77 @@
+// The caption of one step, as a paused page and an exported picture show it.
+
+import { addWords } from "../i18n/i18n.js";
+import english from "../locale/en.caption.js";
+import { authorText } from "./notes.js";
+
+/**
+ * @import { Phrase } from "../../src/page/types.js"
+ * @import { Note, Playground } from "../core/types.js"
+ * @import { CaptionContent } from "./caption.js"
+ * @typedef {Pick<import("./run.js").Run, "playground" | "frame" | "about" | "sheet" | "note">} Source
+ * @typedef {Pick<import("./page.js").Page, "words" | "t">} Texts
+ */
+
+addWords(english, () => import("../locale/zh.caption.js"));
+
+/** @param {Phrase} phrase @returns {string} */
+export const inEnglish = (phrase) =>
+  typeof phrase === "string"
+    ? phrase
+    : phrase.template.replace(/\{(\d+)\}/g, (_, index) => inEnglish(phrase.values[index]));
+
+/** A phrase of the core in the page's language. @param {Playground} playground @param {Phrase} phrase */
+export const phraseText = ({ translator }, phrase) => translator?.phrase(phrase) ?? inEnglish(phrase);
+
+/** Chinese punctuation includes its own space. @param {(string | undefined)[]} sentences */
+export const joinSentences = (sentences) => sentences.filter(Boolean).join(" ").replaceAll("。 ", "。");
+
+/** Sentences that differ only in numbers, nodes and clients have one pattern. @param {Phrase} text */
+const patternOf = (text) => inEnglish(text).replace(/n\d+((, | and |–)n\d+)*|\d+|\b[A-Z]\b/g, "#");
+
+/** Null at step 0, and if the core's part `sentence` could not be fetched. @param {Playground} playground @param {number} index */
+function sentenceAt(playground, index) {
+  try {
+    return playground.sentence(index);
+  } catch (error) {
+    if (Object(error).kind === "part") return null;
+    throw error;
+  }
+}
+
+/** The core's sentence for the step that led to `index`. @type {(source: Source, texts: Texts, index: number) => CaptionContent} */
+export function sentenceCaption({ playground, sheet, frame }, texts, index) {
+  const sentence = sentenceAt(playground, index);
+  if (!sentence) return { text: frame.last.text };
+  const say = (/** @type {Phrase | null} */ phrase) => (phrase ? phraseText(playground, phrase) : "");
+  // A second chip would crowd out the sentence. The Rules panel marks all rules of a step.
+  const rule = sentence.rules.find(({ isMissed }) => isMissed) ?? sentence.rules.at(0);
+  return {
+    text: joinSentences([say(sentence.text), say(sentence.violation)]),
+    marked: say(sentence.marked),
+    pattern: sentence.isSignificant ? patternOf(sentence.text) : undefined,
+    mood: sentence.violation ? "bad" : undefined,
+    changes: sentence.changes.map((change) => ({ id: change.id, old: say(change.old), new: say(change.new) })),
+    rule: rule && chipOf(rule, sheet, texts),
+  };
+}
+
+/** @param {{id: string, isMissed: boolean}} rule @param {Source["sheet"]} sheet @param {Texts} texts */
+function chipOf({ id, isMissed }, sheet, texts) {
+  const text = sheet.rules.find((rule) => rule.id === id)?.text ?? "";
+  const label = texts.t(isMissed ? "caption.missedRule" : "caption.rule", { name: sheet.names?.[id] ?? id });
+  return { id, isMissed, label, text: isMissed ? texts.t("caption.missedRuleText", { text }) : text };
+}
+
+/** A note may be false after its own step, so its heading names that step. @param {Note | null} note @param {Texts} texts */
+export function noteHeading(note, texts) {
+  const text = texts.words(note);
+  return note && text ? texts.t("caption.note", { index: note.index, text }) : "";
+}
+
+/** @type {(source: Source, texts: Texts) => CaptionContent} */
+export function stepCaption(source, texts) {
+  const text = authorText(source, texts);
+  if (text) return { text };
+  return { ...sentenceCaption(source, texts, source.frame.cursor.index), heading: noteHeading(source.note, texts) };
+}
