@@ -4,13 +4,13 @@
 use serde::Serialize;
 use stdx::{compact_sort, phrase, worded};
 
-use super::events::events;
 use super::failure::{Failure, end_of};
 use super::futures::{Extent, Futures};
 use super::report::{Events, MissingRule};
+use super::run::sentence_of;
 use crate::model::action::ActionKind;
 use crate::model::ids::{RuleId, RuleSet};
-use crate::timeline::{BranchId, Moment, Prevention, Timeline};
+use crate::timeline::{BranchId, Prevention, Timeline};
 use crate::world::World;
 
 /// The most rules that a report names.
@@ -46,7 +46,7 @@ pub(super) fn examine(
     let suspects = suspects(timeline, &futures.failure);
     let mut replays = Replays::new(timeline, futures, suspects);
     let proven = replays.as_mut().map_or_else(Vec::new, |it| it.preventions(suspects));
-    let remedy = replays.zip(proven.first()).map(|(it, first)| it.remedy(*first, events));
+    let remedy = replays.zip(proven.first()).map(|(it, first)| it.remedy(*first));
     // A rule that no handler consults shows at a fault, or else only in the violation.
     let fault = events.steps.iter().rposition(|it| it.is_cause && it.is_fault);
     let fallback = fault.map_or(u64::MAX, |index| index as u64 + 1);
@@ -163,14 +163,14 @@ impl<'a> Replays<'a> {
         }
     }
 
-    fn remedy(&self, (prevention, branch): (Prevention, BranchId), events: &Events) -> Remedy {
+    fn remedy(&self, (prevention, branch): (Prevention, BranchId)) -> Remedy {
         let (world, failure) = (self.original.world(), &self.futures.failure);
         let rule = &world.sheet().rules[usize::from(prevention.rule.0)];
-        let step = step_of(&prevention).filter(|step| *step <= self.futures.length);
-        let instead = step.filter(|step| *step == prevention.from + 1).and_then(|step| {
-            self.replayed_step(branch, step)
-                .filter(|it| *it != events.steps[step as usize - 1].text)
-        });
+        let length = self.futures.length;
+        let step = step_of(&prevention).or((length == 1).then_some(1)).filter(|it| *it <= length);
+        let instead = step
+            .filter(|step| *step == prevention.from + 1)
+            .and_then(|step| self.changed_step(branch, step));
         let result = match failure.is_liveness() {
             true => phrase!("progress is possible again").english(),
             false => worded!("“{0}” is not violated", failure.id(world)),
@@ -187,14 +187,14 @@ impl<'a> Replays<'a> {
         }
     }
 
-    /// The text of a step in a replay, where switching the rule on has moved the step back by one.
-    fn replayed_step(&self, branch: BranchId, step: u64) -> Option<String> {
+    /// A step's sentence in a replay, if it differs. Switching the rule on has made the step one later.
+    fn changed_step(&self, branch: BranchId, step: u64) -> Option<String> {
         if self.copy.action(branch, step)?.kind != self.original.action(BranchId(0), step - 1)?.kind
         {
             return None;
         }
-        let replay = Timeline::open(self.copy.export(Moment { branch, index: step + 1 })).ok()?;
-        Some(events(&replay, step + 1, Vec::new()).steps.pop()?.text)
+        let original = sentence_of(self.original, BranchId(0), step)?;
+        sentence_of(&self.copy, branch, step + 1).filter(|text| *text != original)
     }
 }
 

@@ -8,7 +8,10 @@ use super::futures::Futures;
 use super::report::{Events, Jump, MissingRule, RunReport, Share};
 use super::rules::{self, Remedy};
 use crate::model::action::ActionKind;
+use crate::sentence::Transition;
 use crate::timeline::{BranchId, Timeline};
+use crate::world::bounds::ACTION_WORK_MAX;
+use stdx::meter::Meter;
 use stdx::{compact_sort, worded};
 
 /// The work of a curve, for each future that a step should get. A long run gets less: its futures are long,
@@ -122,7 +125,7 @@ impl Run {
             step: it[1].step,
             before: it[0].percent(),
             after: it[1].percent(),
-            text: self.text_of(it[1].step).to_owned(),
+            text: self.events.steps[it[1].step as usize - 1].text.clone(),
         };
         let mut jumps: Vec<Jump> = rises.map(jump).collect();
 
@@ -131,10 +134,6 @@ impl Run {
         });
         jumps.truncate(JUMPS_MAX);
         jumps
-    }
-
-    fn text_of(&self, step: u32) -> &str {
-        &self.events.steps[step as usize - 1].text
     }
 
     /// The answer: the missing rule with its step, or else the largest jump; and the violation.
@@ -146,34 +145,36 @@ impl Run {
                 worded!("“{0}” is violated at step {1}.", failure.id(self.timeline.world()), length)
             }
         };
+        // The events of a long run have no whole sentences.
+        let text =
+            |step: u32| sentence_of(&self.timeline, BranchId(0), step.into()).unwrap_or_default();
+        let result = |step: u32| match u64::from(step) == *length && !failure.is_liveness() {
+            true => worded!("This violates “{0}”.", failure.id(self.timeline.world())),
+            false => what.clone(),
+        };
         if let Some(Remedy { rule, step, .. }) = &self.remedy {
-            let Some(step) = *step else {
-                return worded!("The rule “{0}” is missing. {1}", rule, what);
+            return match *step {
+                Some(step) => worded!(
+                    "Without the rule “{0}”, at step {1}, {2}. {3}",
+                    rule,
+                    step,
+                    text(step),
+                    result(step)
+                ),
+                None => worded!("The rule “{0}” is missing. {1}", rule, what),
             };
-            let what = match u64::from(step) == *length && !failure.is_liveness() {
-                true => worded!("This violates “{0}”.", failure.id(self.timeline.world())),
-                false => what,
-            };
-            let text = self.text_of(step);
-            return worded!(
-                "Without the rule “{0}”, at step {1}, {2}. {3}",
-                rule,
-                step,
-                text,
-                what
-            );
         }
         // A costly run may have no sample of its start.
         let is_doomed = curve.first().is_some_and(|share| share.step == 0)
             && curve.iter().all(|share| share.failed == share.futures);
         match largest {
-            Some(Jump { step, before, after, text }) => worded!(
+            Some(Jump { step, before, after, .. }) => worded!(
                 "The odds of failure rise from {0}% to {1}% at step {2}, when {3}. {4}",
                 before,
                 after,
                 step,
-                text,
-                what
+                text(*step),
+                result(*step)
             ),
             _ if !self.curve.is_done || *length == 0 => what,
             _ if self.is_rare(curve) => {
@@ -254,4 +255,13 @@ impl Run {
             curve,
         }
     }
+}
+
+/// The sentence of a step, without its full stop.
+pub(super) fn sentence_of(timeline: &Timeline, branch: BranchId, step: u64) -> Option<String> {
+    let action = &timeline.action(branch, step.checked_sub(1)?)?.kind;
+    let before = &timeline.world_at(branch, step - 1);
+    let after = &timeline.world_from(before, branch, step);
+    let _meter = Meter::start(ACTION_WORK_MAX);
+    Some(Transition { before, action, after }.sentence().body.english())
 }

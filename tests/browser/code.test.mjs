@@ -22,11 +22,11 @@ test("a user goes from a violation to the line at fault, and on to the editor", 
   await page.keyboard.press("ArrowLeft");
   await standsAt(page, "is_free =");
   assert.deepEqual(await row(page, "is_free =").locator("small").allTextContents(), [
-    "False: n1 ≠ None",
-    "False: n1 ≠ n2",
-    "True: the rule is off",
+    "False, because n1 ≠ None",
+    "False, because n1 ≠ n2",
+    "True, because the rule is off",
   ]);
-  assert.match(await row(page, "if term > my.term").innerText(), /not taken: 1 ≤ 1/);
+  assert.match(await row(page, "if term > my.term").innerText(), /not taken, because 1 ≤ 1/);
   assert.match(await page.locator(".code-summary").innerText(), /voted_for n1 → n2\s*Sent\s*Vote\(1, True\) to n2/);
   await page.evaluate(axe.source);
   assert.deepEqual(await page.evaluate(async () => (await axe.run("#side")).violations), []);

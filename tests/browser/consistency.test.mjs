@@ -36,9 +36,9 @@ test("a weak run satisfies one model and breaks a stronger one, and the panel go
   await atEnd(page);
   const panel = await openPanel(page);
   await settled(page);
-  await panel.getByText(/Sequential consistency holds/).waitFor();
-  assert.match(await panel.locator(".verdict-line").innerText(), /Not linearizable/);
-  assert.match(await model(page, "Sequential").getAttribute("aria-label"), /: holds; some nodes cannot answer/);
+  await panel.locator(".boundary .holds").getByText("Sequential consistency, strong eventual consistency").waitFor();
+  assert.match(await panel.locator(".verdict-line").innerText(), /First that fails\s+Linearizability\n/);
+  assert.match(await model(page, "Sequential").getAttribute("aria-label"), /: holds\. .*some nodes cannot answer/);
   assert.match(await model(page, "Linearizable").getAttribute("aria-label"), /does not hold/);
   assert.match(await model(page, "Causal").getAttribute("aria-label"), /stay with them/);
   assert.match(await model(page, "Snapshot isolation").getAttribute("aria-label"), /does not apply/);
@@ -58,11 +58,11 @@ test("a weak run satisfies one model and breaks a stronger one, and the panel go
   assert.ok(there.index < before.length);
   assert.match(there.last, /n2->B Reply/);
   await settled(page);
-  assert.match(await panel.locator(".verdict-line").innerText(), /Not linearizable/);
+  assert.match(await panel.locator(".verdict-line").innerText(), /First that fails\s+Linearizability\n/);
   // One action earlier no read has returned, so nothing is wrong and nothing holds.
   await stepBack(page);
   await panel.getByText("Undecided: no operation has a result that could be wrong.").waitFor();
-  assert.doesNotMatch(await panel.locator(".verdict-line").innerText(), /Not linearizable/);
+  assert.doesNotMatch(await panel.locator(".verdict-line").innerText(), /First that fails\s+Linearizability\n/);
   calm();
   await page.close();
 });

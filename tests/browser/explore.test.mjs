@@ -14,6 +14,7 @@ import {
   showPanel,
   stepForward,
   titled,
+  unfold,
   useBrowser,
 } from "./lib.mjs";
 
@@ -49,6 +50,9 @@ async function budget(page, numbers) {
     await field.press("Tab");
   }
 }
+
+/** The text of a known counterexample, with its setup unfolded. */
+const setupOf = async (section) => (await unfold(section), section.innerText());
 
 const SMALL = "protocol raft\nnodes 3\nclients 1\n";
 /** A space that takes minutes. */
@@ -96,10 +100,7 @@ test("a rule is switched off, the run that breaks it is found, played, and linke
   await rule.getByRole("button", { name: "Find a counterexample without it" }).click();
   const hunts = panel(page).locator(".explore-counterexamples");
   assert.equal(await hunts.getByLabel("Without").inputValue(), "vote-once-per-term");
-  assert.match(
-    await hunts.innerText(),
-    /election safety[^]*nodes 3[^]*2 timer firings[^]*the shortest run has 6 steps/,
-  );
+  assert.match(await setupOf(hunts), /election safety[^]*nodes 3[^]*2 timer firings[^]*the shortest run has 6 steps/);
   await hunts.getByRole("button", { name: "Find this run and play it" }).press("Enter");
   await result(page, /^Found/);
   assert.match(await panel(page).innerText(), /Violated: election safety/);
@@ -137,7 +138,7 @@ test("figure 8 of Raft, with all that it takes, is found by one button", async (
   const hunts = panel(page).locator(".explore-counterexamples");
   await hunts.getByLabel("Without").selectOption("commit-only-own-term");
   assert.match(
-    await hunts.innerText(),
+    await setupOf(hunts),
     /leader completeness[^]*set entries-per-message 1[^]*4 timer firings[^]*never fire: heartbeat[^]*18 steps/,
   );
   const began = Date.now();
@@ -184,7 +185,7 @@ test("of a rule that no invariant protects it is told, in the page's language, w
   const hunts = panel(page).locator(".explore-counterexamples");
   await hunts.getByLabel("关闭").selectOption("read-repair");
   assert.match(
-    await hunts.innerText(),
+    await setupOf(hunts),
     /达到\s+n1 last-answer get x: version \[n1:1\] · n1 operations-open 0[^]*允许发生\s+put x 1 · get x[^]*最短的运行有 14 步/,
   );
   await hunts.getByRole("button", { name: "找到这个运行并播放" }).click();
@@ -199,7 +200,7 @@ test("of a rule that no invariant protects it is told, in the page's language, w
   // A run that is known, of a property that is none of the invariants, with timers called by their Chinese names.
   await openText(page, "protocol multi_paxos\n");
   await hunts.getByLabel("关闭").selectOption("back-off");
-  assert.match(await hunts.innerText(), /被违反\s+一切恢复后仍得不到答复的客户端/);
+  assert.match(await setupOf(hunts), /被违反\s+一切恢复后仍得不到答复的客户端/);
   const afterClick = await hunts.getByRole("button", { name: "找到这个运行并播放" }).evaluate((button) => {
     button.click();
     return document.querySelector(".explore-progress").textContent;

@@ -21,6 +21,7 @@ const sweepLink = (protocol, rule, seed) =>
 const visit = (query, options) => open(browser, server.address, query, { ...STILL, ...options });
 const press = (where, name) => where.getByRole("button", { name }).click();
 const headline = (page, text) => page.locator("#sentence").getByText(text).waitFor();
+const answer = (page, text) => page.locator("#why").getByRole("heading", { name: text }).waitFor();
 const reaches = (page, state) => page.locator(`#why[data-state=${state}]`).waitFor();
 const picture = (page) => page.locator(".why-drawing svg");
 const showsReduced = (page) => page.getByRole("button", { name: /^Reduced/, pressed: true }).waitFor();
@@ -38,7 +39,7 @@ test("the same seed gives the same report in WebAssembly as natively", async () 
   const { runs } = native("why", LATE_ACCEPT, "--futures", "40", "--seed", "5");
   assert.deepEqual(
     five,
-    runs.map(({ events, link, ...run }) => run),
+    runs.map(({ events, link, remedy, ...run }) => run),
   );
   assert.notDeepEqual(six[0].curve, five[0].curve);
   assert.throws(() => ask({ request: "picture", run: 2 }), { message: /no such request or run/ });
@@ -51,8 +52,8 @@ test("the card leads to the picture, a step to its escape, and a button back @sh
   await headline(page, runs[0].reason);
   await press(page.locator("#card"), "Why did it break?");
   await reaches(page, "done");
-  await headline(page, runs[0].summary);
-  assert.match(await picture(page).textContent(), /no sampled future escapes[^]*Missing rule/);
+  await answer(page, runs[0].summary);
+  assert.match(await picture(page).textContent(), /no sampled future escapes/);
   await page.waitForURL(/&why=/);
   await page.evaluate(readFileSync("node_modules/axe-core/axe.min.js", "utf8"));
   assert.deepEqual((await page.evaluate(() => axe.run("#why", { resultTypes: ["violations"] }))).violations, []);
@@ -114,7 +115,7 @@ test("from a failing seed to the line at fault, its fix, and a search that passe
   rmSync(folder, { recursive: true });
   const { page, calm } = await visit(`#${failures[0].link}`);
   await press(page, "Why did it break?");
-  await headline(page, /violated at step 6. The odds turned at step 3/);
+  await answer(page, /^The odds of failure rise .* at step 3, .* violated at step 6/);
   await press(page, /^Violation$/);
   await page.locator(".code-title", { hasText: "Violated: always_in_sync" }).waitFor();
   await press(page, "Code of step 3");

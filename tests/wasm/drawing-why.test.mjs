@@ -46,7 +46,7 @@ function layOut(run, width, say = (text) => text, changes = {}) {
 
 const groupOf = (scene, key) => scene.groups.find((group) => group.key === key);
 
-test("texts stay inside and apart, and every jump and the violation are named", async () => {
+test("texts stay inside and apart, and the largest jump and the violation are named", async () => {
   const table = await tableOf("why", (path) => readFile(path, "utf8"));
   const samples = [LATE_ACCEPT, "quorum/stale-read", "raft/two-votes-in-a-term"].map((id) => [openPlayground(id), 60]);
   for (const [playground, futures] of [...samples, [openText(LONG_RUN), 1]]) {
@@ -55,21 +55,22 @@ test("texts stay inside and apart, and every jump and the violation are named", 
       for (let width = 320; width <= 1920; width += 100)
         for (const say of [undefined, (text) => translator.say(text)]) {
           const { scene } = layOut(run, width, say);
-          const required = ["violation label", "grid 100 label", ...jumps.map(({ step }) => `jump ${step} text`)];
+          const largest = jumps.toSorted((a, b) => a.after - a.before - (b.after - b.before)).slice(-1);
+          const required = ["violation label", "grid 100 label", ...largest.map(({ step }) => `jump ${step} share`)];
           const missing = required.filter((key) => !groupOf(scene, key));
           assert.deepEqual([...sceneFaults(scene), ...missing], [], `${playground.sheet().id}, ${width} px`);
         }
   }
 });
 
-test("the curve, the lanes and the cursor share one axis, and only the causal past is in ink", () => {
+test("the curve, the lanes and the cursor share one axis, and only the causal past is drawn", () => {
   analyse(openPlayground(LATE_ACCEPT), 100);
   const { scene, columns } = layOut(0, 1280);
   for (const key of ["jump 10", "step 10", "number 10"])
     assert.ok(Math.abs(centreOf(groupBounds(groupOf(scene, key))).x - columns[9].x) < 0.01, key);
   assert.deepEqual(
-    [12, 13].map((step) => groupOf(scene, `step ${step}`).shapes[0].fill),
-    ["ink", "soft"],
+    [12, 13].map((step) => groupOf(scene, `step ${step}`)?.shapes[0].fill),
+    ["ink", undefined],
   );
   assert.ok(scene.height <= 510, "a short run needs no scrolling");
 });

@@ -54,6 +54,7 @@ export default {
     "{name} has no history in it: a test leaves history.edn, history.txt or jepsen.log, or operations.json for each client.",
   "consistency.tooLarge": "The file is larger than {mb} MB.",
   "consistency.loading": "The checker is being fetched.",
+  "consistency.needsEvidence": "A model holds only on evidence, such as the answer to a read.",
   "consistency.nothingYet": "No model has a verdict yet.",
   "consistency.stopped": "Stopped. Models without a sign are undecided.",
   "consistency.again": "Check again",

@@ -53,6 +53,7 @@ export default {
     "{name} 里没有历史：测试会留下 history.edn、history.txt 或 jepsen.log，或者每个客户端一个 operations.json。",
   "consistency.tooLarge": "文件超过 {mb} MB。",
   "consistency.loading": "正在加载检查器。",
+  "consistency.needsEvidence": "模型成立需要证据，例如一次读取的答复。",
   "consistency.nothingYet": "还没有任何模型得出结论。",
   "consistency.stopped": "已停止。没有标记的模型结论未知。",
   "consistency.again": "重新检查",

@@ -118,7 +118,10 @@ export function create(host, app) {
     if (verdicts.strongest.length + verdicts.weakest.length > 0)
       return boundaryView(app, verdicts, state === "running");
     const said = verdicts.sentence(app, false);
-    return line("verdict-line", "status", said ?? app.t("consistency.nothingYet"));
+    return [
+      line("verdict-line", "status", said ?? app.t("consistency.nothingYet")),
+      quiet(app.t("consistency.needsEvidence")),
+    ];
   }
 
   /** The map of all models, and the verdict on the selected one. @param {Models} all */

@@ -70,7 +70,7 @@ export function mapOf(app, record, models, selected, choose) {
     return html`
       <button type="button" class="model ${availability} ${state}" data-key="model-${id}"
         data-former=${record.isFormer(id) && "yes"} aria-pressed=${String(id === selected)}
-        aria-label="${title}: ${app.t(`consistency.state.${state}`)}"
+        aria-label="${title}: ${app.t(`consistency.state.${state}`)}. ${availabilityOf(app, model)}"
         .style=${`left: ${x * 33.33}%; top: ${(y / ROWS) * 100}%`} @click=${() => choose(id)}>
         <span class="title">${icon(SIGNS[state], 13)}${title}</span>
       </button>`;

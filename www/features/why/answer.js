@@ -9,12 +9,15 @@ import { html } from "../../ui/html.js";
 /** A longer headline gets smaller letters. */
 const LARGE_CHARS_MAX = 165;
 
-/** A text with the first occurrence of each keyword emphasised. @param {string} text @param {string[]} keywords @returns {Content} */
-function emphasised(text, [keyword, ...rest]) {
-  if (!keyword) return text;
-  const start = text.indexOf(keyword);
-  if (start < 0) return emphasised(text, rest);
-  return [text.slice(0, start), html`<b>${keyword}</b>`, emphasised(text.slice(start + keyword.length), rest)];
+/** A text with its keywords in bold, and a clause after them marked. @type {(text: string, keywords: string[], clause: string) => Content} */
+function emphasised(text, [keyword, ...rest], clause) {
+  const part = keyword ?? clause;
+  const start = part ? text.indexOf(part) : -1;
+  if (start < 0) return text;
+  const [before, after] = [text.slice(0, start), text.slice(start + part.length)];
+  return keyword
+    ? [before, html`<b>${part}</b>`, emphasised(after, rest, clause)]
+    : [before, html`<mark>${part}</mark>`, after];
 }
 
 /** @param {WhyView} view */
@@ -25,7 +28,7 @@ export function headlineView(view) {
   const close = app.t("why.close");
   return html`
     <header class="why-head">
-      <h2 class=${text.length > LARGE_CHARS_MAX && "long"}>${emphasised(text, keywords)}</h2>
+      <h2 class=${text.length > LARGE_CHARS_MAX && "long"}>${emphasised(text, keywords, view.markedClause)}</h2>
       <p>${remedy && app.t("why.rule", { text: remedy.text })}${unproven && app.t("why.unproven", { names: unproven })}</p>
       ${remedy && button([icon("restart", 14), app.t("why.replay")], () => view.replayWith(remedy), { look: "primary with-icon", name: "replay" })}
       ${button(icon("cross"), () => view.close(), { look: "plain square", name: "close", label: close, title: close })}

@@ -1,7 +1,6 @@
 // "Why did it break?": the analysis of one violation, shown in place of the stage. It stays while the user plays
 // escapes or reads code, and ends when another run is opened.
 
-import { fetchWords } from "../../i18n/i18n.js";
 import { fetchMore } from "../../core/engine.js";
 import { canvasText } from "../../drawing/backends/canvas.js";
 import { axisLength, whyLayout } from "../../drawing/layouts/why/why.js";
@@ -11,6 +10,7 @@ import { fileName, saveFile } from "../../lib/save.js";
 import { prefersReducedMotion } from "../../lib/theme.js";
 import { throttle } from "../../lib/throttle.js";
 import { addStyles } from "../../lib/workers.js";
+import { loadSentences, phraseText } from "../../run/sentences.js";
 import { html, render } from "../../ui/html.js";
 import { Analysis } from "./analysis.js";
 import { headlineView, outcomeView } from "./answer.js";
@@ -28,8 +28,7 @@ const WIDTH_MIN = 280;
 const NARROW_HEIGHT = 400;
 
 /** Fetches what a view needs. English stands in for words that cannot be fetched. @param {App} app */
-export const prepare = (app) =>
-  Promise.all([addStyles("features/why/why.css"), fetchMore(), fetchWords(app.language).catch(() => {})]);
+export const prepare = (app) => Promise.all([addStyles("features/why/why.css"), fetchMore(), loadSentences(app)]);
 
 export class WhyView {
   /** The search for an escape, or its failure. @type {{key: "why.escaping" | "why.noEscape", step: number} | null} */
@@ -97,6 +96,13 @@ export class WhyView {
 
   get run() {
     return this.analysis.report?.runs[this.runIndex];
+  }
+
+  /** The main change of the decisive step, as a clause of the headline. */
+  get markedClause() {
+    const { playground } = this.app.run;
+    const marked = this.#isOnBranch && playground.sentence(this.diagram?.decisiveStep ?? 0)?.marked;
+    return marked ? phraseText(playground, marked) : "";
   }
 
   get original() {
@@ -312,6 +318,7 @@ export class WhyView {
       const width = Math.max(WIDTH_MIN, this.#frame.clientWidth);
       const target = { run: this.runIndex, width: axisLength(width) };
       const diagram = await analysis.translated("diagram", target, (text) => say(app, text));
+      if (this.isEnded) return;
       this.diagram = target.run === this.runIndex ? diagram : null;
       this.#render();
       const height = getComputedStyle(this.#frame).overflowY === "auto" ? this.#frame.clientHeight : NARROW_HEIGHT;

@@ -187,14 +187,15 @@ function addViolation(run) {
     scene.icon("cross", centreOf(disc), 0.75 * disc.w, { stroke: "bg", lineWidth: 3 });
   });
   scene.placer.reserve(disc);
-  addCallout(run, "violation label", violation.text, disc, 700);
-  if (ring) addCallout(run, "missing rule label", missingRule.text, ring, 400);
+  const label = addCallout(run, "violation label", violation.text, disc, 700);
+  if (ring)
+    addCallout(run, "missing rule label", missingRule.text, (missingRule.at === violation.at && label) || ring, 400);
 }
 
-/** @type {(run: Run, key: string, text: string, anchor: Rect, weight: number) => void} */
+/** @type {(run: Run, key: string, text: string, anchor: Rect, weight: number) => Rect | null | undefined} */
 function addCallout(run, key, text, anchor, weight) {
   const { chart } = run;
-  chart.label({
+  return chart.label({
     key,
     role: "callout",
     texts: [shortened(run, text, chart.fontSize)],
