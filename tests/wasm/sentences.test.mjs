@@ -1,0 +1,195 @@
+// The sentence of every step is true, for every subject, on seeded random runs with faults. SENTENCE_SEED tries others.
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { test } from "node:test";
+import { wordingOf } from "../../pkg/consensus_playground.js";
+import { flightsAt } from "../../www/drawing/flights.js";
+import { Translator, tableOf } from "../../www/i18n/messages.js";
+import { openText } from "../../xtask/picture.mjs";
+import { CLAIMS, english, faultsOf, holds, observe, partsOf } from "./sentence-oracle.mjs";
+import { randomBelow, subjects } from "./subjects.mjs";
+import { IS_ALL } from "./tier.mjs";
+
+const SEED = Number(process.env.SENTENCE_SEED ?? 1);
+const [RUNS, STEPS] = IS_ALL ? [4, 200] : [1, 50];
+const CHARS_MAX = 170;
+
+const read = (path) => readFileSync(new URL(`../../${path}`, import.meta.url), "utf8");
+const playScenario = ({ id, protocol, picture }) =>
+  read(`scenarios/${protocol === "written" ? `written/${id}-play` : `${picture.scenario.split("/")[0]}/play`}.txt`);
+
+function randomAction(playground, below) {
+  const [{ nodes, clients }, { operations, commands, rules, timers }] = [playground.about(), playground.sheet()];
+  const index = (count) => below(count || 1);
+  const pick = (list) => list[index(list.length)];
+  const [node, message] = [below(nodes), pick(flightsAt(playground.messages(), null))?.id];
+  const { name, parts = [] } = pick(operations) ?? {};
+  const words = parts.map((part) => pick(["value", "amount", "expected"].includes(part) ? ["7", "80"] : ["a", "b"]));
+  const usual = [
+    { type: "invoke", client: index(clients), node, operation: [name, ...words].join(" ") },
+    { type: "command", node, command: index(commands.length), argument: below(nodes) },
+    { type: "fire", node, timer: index(timers.length) },
+    { type: "deliver", message },
+    ...["restart", "resume", "sync-disk", "heal-all"].map((type) => ({ type, node })),
+  ];
+  const faults = [
+    ...["drop", "duplicate", "delay"].map((type) => ({ type, message, byMs: 200 })),
+    ...["crash", "crash", "pause", "hold-disk", "lose-disk"].map((type) => ({ type, node })),
+    { type: "partition", side: [node] },
+    { type: "rule", rule: pick(rules)?.id, on: false },
+  ];
+  return pick(below(4) ? usual : faults);
+}
+
+/** Plays a scenario and goes on at random. Yields each step's sentence with the views before and after it. */
+function* randomSteps(playground, below) {
+  playground.seek(0, Math.max(0, playground.cursor().length - STEPS / 5));
+  const end = playground.cursor().index + STEPS;
+  let before = observe(playground);
+  for (let tries = 0; tries < 10 * STEPS && playground.cursor().index < end; tries++) {
+    if ((playground.atEnd() && below(3) === 0) || !playground.forward()) {
+      const action = randomAction(playground, below);
+      if (playground.can(action) !== null) continue;
+      playground.act(action);
+    }
+    const after = observe(playground);
+    yield { sentence: playground.sentence(playground.cursor().index), before, after };
+    before = after;
+  }
+}
+
+/** The templates and clauses of a phrase that have no translation. Single words may be a client's. */
+function untranslated(phrase, translator) {
+  if (typeof phrase === "string" && phrase.startsWith("“")) return [];
+  const [template = phrase, ...values] = phrase.template ? [phrase.template, ...phrase.values] : wordingOf(phrase);
+  const words = template.match(/[a-z]{2,}(?: [a-z]{2,})+|(?<=\} )[a-z]{3,}|[a-z]{3,}(?= \{)/g) ?? [];
+  if (words.some((word) => translator.phrase(phrase).includes(word))) return [template];
+  // Quoted labels and cells belong to the figure, whose translation words.test.mjs checks.
+  return values.flatMap((value, at) => (template.includes(`“{${at}}”`) ? [] : untranslated(value, translator)));
+}
+
+/** True if the oracle rejects a claim once one of its values is wrong. */
+function isRefutable({ template, values }, before, after) {
+  const wrong = (text) => text.replace(/\d+|(?<=“)|^(?=[a-z]+$)/, (number) => `${Number(number) + 91}`);
+  return values.some((value, at) => !holds({ template, values: values.with(at, wrong(english(value))) }, before, after));
+}
+
+const refuted = new Set();
+
+/** The faults of a random run's sentences, each with an example. */
+function faultsOfRun(text, seed, translator) {
+  const [playground, below, faults] = [openText(text), randomBelow(seed), new Map()];
+  const sentences = [];
+  for (const { sentence, before, after } of randomSteps(playground, below)) {
+    const found = [...faultsOf(sentence, before, after)];
+    found.push(...untranslated(sentence.text, translator).map((template) => `no Chinese for “${template}”`));
+    if (english(sentence.text).length > CHARS_MAX) found.push("too long");
+    for (const fault of found) faults.set(fault, `seed ${seed}, step ${sentence.index}: ${english(sentence.text)}`);
+    for (const part of partsOf(sentence.text))
+      if (part.template in CLAIMS && !refuted.has(part.template) && isRefutable(part, before, after)) refuted.add(part.template);
+    sentences.push(sentence);
+  }
+  assert.ok(sentences.length > STEPS / 2, `only ${sentences.length} steps`);
+  const sought = sentences[below(sentences.length)];
+  assert.deepEqual(playground.sentence(sought.index).text, sought.text);
+  playground.seek(0, sought.index);
+  assert.deepEqual(playground.sentence(sought.index), sought);
+  const significant = sentences.findLast(({ index, isSignificant }) => isSignificant && index <= sought.index);
+  if (significant?.index > sought.index - 5) assert.equal(playground.lastSignificant(0, sought.index), significant.index);
+  for (let index = sentences[0].index; index <= sentences.at(-1).index; index += 50) {
+    const failure = playground.figureFailure(index, index + 50);
+    if (failure) faults.set(`line ${failure.line} fails`, failure.message);
+  }
+  playground.free();
+  return [...faults];
+}
+
+for (const [index, subject] of subjects.entries()) {
+  test(`the sentences of ${subject.id} are true`, async () => {
+    const tables = [subject.protocol, "common", "sentence"].map((name) => tableOf(name, async (path) => read(path)));
+    const translator = new Translator(wordingOf, ...(await Promise.all(tables)));
+    const run = (_, at) => faultsOfRun(playScenario(subject), 1000 * SEED + 10 * index + at, translator);
+    const faults = [...new Map(Array.from({ length: RUNS }, run).flat())].map((fault) => fault.join(" · "));
+    assert.ok(faults.length === 0, `\n${faults.join("\n")}`);
+  });
+}
+
+test("the oracle rejects the claims of those runs when a value is changed", () => {
+  assert.ok(refuted.size >= (IS_ALL ? 48 : 30), `only ${refuted.size} kinds of claim`);
+});
+
+/** The sentence of a scenario's last step, and the views around it. */
+function lastStep(text) {
+  const playground = openText(text);
+  const { length } = playground.cursor();
+  const [before, after] = [length - 1, length].map((index) => (playground.seek(0, index), observe(playground)));
+  return { playground, sentence: playground.sentence(length), before, after };
+}
+
+test("a refused vote gives its reason, and the oracle rejects any other", () => {
+  const { sentence, before, after } = lastStep(`protocol raft\nnodes 3\npace manual\nwithout pre-vote
+    timeout n1 election\ntimeout n2 election\ndeliver n1->n3 RequestVote\ndeliver n2->n3 RequestVote`);
+  assert.equal(english(sentence.text), "n3 refuses “vote T1?” from n2: it has already voted for n1 in term 1.");
+  assert.deepEqual([...faultsOf(sentence, before, after)], []);
+  for (const [right, wrong] of [
+    ["n3", "n1"],
+    ["T1", "T2"],
+    ['"1"', '"2"'],
+    ["it has already voted for {0} in term {1}", "its own log is more up to date than {0}’s"],
+    ["it has already voted for {0} in term {1}", "{0}, which changes nothing"],
+    ["vote-once-per-term", "pre-vote"],
+    ['"changes":[]', '"changes":[{"id":"tile2","old":"follower","new":"leader"}]'],
+  ]) {
+    const changed = JSON.parse(JSON.stringify(sentence).replaceAll(right, wrong));
+    assert.notDeepEqual([...faultsOf(changed, before, after)], [], wrong);
+  }
+});
+
+test("a quiet cluster has no significant step", () => {
+  for (const protocol of ["raft", "multi_paxos", "primary_backup", "total_order", "gossip"]) {
+    const { playground, sentence } = lastStep(`protocol ${protocol}\nrun 4000`);
+    assert.equal(playground.lastSignificant(sentence.index - 50, sentence.index), null, protocol);
+    assert.equal(playground.sentence(0), null);
+    assert.equal(playground.sentence(sentence.index + 1), null);
+  }
+});
+
+const adding = (nodes, figure = "") => `protocol written\nnodes ${nodes}\npace manual\ncommand n1 go\ndeliver n1->n2 Add
+program
+memory(total = 0)
+def command_go():
+    send(1, Add(kind = 5))
+def on_Add(sender, kind):
+    my.total += kind
+    broadcast(Add(kind = 1))
+show(message = "Add", label = "+{kind}")
+${figure}`;
+
+test("source code without wording gets its change from the figure, or in a large cluster from its fields", () => {
+  const { sentence } = lastStep(adding(3));
+  assert.equal(english(sentence.text), "n2 receives “+5” from n1, now has total = 5 and sends “+1” to n1 and n3.");
+  assert.deepEqual(sentence.changes, [{ id: "tile1.Table0.0.0", old: "0", new: "5" }]);
+  const large = lastStep(adding(12)).sentence;
+  assert.equal(english(large.text), "n2 receives “+5” from n1, sets “total” to 5 and sends “+1” to all others.");
+});
+
+test("source code words its steps, and a faulty function leaves the generic sentence", () => {
+  const returning = (result, inputs = "sent, before, event") =>
+    lastStep(adding(2, `show(sentence = "f")\ndef f(${inputs}):\n    return ${result}`));
+  const doing = (clause) => `n2 receives “+5” from n1, ${clause} and replies “+1”.`;
+  const generic = doing("now has total = 5");
+  for (const [result, text, isSignificant = true] of [
+    ['("goes from {} to {}", before.total, my.total)', doing("goes from 0 to 5")],
+    ['[event["kind"], ("{}", ("adds {}", event["kind_"]))]', doing("Add, adds 5")],
+    ['{"refuses": ("{node} is late", sent[0]["receiver"])}', "n2 refuses “+5” from n1: n1 is late."],
+    ['{"ignores": "it is full"}', "n2 ignores “+5” from n1: it is full.", false],
+    ['{"says": ("{node} agree", [event["sender"], me])}', "n1 and n2 agree."],
+    ['{"routine": True}', generic, false],
+    ...["None", "7", '""', "1 // 0", "send(0, Add(1))", "sum(range(10 ** 9))"].map((result) => [result, generic]),
+  ]) {
+    const { sentence } = returning(result);
+    assert.deepEqual([english(sentence.text), sentence.isSignificant], [text, isSignificant], result);
+  }
+  assert.match(returning('event["sender"]').playground.figureFailure(0, 3).message, /\(at n1, step 1\)$/);
+  assert.throws(() => returning("None", "message"), { message: /def f\(event, before, sent, nodes\)/ });
+});
