@@ -96,6 +96,8 @@ def phase_of(message):
     return (step, ("round {}", step // 2 + 1), "propose" if step % 2 == 1 else "report")
 
 def latest(nodes):
+    if not my.said:
+        return None
     step = len(my.said) - 1
     value = my.said[step]
     if my.decided is not None:

@@ -80,7 +80,7 @@ def round_of(message):
     return (2, "OM(0): relay", "lieutenants relay")
 
 def instruction():
-    plan = my.plan if me == 0 else my.heard[me]
+    plan = my.plan if me == 0 or not my.heard else my.heard[me]
     return None if plan is None else (plan, "", "", colour(plan))
 
 def decision():

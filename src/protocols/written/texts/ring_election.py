@@ -83,19 +83,11 @@ def way(message):
     """An arc has a gap where nodes were skipped."""
     return "" if (message["sender"] + 1) % node_count() == me else "open"
 
-def is_new_election(message):
-    """The arcs of the last election end when a node that knows its winner stops another id."""
-    return my.leader is not None and stops(message) is not None
-
 def came_round(message):
-    if is_new_election(message):
-        return []
     if message["kind"] == "Election" and message["number"] == me:
         return [(("{} came round", name(me)), "", way(message), colour(me))]
 
 def goes_on(message):
-    if is_new_election(message):
-        return []
     if message["kind"] == "Election" and message["number"] not in [me] + my.skipped and next_node() != me:
         number = message["number"]
         if stops(message) is None:
