@@ -49,7 +49,7 @@ for (const [size, options] of Object.entries(SIZES)) {
     assert.deepEqual([again.index, again.fingerprint], [mine.index, mine.fingerprint]);
     // The narration from before the change is not shown again.
     await idle(page);
-    assert.match(await page.locator("#sentence").innerText(), /^n2 has crashed/);
+    assert.match(await page.locator("#sentence").innerText(), /^n2 .*crashes/);
     calm();
 
     // Whoever gets the address sees the same, standing still, and is invited to play it.
@@ -57,8 +57,8 @@ for (const [size, options] of Object.entries(SIZES)) {
     assert.equal((await state(friend.page)).fingerprint, mine.fingerprint);
     await idle(friend.page);
     assert.match(
-      await friend.page.locator("#sentence").innerText(),
-      /^Earlier: From here on this run goes a way of its own/,
+      await friend.page.locator("#sentence").textContent(),
+      /^Note at step \d+: From here on this run goes a way of its own/,
     );
     assert.ok(await friend.page.locator(".play.invites").isVisible());
     await friend.page.locator(".play").click();
@@ -83,13 +83,13 @@ for (const [size, options] of Object.entries(SIZES)) {
     await act(page, { type: "crash", node: 1 });
     await page
       .locator("#sentence")
-      .getByText(/^n2 has crashed/)
+      .getByText(/^n2 .*crashes/)
       .waitFor();
     const undo = page.getByRole("button", { name: "Undo" });
     await undo.click();
     await page
       .locator("#sentence")
-      .getByText(/^n4 has crashed/)
+      .getByText(/^n4 .*crashes/)
       .waitFor();
     await undo.click();
     await page.waitForFunction((at) => probe.frame.cursor.length === at, length);

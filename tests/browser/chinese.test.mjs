@@ -120,7 +120,7 @@ test("the language is the first of the browser's that there is, and changes unde
   const log = page.locator("#log p").last();
   await stepForward(page);
   await idle(page);
-  assert.match(await log.textContent(), /送达|定时器/);
+  assert.match(await log.textContent(), /收到|定时器/);
 
   await page.getByRole("button", { name: "English" }).click();
   await page.waitForFunction(() => probe.frame.nodes[0].view.role === "follower");

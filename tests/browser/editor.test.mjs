@@ -170,7 +170,6 @@ test("a change replays the run it was made on, however often the text changes, a
   assert.deepEqual([again.index, again.length, again.fingerprint], [before.index, before.length, before.fingerprint]);
   await page.keyboard.type("# ");
   await said(page, "From step 2 on the run goes another way");
-  await page.getByText("You have changed this run.").waitFor();
   await page.getByRole("button", { name: "Undo" }).click();
   await line(page, /^ {4}broadcast\(RequestVote/).waitFor();
   assert.equal((await state(page)).fingerprint, before.fingerprint);

@@ -59,7 +59,7 @@ test("a click on a node opens its menu, under a strict policy and on another ori
   const taken = await stateOf(page);
   assert.deepEqual([taken.taken, taken.index, taken.length], [true, 21, 21]);
   assert.equal(taken.words, "crash n1");
-  await page.locator(".sentence", { hasText: /leads/ }).waitFor();
+  await page.locator(".sentence", { hasText: /^n1 crashes/ }).waitFor();
   assert.match((await names(run))[0], /Node n1, crashed/);
   // The recorded run is gone on with, differently: n1 answers nobody.
   await page.evaluate((name) => document.querySelector(name).step(), ELEMENT);
@@ -74,7 +74,7 @@ test("a click on a node opens its menu, under a strict policy and on another ori
   await page.close();
 });
 
-test("a manual run plays on after the reader's crash, and its sentence says who leads then", async () => {
+test("a manual run plays on after the reader's crash, until another node leads", async () => {
   const { page, calm } = await visit(
     "manual",
     `<${ELEMENT} scenario="written/replicas-in-sync" at="8" height="480" speed="4"></${ELEMENT}>`,
@@ -82,9 +82,9 @@ test("a manual run plays on after the reader's crash, and its sentence says who 
   await opened(page);
   const run = page.locator(ELEMENT);
   await crash(run, 1);
-  await run.locator(".sentence", { hasText: "No node leads." }).waitFor();
+  await run.locator(".sentence", { hasText: /^n2 .*crashes/ }).waitFor();
   await run.getByRole("button", { name: "Play", exact: true }).click();
-  await run.locator(".sentence", { hasText: /n[34] leads epoch/ }).waitFor();
+  await run.getByRole("button", { name: /^Node n[34], lead/ }).waitFor();
   calm();
   await page.close();
 });
@@ -394,7 +394,7 @@ test("the caption gives the reason of a violation, unless a note of that step do
   await opened(page, 2);
   await idle(page);
   const [reason, note] = await page.locator(".sentence.bad").allInnerTexts();
-  assert.match(reason, /^Invariant violated: .*n1.*n2.*term 1/);
+  assert.match(reason, /Invariant violated: .*n1.*n2.*term 1/);
   assert.equal(note, "Two leaders.");
   calm();
   await page.close();

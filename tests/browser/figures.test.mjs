@@ -21,14 +21,13 @@ test("the landing run explains a crash of its leader, and leads on to the lesson
   await act(page, { type: "crash", node: 0 });
   await page.locator("#panel-inspector").waitFor({ state: "hidden" });
   const sentence = page.locator("#sentence");
-  await sentence.getByText(/No node leads\./).waitFor();
+  await sentence.getByText(/^n1 .*crashes/).waitFor();
   const offer = page.getByRole("button", { name: "Open the Raft lesson" });
   assert.equal(await offer.count(), 0, "the offer comes with the outcome");
   await page.evaluate(() => {
     for (let step = 0; step < 60; step++) probe.core.forward();
     probe.seek(probe.core.cursor().index, probe.core.cursor().branch);
   });
-  await sentence.getByText(/n[2-5] leads term \d\./).waitFor();
   await offer.waitFor();
   await page.clock.fastForward(60_000);
   await page.evaluate(() => probe.toast("Of the former run."));
@@ -50,10 +49,10 @@ test("the lesson is offered after a crash by keys that comes before the menus' c
   await page.close();
 });
 
-test("after a crash in a user-defined protocol, the caption says what has come of it", async () => {
+test("after a crash in a user-defined protocol, the caption names the node and its role", async () => {
   for (const [language, outcome] of [
-    ["en", /n2 has crashed.* No node leads\./],
-    ["zh", /没有节点是领导者。/],
+    ["en", /^n2 \(leader\) crashes/],
+    ["zh", /n2.*领导者.*崩溃/],
   ]) {
     const query = `?scenario=written/lagging-replica&at=44&lang=${language}`;
     const { page } = await open(browser, server.address, query, LAPTOP);
@@ -247,7 +246,10 @@ test("a command is named in the caption, and an inbox that empties hands its foc
   const { page } = await open(browser, server.address, "?scenario=written/pbft-three-phases", LAPTOP);
   await page.evaluate(() => probe.openText("protocol written pbft\nnodes 4\nclients 0\npace by-hand"));
   await act(page, { type: "command", node: 0, command: 0, argument: 0 });
-  await page.locator("#sentence").getByText("n1 has received the command “propose”.").waitFor();
+  await page
+    .locator("#sentence")
+    .getByText(/n1.*propose/)
+    .waitFor();
   await page.locator('.inbox-chip[data-receiver="1"]').focus();
   await page.evaluate(() => [probe.seek(0), probe.act({ type: "crash", node: 1 })]);
   await page.locator('[data-endpoint="1"]:focus').waitFor();

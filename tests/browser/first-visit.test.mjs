@@ -54,13 +54,19 @@ test("an unchanged built-in run shares its short address", async () => {
   await page.close();
 });
 
-test("a link without narration says what the run is, and what has failed", async () => {
-  const { page } = await open(browser, server.address, "?protocol=raft&nodes=3", LAPTOP);
+test("a link without narration describes its step", async () => {
+  const { page } = await open(browser, server.address, "?protocol=raft&nodes=3", {
+    ...LAPTOP,
+    reducedMotion: "reduce",
+  });
   await showPanel(page, "share");
   await page.evaluate(() => probe.act({ type: "crash", node: 1 }));
   await page.waitForFunction((link) => location.hash === `#${link}`, await page.evaluate(() => probe.link()));
   const { page: receiver } = await open(browser, server.address, new URL(page.url()).hash, LAPTOP);
-  await receiver.getByText(/^Raft on 3 nodes\. Crashed: n2\. Step back/).waitFor();
+  await receiver
+    .locator("#sentence")
+    .getByText(/^n2 crashes/)
+    .waitFor();
   await Promise.all([page.close(), receiver.close()]);
 });
 
@@ -114,10 +120,10 @@ test("toasts leave the header, the caption and the bar free, however many and lo
 test("the end of a run without clients asks for no request", async () => {
   const { page } = await open(browser, server.address, "?lang=en&scenario=written/late-holder&at=999", LAPTOP);
   await stepForward(page);
-  assert.match(await page.locator(".toast").innerText(), /^Nothing is left to happen\. Click a node/);
+  await page.getByText(/^Nothing more happens by itself\. Click a node/).waitFor();
   await page.evaluate(() => probe.seek(1));
   await idle(page);
-  assert.equal(await page.locator(".toast").count(), 0, "the remark ends with its step");
+  assert.equal(await page.locator(".caption-aside").count(), 0, "the remark ends with its step");
   await page.close();
 });
 
@@ -239,11 +245,11 @@ test("the caption follows a client's request to its answer", async () => {
     reducedMotion: "reduce",
   });
   const caption = page.locator(".sentence-words");
-  await caption.getByText(/No operation is under way\.$/).waitFor();
+  await caption.getByText(/Click a node/).waitFor();
   await fromRunMenu(page, "Request…");
   await page.getByRole("button", { name: "Send", exact: true }).click();
-  await caption.getByText(/^Client A: Waits for “put /).waitFor();
+  await caption.getByText(/^Client A .*“put /).waitFor();
   await page.getByRole("button", { name: /^Play/ }).click();
-  await caption.getByText(/^Client A: “put .*” returned ok\./).waitFor();
+  await caption.getByText(/^Client A receives “ok”/).waitFor();
   await page.close();
 });

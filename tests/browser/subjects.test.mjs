@@ -31,7 +31,7 @@ test("a note is past once its step is left, a violation is a sentence, and a new
   await seek(page, 24);
   await caption.getByText(/^n2 crashes\./).waitFor();
   await seek(page, 25);
-  await caption.getByText(/^Earlier: n2 crashes\./).waitFor();
+  await caption.getByText(/^Note at step 24: n2 crashes\./).waitFor();
 
   await seek(page, 27);
   await caption.getByText(/^Invariant violated: .* This fails at n2 and n3\.$/).waitFor();

@@ -1,6 +1,7 @@
 // The texts around the sentence of a step, in English.
 
 export default {
+  "caption.violation": "Invariant violated: {why}",
   "caption.note": "Note at step {index}: {text}",
   "caption.held": "at step {index}",
   "caption.rule": "rule {name}",

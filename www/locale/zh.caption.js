@@ -1,6 +1,8 @@
 // The texts around the sentence of a step, in Chinese.
 
-export default /** @satisfies {import("./keys.js").Chinese<typeof import("./en.caption.js").default>} */ ({
+/** @satisfies {import("./keys.js").Chinese<typeof import("./en.caption.js").default>} */
+export default {
+  "caption.violation": "不变式被违反：{why}",
   "caption.note": "第 {index} 步的旁白：{text}",
   "caption.held": "第 {index} 步",
   "caption.rule": "规则：{name}",
@@ -9,4 +11,4 @@ export default /** @satisfies {import("./keys.js").Chinese<typeof import("./en.c
   "caption.quiet": "不会再有事件自行发生。",
   "caption.makeMove": "请选择下一步。",
   "caption.clickNode": "点击节点即可操作。",
-});
+};

@@ -70,8 +70,7 @@ export class Page extends Emitter {
 
   /**
    * @param {string} text
-   * @param {string} [kind] `info`; `bad`; `offer`, which stays until it is closed; or `of-step`, which is true only of the
-   *   present step
+   * @param {string} [kind] `info`; `bad`; or `offer`, which stays until it is closed
    * @param {ToastButton} [button]
    */
   toast(text, kind = "info", button) {

@@ -44,10 +44,11 @@ export function sentenceCaption({ playground, sheet, frame }, texts, index) {
   const sentence = sentenceAt(playground, index);
   if (!sentence) return { text: frame.last.text };
   const say = (/** @type {Phrase | null} */ phrase) => (phrase ? phraseText(playground, phrase) : "");
+  const why = say(sentence.violation);
   // A second chip would crowd out the sentence. The Rules panel marks all rules of a step.
   const rule = sentence.rules.find(({ isMissed }) => isMissed) ?? sentence.rules.at(0);
   return {
-    text: joinSentences([say(sentence.text), say(sentence.violation)]),
+    text: joinSentences([say(sentence.text), why && texts.t("caption.violation", { why })]),
     marked: say(sentence.marked),
     pattern: sentence.isSignificant ? patternOf(sentence.text) : undefined,
     mood: sentence.violation ? "bad" : undefined,

@@ -14,7 +14,6 @@ const SHOWN_MAX = 3;
  */
 export function createToasts(host, page) {
   createProgress(host, page);
-  page.on("change", () => host.querySelector(".of-step")?.remove());
   page.on("toast", ({ text, kind, button }) => {
     for (const other of host.children) if (other.getAttribute("data-text") === text) other.remove();
     const close = () => toast.remove();
@@ -51,7 +50,7 @@ export function createToasts(host, page) {
     // A page may have a slot for one toast, where it covers nothing. Errors are too long for the slot.
     toast.classList.toggle("in-slot", kind !== "bad" && !host.querySelector(".in-slot"));
     host.append(toast);
-    if (host.childElementCount > SHOWN_MAX) host.querySelector(".info,.bad,.of-step")?.remove();
+    if (host.childElementCount > SHOWN_MAX) host.querySelector(".info,.bad")?.remove();
     if (kind !== "offer")
       window.setTimeout(close, button ? STAYS_WITH_BUTTON_MS : kind === "bad" ? STAYS_WHEN_BAD_MS : STAYS_MS);
   });

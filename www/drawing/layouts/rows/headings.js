@@ -46,7 +46,7 @@ function addColumnHeadings(context) {
   const longText = (/** @type {Column} */ column) =>
     ownTexts(column)?.[0] ?? `${indexName} ${spanText(context, column)}`;
   const areLong = columns.every(
-    (column) => !isFold(column) && measurer.width(longText(column), { size }) + CELL.padding <= column.w,
+    (column) => !isFold(column) && measurer.width(longText(column), { size }) + size <= column.w,
   );
   const y = block.y - em / 2 - 1 - Math.min(ROWS.bandPadding / (isNarrow ? 2 : 1), gap / 2);
   scene.group({ key: "index name" }, () => {
