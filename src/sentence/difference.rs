@@ -2,7 +2,8 @@
 
 use crate::model::ids::NodeId;
 use crate::model::picture::{
-    CellState, Chip, Entry, Log, Matrix, Part, Picture, Row, StepState, Table, Tile, Track,
+    CellState, Chip, Entry, Log, Matrix, Part, Picture, Row, StepState, Table, TableStyle, Tile,
+    Track,
 };
 use stdx::{Phrase, Say, phrase};
 
@@ -104,6 +105,7 @@ impl Differences {
                 false => phrase!("now has “{0}” ({1})", row.text, row.note),
             });
             let (old, new) = match former.filter(|it| it.state != CellState::Missing) {
+                None if new.style != TableStyle::Remarks => ("", &*row.note),
                 None => ("", &*row.text),
                 Some(it) if it.text != row.text => (&*it.text, &*row.text),
                 Some(it) if it.note != row.note => (&*it.note, &*row.note),

@@ -102,7 +102,10 @@ pub(super) fn opening(transition: Transition<'_>, step: &NodeStep<'_>) -> Phrase
         }
         Event::Command(index, argument) => command_opening(before, node, index, argument),
         Event::Crash => match before.node_view(node) {
-            view if view.shape == Shape::Double => phrase!("{0} ({1}) crashes", node, view.role),
+            // An activity such as "proposing" is no title.
+            view if view.shape == Shape::Double && !view.role.ends_with("ing") => {
+                phrase!("{0} ({1}) crashes", node, view.role)
+            }
             _ => phrase!("{0} crashes", node),
         },
         _ => phrase!("{0} restarts", node),

@@ -14,7 +14,11 @@ struct Group {
 /// With `is_brief`, messages with different labels are not quoted.
 pub(super) fn clauses(transition: Transition<'_>, node: NodeId, is_brief: bool) -> Vec<Phrase> {
     let Transition { before, action, after } = transition;
-    let sender = action.message().and_then(|id| before.message(id)).map(|it| it.from);
+    let is_reply =
+        |kind: u8| before.sheet().messages.get(usize::from(kind)).is_some_and(|it| it.reply);
+    let received = action.message().and_then(|id| before.message(id));
+    // A message that follows a reply is a new request, not a reply in turn.
+    let sender = received.filter(|it| !is_reply(it.kind)).map(|it| it.from);
     let to = |receivers: &[Endpoint]| names(receivers, node, after.config().nodes);
     let mut clauses = Vec::new();
     clauses.extend(match &groups(transition, true)[..] {

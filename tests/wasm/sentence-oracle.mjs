@@ -70,7 +70,8 @@ function commits({ old, now }, entries) {
 }
 
 function hasNewerLog({ old, taken }, candidate) {
-  const given = valueIn(taken.fields, "last log") ?? ["index", "log_term"].map((it) => valueIn(taken.fields, it)).join();
+  const given =
+    valueIn(taken.fields, "last log") ?? ["index", "log_term"].map((it) => valueIn(taken.fields, it)).join();
   const [[index, term], own] = [numbersIn(given), lastCell(old)];
   return candidate === taken.from && (own.period > term || (own.period === term && own.index > index));
 }
@@ -99,7 +100,12 @@ export const CLAIMS = {
   "replies {0}": (step, label) => sends(step, label, step.taken.from),
   "sends {0} to {1}": sends,
   "sends {0} to {1}, {2} to {3}": (step, one, to, ...other) => sends(step, one, to) && sends(step, ...other),
-  "sends messages to {0}": (step, list) => sends(step, step.sent.map(({ label }) => label), list),
+  "sends messages to {0}": (step, list) =>
+    sends(
+      step,
+      step.sent.map(({ label }) => label),
+      list,
+    ),
   "answers {0} with {1}": (step, list, label) => sends(step, label, list),
   "{0}, so it redirects the client to {1}": ({ sent }, _, node) => sent.every(({ label }) => label === `“ask ${node}”`),
   "Client {0} sends {1} to {2}": (step, client, label, to) => step.sent[0].from === client && sends(step, label, to),
@@ -117,7 +123,8 @@ export const CLAIMS = {
   "steps down": ({ old, now }) => old.role === "leader" && now.role !== "leader",
   "has {0} of the {1} votes that it needs": ({ now }, count) => field(now, "votes").split(" ").length === Number(count),
   "appends {0}": ({ old, now }, entries) =>
-    lastCell(now).index === numbersIn(entries).at(-1) && numbersIn(entries).every((at) => !same(cell(old, at), cell(now, at))),
+    lastCell(now).index === numbersIn(entries).at(-1) &&
+    numbersIn(entries).every((at) => !same(cell(old, at), cell(now, at))),
   "commits {0}": (step, subject) => (subject.startsWith("entr") ? commits(step, subject) : mentions(step.now, subject)),
   "marks {0} as committed": commits,
   "it is not the leader": isNot("leader"),
@@ -126,7 +133,8 @@ export const CLAIMS = {
   "it has already voted for itself in term {0}": (step, term) => hasVoted(step, step.actor, term),
   "its own log is more up to date than {0}’s": hasNewerLog,
   "its log lacks entry {0}": ({ old, taken }, index) =>
-    lastCell(old).index < index && parseInt(valueIn(taken.fields, "after") ?? valueIn(taken.fields, "index")) === Number(index),
+    lastCell(old).index < index &&
+    parseInt(valueIn(taken.fields, "after") ?? valueIn(taken.fields, "index")) === Number(index),
   "it still follows the leader {0}": ({ old }, node) => field(old, "leader") === node,
 
   "it has promised the higher ballot {0}": ({ old, taken }, ballot) =>
@@ -139,13 +147,16 @@ export const CLAIMS = {
   "account {0} holds only {1}, so it votes no": ({ old }, account, amount) => (field(old, account) ?? "0") === amount,
   "commits {0} with {1}": ({ now }, _, balances) =>
     [...balances.matchAll(/(\S+) = (\S+)/g)].every(([, account, amount]) => field(now, account) === amount),
-  "decides to commit {0}": ({ sent }, tx) => sent.every(({ to, label }) => !to.startsWith("n") || label === `“${tx} commit”`),
+  "decides to commit {0}": ({ sent }, tx) =>
+    sent.every(({ to, label }) => !to.startsWith("n") || label === `“${tx} commit”`),
   "stores {0} with tag {1}": ({ now }, value, tag) => mentions(now.data, value) && mentions(now, tag),
   "replaces {0} with {1}": ({ old, now }, ...lists) =>
     [old, now].every((view, at) => (lists[at].match(/“.*?”/g) ?? []).every((value) => mentions(view.data, value))),
-  "adopts {0}": ({ now }, item) => !item.startsWith("“") || now.data.some(({ name, value }) => item === `“${name} = ${value}”`),
+  "adopts {0}": ({ now }, item) =>
+    !item.startsWith("“") || now.data.some(({ name, value }) => item === `“${name} = ${value}”`),
   "becomes the primary of view {0}": becomes("primary"),
-  "makes {0} the primary of view {1}": (step, node, view) => field(step.now, "primary") === node && isPeriod(step, view),
+  "makes {0} the primary of view {1}": (step, node, view) =>
+    field(step.now, "primary") === node && isPeriod(step, view),
   "it is not the primary": isNot("primary"),
   "it is already in view {0}": isAlreadyIn,
   "executes it as update {0}": ({ now }, index) => field(now, "updates") === index,
@@ -201,6 +212,7 @@ export function* faultsOf(sentence, before, after) {
   const cited = (isMissed) => sentence.rules.filter((rule) => rule.isMissed === isMissed).map(({ id }) => id);
   if (!same(cited(false), after.last.applied) || !cited(true).every((id) => after.last.missed.includes(id)))
     yield "cites other rules";
-  if (after.last.violated.length > 0 !== Boolean(sentence.violation && sentence.isSignificant)) yield "misreports a violation";
+  if (after.last.violated.length > 0 !== Boolean(sentence.violation && sentence.isSignificant))
+    yield "misreports a violation";
   yield* changeFaults(sentence, before, after);
 }

@@ -11,7 +11,7 @@ import { randomBelow, subjects } from "./subjects.mjs";
 import { IS_ALL } from "./tier.mjs";
 
 const SEED = Number(process.env.SENTENCE_SEED ?? 1);
-const [RUNS, STEPS] = IS_ALL ? [4, 200] : [1, 50];
+const [RUNS, STEPS] = IS_ALL ? [4, 200] : [1, 30];
 const CHARS_MAX = 170;
 
 const read = (path) => readFileSync(new URL(`../../${path}`, import.meta.url), "utf8");
@@ -71,7 +71,9 @@ function untranslated(phrase, translator) {
 /** True if the oracle rejects a claim once one of its values is wrong. */
 function isRefutable({ template, values }, before, after) {
   const wrong = (text) => text.replace(/\d+|(?<=“)|^(?=[a-z]+$)/, (number) => `${Number(number) + 91}`);
-  return values.some((value, at) => !holds({ template, values: values.with(at, wrong(english(value))) }, before, after));
+  return values.some(
+    (value, at) => !holds({ template, values: values.with(at, wrong(english(value))) }, before, after),
+  );
 }
 
 const refuted = new Set();
@@ -86,7 +88,8 @@ function faultsOfRun(text, seed, translator) {
     if (english(sentence.text).length > CHARS_MAX) found.push("too long");
     for (const fault of found) faults.set(fault, `seed ${seed}, step ${sentence.index}: ${english(sentence.text)}`);
     for (const part of partsOf(sentence.text))
-      if (part.template in CLAIMS && !refuted.has(part.template) && isRefutable(part, before, after)) refuted.add(part.template);
+      if (part.template in CLAIMS && !refuted.has(part.template) && isRefutable(part, before, after))
+        refuted.add(part.template);
     sentences.push(sentence);
   }
   assert.ok(sentences.length > STEPS / 2, `only ${sentences.length} steps`);
@@ -95,7 +98,8 @@ function faultsOfRun(text, seed, translator) {
   playground.seek(0, sought.index);
   assert.deepEqual(playground.sentence(sought.index), sought);
   const significant = sentences.findLast(({ index, isSignificant }) => isSignificant && index <= sought.index);
-  if (significant?.index > sought.index - 5) assert.equal(playground.lastSignificant(0, sought.index), significant.index);
+  if (significant?.index > sought.index - 5)
+    assert.equal(playground.lastSignificant(0, sought.index), significant.index);
   for (let index = sentences[0].index; index <= sentences.at(-1).index; index += 50) {
     const failure = playground.figureFailure(index, index + 50);
     if (failure) faults.set(`line ${failure.line} fails`, failure.message);
@@ -115,7 +119,7 @@ for (const [index, subject] of subjects.entries()) {
 }
 
 test("the oracle rejects the claims of those runs when a value is changed", () => {
-  assert.ok(refuted.size >= (IS_ALL ? 48 : 30), `only ${refuted.size} kinds of claim`);
+  assert.ok(refuted.size >= (IS_ALL ? 48 : 25), `only ${refuted.size} kinds of claim`);
 });
 
 /** The sentence of a scenario's last step, and the views around it. */

@@ -13,8 +13,6 @@ export default {
   "step.lose-disk": "{node} loses its disk.",
   "step.other": "{line}.",
   "step.missed": "The rule “{rules}” would apply here, but it is off.",
-  "step.state": "{node} now has {facts}.",
-  "step.sends": "{node} sends {kinds}.",
   "step.enables": "This makes step {step} possible.",
   "step.changes": "Without this, step {step} would go differently.",
   "step.end": "The final state needs this.",

@@ -14,8 +14,6 @@ export default {
   "step.lose-disk": "{node} 丢失磁盘。",
   "step.other": "{line}。",
   "step.missed": "规则“{rules}”本会在此生效，但它已被关闭。",
-  "step.state": "{node} 现在的状态：{facts}。",
-  "step.sends": "{node} 发送 {kinds}。",
   "step.enables": "第 {step} 步因此才能发生。",
   "step.changes": "没有这一步，第 {step} 步就会不同。",
   "step.end": "最终状态需要这一步。",

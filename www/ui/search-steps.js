@@ -2,14 +2,13 @@
 
 import { addWords } from "../i18n/i18n.js";
 import english from "../locale/en.steps.js";
+import { phraseText } from "../run/sentences.js";
 
 /** @typedef {import("../run/run-page.js").RunPage} RunPage */
 /** @typedef {import("../core/search/search.js").Story} Story */
 
 addWords(english, () => import("../locale/zh.steps.js"));
 
-/** The most fields that one sentence names. */
-const CHANGES_MAX = 3;
 /** Lines of a scenario that have a sentence; others are shown as they are. */
 const FORMS = [
   /^(?<verb>deliver|drop|duplicate) (?<from>\w+)->(?<to>\w+) (?<kind>.+)$/,
@@ -39,13 +38,10 @@ export function eventWords(app, line) {
 export function reasonWords(app, story, place) {
   const { reasons = [] } = story;
   if (!reasons[place]) return "";
-  const { node, changes, sent, missed } = reasons[place];
-  const comma = app.t("page.and");
-  const facts = changes.slice(0, CHANGES_MAX).map(({ name, value }) => `${app.say(name)} = ${app.say(value)}`);
+  const { missed } = reasons[place];
   const sentences = [
+    phraseText(app.run.playground, story.sentences?.[place] ?? ""),
     missed.length > 0 && app.t("step.missed", { rules: app.run.named(missed) }),
-    node && facts.length > 0 && app.t("step.state", { node, facts: facts.join(comma) }),
-    node && sent.length > 0 && app.t("step.sends", { node, kinds: sent.join(comma) }),
     needWords(app, story, place, 0),
   ];
   return sentences.filter(Boolean).join(app.t("step.between"));

@@ -7,7 +7,7 @@ use super::opening::SLICE_WORK;
 use crate::model::ids::RuleId;
 #[cfg(test)]
 use crate::model::phrase::declared;
-use crate::sentence::difference::differences;
+use crate::sentence::difference::{Difference, differences};
 use crate::sentence::{Transition, upcoming};
 use crate::world::{Status, World};
 use stdx::{Phrase, phrase};
@@ -132,6 +132,7 @@ impl Session {
         missed.filter_map(|rule| cite(rule, true)).chain(applied).collect()
     }
 
+    /// `None` also if several cells have changed, and the marked clause names none of them.
     fn cell_changes(&mut self, before: &World, marked: Option<&Phrase>) -> Option<Vec<CellChange>> {
         let after = self.world();
         let node = after.last().touched.filter(|node| {
@@ -140,18 +141,12 @@ impl Session {
         })?;
         let [old, new] = self.last_two_pictures()?;
         let mut found = differences(&old, &new, node);
-        let marked = marked.map(Phrase::english).unwrap_or_default();
-        let words = |text: &str| -> Vec<String> {
-            text.split(|it: char| !it.is_alphanumeric())
-                .filter(|it| !it.is_empty())
-                .map(str::to_owned)
-                .collect()
-        };
-        let named = words(&marked);
-        let is_named = |text: &str| words(text).iter().any(|word| named.contains(word));
-        if let Some(main) =
-            found.iter().position(|it| is_named(&it.name) || is_named(&it.new.english()))
-        {
+        if let Some(marked) = marked.map(Phrase::english).filter(|_| found.len() > 1) {
+            let score = |it: &Difference| {
+                shared_letters(&format!("{} {}", it.name, it.new.english()), &marked)
+            };
+            let best = found.iter().map(score).max().filter(|best| *best > 0)?;
+            let main = found.iter().position(|it| score(it) == best)?;
             found.swap(0, main);
         }
         Some(
@@ -161,4 +156,13 @@ impl Session {
                 .collect(),
         )
     }
+}
+
+/// The total length of the words of a cell that also occur in a clause.
+fn shared_letters(cell: &str, clause: &str) -> usize {
+    let is_separator = |letter: char| !letter.is_ascii_alphanumeric();
+    cell.split(is_separator)
+        .filter(|word| clause.split(is_separator).any(|it| it == *word))
+        .map(str::len)
+        .sum()
 }

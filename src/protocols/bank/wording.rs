@@ -92,7 +92,7 @@ pub fn transitions(old: &Shard, new: &Shard) -> Option<Wording> {
             phrase!("aborts {0} without having voted", tx)
         }
         State::Aborted if record.writes.is_empty() || record.early => phrase!("aborts {0}", tx),
-        State::Aborted => phrase!("aborts {0}, which frees its lock", tx),
+        State::Aborted => phrase!("releases its lock by aborting {0}", tx),
         state => phrase!("records {0} as “{1}”", tx, state.word()),
     };
     let clauses: Vec<Phrase> = changed.take(2).map(clause).collect();

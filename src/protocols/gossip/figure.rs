@@ -185,7 +185,10 @@ fn news(seen: &Seen<'_>, id: NodeId, keys: &[&Text]) -> Option<(Option<String>, 
                 };
                 let told = arrows::trace(from, id, message.kind(), &text, TraceKind::Current);
                 Some((
-                    worded!("got {0} from {1}", key, from),
+                    match value {
+                        Some(_) => worded!("got {0} from {1}", key, from),
+                        None => worded!("got {0}’s deletion", key),
+                    },
                     has_newest(seen, id, key).then_some(told),
                 ))
             }

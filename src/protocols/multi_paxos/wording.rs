@@ -79,6 +79,9 @@ fn decisions(old: &Node, new: &Node) -> Option<Phrase> {
             )
         }
         [slot] => phrase!("executes the decided slot {0}", slot),
+        [first, .., last] if last - first < slots.len() as u64 => {
+            phrase!("learns the decisions of slots {0}", range(first, last))
+        }
         _ => phrase!("learns the decisions of slots {0}", listed(slots)),
     })
 }
@@ -131,9 +134,7 @@ fn on_message(step: &NodeStep<'_>, node: &Node, message: &Message) -> Option<Wor
             ignores(phrase!("it lacks the decision of slot {0} too", first))
         }
         (Message::CatchUp { .. }, _) => uneventful(),
-        (Message::Preempted { .. }, _) => {
-            does(phrase!("has already given up the refused ballot")).routine()
-        }
+        (Message::Preempted { .. }, _) => does(phrase!("has no lower ballot to give up")).routine(),
         _ => late_answer(),
     })
 }

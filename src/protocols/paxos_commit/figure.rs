@@ -60,8 +60,9 @@ pub fn figure(seen: &Seen<'_>) -> Picture {
         let cells = (1..=columns).filter(|_| acceptors.contains(id)).map(entry).collect();
         let parts = vec![Log::new("vote", cells).into(), outcome(seen, id, tx)];
         let has_vote = instances.is_empty() || instances.iter().any(|it| it.participant == id);
-        let only_accepts = acceptors.contains(id) && !has_vote;
-        figure.tiles.push(Tile { parts, ..head(seen, id, tx, successor, only_accepts) });
+        let other_role = if acceptors.contains(id) { "acceptor" } else { "takes no part" };
+        let other_role = (!has_vote).then_some(other_role);
+        figure.tiles.push(Tile { parts, ..head(seen, id, tx, successor, other_role) });
     }
     let heading = |id: NodeId| Label::new(vec![worded!("{0}’s vote", id), id.to_string()]);
     let columns = instances.iter().map(|it| heading(it.participant)).collect();
@@ -158,7 +159,7 @@ fn head(
     id: NodeId,
     tx: Option<Tx>,
     successor: Option<NodeId>,
-    only_accepts: bool,
+    other_role: Option<&str>,
 ) -> Tile {
     let (node, own) = (seen.node(id), node_picture(&seen.local(id)));
     let ballot = || Some(node?.leading.get(&tx?)?.ballot).filter(|it| *it != Ballot::ZERO);
@@ -172,8 +173,7 @@ fn head(
         (true, true) => "leader",
         (true, false) => "old leader",
         (false, true) => "new leader",
-        _ if only_accepts => "acceptor",
-        _ => &own.status,
+        _ => other_role.unwrap_or(&own.status),
     };
     let status = ballot().map_or_else(|| role.to_owned(), |it| worded!("leads ballot {0}", it));
     let is_hub = successor.unwrap_or(COORDINATOR) == id;

@@ -20,6 +20,9 @@ pub fn wording(step: &NodeStep<'_>) -> Option<Wording> {
         Event::Message(from, message) => on_message(step, old, new, from, message)?,
         Event::Timer(RESEND) => retransmission(step),
         Event::Timer(FALL_BACK) => does(phrase!("stops waiting for its backups")),
+        Event::Command(SUSPECT, server) if server == step.node => {
+            does(phrase!("leaves the view unchanged"))
+        }
         Event::Command(SUSPECT, server) => {
             does(phrase!("takes {0} for dead but keeps the view", server))
         }
@@ -101,6 +104,9 @@ fn on_message(
         }
         Message::View { .. } if old.disk.view != new.disk.view => does(role(old, new)),
         Message::View { .. } if old.disk.is_new.0 => return None,
+        Message::View { .. } if view == 0 => {
+            does(phrase!("still waits for the first view")).routine()
+        }
         Message::View { .. } => ignores(in_view()),
         Message::Initialise { .. } if new.disk.discarded > old.disk.discarded => {
             let first = had + 1 - (new.disk.discarded - old.disk.discarded);
@@ -109,7 +115,9 @@ fn on_message(
         Message::Initialise { .. } if is_newly_acknowledged || had != has => {
             does(phrase!("copies {0}’s whole state", from))
         }
-        Message::Initialise { .. } => does(phrase!("already has this state")).routine(),
+        Message::Initialise { .. } => {
+            does(phrase!("has already been initialised in this view")).routine()
+        }
         Message::Notify { view, .. } if step.is_silent() => {
             refuses(phrase!("it has not received the state of view {0}", view))
         }

@@ -103,7 +103,7 @@ fn progress(step: &NodeStep<'_>, before: Option<&Operation>, node: &Node, number
     let was_writing = before.is_some_and(|it| matches!(it.phase, Phase::Writing { .. }));
     if let Some(made) = node.made.as_ref().filter(|it| it.number == number && !was_writing) {
         let value = values(std::slice::from_ref(&made.version));
-        return does(phrase!("gives {0} the version {1}", value, made.version.stamp));
+        return does(phrase!("writes {0} as version {1}", value, made.version.stamp));
     }
     let phase = node.operations.iter().find(|it| it.number == number).map(|it| &it.phase);
     does(match (phase, node.answered.as_ref().filter(|_| !step.replies.is_empty())) {

@@ -1,4 +1,4 @@
-//! Raft's words for a step. The parts that need only a node's state also serve modules that report that state.
+//! Raft's words for a step. Modules that report Raft's state share the parts that need only that state.
 
 use super::{AppendResult, Disk, ELECTION, Message, Node, Raft, Role, rules};
 use crate::model::ids::{NodeId, NodeSet};

@@ -107,7 +107,11 @@ impl Message {
         let (short, mut fields, id) = match self {
             Message::Access { id, access } => (access.to_string(), access.fields(), id),
             Message::Answer { id, content } => {
-                (content.to_string(), vec![Field::new("content", content)], id)
+                let short = match content {
+                    Content::Owner(Some(holder)) => worded!("held by {0}", holder),
+                    other => other.to_string(),
+                };
+                (short, vec![Field::new("content", content)], id)
             }
         };
         fields.push(Field::new("access", id));

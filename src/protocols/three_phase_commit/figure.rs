@@ -73,11 +73,17 @@ fn phases(seen: &Seen<'_>, tx: Option<Tx>) -> Part {
     } else {
         reached(second.is_some(), has_ended)
     };
-    parts::track_of(vec![
+    let mut steps = vec![
         parts::step("vote", "as in 2PC", reached(tx.is_some(), has_ended || second.is_some())),
         parts::step(name, note, middle),
         parts::step("outcome", "another site can take over", outcome),
-    ])
+    ];
+    // The track follows the oldest open transaction, while the coordinator's card may show a later one.
+    let at_coordinator = bank::shown(&seen.disk(COORDINATOR).shard).map(|(tx, _)| tx);
+    if let Some(tx) = tx.filter(|_| tx != at_coordinator) {
+        steps.iter_mut().for_each(|step| step.note = tx.to_string());
+    }
+    parts::track_of(steps)
 }
 
 fn site(seen: &Seen<'_>, id: NodeId) -> Tile {

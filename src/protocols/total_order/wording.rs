@@ -10,6 +10,9 @@ use stdx::{Phrase, phrase};
 pub fn wording(step: &NodeStep<'_>) -> Option<Wording> {
     let (old, new) = step.states::<TotalOrder>()?;
     let clauses = Vec::from_iter(change(old, new).into_iter().chain(deliveries(old, new)));
+    if new.is_sequencer() && !old.is_sequencer() {
+        return change(old, new).map(does);
+    }
     if !clauses.is_empty() {
         return Some(does_all(clauses));
     }

@@ -4,6 +4,7 @@
 
 import {
   Explorer,
+  Playground,
   hintRequest,
   reasonsOf,
   requirementRequest,
@@ -133,7 +134,20 @@ async function told(explorer, text) {
   if (!story) return null;
   const transcript = await callCoreAsync(() => transcriptOf(story.text)).catch(() => undefined);
   const reasons = await callCoreAsync(() => reasonsOf(text, story.text, story.lines.length)).catch(() => undefined);
-  return { ...story, transcript, reasons };
+  const sentences = await callCoreAsync(() => sentencesAt(story.text, reasons ?? [])).catch(() => undefined);
+  return { ...story, transcript, reasons, sentences };
+}
+
+/** The sentences of some steps of a scenario. @param {string} text @param {{at: number}[]} steps */
+function sentencesAt(text, steps) {
+  if (steps.length === 0) return [];
+  /** @typedef {import("../../../src/page/sentence.js").StepSentence} StepSentence */
+  const run = /** @type {Playground & {sentence(index: number): StepSentence | null}} */ (Playground.fromText(text));
+  try {
+    return steps.map(({ at }) => run.sentence(at)?.text ?? "");
+  } finally {
+    run.free();
+  }
 }
 
 const { port1, port2 } = new MessageChannel();

@@ -12,6 +12,7 @@ import { withModule } from "../user-modules.js";
  *   protocol, the scenario and the moment
  * @typedef {import("../../../src/page/types.js").ExplorationView} View
  * @typedef {import("../../../src/page/types.js").Story & {transcript?: string,
+ *   sentences?: import("../../../src/page/types.js").Phrase[],
  *   reasons?: import("../../../src/page/types.js").StepReason[]}} Story
  * @typedef {{language: string, title: string, note: string}} Caption the words under which a run is sent to others
  * @typedef {"waiting"|"running"|"exhausted"|"covered"|"limited"|"found"|"stopped"|"died"} LevelState

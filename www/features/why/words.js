@@ -3,6 +3,8 @@
 import { addWords } from "../../i18n/i18n.js";
 import { textOf } from "../../lib/files.js";
 import english from "../../locale/en.why.js";
+// Registers the Chinese of the steps' sentences.
+import "../../run/sentences.js";
 
 /** @typedef {import("../../i18n/messages.js").Translator} Translator */
 

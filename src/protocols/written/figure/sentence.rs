@@ -11,7 +11,7 @@ use crate::model::command::Command;
 use crate::model::ids::NodeId;
 use crate::protocol::observation::RecentSteps;
 use crate::protocol::wording::{Event, Form, NodeStep, Wording, does, ignores, listed};
-use crate::protocol::{Fault, seen};
+use crate::protocol::{Answer, Fault, seen};
 use stdx::meter::Meter;
 use stdx::{Phrase, Say, phrase, wording};
 
@@ -26,6 +26,9 @@ const CLAUSES_MAX: usize = 3;
 pub fn wording(step: &NodeStep<'_>) -> Option<Wording> {
     match step.states::<Written>() {
         Some((_, node)) if node.is_liar => return Some(ignores(phrase!("it is Byzantine"))),
+        Some((_, node)) if node.is_failed_assert => {
+            return Some(does(phrase!("breaks an assertion")));
+        }
         Some((_, node)) if node.failure.is_some() => {
             return Some(does(phrase!("fails in its handler")));
         }
@@ -97,6 +100,9 @@ fn event<'a>(step: &NodeStep<'a>, program: &Program) -> EventFields<'a> {
         Event::Request(request) => {
             let kind = request.operation.kind();
             entries.push(("client", Value::text(&request.client.to_string())));
+            let redirects =
+                step.replies.iter().any(|(_, reply)| matches!(reply.answer, Answer::Redirect(_)));
+            entries.push(("redirects", Value::Bool(redirects)));
             entries.extend(kind.parts.iter().copied().zip(request_arguments(request)));
             format!("client_{}", kind.name)
         }
