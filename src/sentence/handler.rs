@@ -9,7 +9,7 @@ use crate::protocols;
 use crate::world::World;
 use stdx::{Phrase, Say, phrase};
 
-/// A longer sentence loses the labels of several messages, and then its second change.
+/// A longer sentence loses the labels of several messages, and then all but its main change.
 const CHARS_MAX: usize = 130;
 /// The most choices of a step that are named.
 const CHOICES_MAX: usize = 3;
@@ -23,7 +23,11 @@ pub(super) fn sentence(transition: Transition<'_>, step: &NodeStep<'_>) -> Sente
         (Form::Ignores(reason), _) => rejection(transition, step, reason, false),
         (Form::Refuses(reason), _) | (_, Some(reason)) => rejection(transition, step, reason, true),
         (Form::Does(clauses), _) => report(transition, step, clauses),
-        (Form::Generic, _) => report(transition, step, effects::clauses(transition, step)),
+        (Form::Generic, _) => {
+            let changes =
+                choice(transition.after).into_iter().chain(effects::clauses(transition, step));
+            report(transition, step, changes.collect())
+        }
     }
 }
 
@@ -51,10 +55,8 @@ pub(super) fn is_significant(transition: Transition<'_>, step: &NodeStep<'_>) ->
 /// The event, the changes and the messages sent.
 fn report(transition: Transition<'_>, step: &NodeStep<'_>, changes: Vec<Phrase>) -> Sentence {
     let opening = opening(transition, step);
-    // A built-in protocol chooses only the receivers of its messages, which the sentence names anyway.
-    let choice = choice(transition.after).filter(|_| transition.after.config().code().is_some());
     let compose = |changes: &[Phrase], is_brief| {
-        let mut clauses: Vec<Phrase> = choice.iter().chain(changes).cloned().collect();
+        let mut clauses = changes.to_vec();
         clauses.extend(sends::clauses(transition, step.node, is_brief));
         if clauses.is_empty() {
             clauses.extend(effects::timer(transition, step));

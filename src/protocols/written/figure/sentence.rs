@@ -25,7 +25,9 @@ const CLAUSES_MAX: usize = 3;
 
 pub fn wording(step: &NodeStep<'_>) -> Option<Wording> {
     match step.states::<Written>() {
-        Some((_, node)) if node.is_liar => return Some(ignores(phrase!("it is Byzantine"))),
+        Some((_, node)) if node.is_liar => {
+            return Some(ignores(phrase!("{0} no longer follows the protocol", step.node)));
+        }
         Some((_, node)) if node.is_failed_assert => {
             return Some(does(phrase!("breaks an assertion")));
         }
