@@ -133,8 +133,8 @@ test("the bar says a client's request and an operator's command in words", async
     ["written/late-holder&at=0", "n2: write"],
     ["written/wait-until-past&at=0", "n1: write → n2"],
     ["written/one-liar-of-four&at=1", "n1 sends “Initial('attack')” to n2"],
-    ["raft/figure-8&at=0", "’s timer “election” runs out"],
-    ["written/slow-node-objects&at=1", "n1’s timer “ask” runs out. A protocol period ends"],
+    ["raft/figure-8&at=0", "’s election timer fires"],
+    ["written/slow-node-objects&at=1", "n1’s ask timer fires"],
   ]) {
     const { page } = await open(browser, server.address, `?lang=en&scenario=${scenario}`, { reducedMotion: "reduce" });
     await page.locator("#bar").getByText(words).waitFor();

@@ -167,7 +167,7 @@ for (const [screen, options] of Object.entries({ laptop: LAPTOP, phone: PHONE })
     );
     const places = new Set();
     for (const [position, id] of ids.entries()) {
-      if (position === ids.length - 5) await showPanel(page, "rules");
+      if (position === ids.length - 5 && screen === "laptop") await showPanel(page, "rules");
       await openScenario(page, id);
       for (const steps of [0, 9]) {
         await page.evaluate((count) => Array.from({ length: count }, probe.step), steps);
@@ -203,15 +203,34 @@ function inspectCard() {
 }
 
 test("the card folds where a panel leaves no room for it, and unfolds again", async () => {
-  const { page } = await start(GOALS.replace("nodes 3", "nodes 7"), {
-    ...LAPTOP,
-    viewport: { width: 1280, height: 640 },
-  });
+  const { page } = await open(browser, server.address, "?scenario=two_phase_commit/play", LAPTOP);
   await page.locator(".goals-list").waitFor();
   await showPanel(page, "rules");
   await page.locator(".goals-line").waitFor();
   await button(page, "Close the panel").click();
   await page.locator(".goals-list").waitFor();
+  await page.close();
+});
+
+test("on a phone the moves stay in place when the card folds, and a violation leaves the figure its height", async () => {
+  const { page } = await open(browser, server.address, "?scenario=two_phase_commit/play", PHONE);
+  const boxOf = (selector) => idle(page).then(() => page.locator(selector).boundingBox());
+  await page.locator(".goals-list").waitFor();
+  const moves = await boxOf(".play-moves");
+  await openScenario(page, "written/logical-clocks-play");
+  await page.locator(".goals-line").waitFor();
+  assert.deepEqual(await boxOf(".play-moves"), moves);
+
+  const failing = readFileSync("scenarios/raft/figure-8-without-the-rule.txt", "utf8");
+  const heights = [];
+  for (const text of [failing, failing + GOALS.slice(GOALS.indexOf("move"))]) {
+    await openText(page, text);
+    await seek(page, 79);
+    await page.locator("#card").waitFor();
+    heights.push((await boxOf(".stage-canvas")).height);
+  }
+  assert.ok(heights[1] >= heights[0], String(heights));
+  assert.ok(await page.locator(".goals-line").isVisible());
   await page.close();
 });
 

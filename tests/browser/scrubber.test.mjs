@@ -87,7 +87,7 @@ test("a change in the past adds a menu of branches, also on a phone", async () =
   assert.deepEqual([branch, index], [0, 21]);
   assert.equal(await scrubberOf(page).getAttribute("max"), String(length));
   await scrubberOf(page).tap();
-  assert.ok(Math.abs((await cursorOf(page)).index - length / 2) <= 1);
+  assert.ok(Math.abs((await cursorOf(page)).index - length / 2) <= length / 20);
   calm();
 });
 

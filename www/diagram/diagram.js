@@ -222,7 +222,7 @@ export class Diagram {
     const label = message && source.label(message);
     if (!label) return source.records().describe(reader.cursor.branch, step - 1);
     const [from, to] = [message.from, message.to].map((endpoint) => endpointName(source.run, endpoint));
-    const outcome = page.t(message.isLost ? "bar.isLost" : "bar.arrives", { from, to, what: label.short });
+    const outcome = page.t(message.isLost ? "timeline.isLost" : "timeline.arrives", { from, to, what: label.short });
     const fields = label.fields.map(({ name, value }) => `${name} ${value}`.trim()).join(" · ");
     return `${outcome} · ${label.kind}${fields ? ` (${fields})` : ""}`;
   }

@@ -17,4 +17,6 @@ export default {
   "timeline.branches": "Branches",
   "timeline.branch": "branch {branch}",
   "bar.diagramHeight": "Height of the diagram",
+  "timeline.arrives": "{from}’s “{what}” reaches {to}",
+  "timeline.isLost": "{from}’s “{what}” for {to} is lost",
 };

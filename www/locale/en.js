@@ -49,7 +49,6 @@ export default {
   "bar.back": "One step back (←)",
   "bar.forward": "One step forward (→)",
   "bar.play": "Play",
-  "bar.yours": "click a message to deliver it",
   "bar.playSent": "Play from here",
   "bar.pause": "Pause",
   "bar.playHint": "Space",
@@ -60,9 +59,6 @@ export default {
   "bar.action": "step {index}",
   "bar.actionOf": "step {index} of {length}",
   "bar.next": " · next: ",
-  "bar.arrives": "{from}’s “{what}” reaches {to}",
-  "bar.isLost": "{from}’s “{what}” for {to} is lost",
-  "bar.runsOut": "{node}’s timer “{name}” runs out. {text}",
   "bar.cut": "Cut…",
 
   "bar.scrubber": "The whole run: the current step",

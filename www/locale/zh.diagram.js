@@ -18,4 +18,6 @@ export default {
   "timeline.branches": "分支",
   "timeline.branch": "分支 {branch}",
   "bar.diagramHeight": "时空图的高度",
+  "timeline.arrives": "{from} 的“{what}”到达 {to}",
+  "timeline.isLost": "{from} 发给 {to} 的“{what}”丢失",
 };

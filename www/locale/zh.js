@@ -46,7 +46,6 @@ export default {
   "bar.back": "后退一步（←）",
   "bar.forward": "前进一步（→）",
   "bar.play": "播放",
-  "bar.yours": "点击消息来送达它",
   "bar.playSent": "从这里播放",
   "bar.pause": "暂停",
   "bar.playHint": "空格键",
@@ -57,9 +56,6 @@ export default {
   "bar.action": "第 {index} 步",
   "bar.actionOf": "第 {index} 步，共 {length} 步",
   "bar.next": " · 接下来：",
-  "bar.arrives": "{from} 的“{what}”到达 {to}",
-  "bar.isLost": "{from} 发给 {to} 的“{what}”丢失",
-  "bar.runsOut": "{node} 的定时器“{name}”到期。{text}",
   "bar.cut": "切断…",
 
   "bar.scrubber": "整个运行：当前步",

@@ -6,7 +6,7 @@ import { jsonOf, scenarioList } from "../../core/json-files.js";
 import { termTable } from "../../core/search-terms.js";
 import { pageSettings } from "../../lib/query.js";
 import { SITE } from "../../lib/root.js";
-import { isPlayScenario, subjectOf } from "../../run/subjects.js";
+import { isPlayScenario, subjectIn, subjectOf } from "../../run/subjects.js";
 import { button, details, icon, withValue } from "../../ui/components.js";
 import { createDialog } from "../../ui/dialog.js";
 import { html, keyed, render } from "../../ui/html.js";
@@ -98,7 +98,9 @@ export async function openGallery(app, onError, options) {
     const all = app.savedRuns.list().map((run) => {
       const title = [icon("history", 14), app.words(run.title) || app.t("header.untitled")];
       const date = new Date(run.savedAt).toLocaleString(app.language, { dateStyle: "medium", timeStyle: "short" });
-      return row(title, date, () => app.savedRuns.restore(run), app.savedRuns.name === run.name, "own-run");
+      const subject = subjects.find(({ id }) => id === subjectIn(run.text));
+      const about = subject ? `${app.words(subject.name)} · ${date}` : date;
+      return row(title, about, () => app.savedRuns.restore(run), app.savedRuns.name === run.name, "own-run");
     });
     if (all.length === 0) return null;
     const rest = all.slice(SAVED_SHOWN);

@@ -39,6 +39,7 @@ export class Draft {
     const about = playground.about();
     this.app = app;
     this.origin = origin;
+    this.translator = playground.translator;
     /** @type {Sheet} */
     this.sheet = playground.sheet();
     /** @type {About} */

@@ -75,7 +75,7 @@ export async function openNewRun(app, onError, subjectId) {
         dialog.close();
         return app.fail(error);
       }
-      [meaning, problem] = ["", app.say(error.message)];
+      [meaning, problem] = ["", (draft.translator ?? app).say(error.message)];
     }
     render(form(), dialog);
   }

@@ -16,6 +16,8 @@ document.addEventListener("click", submits);
 export async function prepare(app) {
   void app.caption.load();
   offerLessonAfterCrash(app);
+  // The bar needs the sentences to name the next step.
+  void app.caption.load();
   // What was said of a run goes with it, but for a warning or a button: they may be about the work that is left.
   app.on("closing", () => {
     for (const toast of document.querySelectorAll(".toast:is(.offer, .info:not(:has(.edge)))")) toast.remove();

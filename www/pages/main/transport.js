@@ -1,7 +1,6 @@
 // The bar below the picture: step back, play, step on, the speed, the present and the next step, and the rules.
 
 import { fill, h, icon } from "../../lib/dom.js";
-import { nextWords } from "./next-action.js";
 
 /** @import { Key } from "../../locale/keys.js" */
 
@@ -79,7 +78,7 @@ export function createTransport(host, app, overlays, timeControls) {
     if (clock.textContent !== time) clock.textContent = time;
     if (moment.textContent !== words) moment.textContent = words;
     back.disabled = index === 0;
-    const key = `${branch} ${index} ${length}`;
+    const key = `${branch} ${index} ${length} ${app.caption.isLoaded}`;
     if (key === told || (app.playback.playing && performance.now() - toldAt < TOLD_EVERY_MS)) return;
     told = key;
     toldAt = performance.now();
@@ -100,14 +99,17 @@ export function createTransport(host, app, overlays, timeControls) {
   app.on("change", countRules);
 }
 
-/**
- * A core that went down tells nothing any more; that it did is said elsewhere.
- * @param {App} app
- */
+/** The next step in a few words; empty if there is none. @param {App} app */
 function wordsAhead(app) {
+  const { run, lesson, caption, playback } = app;
+  const [{ index }, { loop }] = [run.frame.cursor, playback];
+  // In a lesson, the student is to guess the next step.
+  if (lesson.revealedUntil <= index) return "";
+  if (loop?.end === index && loop.start < index) return app.t("design.again", { step: loop.start + 1 });
   try {
-    return nextWords(app);
+    return caption.isLoaded ? run.playground.upcoming() : "";
   } catch {
+    // The error dialog reports a panic of the core.
     return "";
   }
 }

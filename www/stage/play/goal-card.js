@@ -1,7 +1,7 @@
 // The “Can you…?” card: a list of goals, or one line where the list has no room. A click opens hints and “Show me”.
 
 import { fill, h, icon } from "../../lib/dom.js";
-import { closing, openPanel, popTitle } from "../../ui/popover.js";
+import { closing, openPanel, popTitle, standBelow } from "../../ui/popover.js";
 import { setText } from "./text.js";
 
 /** @import { Goal, TickedGoal } from "./ticks.js" */
@@ -115,9 +115,9 @@ export class GoalCard {
     this.overlays.open(() => {
       const content = [popTitle(title), ...(isSingle ? goals.map(help) : goals.map(folded))];
       const panel = openPanel(opener.getBoundingClientRect(), { title, className: "pop-goals" }, content);
-      // The folded card is at the foot of the window, so an unfolding hint must extend the popover upwards.
-      const bottom = parseFloat(panel.style.top) + panel.offsetHeight;
-      panel.addEventListener("toggle", () => (panel.style.top = `${Math.max(0, bottom - panel.offsetHeight)}px`), true);
+      standBelow(panel, opener);
+      // An unfolded hint changes the popover's height.
+      panel.addEventListener("toggle", () => standBelow(panel, opener), true);
     });
   }
 }

@@ -12,7 +12,15 @@ import { STAGE } from "../../drawing/sizes.js";
  */
 
 /** In order of preference; play.css has a rule for each. In the "corner", the card lies over an empty part of the canvas. */
-const PLACES = { wide: ["corner", "beside", "folded"], narrow: ["below", "folded"] };
+const PLACES = {
+  wide: ["corner", "beside", "folded"],
+  narrow: ["below", "folded"],
+  // An embedded run would grow to make up for any room that the card takes.
+  embedded: ["corner", "folded"],
+};
+/** From this width of the stage, the moves and the folded card share one row. */
+const SINGLE_ROW_WIDTH = 820;
+const FIGURE_HEIGHT_MIN = 340;
 const CLEARANCE = 4;
 /** A comparison takes a second layout, so a playing run compares at most this often. */
 const COMPARE_EVERY_MS = 500;
@@ -54,10 +62,11 @@ export class CardPlacement {
     this.stage = stage;
     this.card = card;
     const { page, host } = stage;
+    this.isEmbedded = host.getRootNode() !== document;
     let width = host.clientWidth;
     const observer = new ResizeObserver(() => {
       // An embedded run grows with its figure, so a new height must not unfold the card again.
-      this.#isStale ||= width !== host.clientWidth || host.getRootNode() === document;
+      this.#isStale ||= width !== host.clientWidth || !this.isEmbedded;
       [width, this.#comparedFrame] = [host.clientWidth, null];
       page.changed();
     });
@@ -72,17 +81,17 @@ export class CardPlacement {
     const { stage, card } = this;
     if (stage.surface.isPrinting) return;
     if (this.#isStale || card.hidden !== (this.#places.length === 0)) this.#restart();
-    while (this.#places.length > 1 && stage.layout && !this.#fits(stage.layout)) this.#moveTo(this.#places.slice(1));
+    while (this.#places.length > 1 && !this.#fits()) this.#moveTo(this.#places.slice(1));
   }
 
   #restart() {
     const { host, area } = this.stage;
-    const isNarrow = host.clientWidth < STAGE.narrowBelow;
+    const kind = host.clientWidth < STAGE.narrowBelow ? "narrow" : "wide";
     this.#isStale = false;
-    host.classList.toggle("is-narrow", isNarrow);
+    host.classList.toggle("is-narrow", host.clientWidth < SINGLE_ROW_WIDTH);
     host.dataset.goals = "folded";
     const height = area.clientHeight;
-    this.#moveTo(this.card.hidden ? [] : PLACES[isNarrow ? "narrow" : "wide"]);
+    this.#moveTo(this.card.hidden ? [] : PLACES[this.isEmbedded ? "embedded" : kind]);
     this.#extraHeight = Math.max(0, height - area.clientHeight);
   }
 
@@ -94,12 +103,14 @@ export class CardPlacement {
     if (layout?.context.width !== area.clientWidth || layout.context.height !== area.clientHeight) this.stage.render();
   }
 
-  /** @param {Layout} layout */
-  #fits(layout) {
-    const { host, area, surface, source, page } = this.stage;
+  #fits() {
+    const { layout, host, area, surface, source, page } = this.stage;
     const { offsetLeft: x, offsetTop: y, offsetWidth: w, offsetHeight: h } = this.card;
     const [place] = this.#places;
-    if ((place === "below" ? h : y + h) > area.clientHeight) return false;
+    if ((place === "below" ? FIGURE_HEIGHT_MIN : y + h) > area.clientHeight) return false;
+    if (!layout) return true;
+    // On a phone, time runs downwards, and lanes with less height are more crowded even if they keep all labels.
+    if (place === "below" && layout.context.figure.arrangement === "lanes") return false;
     if (place === "corner") return !surface.scene || !covers(inflate({ x, y, w, h }, CLEARANCE), surface.scene);
     const isRecent = page.playback.playing && performance.now() - this.#comparedMs < COMPARE_EVERY_MS;
     if (isRecent || source.frame === this.#comparedFrame) return true;
