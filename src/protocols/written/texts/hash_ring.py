@@ -94,8 +94,7 @@ def request_label(value):
     return "get {key}" if value is None else "put {key} {value}"
 
 def members_label(members):
-    names = " ".join([f"n{node + 1}" for node in members])
-    return ("members: {}", names) if len(members) < 4 else ("{} members", len(members))
+    return ("{} members", len(members)) if len(members) > 1 else "1 member"
 
 def keys_label(log):
     keys = sorted({entry[0] for entry in log})
