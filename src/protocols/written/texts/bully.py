@@ -107,7 +107,7 @@ def sentence(event, before):
     if kind == "timeout_silence":
         return "starts an election" if me + 1 < node_count() else "starts an election as the highest id"
     if kind == "timeout_answer":
-        return "wins without an answer from a higher id"
+        return "has no answer from a higher id"
     if kind == "timeout_heartbeat":
         return {"routine": True} if before.role == "leader" else "becomes the leader"
     if kind == "Election":
