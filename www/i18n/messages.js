@@ -107,7 +107,7 @@ export const FOR_PEOPLE = {
   after: ["text"],
   next: ["text"],
   describe: [""],
-  upcoming: [""],
+  nextClause: [""],
   invariantsConclusion: ["summary"],
   figureFailure: ["message"],
   transcript: [""],

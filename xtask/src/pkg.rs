@@ -175,7 +175,7 @@ const PARTS: &[Part] = &[
     Part { id: "input", exports: &["fileKind", "repairedAddress", "routeOf"] },
     Part {
         id: "sentence",
-        exports: &["playground_lastSignificant", "playground_sentence", "playground_upcoming"],
+        exports: &["playground_lastSignificant", "playground_sentence", "playground_nextClause"],
     },
     Part {
         id: "play",

@@ -19,7 +19,15 @@ impl Playground {
     }
 
     /// The action that comes next, in a few words.
-    pub fn upcoming(&self) -> String {
+    #[wasm_bindgen(js_name = nextClause, skip_typescript)]
+    pub fn next_clause(&self) -> String {
         self.session.upcoming()
+    }
+
+    /// The recorded action that comes next, in one line.
+    // This method is released, so it must answer without a lazily loaded part.
+    pub fn upcoming(&self) -> String {
+        let cursor = self.session.cursor();
+        self.session.describe(cursor.branch, cursor.index)
     }
 }

@@ -107,7 +107,7 @@ function wordsAhead(app) {
   if (lesson.revealedUntil <= index) return "";
   if (loop?.end === index && loop.start < index) return app.t("design.again", { step: loop.start + 1 });
   try {
-    return caption.isLoaded ? run.playground.upcoming() : "";
+    return caption.isLoaded ? run.playground.nextClause() : "";
   } catch {
     // The error dialog reports a panic of the core.
     return "";
