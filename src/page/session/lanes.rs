@@ -37,8 +37,8 @@ impl Session {
         let span = most.min(1 << affordable.max(1).ilog2()).clamp(STEPS_MIN, STEPS_MAX);
         let half = span / 2;
         let behind = if length > span { cursor.index.saturating_sub(half + 1) } else { 0 };
-        let first = behind / half * half;
-        let last = length.min(first + span);
+        let page = behind / half * half;
+        let (first, last) = self.present_attempt(page, length.min(page + span));
         let overlap =
             first.checked_sub(known_first).map_or(0, |turned| known.saturating_sub(turned));
         let known = if overlap <= last - first + 1 { overlap } else { 0 };
@@ -65,6 +65,24 @@ impl Session {
             before = after;
         }
         lanes
+    }
+
+    /// The steps of `first..=last` that no reset separates from the present step. In a reset all nodes lose
+    /// their disks and restart, so earlier phases and decisions would be false on the same page.
+    fn present_attempt(&self, first: u64, last: u64) -> (u64, u64) {
+        let (cursor, nodes) = (self.timeline.cursor(), u64::from(self.world().config().nodes));
+        let kind = |index| self.timeline.action(cursor.branch, index).map(|action| &action.kind);
+        let ends_reset = |end: &u64| {
+            *end >= 2 * nodes
+                && (end - nodes..*end).all(|it| matches!(kind(it), Some(ActionKind::Restart(_))))
+                && (end - 2 * nodes..end - nodes)
+                    .all(|it| matches!(kind(it), Some(ActionKind::LoseDisk(_))))
+        };
+        let next = (cursor.index + 1..=last).find(ends_reset);
+        (
+            (first..=cursor.index).rfind(ends_reset).unwrap_or(first),
+            next.map_or(last, |end| end - 1),
+        )
     }
 }
 

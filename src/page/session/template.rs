@@ -48,16 +48,15 @@ pub(super) fn from_template(source: &str, chosen: &[String]) -> Result<String, S
         .filter(|it| is_same || !matches!(it, Step::Note(..) | Step::Expect(_)))
     {
         let line = text::print_step(template.sheet(), step);
-        // The last node may have a role of its own, as PBFT's client has. Its steps then move with the role.
-        let adapted = [nodes, template.config.nodes - 1].into_iter().find_map(|first_replaced| {
-            let step = text::parse_steps(&scenario, &with_last_node(&line, first_replaced, nodes))
-                .ok()?
-                .pop()?;
-            Some((affordable(&world, &scenario, &step)?, step))
-        });
-        if let Some((after, step)) = adapted {
-            world = after;
-            scenario.steps.push(step);
+        // A design's last node may have a role of its own, as PBFT's client has. Its actions move with the role.
+        let first_replaced =
+            if line.starts_with("action ") { nodes.min(template.config.nodes - 1) } else { nodes };
+        let adapted = text::parse_steps(&scenario, &with_last_node(&line, first_replaced, nodes));
+        for step in adapted.unwrap_or_default() {
+            if let Some(after) = affordable(&world, &scenario, &step) {
+                world = after;
+                scenario.steps.push(step);
+            }
         }
     }
     scenario.open_at = if template.open_at > 0 { world.step() } else { 0 };

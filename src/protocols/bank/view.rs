@@ -38,8 +38,13 @@ fn record_fields(shard: &Shard) -> Vec<Field> {
     records.map(|(tx, record)| Field::new(tx.to_string(), record.state.word())).collect()
 }
 
-/// The state of a transaction here, by its name, however old it is.
+/// The state of a transaction here, by its name, however old it is. `last-change` is the newest transaction
+/// whose change of an account this shard has voted for, such as `T2 aborted`.
 pub fn fact(shard: &Shard, name: &str) -> Option<String> {
+    if name == "last-change" {
+        let (tx, record) = shard.records.iter().rfind(|(_, it)| !it.writes.is_empty())?;
+        return Some(format!("{tx} {}", record.state.word()));
+    }
     let number = name.strip_prefix('T')?.parse().ok()?;
     shard.records.get(&Tx(number)).map(|record| record.state.word().to_owned())
 }

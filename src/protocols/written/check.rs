@@ -163,9 +163,11 @@ impl<'a> Checked<'a> {
             Err(problem) => format!("it cannot be checked: {problem}"),
         };
         let is_said = property.about.as_deref().unwrap_or(&property.name) != why;
-        if is_said || !blames {
+        let explanation = blames.then(|| self.explanation(actor)).flatten();
+        if !blames || is_said && explanation.is_none() {
             return Some(Phrase::Plain(why));
         }
+        let why = property.about.as_deref().unwrap_or(&property.name);
         let fields = code.program.fields_read_by(property);
         let holds = |states: &[&language::Node]| self.verdict_on(states) == Ok(Verdict::Holds);
         // The inquiry must not use up the work that other invariants of the action need.
@@ -187,10 +189,10 @@ impl<'a> Checked<'a> {
             Some(_) => Phrase::Plain(words + "."),
         };
         // `blamed_in` reads the names after “This fails at” back.
-        if let Some((id, state)) = actor
-            && let Some(clause) = self.explanation(&Member::new(code, &self.setup, id, state))
-        {
-            let culprits = if has_culprit { self.names(&blamed) } else { id.said() };
+        if let Some(clause) = explanation {
+            let culprits = actor
+                .filter(|_| !has_culprit)
+                .map_or_else(|| self.names(&blamed), |(id, _)| id.said());
             return Some(phrase!("{0} This fails at {1}: {2}.", promise, culprits, clause));
         }
         let sentence = match actor {
@@ -205,8 +207,10 @@ impl<'a> Checked<'a> {
         })
     }
 
-    /// The clause that the invariant's `why_…` function gives at the node that acted.
-    fn explanation(&self, actor: &Member<'_>) -> Option<Phrase> {
+    /// The clause that the invariant's `why_…` function gives at the node that acted, or else at the first.
+    fn explanation(&self, actor: Option<(NodeId, &dyn Any)>) -> Option<Phrase> {
+        let actor = actor.map(|(id, state)| Member::new(self.code, &self.setup, id, state));
+        let actor = actor.as_ref().or(self.members.first())?;
         let _meter = stdx::meter::Meter::start(BLAME_WORK_MAX);
         let result = self.with_inputs(&self.states(), |snapshot, surroundings| {
             self.code.program.explain(self.property, &actor.state, snapshot, surroundings)

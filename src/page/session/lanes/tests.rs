@@ -270,3 +270,15 @@ fn an_abort_is_not_stamped_with_an_earlier_commit_that_lacks_its_acks() {
     let said = texts(&events, Kind::Stamp, 0);
     assert_eq!(said, ["asks for votes", "committed", "asks for votes", "coordinates"]);
 }
+
+#[test]
+fn a_page_ends_where_all_nodes_start_over() {
+    let text =
+        "protocol raft\nnodes 2\nstep 4\ncrash n1 n2\nlose-disk n1 n2\nrestart n1 n2\nstep 3";
+    let mut session = Session::from_text(text).unwrap();
+    for (index, expected) in [(9, (0, 10)), (10, (10, 4))] {
+        session.timeline.seek(crate::timeline::BranchId(0), index);
+        let lanes = session.lanes(64, 0, 0);
+        assert_eq!((lanes.first, lanes.events.len()), expected);
+    }
+}

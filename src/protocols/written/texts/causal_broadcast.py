@@ -65,7 +65,7 @@ def topic(nodes):
     """The line that opens the chat is the question, and one that follows it alone an answer."""
     if sum([sum(a.clock) for a in nodes]) == 1:
         return "question"
-    return "answer" if my.clock[me] == 1 and sum(my.clock) == 2 and my.chat[-1][0] == me else ""
+    return "answer" if sum(my.clock) == 2 and my.clock[me] == 1 and my.chat[-1][0] == me else ""
 
 def wait(nodes):
     """The first line that is missing here, though the writer of one that waits had read it."""

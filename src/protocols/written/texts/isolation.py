@@ -290,3 +290,17 @@ def described(entry):
         "skip": ("T{} writes nothing, as the other doctor is on leave", t),
         "commit": ("T{} commits", t),
     }[kind]
+
+def why_isolation(everyone):
+    """The last statement is the one that made the invariant false."""
+    schedule = everyone[0].schedule
+    t, kind, key, value = schedule[-1]
+    if kind == "read":
+        return ("T{} reads {} = {}, a version that its level must hide", t, key, value)
+    if kind != "commit":
+        return None
+    shared = sorted(set(writes([1], schedule)) & set(writes([2], schedule)))
+    if level not in (LOCKING, SSI):
+        return ("T1 and T2 run concurrently, both write {}, and both commit", shared)
+    reads = [[f"{row} = {seen}" for by, verb, row, seen in schedule if (by, verb) == (each, "read")] for each in (1, 2)]
+    return ("T{} commits, but no serial order gives these versions and the reads of T1 ({}) and T2 ({})", t, reads[0], reads[1])
