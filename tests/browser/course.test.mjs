@@ -55,7 +55,7 @@ async function screenshot(page, name) {
 
 test("a lesson goes on and back by buttons and keys, and only what was told is drawn", async () => {
   const { page, calm } = await lesson("copies");
-  assert.match(await say(page), /^Three nodes each keep a copy/);
+  assert.match(await say(page), /These three nodes, still empty/);
   assert.equal(
     await page.locator("#sentence > .sentence-words").isVisible(),
     false,
@@ -77,7 +77,7 @@ test("a lesson goes on and back by buttons and keys, and only what was told is d
   // Rewound by the page's own controls, the lesson follows.
   await seek(page, 3);
   await idle(page);
-  assert.match(await say(page), /^Three nodes each keep a copy/);
+  assert.match(await say(page), /These three nodes, still empty/);
   await page.keyboard.press("n");
   await at(page, 11);
   calm();
@@ -118,6 +118,19 @@ test("a prediction is answered by the run, whether right, wrong or left out", as
   await press(page, "next");
   await at(page, 17);
   await page.waitForFunction(() => document.querySelector(".lesson-verdict")?.textContent?.startsWith("What happened"));
+  calm();
+  await page.close();
+});
+
+test("every way of moving on submits the chosen answer", async () => {
+  const { page, calm } = await lesson("copies", STILL, "&step=3");
+  for (const moveOn of [() => press(page, "next"), () => page.keyboard.press("PageDown"), () => pressPlay(page), () => seek(page, 17)]) {
+    await page.getByRole("radio", { name: /^“new”/ }).check();
+    await moveOn();
+    await page.locator(".lesson-verdict.bad").waitFor();
+    await press(page, "back");
+    await at(page, 14);
+  }
   calm();
   await page.close();
 });
@@ -179,7 +192,7 @@ test("the run is taken over, and the lesson waits where it was", async () => {
   await act(page, { type: "crash", node: 2 });
   await idle(page);
   assert.match(await verdict(page), /^You have taken over/);
-  assert.match(await say(page), /^n3 has crashed/);
+  await page.locator("#sentence > .sentence-words").filter({ hasText: /n3.* crashes/ }).waitFor();
   assert.equal(await page.locator("[data-lesson=next]").isVisible(), false);
   await page.keyboard.press("n");
   assert.equal((await state(page)).index, 13, "the lesson does not go on in somebody's own run");
@@ -208,7 +221,7 @@ test("a challenge is reached by hand, counted at its action, and remembered @sho
   const { page, calm } = await lesson("lose-a-write");
   assert.match(
     await verdict(page),
-    /^Not reached yet\. Goal: reply A ok · violated durable-acknowledged · no message /,
+    /^Click a message to drop it/,
   );
   await page.evaluate(() => {
     const inFlight = () => {
@@ -223,7 +236,7 @@ test("a challenge is reached by hand, counted at its action, and remembered @sho
     probe.act({ type: "crash", node: 0 });
   });
   await idle(page);
-  assert.match(await verdict(page), /^Not reached yet/);
+  assert.doesNotMatch(await verdict(page), /^Reached/);
   await act(page, { type: "lose-disk", node: 0 });
   await page.locator(".lesson-verdict.ok").waitFor();
   const reached = await verdict(page);
@@ -246,13 +259,13 @@ test("a rule that was switched off by hand makes a goal not count", async () => 
   const { page, calm } = await lesson("two-leaders");
   await page.evaluate(() => {
     const timer = (node) => probe.frame.nodes[node].timers.find(({ name }) => name === "election").timer;
-    for (const rule of ["pre-vote", "election-needs-majority"]) probe.act({ type: "rule", rule, on: false });
+    probe.act({ type: "rule", rule: "election-needs-majority", on: false });
     probe.act({ type: "fire", node: 1, timer: timer(1) });
   });
   await idle(page);
   const leaders = await page.evaluate(() => probe.frame.nodes.filter(({ view }) => view.shape === "double").length);
   assert.equal(leaders, 2, "two nodes lead");
-  assert.match(await verdict(page), /^Not reached yet/);
+  assert.doesNotMatch(await verdict(page), /^Reached/);
   calm();
   await page.close();
 });
@@ -353,7 +366,7 @@ test("the other language takes the place of the sentence and the question", asyn
   await at(page, 7);
   const english = await page.locator(".lesson").innerText();
   await page.getByRole("button", { name: "中文" }).click();
-  await page.waitForFunction(() => document.querySelector("[data-lesson=next]")?.textContent === "下一步");
+  await page.waitForFunction(() => document.querySelector("[data-lesson=next]")?.textContent === "下一页");
   const chinese = await page.locator(".lesson").innerText();
   assert.match(english, /What is B told\?/);
   assert.match(chinese, /B 会得到什么？/);

@@ -36,7 +36,7 @@ class Tab {
   async press(name) {
     const named = (role) => this.page.getByRole(role, { name, exact: true });
     const withCaption = this.page.getByRole("button").and(this.page.getByText(name, { exact: true }));
-    await named("button").or(named("switch")).or(withCaption).first().click();
+    await named("button").or(named("switch")).or(named("menuitem")).or(withCaption).first().click();
     await idle(this.page);
     if (name.startsWith("Copy")) this.copied.push(await this.page.evaluate(() => navigator.clipboard.readText()));
   }

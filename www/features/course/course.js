@@ -116,10 +116,10 @@ export async function openList(app, button, onError) {
   items = all.flatMap((chapter) => chapter.items);
   const known = items.filter(({ id }) => finished.has(id)).length;
   const sections = all.map(
-    (chapter, index) => html`
+    (chapter) => html`
       <section class="course-chapter" aria-label=${app.words(chapter.title)}>
         <h2>${app.words(chapter.title)}</h2>
-        ${index === 0 && figureEntry(app)}
+        ${chapter.id === "consistency" && figureEntry(app)}
         ${chapter.items.map((item) => entry(app, item, finished.has(item.id), onError))}
       </section>`,
   );
@@ -158,10 +158,10 @@ function entry(app, item, isDone, onError) {
     </button>`;
 }
 
-/** The course begins with a figure that has a page of its own. @param {App} app */
+/** The chapter on consistency begins with a figure that has a page of its own. @param {App} app */
 function figureEntry(app) {
   return html`
-    <a class="scenario-entry course-figure" href=${`consistency.html${pageSettings()}`} data-first>
+    <a class="scenario-entry course-figure" href=${`consistency.html${pageSettings()}`}>
       <b>${app.t("course.figure")}</b>
       <span>${app.t("course.figureAbout")}</span>
     </a>`;

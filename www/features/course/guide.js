@@ -2,6 +2,7 @@
 // what was predicted, whether the goal was reached. It drives the page by what everybody drives it by, so
 // the run can be paused, rewound and taken over at any moment. It draws nothing.
 
+import { Playground } from "../../../pkg/consensus_playground.js";
 import { prefersReducedMotion } from "../../lib/theme.js";
 import { isCoreError } from "../../core/errors.js";
 import { callCoreAsync } from "../../core/engine.js";
@@ -13,6 +14,7 @@ import { keepDone } from "../../run/course-progress.js";
 /** @typedef {import("../../run/app.js").App} App */
 /** @typedef {import("./chapters.js").Item} Item */
 /** @typedef {import("./chapters.js").Step} Step */
+/** @typedef {import("./chapters.js").Words} Words */
 
 /** No movement takes longer than this; a longer one is played faster. */
 const MOVEMENT_S = 6;
@@ -21,6 +23,17 @@ const MOVEMENT_S = 6;
  * The prediction for a step, and the right answer: places of choices.
  * @typedef {{step: number, chosen: number | null, right: number | null}} Prediction
  */
+
+/** @param {string} scenario */
+function lastNote(scenario) {
+  const playground = Playground.fromText(scenario);
+  try {
+    playground.seek(0, playground.cursor().length);
+    return playground.note();
+  } finally {
+    playground.free();
+  }
+}
 
 /** @extends {Emitter<{change: void}>} */
 export class Guide extends Emitter {
@@ -34,6 +47,10 @@ export class Guide extends Emitter {
   isTaken = false;
   /** @type {Prediction | null} */
   prediction = null;
+  /** The choice that is selected but not yet submitted. @type {{step: number, index: number} | null} */
+  #selection = null;
+  /** The lesson to draw from a solved challenge: the last note of its solution. @type {Words | null} */
+  conclusion = null;
   /** The action at which a challenge's goal was reached first. @type {number | null} */
   reachedAt = null;
   /** True if the stored run to the goal is shown. */
@@ -85,6 +102,16 @@ export class Guide extends Emitter {
     return isThere && !this.isMoving && this.steps[next]?.question && this.prediction?.step !== next ? next : null;
   }
 
+  /** The index of the selected choice of the open question. */
+  get chosen() {
+    return this.#selection?.step === this.questionStep ? this.#selection.index : null;
+  }
+
+  /** True at the step where a challenge begins. */
+  get isAtStart() {
+    return this.item?.task.challenge !== undefined && this.app.run.frame.cursor.index === this.#begun;
+  }
+
   get hasPrevious() {
     return this.steps.some(({ at }) => at < this.app.run.frame.cursor.index);
   }
@@ -107,7 +134,7 @@ export class Guide extends Emitter {
     this.item = item;
     this.step = step;
     this.isShown = false;
-    this.reachedAt = null;
+    this.reachedAt = this.conclusion = null;
     this.#begin();
     // The scenario's own title may give an answer away.
     app.lesson.enter(item, step);
@@ -119,6 +146,7 @@ export class Guide extends Emitter {
       app.playback.seek(0, this.#begun);
       // The goal's module is fetched now, so that it is there after every action.
       await callCoreAsync(() => app.run.playground.reached(challenge?.goal ?? "", this.#begun));
+      if (challenge) this.conclusion = await callCoreAsync(() => lastNote(challenge.start + challenge.solution));
     }
     this.emit("change");
   }
@@ -188,14 +216,14 @@ export class Guide extends Emitter {
   }
 
   /**
-   * Takes a prediction and lets the run show what comes of it.
-   * @param {number} choice
+   * Selects a choice of the open question. Any way of moving on submits it.
+   * @param {number} index
    */
-  predict(choice) {
+  choose(index) {
     const step = this.questionStep;
     if (step === null) return;
-    this.prediction = { step, chosen: choice, right: null };
-    this.next();
+    this.#selection = { step, index };
+    this.emit("change");
   }
 
   /** @param {Promise<boolean>} opening */
@@ -213,7 +241,7 @@ export class Guide extends Emitter {
     app.playback.pause();
     app.lesson.reveal(this.item?.task.lesson ? 0 : Infinity);
     this.isAway = this.isTaken = false;
-    this.prediction = null;
+    this.prediction = this.#selection = null;
     this.#target = null;
     this.#seen = 0;
     this.#playground = app.run.playground;
@@ -252,8 +280,14 @@ export class Guide extends Emitter {
     const { index } = this.app.run.frame.cursor;
     const step = this.steps.findIndex(({ at }) => at > index);
     if (!this.steps[step].question) this.#setStep(step);
-    else if (this.prediction?.step !== step) this.prediction = { step, chosen: null, right: null };
+    else if (this.prediction?.step !== step) this.#submit(step);
     return step;
+  }
+
+  /** @param {number} step the step that answers the question */
+  #submit(step) {
+    this.prediction = { step, chosen: this.#selection?.step === step ? this.#selection.index : null, right: null };
+    this.#selection = null;
   }
 
   /**
@@ -297,6 +331,7 @@ export class Guide extends Emitter {
       const reached = this.steps.filter(({ at }) => at <= index).length - 1;
       this.#restoreSpeed();
       // A reader who jumps to the answer gets it, too.
+      if (this.#selection?.step === reached) this.#submit(reached);
       if (this.prediction?.step === reached) this.#arrive(reached);
       else this.#setStep(Math.max(0, reached));
     }

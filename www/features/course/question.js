@@ -6,34 +6,22 @@ import { html, live } from "../../ui/html.js";
 /**
  * @param {import("../../run/app.js").App} app
  * @param {import("./guide.js").Guide} guide
- * @param {() => void} show renders the strip
  * @param {() => void} onAnswer
  */
-export function createQuestion(app, guide, show, onAnswer) {
-  /** @type {unknown} */
-  let shown;
-  /** @type {number | null} */
-  let chosen = null;
-
-  /** @param {number} index */
-  function choose(index) {
-    chosen = index;
-    show();
-  }
-
+export function createQuestion(app, guide, onAnswer) {
   function submit() {
-    if (chosen === null) return;
-    guide.predict(chosen);
+    if (guide.chosen === null) return;
+    guide.next();
     onAnswer();
   }
 
   return () => {
     const question = guide.questionStep === null ? null : guide.steps[guide.questionStep].question;
-    if (question !== shown) [shown, chosen] = [question, null];
+    const { chosen } = guide;
     const choices = question?.choices.map(
       ({ say }, index) => html`
         <label class="lesson-choice">
-          <input type="radio" name="prediction" value=${index} .checked=${live(index === chosen)} @change=${() => choose(index)}>
+          <input type="radio" name="prediction" value=${index} .checked=${live(index === chosen)} @change=${() => guide.choose(index)}>
           <span>${app.words(say)}</span>
         </label>`,
     );

@@ -31,7 +31,7 @@ export function createStrip(host, app, guide, showList, following) {
   let hinted = null;
   const find = (/** @type {string} */ name) => /** @type {HTMLElement} */ (root.querySelector(`[data-lesson=${name}]`));
   const nextStep = createNextStep(app, guide, show);
-  const question = createQuestion(app, guide, show, () => find("next").focus({ preventScroll: true }));
+  const question = createQuestion(app, guide, () => find("next").focus({ preventScroll: true }));
 
   /**
    * @param {string} name
@@ -54,6 +54,7 @@ export function createStrip(host, app, guide, showList, following) {
     const { playing } = app.playback;
     const inLesson = !isChallenge && isGuided;
     const inChallenge = { isShown: isChallenge && !guide.isAway };
+    const unsolved = { isShown: inChallenge.isShown && !later };
     const forward = "edge with-icon lesson-next";
     const onward = later ? app.t("course.onward", { title: app.words(later.title) }) : "";
     const back = html`<span class="wide-only">${app.t("course.back")}</span>`;
@@ -84,9 +85,9 @@ export function createStrip(host, app, guide, showList, following) {
         disabled: !hasNext,
         title: app.t("course.nextHint"),
       }),
-      control("hint", "edge", app.t("course.hint"), toggleHint, { ...inChallenge, expanded: hinted !== null }),
+      control("hint", "edge", app.t("course.hint"), toggleHint, { ...unsolved, expanded: hinted !== null }),
       control("again", "edge", app.t("course.again"), () => guide.open(item), inChallenge),
-      control("solution", "edge", app.t("course.solution"), () => guide.showSolution(), inChallenge),
+      control("solution", "edge", app.t("course.solution"), () => guide.showSolution(), unsolved),
       control("home", forward, [icon("restart"), app.t("course.home")], () => guide.back(), {
         isShown: isChallenge ? guide.isAway : !isGuided,
       }),
@@ -105,16 +106,16 @@ export function createStrip(host, app, guide, showList, following) {
     root.hidden = item === null;
     root.setAttribute("aria-label", app.t("course.title"));
     host.classList.toggle("is-told", item !== null && !isAway);
-    if (hinted !== item) hinted = null;
+    root.classList.toggle("is-hands-on", guide.isTaken || item?.task.challenge !== undefined);
+    root.classList.toggle("is-at-start", guide.isAtStart);
+    if (hinted !== item || guide.isDone) hinted = null;
     const nextStepView = nextStep(hinted !== null);
     if (!item) return;
     const { challenge } = item.task;
     const position = challenge
       ? app.t("course.challenge")
       : app.t("course.step", { step: guide.step + 1, steps: guide.steps.length });
-    // A lesson's text no longer holds for a run that the user has changed.
-    const own = guide.isTaken && !challenge ? app.undo.last : null;
-    const text = own ? app.caption.read().text : app.words(challenge ? item.about : guide.steps[guide.step].say);
+    const text = textOf(app, guide, item);
     const [verdict, mood = ""] = verdictOf(app, guide);
     const view = html`
       <div class="lesson-bar">
@@ -127,7 +128,7 @@ export function createStrip(host, app, guide, showList, following) {
         </div>
       </div>
       <div role="status" aria-live="polite">
-        <p class="sentence-words lesson-say">${isAway ? app.t("course.away") : withOrders(text)}</p>
+        <p class="sentence-words lesson-say" ?hidden=${!text}>${withOrders(text)}</p>
         <p class="lesson-verdict ${mood}">${mood && icon(mood === "ok" ? "check" : "cross", 15)}${verdict}</p>
         <p class="unseen">${questionStep !== null && app.words(guide.steps[questionStep].question?.ask)}</p>
       </div>
@@ -138,8 +139,16 @@ export function createStrip(host, app, guide, showList, following) {
   }
 
   guide.on("change", show);
-  app.on(["undo", "language"], show);
+  app.on("language", show);
   document.addEventListener("keydown", (event) => onKey(event, guide));
+}
+
+/** The lesson's caption, or the challenge's task or conclusion. @param {App} app @param {Guide} guide @param {Item} item */
+function textOf(app, guide, item) {
+  if (guide.isAway) return app.t("course.away");
+  if (item.task.challenge) return (guide.isDone && app.words(guide.conclusion)) || app.words(item.about);
+  // A lesson's text no longer holds for a run that the user has changed.
+  return guide.isTaken ? "" : app.words(guide.steps[guide.step].say);
 }
 
 /** A caption, in which a quoted order such as “a → b” is drawn as cells. @param {string} text */
@@ -158,8 +167,7 @@ function verdictOf(app, { item, prediction, isTaken, isAway, isShown, reachedAt,
   if (isAway) return [];
   if (challenge && reachedAt !== null)
     return [app.t(isShown ? "course.shownReached" : "course.reached", { index: reachedAt }), "ok"];
-  if (challenge)
-    return [app.t(isShown ? "course.shown" : "course.goal", { goal: challenge.goal.replaceAll("\n", " · ") })];
+  if (challenge) return [isShown ? app.t("course.shown") : app.words(app.run.about.about)];
   if (isTaken) return [app.t("course.taken")];
   if (prediction?.step !== step || prediction.right === null) return [];
   if (prediction.chosen === prediction.right) return [app.t("course.right"), "ok"];

@@ -81,7 +81,8 @@ export class StageControls {
       // The first click inspects a node, and the second opens its menu.
       const isInspected =
         panels.current === "inspector" && run.selection?.type === "node" && run.selection.node === target.node;
-      if (isInspected) return this.openNode(target.node);
+      // The course asks for the menu, and has not yet explained the inspector's fields.
+      if (isInspected || (this.app.lesson.id && !panels.current)) return this.openNode(target.node);
       run.select({ type: "node", node: target.node });
       panels.show("inspector");
     } else this.openMenu(target);
