@@ -2,7 +2,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { idle } from "./idle.mjs";
-import { STILL, browser, open, server, stepForward, titled, useBrowser } from "./lib.mjs";
+import { state } from "./internals.mjs";
+import { STILL, browser, open, pressPlay, server, stepForward, titled, useBrowser } from "./lib.mjs";
 
 useBrowser();
 
@@ -10,6 +11,17 @@ const SCREENS = {
   laptop: { viewport: { width: 1280, height: 720 } },
   phone: { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true, colorScheme: "dark" },
 };
+
+/** A message is drawn on the canvas, so the pointer looks for it midway between the two cards. */
+async function messagePosition(page) {
+  const [from, to] = await Promise.all([0, 1].map((node) => page.locator(`[data-endpoint="${node}"]`).boundingBox()));
+  const [x, y] = [(from.x + from.width + to.x) / 2, (from.y + from.height + to.y) / 2];
+  for (const offset of [0, -15, 15, -30, 30, -45, 45, -60, 60]) {
+    await page.mouse.move(x, y + offset);
+    if (await page.locator(".stage-area.over-thing").count()) return [x, y + offset];
+  }
+  throw new Error("no message between n1 and n2");
+}
 
 /** The student's gestures. A phone has no hovering, so there they are taps. */
 function student(page, screen) {
@@ -30,13 +42,19 @@ function student(page, screen) {
     press,
     sees,
     move: (name) => touch(page.locator(".play-moves").getByRole("button", { name })),
-    stopwatch: (node) => touch(page.locator(`[data-timer="${node}"]`)),
+    stopwatch: (node) => touch(page.locator(`[data-timer="${node}"]`).last()),
     async forward(times) {
       for (let step = 0; step < times; step++) await stepForward(page).then(() => idle(page));
     },
     async menu(selector, item) {
       await touch(page.locator(selector));
-      await touch(page.locator(".pop").getByText(item, { exact: true }));
+      await touch(page.getByRole("menuitem", { name: item, exact: true }));
+    },
+    async dropMessage() {
+      const [x, y] = await messagePosition(page);
+      await (screen === "phone" ? page.touchscreen.tap(x, y) : page.mouse.click(x, y));
+      await sees(".pop", "n1 → n2");
+      await touch(page.getByRole("menuitem", { name: "Drop" }));
     },
     async onward(title) {
       await press("onward");
@@ -59,7 +77,7 @@ const N1 = '[data-endpoint="0"]';
 for (const [screen, options] of Object.entries(SCREENS)) {
   test(`a student causes each failure and sees its cure, on a ${screen}`, async () => {
     const { page, calm } = await open(browser, server.address, "?lesson=one-server", { ...STILL, ...options });
-    const { press, sees, move, stopwatch, forward, menu, onward, read } = student(page, screen);
+    const { press, sees, move, stopwatch, forward, menu, dropMessage, onward, read } = student(page, screen);
     await sees(".lesson-verdict", "Press “Write x = tea”");
     await move("Write x = tea");
     await forward(2);
@@ -73,8 +91,9 @@ for (const [screen, options] of Object.entries(SCREENS)) {
     await sees(".play-setback", "The copy has arrived");
     await press("again");
     await move("Write x = coffee");
-    await forward(2);
-    await menu("#stage [data-message]", "Drop");
+    await forward(1);
+    await dropMessage();
+    await forward(1);
     await move("Read at the backup");
     await forward(2);
     await sees(".lesson-say", "The backup is stale");
@@ -114,3 +133,21 @@ for (const [screen, options] of Object.entries(SCREENS)) {
     await page.close();
   });
 }
+
+test("a playing run stops at a challenge's goal and at a lesson's end", async () => {
+  const { page, calm } = await open(browser, server.address, "?lesson=old-primary&lang=zh", SCREENS.phone);
+  const { press, sees, move, stopwatch } = student(page, "chinese");
+  await sees(".lesson-verdict", "先恢复网络");
+  await move("恢复网络");
+  await stopwatch(0);
+  await pressPlay(page);
+  await sees(".lesson-verdict.ok", "在第 18 步达到目标");
+  assert.equal((await state(page)).playing, false);
+  await page.goto(`${server.address}?lesson=failover&step=3&lang=zh`);
+  await sees(".lesson-question", "n2 接管");
+  await press("next");
+  await sees("[data-lesson=onward]", "骗过备份");
+  assert.equal((await state(page)).index, 11);
+  calm();
+  await page.close();
+});

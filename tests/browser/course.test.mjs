@@ -124,7 +124,12 @@ test("a prediction is answered by the run, whether right, wrong or left out", as
 
 test("every way of moving on submits the chosen answer", async () => {
   const { page, calm } = await lesson("copies", STILL, "&step=3");
-  for (const moveOn of [() => press(page, "next"), () => page.keyboard.press("PageDown"), () => pressPlay(page), () => seek(page, 17)]) {
+  for (const moveOn of [
+    () => press(page, "next"),
+    () => page.keyboard.press("PageDown"),
+    () => pressPlay(page),
+    () => seek(page, 17),
+  ]) {
     await page.getByRole("radio", { name: /^“new”/ }).check();
     await moveOn();
     await page.locator(".lesson-verdict.bad").waitFor();
@@ -192,7 +197,10 @@ test("the run is taken over, and the lesson waits where it was", async () => {
   await act(page, { type: "crash", node: 2 });
   await idle(page);
   assert.match(await verdict(page), /^You have taken over/);
-  await page.locator("#sentence > .sentence-words").filter({ hasText: /n3.* crashes/ }).waitFor();
+  await page
+    .locator("#sentence > .sentence-words")
+    .filter({ hasText: /n3.* crashes/ })
+    .waitFor();
   assert.equal(await page.locator("[data-lesson=next]").isVisible(), false);
   await page.keyboard.press("n");
   assert.equal((await state(page)).index, 13, "the lesson does not go on in somebody's own run");
@@ -219,10 +227,7 @@ test("the run is taken over, and the lesson waits where it was", async () => {
 
 test("a challenge is reached by hand, counted at its action, and remembered @short", async () => {
   const { page, calm } = await lesson("lose-a-write");
-  assert.match(
-    await verdict(page),
-    /^Click a message to drop it/,
-  );
+  assert.match(await verdict(page), /^Click a message to drop it/);
   await page.evaluate(() => {
     const inFlight = () => {
       const { messages } = probe.frame;
@@ -428,7 +433,7 @@ test("a challenge that is only looked at does not take the place of somebody's o
 
 test("the order that explains a sequentially consistent run is drawn as cells", async () => {
   const { page } = await lesson("copies");
-  await page.evaluate(() => consensusPlayground.playback.seek(0, 29));
+  await seek(page, 29);
   await page.locator(".lesson-event").first().waitFor();
   assert.deepEqual(await page.locator(".lesson-event").allInnerTexts(), [
     "A writes old",

@@ -14,7 +14,7 @@ import { keepDone } from "../../run/course-progress.js";
 /** @typedef {import("../../run/app.js").App} App */
 /** @typedef {import("./chapters.js").Item} Item */
 /** @typedef {import("./chapters.js").Step} Step */
-/** @typedef {import("./chapters.js").Words} Words */
+/** @typedef {import("../../../src/page/types.js").NoteView} Note */
 
 /** No movement takes longer than this; a longer one is played faster. */
 const MOVEMENT_S = 6;
@@ -49,7 +49,7 @@ export class Guide extends Emitter {
   prediction = null;
   /** The choice that is selected but not yet submitted. @type {{step: number, index: number} | null} */
   #selection = null;
-  /** The lesson to draw from a solved challenge: the last note of its solution. @type {Words | null} */
+  /** The lesson to draw from a solved challenge: the last note of its solution. @type {Note | null} */
   conclusion = null;
   /** The action at which a challenge's goal was reached first. @type {number | null} */
   reachedAt = null;
@@ -399,6 +399,9 @@ export class Guide extends Emitter {
       if (!isCoreError(error)) app.fail(error);
       this.#looked = from;
     }
-    if (this.reachedAt !== null && item && !this.isShown) this.#finish(item);
+    if (this.reachedAt === null || !item || this.isShown) return;
+    // The conclusion describes this state, so the run must not play past it.
+    app.playback.pause();
+    this.#finish(item);
   }
 }
