@@ -136,7 +136,7 @@ test("the map follows a run that plays", async () => {
   // It stands still where a check fails, which is before the client is told.
   await page.waitForFunction(() => !probe.playing);
   await pressPlay(page);
-  await panel.getByText(/不满足线性一致性/).waitFor();
+  await panel.locator(".boundary .violated").getByText("线性一致性").waitFor();
   assert.match(await panel.innerText(), /Herlihy and Wing 1990/);
   calm();
   await page.close();
@@ -156,7 +156,7 @@ test("without a worker the page itself checks in slices", async () => {
   await atEnd(page);
   const panel = await openPanel(page);
   await settled(page);
-  await panel.getByText(/Not linearizable/).waitFor();
+  await panel.locator(".boundary .violated").getByText("Linearizability").waitFor();
   await panel.getByText("Limits of a check").click();
   await panel.getByText("the page itself checks").waitFor();
   await page.close();

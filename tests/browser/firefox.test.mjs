@@ -37,7 +37,7 @@ async function walk(tell) {
   await probe.openScenario("quorum/stale-read");
   probe.seek(probe.frame.cursor.length);
   await show("consistency");
-  await until(() => /Sequential consistency holds/.test(panel("consistency")?.innerText));
+  await until(() => /Sequential consistency, strong eventual/.test(panel("consistency")?.innerText));
   await tell("judged", "");
   await probe.openText("protocol raft\nnodes 3\nclients 1\n");
   probe.pause();

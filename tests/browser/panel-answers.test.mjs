@@ -68,7 +68,7 @@ for (const [screen, viewport] of Object.entries(SCREENS)) {
 }
 
 test("the caption's chip opens Rules on its rule", async () => {
-  const { page, calm } = await open(browser, server.address, "?scenario=raft/figure-8&at=61", STILL);
+  const { page, calm } = await open(browser, server.address, "?scenario=raft/figure-8&at=16", STILL);
   await page
     .locator("#sentence")
     .getByRole("button", { name: /commit.only.own.term/ })

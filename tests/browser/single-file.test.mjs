@@ -71,7 +71,7 @@ test("its workers judge and search", async () => {
   await showPanel(page, "consistency");
   await page
     .locator("#panel-consistency")
-    .getByText(/Sequential consistency holds/)
+    .getByText(/Sequential consistency, strong eventual/)
     .waitFor();
   assert.ok(page.workers().length > 0, "beside the page");
   await openText(page, "protocol raft\nnodes 3\nclients 1\n");

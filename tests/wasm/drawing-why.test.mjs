@@ -88,3 +88,16 @@ test("an upper bound is not drawn as an exact distance", () => {
   );
   assert.deepEqual(textsOf([1, 3].map((step) => groupOf(scene, `distance ${step} label`))), ["≤33", "27"]);
 });
+
+test("a replay finds the rule behind a violated consistency model, and passes over an unrelated rule", () => {
+  const text = openPlayground("raft/lease-beside-an-election").text();
+  assert.match(text, /^without .*pre-vote/m);
+  let report = ask({ request: "start", futures: 1, property: "linearizable" }, text);
+  while (report.phase === "reducing") report = ask({ request: "advance", work: 1e5 });
+  assert.deepEqual(
+    report.runs[0].missingRules.map(({ rule, step }) => [rule, step]),
+    [["leader-stickiness", 23]],
+  );
+  const [{ remedy }] = ask({ request: "diagram", run: 0, width: 900 });
+  assert.match(remedy.outcome, /^With the rule, n3 ignores .* “linearizable” is not violated\.$/);
+});

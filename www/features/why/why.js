@@ -251,7 +251,7 @@ export class WhyView {
     if (!escape) return false;
     this.#hide();
     app.playback.seek(escape.branch, escape.from);
-    if (prefersReducedMotion()) app.playback.invite();
+    if (prefersReducedMotion() || app.run.isAtManualEnd) app.playback.invite();
     else app.playback.play();
     return true;
   }
