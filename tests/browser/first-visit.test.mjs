@@ -32,12 +32,12 @@ test("the first lesson has no meter of hints, and its last step keeps clear of t
   await page.close();
 });
 
-test("on a phone the course is in the header, a lesson's controls are one row, and toasts leave the header free", async () => {
+test("on a phone the gallery is in the header, a lesson's controls are one row, and toasts leave the header free", async () => {
   for (const language of ["en", "zh"]) {
     const { page } = await open(browser, server.address, `?lesson=copies&lang=${language}`, PHONE);
     await page
       .locator("#header")
-      .getByRole("button", { name: /^(Course|课程)$/ })
+      .getByRole("button", { name: /^(Gallery|总览)$/ })
       .waitFor();
     assert.ok((await box(page, ".lesson-bar")).height < 60);
     await page.evaluate(() => probe.toast("Copied."));
@@ -130,13 +130,14 @@ test("the end of a run without clients asks for no request", async () => {
 test("the bar says a client's request and an operator's command in words", async () => {
   for (const [scenario, words] of [
     ["quorum/stale-read&at=0", "A sends “put x old” to n1"],
-    ["written/late-holder&at=0", "n2: write"],
-    ["written/wait-until-past&at=0", "n1: write → n2"],
+    ["written/late-holder&at=0", "n2 gets the command “write”"],
+    ["written/wait-until-past&at=0", "n1 gets the command “write” for n2"],
     ["written/one-liar-of-four&at=1", "n1 sends “Initial('attack')” to n2"],
     ["raft/figure-8&at=0", "’s election timer fires"],
     ["written/slow-node-objects&at=1", "n1’s ask timer fires"],
   ]) {
     const { page } = await open(browser, server.address, `?lang=en&scenario=${scenario}`, { reducedMotion: "reduce" });
+    await page.mouse.move(300, 20);
     await page.locator("#bar").getByText(words).waitFor();
     await page.close();
   }
