@@ -11,7 +11,7 @@ use super::figure::datum::Datum;
 use super::figure::sentence;
 use super::state::{Code, Disk, Message, Node, Setup};
 use super::{Written, code_in};
-use crate::model::ids::NodeId;
+use crate::model::ids::{NODES_MAX, NodeId, NodeSet};
 use crate::model::view::Meter;
 use crate::protocol::{Cluster, seen};
 use stdx::worded;
@@ -188,8 +188,11 @@ impl<'a> Checked<'a> {
             Some(_) if words.ends_with('.') => Phrase::Plain(words),
             Some(_) => Phrase::Plain(words + "."),
         };
-        // `blamed_in` reads the names after “This fails at” back.
+        // `blamed_in` reads the names after “This fails” back.
         if let Some(clause) = explanation {
+            if clause.english().split([' ', '’']).next().and_then(node_named).is_some() {
+                return Some(phrase!("{0} This fails: {1}.", promise, clause));
+            }
             let culprits = actor
                 .filter(|_| !has_culprit)
                 .map_or_else(|| self.names(&blamed), |(id, _)| id.said());
@@ -269,8 +272,13 @@ fn facts(code: &Code, fields: &[usize], id: NodeId, state: &Graph) -> String {
 
 /// The nodes that the reason against a property blames. A violation keeps only its reason.
 pub(crate) fn blamed_in(reason: &str) -> Vec<u16> {
-    let names =
-        reason.split(['.', ':']).find_map(|sentence| sentence.strip_prefix(" This fails at "));
-    let node = |word: &str| word.strip_prefix('n')?.parse::<u16>().ok()?.checked_sub(1);
-    names.unwrap_or_default().split([' ', ',']).filter_map(node).collect()
+    let mut sentences = reason.split(['.', ':']);
+    let names = sentences.find_map(|it| it.strip_prefix(" This fails at "));
+    let names = names.or_else(|| Some(reason.rsplit_once(" This fails: ")?.1)).unwrap_or_default();
+    let nodes: NodeSet = names.split([' ', ',', '.', '’']).filter_map(node_named).collect();
+    nodes.iter().map(|node| node.0).collect()
+}
+
+fn node_named(word: &str) -> Option<NodeId> {
+    NodeId::from_name(word, NODES_MAX)
 }
