@@ -7,7 +7,7 @@ import { after, before, test } from "node:test";
 import { pathToFileURL } from "node:url";
 import { siteFolder } from "./files.mjs";
 import { comparisonReady, openText, ready, seekEnd } from "./internals.mjs";
-import { STILL, launch, pressPlay, showPanel, unfold } from "./lib.mjs";
+import { STILL, launch, openGallery, pressPlay, showPanel, unfold } from "./lib.mjs";
 
 const SITE = siteFolder();
 const FILE = resolve(SITE, "consensus-playground.html");
@@ -56,10 +56,7 @@ test("it opens from the disk, plays, and holds every protocol and every scenario
     list.map(({ id }) => id),
   );
   assert.deepEqual(opened.sort(), [...new Set(list.map(({ protocol }) => protocol))].sort());
-  await page
-    .getByRole("button", { name: /^Choose|scenario/i })
-    .first()
-    .click();
+  await openGallery(page);
   await page.getByRole("dialog").waitFor();
   calm();
   await page.close();
