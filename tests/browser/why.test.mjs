@@ -81,7 +81,7 @@ test("the card leads to the picture, a step to its escape, and a button back @sh
   assert.equal((await cursor(page)).branches, 2, "the same escape is the same branch");
 
   await press(page, "Back to Why");
-  await press(page.locator("#why"), "Close");
+  await press(page.locator("#why"), /^Close$/);
   await page.locator("#card").waitFor();
   await headline(page, /^Invariant/);
   calm();
@@ -171,7 +171,7 @@ test("both runs come back after a reload and by the Back button, and a shared li
   assert.equal(await runs(), both);
   const shared = await (await showPanel(page, "share")).getByRole("textbox").first().inputValue();
   assert.match(shared, /\?why=#v1\./);
-  await press(page.locator("#why"), "Close");
+  await press(page.locator("#why"), /^Close$/);
   await page.waitForURL((address) => !address.searchParams.has("why"));
   const reduced = page.url();
   await page.goBack();
