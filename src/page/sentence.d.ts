@@ -1,5 +1,63 @@
 // Written from the Rust types by their tests; do not edit.
-export type CellChange = { id: string, old: Phrase, new: Phrase };
-export type CitedRule = { id: string, isMissed: boolean };
-export type Phrase = string | { template: string, values: Array<Phrase> };
-export type StepSentence = { index: number, text: Phrase, marked: Phrase | null, rules: Array<CitedRule>, changes: Array<CellChange>, isSignificant: boolean, violation: Phrase | null };
+
+export type CellChange = {
+/**
+ * The id of a row, entry, tally, track or tile of the picture; or `TILE.chip`, or `MATRIX.ROW.COLUMN`.
+ */
+id: string,
+/**
+ * Empty for a new cell.
+ */
+old: Phrase, new: Phrase,
+};
+
+export type CitedRule = { id: string,
+/**
+ * True if the rule is off, and would have decided something.
+ */
+isMissed: boolean,
+};
+
+/**
+ * A sentence or word, or something that is written the same in every language.
+ */
+export type Phrase = string | {
+/**
+ * The English sentence with numbered holes.
+ */
+template: string,
+/**
+ * The values in the holes, by their numbers.
+ */
+values: Array<Phrase>,
+};
+
+/**
+ * The description of one step.
+ */
+export type StepSentence = {
+/**
+ * The number of actions up to the end of the step.
+ */
+index: number, text: Phrase,
+/**
+ * The main change, which is a part of `text`.
+ */
+marked: Phrase | null,
+/**
+ * The rules that decided something, after the missed ones.
+ */
+rules: Array<CitedRule>,
+/**
+ * The acting node's changed cells, the main one first. Empty unless the step is the present one.
+ */
+changes: Array<CellChange>,
+/**
+ * False for heartbeats, waits and other routine.
+ */
+isSignificant: boolean,
+/**
+ * The reason why an invariant became false in this step.
+ */
+violation: Phrase | null,
+};
