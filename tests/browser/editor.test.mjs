@@ -62,7 +62,7 @@ test("from the landing page to a changed rule, its broken promise and a link, an
   await page.locator("#side[hidden]").waitFor({ state: "attached", ...PATIENCE });
   await page.getByRole("button", { name: "Play", exact: true }).click();
   await card.waitFor(PATIENCE);
-  assert.match(await card.innerText(), /No two nodes lead in the same term.*role leader; n\d: term 1, role leader/s);
+  assert.match(await card.innerText(), /No two nodes lead in the same term.*have both won term 1/s);
   assert.match(await card.innerText(), /the source code itself lets it happen/);
   const broken = await state(page);
   assert.ok(broken.index <= 6, `${broken.index} steps`);

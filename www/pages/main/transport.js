@@ -94,7 +94,7 @@ export function createTransport(host, app, overlays, timeControls) {
     fill(off, count > 0 ? [h("span", { class: "wide-only" }, words), h("span", { class: "narrow-only" }, count)] : []);
   };
   app.on(["open", "pace", "language"], relabel);
-  app.on("play", showPlaying);
+  app.on(["play", "act", "undo"], showPlaying);
   app.on("tick", show);
   app.on("change", countRules);
 }
