@@ -7,10 +7,6 @@ use crate::model::picture::{
 };
 use stdx::{Phrase, Say, phrase};
 
-#[cfg_attr(
-    not(any(test, target_arch = "wasm32")),
-    expect(dead_code, reason = "only the page marks cells")
-)]
 pub(crate) struct Difference {
     /// Empty in a picture that the session has not completed.
     pub id: String,

@@ -31,7 +31,6 @@ pub(super) fn sentence(transition: Transition<'_>, step: &NodeStep<'_>) -> Sente
     }
 }
 
-#[cfg(any(test, target_arch = "wasm32"))]
 pub(super) fn is_significant(transition: Transition<'_>, step: &NodeStep<'_>) -> bool {
     if matches!(step.event, Event::Command(..) | Event::Restart | Event::Crash) {
         return true;

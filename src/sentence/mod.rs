@@ -32,10 +32,6 @@ pub(crate) struct Sentence {
     /// The sentence without its full stop.
     pub body: Phrase,
     /// The main change, which is a part of `body`.
-    #[cfg_attr(
-        not(any(test, target_arch = "wasm32")),
-        expect(dead_code, reason = "only the page marks")
-    )]
     pub marked: Option<Phrase>,
 }
 
@@ -67,7 +63,6 @@ impl Transition<'_> {
     }
 
     /// False for a step that a playing run need not report. No figure is made, so this is cheap.
-    #[cfg(any(test, target_arch = "wasm32"))]
     pub fn is_significant(self) -> bool {
         let Transition { before, action, after } = self;
         let _meter = Meter::start(ACTION_WORK_MAX);

@@ -105,6 +105,7 @@ test("a rule is switched off, the run that breaks it is found, played, and linke
   await result(page, /^Found/);
   assert.match(await panel(page).innerText(), /Violated: election safety/);
   const lines = await panel(page).locator(".explore-run li").allInnerTexts();
+  assert.match(lines.join("\n"), /n\d receives “.+” from n\d/);
   assert.equal(lines.length, 6, lines.join("\n"));
   const link = await panel(page).getByRole("textbox", { name: "Link to the run" }).inputValue();
   // It plays by itself, up to where the invariant breaks, and says what it is about.

@@ -298,7 +298,7 @@ fn a_sweep_that_ends_in_a_deadlock_names_the_rule_that_was_missed_at_the_start()
     let failing = (1..99).find_map(|seed| sweep_seed_of(&empty, seed, &off).unwrap().scenario);
     let analysis = analysed(&failing.unwrap(), 20);
     let run = &analysis.report().runs[0];
-    assert!(run.jumps[0].text.ends_with("is lost"), "{run:?}");
+    assert!(run.jumps[0].text.ends_with("is dropped"), "{run:?}");
     assert_eq!((run.missing_rules[0].step, &*run.missing_rules[0].rule), (0, "repeat"));
     assert!(picture::svg(run, analysis.events(0)).contains("Switched off"));
 }
@@ -352,11 +352,11 @@ fn heartbeats_before_a_long_timer_are_neither_a_stall_nor_its_cause() {
     let analysis = analysed(&written("run 4000\ndrop n1->n2 Job\nrun 10000", LONG_TIMER), 1);
     let (run, steps) = (given(&analysis), &analysis.events(1).steps);
     assert_eq!(run.curve[0].failed, 0);
-    let lost = steps.iter().position(|it| it.text.ends_with("is lost")).unwrap();
+    let lost = steps.iter().position(|it| it.text.ends_with("is dropped")).unwrap();
     assert!(lost > 2_000, "{lost}");
     assert_eq!(steps.iter().rposition(|it| it.is_cause), Some(lost));
     let reduced = Vec::from_iter(analysis.events(0).steps.iter().map(|it| &*it.text));
-    assert_eq!(reduced.last(), Some(&"“Job” to n2 is lost"), "{reduced:?}");
+    assert_eq!(reduced.last(), Some(&"n1’s “Job” to n2 is dropped"), "{reduced:?}");
     assert_eq!(run.no_escape_from, Some(lost as u32 + 1));
 }
 

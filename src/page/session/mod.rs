@@ -29,7 +29,7 @@ mod opening;
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(super) mod play;
 mod prevention;
-#[cfg(any(test, target_arch = "wasm32"))]
+#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
 pub(super) mod sentence;
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(super) mod setup;

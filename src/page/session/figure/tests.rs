@@ -379,7 +379,7 @@ fn gossip_shows_who_told_whom() {
     shows(
         "gossip/death-certificate",
         9,
-        &["n2 | got x’s deletion | [x = ∅ deleted]", "n3 | got x from n2 | [x = ∅ deleted]"],
+        &["n2 | got x’s deletion | [x = ∅ deleted]", "n3 | got x’s deletion | [x = ∅ deleted]"],
     );
 }
 

@@ -8,6 +8,7 @@ use super::*;
 use crate::model::command::Command;
 use crate::model::ids::NodeId;
 use crate::scenario::presets;
+use crate::scenario::text;
 
 pub(super) fn start(header: &str) -> World {
     let scenario = text::parse(&format!("protocol written isolation\n{header}\n")).unwrap();
