@@ -76,6 +76,19 @@ function hasNewerLog({ old, taken }, candidate) {
   return candidate === taken.from && (own.period > term || (own.period === term && own.index > index));
 }
 
+function hasVotes({ now }, count, needed) {
+  const voters = field(now, "configuration").split(",")[0].split(" ");
+  const votes = voters.filter((name) => field(now, "votes").split(" ").includes(name));
+  return votes.length === Number(count) && Math.floor(voters.length / 2) + 1 === Number(needed);
+}
+
+function hasPromised({ old, taken }, ballot) {
+  const transaction = valueIn(taken.fields, "transaction");
+  // Paxos Commit's view omits the promises of a decided transaction.
+  const promised = transaction ? (field(old, `${transaction} promised`) ?? ballot) : field(old, "promised");
+  return promised === ballot && ballot.localeCompare(valueIn(taken.fields, "ballot"), "en", { numeric: true }) > 0;
+}
+
 const hasVoted = (step, other, term) =>
   field(step.old, "voted for") === other && other !== step.taken.from && isPeriod(step, term);
 
@@ -121,7 +134,7 @@ export const CLAIMS = {
   "votes for {0} in term {1}": (step, node, term) => field(step.now, "voted for") === node && isPeriod(step, term),
   "follows {0} in term {1}": (step, node, term) => field(step.now, "leader") === node && isPeriod(step, term),
   "steps down": ({ old, now }) => old.role === "leader" && now.role !== "leader",
-  "has {0} of the {1} votes that it needs": ({ now }, count) => field(now, "votes").split(" ").length === Number(count),
+  "has {0} of the {1} votes that it needs": hasVotes,
   "appends {0}": ({ old, now }, entries) =>
     lastCell(now).index === numbersIn(entries).at(-1) &&
     numbersIn(entries).every((at) => !same(cell(old, at), cell(now, at))),
@@ -137,8 +150,7 @@ export const CLAIMS = {
     parseInt(valueIn(taken.fields, "after") ?? valueIn(taken.fields, "index")) === Number(index),
   "it still follows the leader {0}": ({ old }, node) => field(old, "leader") === node,
 
-  "it has promised the higher ballot {0}": ({ old, taken }, ballot) =>
-    mentions(old.durable, ballot) && ballot.localeCompare(valueIn(taken.fields, "ballot"), "en", { numeric: true }) > 0,
+  "it has promised the higher ballot {0}": hasPromised,
   "promises to accept no ballot below {0}": ({ taken, now }, ballot) =>
     valueIn(taken.fields, "ballot") === ballot && Number(field(now, "promised")) >= ballot,
   "accepts {0} in ballot {1}": ({ now }, value, ballot) => field(now, "accepted") === `${ballot}:${value.slice(1, -1)}`,
