@@ -90,8 +90,8 @@ impl Blocks {
         [&text[..end], &self.printed(), &text[end..]].concat()
     }
 
-    /// The blocks for a scenario that was derived from `original`. They were written for the original setup and
-    /// steps, so a `start` block keeps those.
+    /// The blocks for a scenario that was derived from `original`. They were written for the original
+    /// setup and steps, so a `start` block keeps those.
     pub fn carried_over(&self, original: &Scenario, derived: &Scenario) -> Blocks {
         let has = |keyword| {
             self.lines()

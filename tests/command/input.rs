@@ -286,6 +286,6 @@ fn an_example_is_swept_and_explored_by_its_name() {
     ends(0, &["check", "scenarios/written/isolation-ssi.txt"], None);
     assert!(
         ends(1, &["explore", "isolation", "--without", "abort-pivots"], None)
-            .contains("No serial order")
+            .contains("no serial order")
     );
 }

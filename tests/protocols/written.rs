@@ -30,10 +30,25 @@ fn a_violation_names_the_nodes_and_values_to_blame() {
     carry_out(&mut world, &scenario);
     assert_eq!(
         world.violations()[0].why,
-        "No two nodes lead in the same term. This fails at n1 and n2. \
-         State: n1: term 1, role leader; n2: term 1, role leader."
+        "No two nodes lead in the same term. This fails: n1 and n2 have both won term 1."
     );
     assert_eq!(world.node_view(NodeId(0)).shape, Shape::Double);
+}
+
+#[test]
+fn a_reason_comes_from_the_why_function_or_else_from_the_values_read() {
+    let source = "ghost(total = 0)\nmemory(n = 0)\ndef command_add():\n    my.n += 1\n    ghost.total += 2\n\
+                  def always_small():\n    return ghost.total < 2\ndef why_small():\n    return ";
+    let default = "This is false after a step of n2. State: ghost.total 2.";
+    for (result, expected) in [
+        ("('{node} counts {}', me, my.n)", "This fails: n2 counts 1."),
+        ("('the total is {}', ghost.total)", "This fails at n2: the total is 2."),
+        ("None", default),
+        ("[][0]", default),
+    ] {
+        let world = world(&format!("{source}{result}\n"), "nodes 2\ncommand n2 add");
+        assert_eq!(world.violations()[0].why, format!("“small” must hold. {expected}"));
+    }
 }
 
 #[test]

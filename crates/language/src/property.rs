@@ -86,8 +86,8 @@ impl Program {
         index.map(|index| index as u16)
     }
 
-    /// The result of an invariant's `why_…` function at a node, as the one root of a graph. `None` if there is
-    /// no such function, or if the function fails.
+    /// The result of an invariant's `why_…` function at a node, as the one root of a graph. `None` if there
+    /// is no such function, or if the function fails.
     pub fn explain(
         &self,
         property: &Handler,

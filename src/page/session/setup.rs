@@ -142,8 +142,8 @@ impl Session {
     /// The scenario of the form for a new run. Fields that are absent keep the protocol's defaults.
     ///
     /// `start` names a built-in source. Without it, a protocol defined by source code keeps the present
-    /// run's. `network` is a network's conditions, or `by-hand`. With a scenario's text in `template`, the run
-    /// starts from that scenario, whose values replace the protocol's defaults.
+    /// run's. `network` is a network's conditions, or `by-hand`. With a scenario's text in `template`,
+    /// the run starts from that scenario, whose values replace the protocol's defaults.
     ///
     /// # Errors
     /// As [`described`], which reads the title.
@@ -159,6 +159,9 @@ impl Session {
             conditions => lines.push(format!("network {conditions}")),
         }
         let mut setup = Setup { workload: form.get("workload").to_owned(), ..self.setup() };
+        if !form.get("template").is_empty() {
+            (setup.rest_low, setup.rest_high) = (REST_MS.0.to_string(), REST_MS.1.to_string());
+        }
         if let Some(id) = form.all("busyWorkload").pop() {
             setup.start_busy_workload(id);
         }

@@ -48,7 +48,7 @@ pub(super) fn from_template(source: &str, chosen: &[String]) -> Result<String, S
         .filter(|it| is_same || !matches!(it, Step::Note(..) | Step::Expect(_)))
     {
         let line = text::print_step(template.sheet(), step);
-        // A design's last node may have a role of its own, as PBFT's client has. Its actions move with the role.
+        // The last node may have a role of its own, such as PBFT's client, so its actions move with it.
         let first_replaced =
             if line.starts_with("action ") { nodes.min(template.config.nodes - 1) } else { nodes };
         let adapted = text::parse_steps(&scenario, &with_last_node(&line, first_replaced, nodes));

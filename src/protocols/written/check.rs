@@ -153,8 +153,8 @@ impl<'a> Checked<'a> {
         visit(&snapshot, self.setup.surroundings(&mut random))
     }
 
-    /// Why it does not hold, if `blames` with the nodes and values at fault; `None` where it holds. `actor` is
-    /// the node whose step made an invariant false.
+    /// Why it does not hold, if `blames` with the nodes and values at fault; `None` where it holds.
+    /// `actor` is the node whose step made an invariant false.
     pub fn reason(&self, blames: bool, actor: Option<(NodeId, &dyn Any)>) -> Option<Phrase> {
         let (Checked { code, property, .. }, states) = (self, self.states());
         let why = match self.verdict_on(&states) {

@@ -5,7 +5,8 @@ use super::Kind;
 /// The usual first words of a scenario's lines. They only weigh a text against prose, so some may be absent.
 const KEYWORDS: &str = "protocol title about nodes clients seed pace open-at budget network link waiting \
     workload set without disk note expect run at step settle wait deliver drop duplicate delay timeout crash \
-    restart pause resume cut heal partition clock rule invoke command action choose move challenge setback start solution";
+    restart pause resume cut heal partition clock rule invoke command action choose move \
+    challenge setback start solution";
 const SOURCE_STARTS: [&str; 7] =
     ["def ", "class ", "cluster(", "disk(", "memory(", "message(", "ghost("];
 const LINES_MAX: usize = 40;

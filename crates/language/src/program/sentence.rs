@@ -15,19 +15,36 @@ const INPUTS: [&str; 4] = ["event", "before", "sent", "nodes"];
 /// An event or a message, which the function gets as a dictionary.
 #[doc(hidden)]
 pub struct EventFields<'a> {
-    pub entries: Vec<(&'a str, Value)>,
+    entries: Vec<(&'a str, Value)>,
     /// Adds its kind and its fields. A field whose name is taken gets a trailing underscore.
-    pub message: Option<&'a Message>,
+    message: Option<&'a Message>,
 }
 
 /// The step that a sentence describes.
 #[doc(hidden)]
 pub struct SentenceInputs<'a> {
-    pub event: EventFields<'a>,
-    pub before: &'a Node,
-    pub after: &'a Node,
-    pub sent: Vec<EventFields<'a>>,
-    pub nodes: &'a [Arc<Node>],
+    event: EventFields<'a>,
+    before: &'a Node,
+    after: &'a Node,
+    sent: Vec<EventFields<'a>>,
+    nodes: &'a [Arc<Node>],
+}
+
+impl<'a> EventFields<'a> {
+    pub fn new(entries: Vec<(&'a str, Value)>, message: Option<&'a Message>) -> Self {
+        EventFields { entries, message }
+    }
+}
+
+impl<'a> SentenceInputs<'a> {
+    pub fn new(
+        event: EventFields<'a>,
+        [before, after]: [&'a Node; 2],
+        sent: Vec<EventFields<'a>>,
+        nodes: &'a [Arc<Node>],
+    ) -> Self {
+        SentenceInputs { event, before, after, sent, nodes }
+    }
 }
 
 impl Program {

@@ -130,9 +130,8 @@ impl Program {
 
     /// The history variables that a property reads, each with its value in `ghost`.
     pub fn ghosts_read_by(&self, property: &Handler, ghost: &Graph) -> Vec<(Arc<str>, String)> {
-        let is_read = |name| {
-            self.mentions_from([property.function].into_iter()).any(|it| it.ghosts.contains(name))
-        };
+        let is_read =
+            |name| self.mentions_from([property.function]).any(|it| it.ghosts.contains(name));
         let read = self.design.ghost_fields.iter().enumerate().filter(|(_, name)| is_read(*name));
         read.map(|(index, name)| (Arc::clone(name), self.printed(ghost, index))).collect()
     }

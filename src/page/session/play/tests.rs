@@ -1,3 +1,5 @@
+//! Moves, goals and new runs, through the session.
+
 use super::*;
 use crate::model::action::ActionKind;
 use crate::model::ids::NodeId;

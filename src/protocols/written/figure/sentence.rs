@@ -72,17 +72,14 @@ fn evaluate(step: &NodeStep<'_>) -> Option<Result<Graph, Box<Problem>>> {
     let now = Seen::new(RecentSteps { steps: &steps, keys: 0, is_manual: false })?;
     let earlier = now.before()?;
     let (old, new) = (Sources::new(&earlier, program), Sources::new(&now, program));
-    let sent = step.sent.iter().map(|(to, message)| EventFields {
-        entries: vec![("receiver", Value::Int(to.0.into()))],
-        message: Some(&seen::<super::super::Message>(&***message).held),
+    let sent = step.sent.iter().map(|(to, message)| {
+        EventFields::new(
+            vec![("receiver", Value::Int(to.0.into()))],
+            Some(&seen::<super::super::Message>(&***message).held),
+        )
     });
-    let inputs = SentenceInputs {
-        event: event(step, program),
-        before: &old.states[step.node.index()],
-        after: &new.states[step.node.index()],
-        sent: sent.collect(),
-        nodes: &new.states,
-    };
+    let states = [&old, &new].map(|it| &*it.states[step.node.index()]);
+    let inputs = SentenceInputs::new(event(step, program), states, sent.collect(), &new.states);
     let mut random = |least, _| least;
     let mut surroundings = new.setup.surroundings(&mut random);
     surroundings.rules = now.rules(step.node).0;
@@ -93,10 +90,10 @@ fn event<'a>(step: &NodeStep<'a>, program: &Program) -> EventFields<'a> {
     let mut entries = Vec::new();
     let kind = match step.event::<Written>() {
         Event::Message(from, message) => {
-            return EventFields {
-                entries: vec![("sender", Value::Int(from.0.into()))],
-                message: Some(&message.held),
-            };
+            return EventFields::new(
+                vec![("sender", Value::Int(from.0.into()))],
+                Some(&message.held),
+            );
         }
         Event::Timer(timer) => format!("timeout_{}", program.timers[usize::from(timer.0)].name),
         Event::Request(request) => {
@@ -120,7 +117,7 @@ fn event<'a>(step: &NodeStep<'a>, program: &Program) -> EventFields<'a> {
         Event::Crash => "crash".to_owned(),
     };
     entries.push(("kind", Value::text(&kind.replace('-', "_"))));
-    EventFields { entries, message: None }
+    EventFields::new(entries, None)
 }
 
 /// One clause, or a list of them.

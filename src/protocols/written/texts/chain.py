@@ -192,7 +192,7 @@ def replica(nodes):
     values = ", ".join([f"{key} = {value}" for key, value in my.store.items()])
     if my.sn == 0:
         row = ("no value", "", "missing")
-    elif my.sn < nodes[nodes[MASTER].chain[-1]].sn:
+    elif nodes[MASTER].chain and my.sn < nodes[nodes[MASTER].chain[-1]].sn:
         row = (values, "stale", "bad")
     else:
         row = (values, f"#{my.sn}", "", 1 if my.sent else 3)

@@ -213,7 +213,7 @@ def replica(nodes):
                 rows.append((text, "stale", "bad"))
             else:
                 rows.append((text, "clean", "", 3))
-    for key, entries in nodes[my.chain[0]].objects.items():
+    for key, entries in nodes[(my.chain + [me])[0]].objects.items():
         if len(rows) < 3 and me in nodes[MASTER].chain and entries[-1][0] > versions(key)[-1][0]:
             rows.append((f"v{entries[-1][0]} · {key}", "not here yet", "missing"))
     return rows or [("no value", "", "missing")]

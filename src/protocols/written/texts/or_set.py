@@ -131,7 +131,7 @@ def cells(nodes):
         elif (item, tag) in my.tombstones:
             note, state = "tombstone", "gone"
         else:
-            was_here = tag and my.version[tag[0]] >= tag[1]
+            was_here = tag and my.version and my.version[tag[0]] >= tag[1]
             note, state = "forgotten" if was_here else "not here yet", "missing"
         found.append((item, f"{note} · {name_of(tag)}", state, tag[0] + 1 if tag else 4))
     return found
