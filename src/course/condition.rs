@@ -16,6 +16,8 @@ use stdx::worded;
 
 /// The most assignments of variables that are tried for one list of conditions in one state.
 const ASSIGNMENTS_MAX: usize = 10_000;
+const FIRST_WORDS: &str = "leader, leaders, candidates, reply, violated, holds, all, message, no, applied, \
+                           missed, refused, history, cut, byzantine, acted, compare, not, majority";
 const OPERATORS: [&str; 7] = ["==", "!=", "<", "<=", ">", ">=", "contains"];
 
 /// The name of the node or client that each variable stands for. No two variables share a name.
@@ -138,6 +140,16 @@ impl Test {
                     Some(Step::Expect(expectation)) => Test::Goal(Goal::Expect(expectation)),
                     _ => unreachable!("an `expect` line is one expectation"),
                 }
+            }
+            [first, ..]
+                if !FIRST_WORDS.split(", ").any(|it| it == first)
+                    && self::node(first).is_none() =>
+            {
+                return Err(worded!(
+                    "a condition begins with a node or with {0}; found “{1}”",
+                    format!("`{}`", FIRST_WORDS.replace(", ", "`, `")),
+                    first
+                ));
             }
             _ => Test::Goal(goal_of(line, scenario)?),
         })

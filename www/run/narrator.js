@@ -207,7 +207,8 @@ export class Narrator {
       const content = sentenceCaption(run, page, index);
       const from = this.#move?.to === index ? this.#move.from : index;
       const earlier = range(clamp(index - from - 1, 0, EARLIER_STEPS_MAX))
-        .flatMap((offset) => run.playground.lastSignificant(from + offset, from + offset + 1) ?? [])
+        .reverse()
+        .flatMap((back) => run.playground.lastSignificant(index - back - 2, index - back - 1) ?? [])
         .map((step) => sentenceCaption(run, page, step).text);
       return { ...content, text: joinSentences([...earlier, content.text]) };
     } catch (error) {

@@ -38,6 +38,8 @@ pub(crate) struct Block {
     /// The title, or the text of a setback.
     pub title: Words,
     pub hint: Words,
+    /// The caption of a move, in place of the sentences of its steps.
+    note: Words,
     /// The `if` lines, or the `goal` and `then` lines.
     conditions: Vec<String>,
     /// The steps of a move or a solution, with their line numbers.
@@ -60,10 +62,10 @@ impl Block {
     pub fn error(&self, message: impl std::fmt::Display) -> TextError {
         error_at(self.line, worded!("{0}: {1}", self.id, message))
     }
+}
 
-    fn filled_title(&self, fill: impl Fn(&str) -> String) -> Words {
-        Words { en: fill(&self.title.en), zh: fill(&self.title.zh) }
-    }
+fn filled(words: &Words, fill: impl Fn(&str) -> String) -> Words {
+    Words { en: fill(&words.en), zh: fill(&words.zh) }
 }
 
 impl Play {
@@ -76,7 +78,7 @@ impl Play {
             let found =
                 evaluator.solve(state, &setback.conditions, &[Assignment::default()]).ok()?;
             let assignment = found.first()?;
-            Some(setback.filled_title(|text| assignment.fill(text)))
+            Some(filled(&setback.title, |text| assignment.fill(text)))
         })
     }
 
@@ -109,7 +111,7 @@ impl Play {
 
     fn carry_out(&self, timeline: &mut Timeline, line: &str) -> Result<(), String> {
         if let Some(id) = line.strip_prefix("move ") {
-            return self.make_move(timeline, id);
+            return self.make_move(timeline, id).map(drop);
         }
         for step in text::parse_steps(&self.start, line).map_err(|error| error.message)? {
             let mut rest = Unfolding::of(timeline.world(), &step).map_err(|why| why.to_string())?;

@@ -1,6 +1,6 @@
 //! The moves that are on offer at a step. A move is tried on a copy of the world, so it never fails halfway.
 
-use super::{Assignment, Block, Evaluator, Play, Words};
+use super::{Assignment, Block, Evaluator, Play, Words, filled};
 use crate::model::action::{Action, ActionKind};
 use crate::scenario::run::{self, Driver};
 use crate::scenario::{Scenario, Step, expect, text};
@@ -18,6 +18,7 @@ pub(super) const EACH: &str = "each ";
 #[cfg_attr(not(any(test, target_arch = "wasm32")), expect(dead_code, reason = "for the page"))]
 pub(crate) struct Offer {
     pub title: Words,
+    note: Words,
     /// Empty if the move is impossible now.
     pub actions: Vec<ActionKind>,
 }
@@ -102,8 +103,9 @@ impl Block {
             for assignment in evaluator.extensions(world, &partial, &shared.join("\n")).ok()? {
                 let mut trial = Trial { world: world.clone(), actions: Vec::new() };
                 if lines.iter().all(|line| trial.carry_out(scenario, line, &assignment)) {
-                    let title = self.filled_title(|text| assignment.fill(&with_turn(text, turn)));
-                    return Some(Offer { title, actions: trial.actions });
+                    let [title, note] = [&self.title, &self.note]
+                        .map(|it| filled(it, |text| assignment.fill(&with_turn(text, turn))));
+                    return Some(Offer { title, note, actions: trial.actions });
                 }
                 work += trial.world.work() - world.work();
                 if work > TRIAL_WORK_MAX {
@@ -133,16 +135,21 @@ impl Play {
         let mut alternatives = self.moves.iter().filter(|it| it.id == id);
         alternatives.clone().find_map(|it| it.offer(timeline, turn)).or_else(|| {
             let fill = |text: &str| Assignment::blank(text).fill(&with_turn(text, turn));
-            Some(Offer { title: alternatives.next_back()?.filled_title(fill), actions: Vec::new() })
+            Some(Offer {
+                title: filled(&alternatives.next_back()?.title, fill),
+                note: Words::default(),
+                actions: Vec::new(),
+            })
         })
     }
 
-    /// Makes a move at the present step.
-    pub fn make_move(&self, timeline: &mut Timeline, id: &str) -> Result<(), String> {
+    /// Makes a move at the present step, and returns its note, which may be empty.
+    pub fn make_move(&self, timeline: &mut Timeline, id: &str) -> Result<Words, String> {
         let offer = self.offer(timeline, id).filter(|offer| !offer.actions.is_empty());
         let offer =
             offer.ok_or_else(|| worded!("the move “{0}” is impossible at this step", id))?;
         let mut actions = offer.actions.into_iter();
-        actions.try_for_each(|action| timeline.act_now(action)).map_err(|why| why.to_string())
+        actions.try_for_each(|action| timeline.act_now(action)).map_err(|why| why.to_string())?;
+        Ok(offer.note)
     }
 }

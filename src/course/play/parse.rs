@@ -61,6 +61,8 @@ impl Play {
                 ("move" | "challenge", "title.zh") | ("setback", "say.zh") => {
                     block.title.zh = words(&mut line)?;
                 }
+                ("move", "note") => block.note.en = words(&mut line)?,
+                ("move", "note.zh") => block.note.zh = words(&mut line)?,
                 ("challenge", "hint") => block.hint.en = words(&mut line)?,
                 ("challenge", "hint.zh") => block.hint.zh = words(&mut line)?,
                 ("challenge", "solution") => takes_steps = line.end().map(|()| true)?,
@@ -77,7 +79,9 @@ impl Play {
                 _ => return line.unexpected("say, if"),
             }
         }
-        [&mut block.title, &mut block.hint].into_iter().for_each(fill_missing_language);
+        [&mut block.title, &mut block.hint, &mut block.note]
+            .into_iter()
+            .for_each(fill_missing_language);
         let required = [
             (block.title.en.is_empty(), if kind == "setback" { "say" } else { "title" }),
             (block.conditions.is_empty() && kind == "setback", "if"),

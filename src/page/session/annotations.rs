@@ -83,7 +83,10 @@ impl Session {
         let is_exported =
             |at: &&Moment| at.index <= until.index && self.timeline.passes(until.branch, **at);
         let first = interventions.iter().find(is_exported);
-        let has_departure = first.is_some_and(|first| add_departure(&mut notes, first.index));
+        // A scenario with moves is meant to be changed.
+        let has_departure = first
+            .filter(|_| self.blocks.is_empty())
+            .is_some_and(|first| add_departure(&mut notes, first.index));
         let mut scenario = match edited.is_some() || has_departure {
             true => self.timeline.export_with_notes(until, &notes),
             false => self.timeline.export(until),

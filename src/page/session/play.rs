@@ -106,7 +106,13 @@ impl Session {
 
     pub(crate) fn make_move(&mut self, id: &str) -> Result<(), SessionError> {
         self.with_play(|session, state| {
-            state.play.make_move(&mut session.timeline, id).map_err(SessionError::request)
+            let Words { en, zh } =
+                state.play.make_move(&mut session.timeline, id).map_err(SessionError::request)?;
+            if en.is_empty() {
+                Ok(())
+            } else {
+                session.set_note(session.timeline.cursor(), &en, &zh)
+            }
         })
     }
 

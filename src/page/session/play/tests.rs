@@ -72,9 +72,13 @@ fn a_move_with_an_impossible_step_changes_nothing() {
 
 #[test]
 fn each_takes_all_possible_steps_and_an_expectation_selects_a_node() {
-    let steps = " pause $n\n expect n3 paused\n each crash $o";
+    let steps = " pause $n\n expect n3 paused\n each crash $o\n note Only $n is left.";
     let mut session = at_end(&format!("protocol raft\ncrash n2\nmove m\n title M\n{steps}"));
     session.make_move("m").unwrap();
+    assert_eq!(
+        session.note().map(|it| (it.index, it.zh)),
+        Some((5, Some("Only n3 is left.".into())))
+    );
     assert!(session.text().contains("crash n2\npause n3\ncrash n1\ncrash n4\ncrash n5\n"));
 }
 
