@@ -72,7 +72,6 @@ picture_types! {
     /// The order in which labels get space. A required label without space moves into the caption.
     #[derive(Copy)]
     pub(crate) enum Priority {
-        #[allow(dead_code, reason = "the page gives it to callouts, violations and the next message")]
         Required,
         #[default]
         Normal,

@@ -87,7 +87,7 @@ impl Session {
             let _meter = Meter::start(ACTION_WORK_MAX);
             tiles::resolve(&mut picture, world, &mut self.picture_cache.defaults);
             tiles::complete_parts(&mut picture);
-            traffic::complete(&mut picture, world);
+            traffic::complete(&mut picture, &self.timeline, self.recent_worlds());
         }
         if let Some(node) = world.violation().and(world.touched())
             && picture.blamed.is_empty()

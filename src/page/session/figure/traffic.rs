@@ -1,20 +1,60 @@
 //! Completes what passes between the nodes of a picture: messages in flight, traces and clients.
 
+use crate::model::action::ActionKind;
 use crate::model::ids::{ClientId, Endpoint, NodeId};
 use crate::model::picture::{
-    Arrangement, CellState, Entry, Label, MessageStyle, Part, Picture, Tile, Trace, TraceKind,
-    shorter,
+    Arrangement, CellState, Entry, Label, MessageStyle, Part, Picture, Priority, Tile, Trace,
+    TraceKind, shorter,
 };
 use crate::protocol::observation::Observed;
+use crate::timeline::Timeline;
 use crate::world::World;
 
 /// The most messages whose labels are shortened. More labels have no space beside rows.
 const SHORTENED_MAX: usize = 12;
 
-pub(super) fn complete(picture: &mut Picture, world: &World) {
+pub(super) fn complete(picture: &mut Picture, timeline: &Timeline, worlds: &[World]) {
+    let (world, past) = (timeline.world(), Past { timeline, worlds });
     add_messages(picture, world);
-    complete_traces(picture, world);
-    complete_clients(picture, world);
+    complete_clients(picture, world, &past);
+    complete_traces(picture, world, &past);
+}
+
+/// The recent steps of the present branch.
+struct Past<'a> {
+    timeline: &'a Timeline,
+    worlds: &'a [World],
+}
+
+impl Past<'_> {
+    /// The trace of the last delivered or lost message whose sender, receiver and kind pass a test, and the
+    /// world before that step.
+    fn last_trace(&self, test: &dyn Fn(u16, u16, u8) -> bool) -> Option<(Trace, &World)> {
+        let branch = self.timeline.cursor().branch;
+        for before in self.worlds.split_last()?.1.iter().rev() {
+            let (id, kind) = match self.timeline.action(branch, before.step())?.kind {
+                ActionKind::Deliver(id) => (id, TraceKind::Delivered),
+                ActionKind::Drop(id) => (id, TraceKind::Lost),
+                _ => continue,
+            };
+            let message = before.message(id)?;
+            if test(message.from.code(), message.to.code(), message.kind) {
+                let text = before.message_label(id)?.short;
+                let mut trace = Trace::new(message.from, message.to, &text, kind);
+                trace.message_kind = Some(message.kind);
+                return Some((trace, before));
+            }
+        }
+        None
+    }
+
+    /// True if the sender's links were cut or healed after a loss, which a new cut would seem to explain.
+    fn predates_cuts(&self, loss: &Trace) -> bool {
+        let (link, sender) = ((loss.from, loss.to, loss.message_kind), usize::from(loss.from));
+        let cuts = self.timeline.world().cuts().get(sender);
+        self.last_trace(&|from, to, kind| (from, to, Some(kind)) == link)
+            .is_some_and(|(_, before)| before.cuts().get(sender) != cuts)
+    }
 }
 
 fn add_messages(picture: &mut Picture, world: &World) {
@@ -41,7 +81,7 @@ fn add_messages(picture: &mut Picture, world: &World) {
     });
 }
 
-fn complete_traces(picture: &mut Picture, world: &World) {
+fn complete_traces(picture: &mut Picture, world: &World, past: &Past<'_>) {
     for tile in &picture.tiles {
         for part in &tile.parts {
             let Part::Tally(tally) = part else { continue };
@@ -53,11 +93,21 @@ fn complete_traces(picture: &mut Picture, world: &World) {
             }
         }
     }
-    // A trace from a crashed node would look like a sign of life.
-    picture.traces.retain(|trace| {
-        !matches!(trace.kind, TraceKind::Delivered | TraceKind::Counted)
-            || Observed::node(world, NodeId(trace.from)).is_some()
+    picture.traces.retain(|trace| match trace.kind {
+        // A trace from a crashed node would look like a sign of life.
+        TraceKind::Delivered | TraceKind::Counted => {
+            Observed::node(world, NodeId(trace.from)).is_some()
+        }
+        TraceKind::Lost => !past.predates_cuts(trace),
+        _ => true,
     });
+    // The caption names the message of the present step, so its trace is required.
+    if let Some((mut trace, before)) = past.last_trace(&|_, _, _| true)
+        && before.step() + 1 == world.step()
+    {
+        trace.label.priority = Priority::Required;
+        picture.traces.push(trace);
+    }
     for trace in &mut picture.traces {
         let Some(kind) = trace.message_kind else { continue };
         trace.step = picture.kinds.get(usize::from(kind)).and_then(|style| style.step);
@@ -68,7 +118,7 @@ fn complete_traces(picture: &mut Picture, world: &World) {
     }
 }
 
-fn complete_clients(picture: &mut Picture, world: &World) {
+fn complete_clients(picture: &mut Picture, world: &World, past: &Past<'_>) {
     for (_, record) in world.history().latest_records() {
         let client = picture.client(record.client.0);
         if !client.request.is_empty() {
@@ -91,12 +141,11 @@ fn complete_clients(picture: &mut Picture, world: &World) {
                 picture.client(id.0).warning = warning;
             }
         } else if !picture.client(id.0).is_bystander {
-            picture.traces.push(Trace::new(
-                from,
-                Endpoint::Node(info.contact),
-                "",
-                TraceKind::Waiting,
-            ));
+            let to = Endpoint::Node(info.contact);
+            picture.traces.push(match past.last_trace(&|sender, _, _| sender == from.code()) {
+                Some((request, _)) if request.kind == TraceKind::Lost => request,
+                _ => Trace::new(from, to, "", TraceKind::Waiting),
+            });
         }
     }
 }
