@@ -373,9 +373,20 @@ pub(crate) fn known_counterexamples(
     Ok(known)
 }
 
+/// The first steps of a run, for a search to continue. The description and the opening note foretell the
+/// original run, and so are left out.
+pub(crate) fn prefix_of(timeline: &Timeline, index: u64) -> Scenario {
+    let mut prefix = timeline.export(Moment { index, ..timeline.cursor() });
+    let opening =
+        prefix.steps.iter().take_while(|it| matches!(it, crate::scenario::Step::Note(..))).count();
+    prefix.steps.drain(..opening);
+    prefix.about.clear();
+    prefix
+}
+
 /// The start of a run, to search from: stepped by hand, with the rules off that are off now, and `rule` too.
 pub(crate) fn start_of(timeline: &Timeline, rule: Option<&str>) -> Scenario {
-    let mut start = timeline.export(Moment { index: 0, ..timeline.cursor() });
+    let mut start = prefix_of(timeline, 0);
     let sheet = start.sheet();
     let mut rules: RuleSet = timeline.world().rules();
     if let Some(rule) = rule.and_then(|id| sheet.rule(id)) {

@@ -339,3 +339,14 @@ test("an embedded run has moves and goals under a strict policy, unless it is on
   calm();
   await page.close();
 });
+
+test("New run recognises a subject by its source code after a reload", async () => {
+  const { page, calm } = await open(browser, server.address, "?lang=en&scenario=written/kafka-play", LAPTOP);
+  await button(page, "Crash the leader").click();
+  await page.waitForURL(/#v1\./);
+  await page.reload();
+  await page.locator(".play-move").first().waitFor();
+  await openNewRun(page);
+  assert.ok(await page.getByRole("radio", { name: /^Kafka/ }).isChecked());
+  calm();
+});

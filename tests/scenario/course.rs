@@ -219,7 +219,7 @@ fn what_is_not_so_is_found_by_replay() {
         ),
         ("goal leader n1", "goal leader none", "line 33: two: its goal is reached at the start"),
         ("goal leader n1", "goal leader n2", "line 39: two: it does not reach the goal"),
-        ("goal leader n1", "goal luck", "line 33: two: goal: expected leader NODE"),
+        ("goal leader n1", "goal luck", "line 33: two: goal: a condition begins with a node"),
         ("  nodes 3", "  nodes none", "line 33: two: in what follows, line 2, column 7: expected "),
         ("deliver n2->n1", "deliver n3->n1", "line 39: two: in what follows, step 3"),
         (

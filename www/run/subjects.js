@@ -1,11 +1,24 @@
 // Relates runs to the gallery's subjects.
 
+import { shippedText } from "../../pkg/consensus_playground.js";
+import { callCore } from "../core/engine.js";
+
 /** True for the id of a subject's scenario for free play. @param {string} id */
 export const isPlayScenario = (id) => /[/-]play$/.test(id);
 
 /** The id of a scenario's subject. A scenario names its built-in source until the user edits that source. @param {string} text */
 export const subjectIn = (text) => /^protocol (?:\w+ )?([\w@-]+)$/m.exec(text)?.[1];
 
-/** @param {import("./run.js").Run} run */
-export const subjectOf = ({ scenarioId, scenarioText, recoveryText, about }) =>
-  subjectIn(scenarioId ? scenarioText : recoveryText) ?? about?.protocol;
+/**
+ * The id of a run's subject. Links and saved runs contain a built-in source in full, and no longer name it.
+ * @param {import("./run.js").Run} run
+ * @param {{id: string, protocol: string}[]} subjects
+ */
+export function subjectOf({ scenarioId, scenarioText, recoveryText, about, hasSource, playground }, subjects) {
+  const named = subjectIn(scenarioId ? scenarioText : recoveryText) ?? about?.protocol;
+  if (!hasSource || named !== about.protocol) return named;
+  const source = playground.program();
+  return (
+    subjects.find(({ id, protocol }) => protocol === named && callCore(() => shippedText(id)) === source)?.id ?? named
+  );
+}

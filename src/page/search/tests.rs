@@ -145,3 +145,15 @@ fn the_check_of_a_design_has_its_declared_budget_and_the_rules_asked_for() {
     let plan = SearchPlan::without_options();
     assert_eq!(budget(&start, &plan.levels[0].request), budget(&fresh, ""));
 }
+
+#[test]
+fn a_search_drops_the_words_that_foretell_the_original_run() {
+    use crate::scenario::text;
+    let source =
+        "protocol raft\nabout n2 wins.\nnote Watch n2.\ncrash n1\nnote n1 is down.\ncrash n3";
+    let timeline = Timeline::open(text::parse(source).unwrap()).unwrap();
+    assert_eq!(
+        text::print(&prefix_of(&timeline, 1)),
+        "protocol raft\n\ncrash n1\nnote n1 is down.\n"
+    );
+}

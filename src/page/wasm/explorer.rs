@@ -78,7 +78,7 @@ impl Playground {
     #[wasm_bindgen(js_name = searchText)]
     pub fn search_text(&self) -> String {
         let timeline = self.session.timeline();
-        crate::scenario::text::print(&timeline.export(timeline.cursor()))
+        crate::scenario::text::print(&search::prefix_of(timeline, timeline.cursor().index))
     }
 
     /// The result of an action that would happen now; nothing changes. Takes its word as in

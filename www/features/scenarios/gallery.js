@@ -233,6 +233,7 @@ export async function openGallery(app, onError, options) {
   dialog.addEventListener("close", () => app.changed());
   // On a touch screen the keyboard would cover half of the gallery.
   if (matchMedia("(pointer: coarse)").matches) focus("header .square");
-  const subject = options.atSubject && subjects.find(({ id }) => id === (present?.subject ?? subjectOf(app.run)));
+  const wanted = options.atSubject && (present?.subject ?? subjectOf(app.run, subjects));
+  const subject = subjects.find(({ id }) => id === wanted);
   if (subject) choose(subject);
 }

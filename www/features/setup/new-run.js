@@ -46,8 +46,9 @@ export async function openNewRun(app, onError, subjectId) {
   const steps = { less: app.t("new.less"), more: app.t("new.more") };
   const modules = openModule(app);
   const subjects = [...families.flatMap((family) => family.subjects), ...modules];
+  const openSubject = subjectOf(app.run, subjects);
   /** Null for the user's own source. @type {Subject | null} */
-  let chosen = subjects.find(({ id }) => id === (subjectId ?? subjectOf(app.run))) ?? null;
+  let chosen = subjects.find(({ id }) => id === (subjectId ?? openSubject)) ?? null;
   let copiesSetup = false;
   let draft = await draftOf(chosen);
   openDialog?.close();
@@ -231,7 +232,7 @@ export async function openNewRun(app, onError, subjectId) {
           ${counter("clients", 0, Infinity)}
           ${select("asks", draft.workload, draft.workloads(), (workload) => change({ workload }))}
           ${select("network", draft.network, draft.networks(), (network) => change({ network }))}
-          <label class="new-without" ?hidden=${chosen?.id !== subjectOf(app.run) || modules.length > 0}>
+          <label class="new-without" ?hidden=${chosen?.id !== openSubject || modules.length > 0}>
             <input type="checkbox" .checked=${live(copiesSetup)}
               @change=${withValue((_, { checked }) => choose(chosen, checked))}>
             <span>${app.t("new.copySetup")}</span>
