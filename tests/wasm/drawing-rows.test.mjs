@@ -390,3 +390,31 @@ test("on a phone, a label that is wider than the gutter loses padding or wraps, 
     }
   }
 });
+
+/** The stage of a laptop above the buttons of the moves. */
+const ABOVE_MOVES = [1280, 490];
+
+function atEnd(text) {
+  const playground = openText(text);
+  playground.seek(0, playground.cursor().length);
+  return playground;
+}
+
+test("seven low rows keep their roles and the notes of their entries", () => {
+  const { texts } = draw(
+    atEnd("protocol written zab\nnodes 7\nclients 1\ninvoke A put x 1 to n1\nsettle"),
+    ABOVE_MOVES,
+  );
+  assert.equal(texts.filter((text) => text === "follower").length, 6);
+  assert.equal(texts.filter((text) => text === "zxid 1:1").length, 7);
+});
+
+test("the name of a quorum states its index, and in a footer stands below that column", () => {
+  const writes = ["A", "B", "C", "D"].map((client) => `invoke ${client} put x 1 to n1\ndeliver ${client}->n1`);
+  const playground = atEnd(`protocol raft\nnodes 3\nclients 4\ntimeout n1 election\nsettle\n${writes.join("\n")}`);
+  const { scene, context } = draw(playground, [960, 490]);
+  const [[{ index }], [name]] = [context.groups, withRole(scene, "group-name")];
+  const column = context.columns.find(({ first }) => first === index);
+  assert.ok(name.shapes.some(({ text }) => text?.includes(`index ${index}`)));
+  assert.ok(Math.abs(centreOf(groupBounds(name)).x - column.x - column.w / 2) < column.w / 2);
+});

@@ -11,7 +11,7 @@ import { classifyCuts } from "../../www/drawing/parts/cuts.js";
 import { SceneBuilder } from "../../www/drawing/scene.js";
 import { TextMeasurer } from "../../www/drawing/text.js";
 import { FlightAnimation } from "../../www/stage/flight-animation.js";
-import { openPlayground } from "../../xtask/picture.mjs";
+import { openPlayground, openText } from "../../xtask/picture.mjs";
 import { LAPTOP, at, draw, textsOf, withRole } from "./drawn.mjs";
 
 const measurer = new TextMeasurer((text) => 10 * Array.from(text).length);
@@ -162,4 +162,10 @@ test("a message to a crashed node passes a partition that does not concern the m
 
 test("the time axis of a short election is to scale", () => {
   assert.equal(withRole(at("raft/who-leads", 9999, LAPTOP, { view: "lanes" }).scene, "axis").length, 1);
+});
+
+test("a request to the unused role of a crashed node ends at a card", () => {
+  const playground = openText("protocol paxos\nnodes 7\nclients 1\ncrash n2\ninvoke A propose tea to n2");
+  playground.seek(0, playground.cursor().length);
+  assert.equal(draw(playground, LAPTOP).texts.filter((text) => text === "n2").length, 2);
 });

@@ -1,5 +1,6 @@
 // Adds everything that a figure of cards has, once a layout has chosen the boxes.
 
+import { flightsAt } from "../flights.js";
 import { addCallouts } from "../parts/callouts.js";
 import { addCard } from "../parts/card.js";
 import { addClients } from "../parts/clients.js";
@@ -20,7 +21,10 @@ import { curvedRouter } from "./routes.js";
 export function addCardFigure(context, { router = curvedRouter(context), groups, hasColourKey } = {}) {
   const network = createNetwork(context, router);
   const traces = visibleTraces(context, network);
-  const usedPorts = [...network.active, ...traces].flatMap(({ ports }) => ports);
+  const usedPorts = [
+    ...flightsAt(context.frame.messages, Infinity).map(network.portsOf),
+    ...traces.map(({ ports }) => ports),
+  ].flat();
   context.tiles.forEach((box, index) => {
     const tile = context.figure.tiles[index];
     if (!tile.isUnused || usedPorts.includes(index)) addCard(context, tile, box, { hasColourKey });

@@ -20,6 +20,7 @@ export const LINE = {
   borderEm: { row: 1.4, column: 0.6 },
   ends: { heightEm: 3.4, minStageHeight: 340, titleEm: 1.3, gap: 6 },
   arrowEm: { shaft: 0.7, head: 1.5, length: 1.5 },
+  fold: { minWidth: 960, clientGap: 100 },
   bypassEm: 1.7,
   /** The distance between parallel routes. */
   trackGap: 8,

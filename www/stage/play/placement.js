@@ -21,6 +21,8 @@ const PLACES = {
 /** From this width of the stage, the moves and the folded card share one row. */
 const SINGLE_ROW_WIDTH = 820;
 const FIGURE_HEIGHT_MIN = 340;
+/** Many nodes need this width for their messages, even if a narrower figure would keep all its texts. */
+const CROWDED = { nodes: 7, width: 1200 };
 const CLEARANCE = 4;
 /** A comparison takes a second layout, so a playing run compares at most this often. */
 const COMPARE_EVERY_MS = 500;
@@ -112,6 +114,7 @@ export class CardPlacement {
     // On a phone, time runs downwards, and lanes with less height are more crowded even if they keep all labels.
     if (place === "below" && layout.context.figure.arrangement === "lanes") return false;
     if (place === "corner") return !surface.scene || !covers(inflate({ x, y, w, h }, CLEARANCE), surface.scene);
+    if (layout.context.count >= CROWDED.nodes && area.clientWidth < CROWDED.width) return false;
     const isRecent = page.playback.playing && performance.now() - this.#comparedMs < COMPARE_EVERY_MS;
     if (isRecent || source.frame === this.#comparedFrame) return true;
     [this.#comparedFrame, this.#comparedMs] = [source.frame, performance.now()];

@@ -212,7 +212,7 @@ fn a_bully_is_no_longer_drawn_as_a_candidate_when_it_says_that_it_has_won() {
     let events = events("written/bully-step-by-step");
     let first =
         events.iter().position(|it| it.sent.iter().any(|it| it.text == "coordinator")).unwrap();
-    assert_eq!(texts(&events[first..], Kind::Span, 2), ["no answer: wins", "leader"]);
+    assert_eq!(texts(&events[first..], Kind::Span, 2), ["claims the lead", "leader"]);
 }
 
 #[test]

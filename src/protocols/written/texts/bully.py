@@ -87,7 +87,7 @@ def withdrawal(message):
 
 def office():
     """The winner announces itself one heartbeat before it takes the role."""
-    return {"candidate": ("no answer: wins", "", "open", 2), "leader": ("leader", "", "", 2)}.get(my.role)
+    return {"candidate": ("claims the lead", "", "open", 2), "leader": ("leader", "", "", 2)}.get(my.role)
 
 def belief():
     above = ["n%d" % (node + 1) for node in range(me + 1, node_count())]
@@ -104,6 +104,8 @@ show(sentence = "sentence")
 
 def sentence(event, before):
     kind = event["kind"]
+    if kind == "timeout_silence" and before.role == "candidate":
+        return "still knows no leader"
     if kind == "timeout_silence":
         return "starts an election" if me + 1 < node_count() else "starts an election as the highest id"
     if kind == "timeout_answer":

@@ -146,7 +146,7 @@ def sentence(event, before):
         return steps + [("becomes a follower in term {}", term)]
     if my.role != "candidate":
         return {"ignores": "it has already won" if my.role == "leader" else "it is not a candidate"}
-    return ("has {} of the {} votes that it needs", len(my.votes), majority())
+    return ("has {} of {} votes, where {} would win", len(my.votes), node_count(), majority())
 
 def why_one_leader_a_term(nodes):
     leaders = [a.id for a in nodes if a.role == "leader" and a.term == my.term]

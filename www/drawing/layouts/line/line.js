@@ -152,9 +152,17 @@ function inColumn(space, { em, lines, chain, apart }) {
   return { form: "column", em, tiles, clients, bounds, border, namesEnds: true, corridor: (x + w / 2 + right) / 2 };
 }
 
+/** A wide stage leaves space for labels between the clients and the ends of the line. @param {Space} space */
+function foldBounds({ bounds, clients }) {
+  const gap = clients.length > 0 ? clamp(bounds.w - LINE.fold.minWidth, 0, LINE.fold.clientGap) : 0;
+  return { ...bounds, x: bounds.x + gap, w: bounds.w - gap };
+}
+
 /** @type {Form} */
-function folded({ figure, bounds, isNarrow, fontSizes }, { em, lines, chain, apart }) {
+function folded(space, { em, lines, chain, apart }) {
   if (chain.length < 3) return null;
+  const { figure, isNarrow, fontSizes } = space;
+  const bounds = foldBounds(space);
   const [half, topRows] = [Math.ceil(chain.length / 2), apart ? 1 : 0];
   const [columns, rows] = isNarrow ? [2, half + topRows] : [half, 2 + topRows];
   const minGapX = isNarrow ? GAP.tightY * em : minArrowLength(fontSizes, em);
@@ -172,7 +180,7 @@ function folded({ figure, bounds, isNarrow, fontSizes }, { em, lines, chain, apa
   const tiles = figure.tiles.map((tile) => {
     if (tile === apart) {
       const wide = { ...size, w: CARD.flatWidthEm * em };
-      return cardAt(tile, isNarrow ? xOf(0.5) : bounds.x + wide.w / 2, yOf(-1), wide);
+      return cardAt(tile, xOf(0.5), yOf(-1), wide);
     }
     const index = chain.indexOf(tile.node);
     const [along, side] = index < half ? [index, 0] : [2 * half - 1 - index, 1];

@@ -181,10 +181,14 @@ function pathInFold(context, { chain, corridor }, from, to) {
     const card = tiles[port];
     if (!card) return clientExit(context, port, level);
     if (chain.includes(port)) return cardExit(card, { x: card.x + card.w / 3 + track, y: level });
-    const x = tiles[chain[0]].x - LINE.trackGap + track / 2;
-    return [...cardExit(card, { x, y: centreOf(card).y + track }), { x, y: level }];
+    // The node apart reaches the corridor between the first two cards, away from the clients' routes.
+    const x = Math.max(card.x, tiles[chain[0]].x + tiles[chain[0]].w) + 2 * LINE.trackGap;
+    return cardExit(card, { x: x + track, y: level });
   };
   if (isNarrow) return joinExits(verticalExit, from, to);
+  const isFacingClients = tiles[Math.min(from, to)].x === tiles[chain[0]].x;
+  const gap = tiles[chain[0]].x - context.bounds.x;
+  if (Math.max(from, to) >= CLIENT_BASE && isFacingClients && gap > LINE.fold.clientGap / 2) return null;
   const isApart = (/** @type {number} */ port) => port < CLIENT_BASE && !chain.includes(port);
   const [apart, other] = isApart(from) ? [from, to] : [to, from];
   if (!isApart(apart) || tiles[other]?.y > corridor) return joinExits(horizontalExit, from, to);

@@ -62,7 +62,9 @@ function linesOf(context, entry, box, labelling) {
   const capacity = Math.max(1, Math.floor(box.h / (TEXT.lineHeightEm * size)));
   const values = valueLines(context, entry, maxWidth, capacity);
   const fits = (/** @type {string} */ text) => measurer.fits(text, { size }, maxWidth - 2);
-  const own = entry.noteLines.filter(fits);
+  const wrapped = entry.noteLines.flatMap((line) => (fits(line) ? line : measurer.wrap(line, { size }, maxWidth)));
+  const own =
+    wrapped.every(fits) && values.length + wrapped.length <= capacity ? wrapped : entry.noteLines.filter(fits);
   // In many rows of small cells, the colour alone shows the period.
   const isCrowded =
     context.hasManyRows && !entry.isNoOp && values.length > 0 && box.w < ROWS_ENTRY.largeEm * size - CELL.padding;

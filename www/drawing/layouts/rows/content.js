@@ -11,7 +11,7 @@ import { partOf, partsOf } from "../context.js";
  */
 
 /** From this many rows on, routes around the rows become a tangle, and repeated periods become noise. */
-const MANY_ROWS = 7;
+const MANY_ROWS = { narrow: 7, wide: 8 };
 
 /** @param {Entry} entry */
 export const isInConflict = ({ state }) => state === "bad" || state === "conflict";
@@ -51,7 +51,7 @@ export function contentOf(space) {
     groups: partsOf(figure, "group"),
     hasResults: rows.some(({ tile }) => partOf(tile, "table")),
     hasArcs: rows.some(({ arcs }) => arcs),
-    hasManyRows: rows.length >= MANY_ROWS,
+    hasManyRows: rows.length >= MANY_ROWS[space.isNarrow ? "narrow" : "wide"],
     /** The latest period that has a leader, or 0. */
     leaderPeriod: Math.max(0, ...tiles.map(({ isLeader, node }) => (isLeader ? frame.nodes[node].view.period : 0))),
   };

@@ -64,12 +64,13 @@ function addBrace({ scene }, bands, stroke) {
   scene.placer.reserve({ ...all, x, w: 2 });
 }
 
-/** @type {(context: RowsContext, band: Rect) => Point} */
-function namePosition({ variant, block, tiles, rows, gap, headerWidth, em }, band) {
+/** @type {(context: RowsContext, band: Rect, column?: {x: number, w: number}) => Point} */
+function namePosition({ variant, block, tiles, rows, gap, headerWidth, em }, band, column) {
   const { h } = tiles[rows[0].node];
   if (variant === "spread" && band.h > h) return { x: band.x + headerWidth / 2, y: band.y + h + gap / 2 };
   const right = band.x + band.w + 3 * ROWS.brace;
-  if (variant === "footer") return { x: right, y: block.y + block.h + em };
+  if (variant === "footer")
+    return column ? { x: column.x + column.w / 2, y: block.y + block.h } : { x: right, y: block.y + block.h + em };
   if (variant !== "controller") return { x: right, y: centreOf(band).y };
   // The controller's routes fill the margin, so the name stands above a band that begins at the first row, or else below.
   return band.y === block.y ? { x: band.x, y: band.y - em } : { x: right, y: band.y + band.h };
@@ -77,23 +78,24 @@ function namePosition({ variant, block, tiles, rows, gap, headerWidth, em }, ban
 
 /** @type {(context: RowsContext, constraints: import("../../labels.js").Constraints) => void} */
 export function addGroupNames(context, constraints) {
-  const { scene, groups, isNarrow, em } = context;
+  const { scene, groups, columns, indexName, indexOffset, instances, isNarrow, em } = context;
   for (const group of groups) {
-    const [{ id, name: title, note }, [band]] = [group, bandsOf(context, group)];
+    const [{ id, name: title, note, index }, [band]] = [group, bandsOf(context, group)];
     if (!title || !band) continue;
+    // The name may stand beside other columns than its own, so the note names the index. A bad group names its entry.
+    const place = index && indexName && !instances && !group.isBad ? `${indexName} ${index - indexOffset}` : "";
     scene.label({
       ...constraints,
       key: `group name ${id}`,
       role: "group-name",
-      texts: [note, ""].map((text) => ({ title, text })),
+      texts: [[place, note].filter(Boolean).join(" · "), place, ""].map((text) => ({ title, text })),
       style: {
         ...noteStyle(context),
-
         paddingY: 1,
         colour: colourOf(group),
         titleSize: isNarrow ? undefined : em,
       },
-      anchor: rectAround(namePosition(context, band)),
+      anchor: rectAround(namePosition(context, band, extentOf(columns, index))),
       gap: ROWS.bandPadding + 2,
     });
   }

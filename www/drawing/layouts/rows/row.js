@@ -90,7 +90,12 @@ function addRowHeader(context, tile, box, outcome) {
     context,
     isRepeated ? { ...tile, chip } : tile,
     { ...box, x: box.x + indent, w: box.w - indent },
-    { hasColourKey, tally: isNarrow ? undefined : partOf(tile, "tally"), outcome },
+    {
+      hasColourKey,
+      isFlat: box.w >= ROWS.headerEm.flat * em,
+      tally: isNarrow ? undefined : partOf(tile, "tally"),
+      outcome,
+    },
   );
 }
 

@@ -210,6 +210,7 @@ function headerWidthEm({ isNarrow, hasResults, instances, bounds }, rowHeightEm)
   const { headerEm } = ROWS;
   if (isNarrow) return rowHeightEm >= CARD.threeRowHeaderEm ? headerEm.threeLines : headerEm.narrow;
   if (hasResults && !instances) return headerEm.withResult;
+  if (rowHeightEm < CARD.twoRowHeaderEm && bounds.w >= ROWS.wideFrom) return headerEm.flat;
   return bounds.w < ROWS.mediumBelow ? headerEm.medium : headerEm.wide;
 }
 
