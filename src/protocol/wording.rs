@@ -85,6 +85,8 @@ pub struct Wording {
     pub(crate) form: Form,
     /// True for a step that a playing run need not report, such as a heartbeat.
     pub(crate) is_routine: bool,
+    /// False if the applied rules decided only something that the sentence leaves out.
+    pub(crate) cites_rules: bool,
 }
 
 pub(crate) enum Form {
@@ -101,6 +103,18 @@ pub(crate) enum Form {
 }
 
 impl Wording {
+    pub(crate) fn new(form: Form) -> Self {
+        Wording { form, is_routine: false, cites_rules: true }
+    }
+
+    pub(crate) fn without_rules(self) -> Self {
+        self.citing_rules_if(false)
+    }
+
+    pub(crate) fn citing_rules_if(self, cites_rules: bool) -> Self {
+        Wording { cites_rules, ..self }
+    }
+
     pub(crate) fn routine(self) -> Self {
         self.routine_if(true)
     }
@@ -116,15 +130,15 @@ pub(crate) fn does(clause: Phrase) -> Wording {
 
 /// Without clauses, the sentence names only the event and the messages sent.
 pub(crate) fn does_all(clauses: Vec<Phrase>) -> Wording {
-    Wording { form: Form::Does(clauses), is_routine: false }
+    Wording::new(Form::Does(clauses))
 }
 
 pub(crate) fn refuses(reason: Phrase) -> Wording {
-    Wording { form: Form::Refuses(reason), is_routine: false }
+    Wording::new(Form::Refuses(reason))
 }
 
 pub(crate) fn ignores(reason: Phrase) -> Wording {
-    Wording { form: Form::Ignores(reason), is_routine: true }
+    Wording::new(Form::Ignores(reason)).routine()
 }
 
 /// A list such as "n1, n2 and n3".

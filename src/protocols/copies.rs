@@ -112,7 +112,7 @@ impl<'a> Round<'a> {
 
 /// The latest write round of the latest key, and a read round that is later or of the same operation.
 /// `rounds` has the open ones first, then the others from the latest back.
-fn compared<'a>(rounds: &[Round<'a>]) -> [Option<Round<'a>>; 2] {
+pub fn compared<'a>(rounds: &[Round<'a>]) -> [Option<Round<'a>>; 2] {
     let (mut write, mut read) = (None::<Round<'a>>, None);
     for round in rounds.iter().filter(|round| round.operation.key() == rounds[0].operation.key()) {
         let is_with = |write: Round<'_>| {
@@ -157,6 +157,8 @@ pub fn quorums(rounds: &[Round<'_>], replicas: u32) -> [Option<Group>; 2] {
         let mut group = parts::quorum(name, round.answered_by, round.needed, &note);
         if !round.is_open && group.is_open {
             (group.is_bad, group.note) = (true, "less than a quorum".to_owned());
+        } else if group.is_open {
+            group.note = worded!("needs {0} more", round.needed - round.answered_by.len());
         }
         Some(Group { colour: round.colour(), ..group })
     })

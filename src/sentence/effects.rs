@@ -127,6 +127,7 @@ pub(super) fn timer(
     if let Some(armed) = new.iter().find(|it| !old.contains(it) || Some(it.timer) == fired) {
         let name = after.sheet().timers[usize::from(armed.timer.0)].name;
         return Some(match old.iter().any(|it| it.timer == armed.timer) {
+            true if Some(armed.timer) == fired => phrase!("has nothing to do yet"),
             true => phrase!("restarts its {0} timer", name),
             false => phrase!("starts its {0} timer", name),
         });

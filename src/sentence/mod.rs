@@ -62,6 +62,14 @@ impl Transition<'_> {
         }
     }
 
+    /// False if the sentence does not explain the rules that were applied.
+    pub fn cites_rules(self) -> bool {
+        let _meter = Meter::start(ACTION_WORK_MAX);
+        let step = self.after.node_step(self.before, self.action);
+        step.and_then(|step| crate::protocols::wording(self.after, &step))
+            .is_none_or(|it| it.cites_rules)
+    }
+
     /// False for a step that a playing run need not report. No figure is made, so this is cheap.
     pub fn is_significant(self) -> bool {
         let Transition { before, action, after } = self;

@@ -3,9 +3,9 @@
 use std::hash::Hasher;
 
 use super::{Payload, World};
-use crate::model::action::ActionKind;
+use crate::model::action::{Action, ActionKind};
 use crate::model::command::Command;
-use crate::model::ids::{Endpoint, NodeId};
+use crate::model::ids::{Endpoint, NodeId, RuleId};
 use crate::protocol::wording::{Event, NodeStep, Wording};
 use stdx::stable_hash::StableHasher;
 
@@ -47,6 +47,27 @@ impl World {
         }
         let (applied, missed) = (self.last.applied, self.last.missed);
         Some(NodeStep { node, event, before, after: self, sent, replies, applied, missed })
+    }
+
+    /// True if the step from `before` to this world has another effect with a rule switched the other way.
+    pub(crate) fn depends_on(&self, rule: RuleId, before: &World, action: &Action) -> bool {
+        let (mut actual, mut other) = (self.clone(), before.clone());
+        // A node's hash includes the rules that are off only there, so both worlds get the same rules.
+        for world in [&mut actual, &mut other] {
+            world.set_rule(rule, self.last.missed.contains(rule));
+        }
+        other.apply(action).is_err() || other.effect_hash() != actual.effect_hash()
+    }
+
+    /// A hash of the node that acted last, with its timers, and of the messages in flight.
+    fn effect_hash(&self) -> u64 {
+        let mut hasher = StableHasher::default();
+        hasher.write_u64(self.network.fingerprint());
+        if let Some(slot) = self.last.touched.map(|node| &self.nodes[node.index()]) {
+            hasher.write_u64(slot.hash(self.machine));
+            std::hash::Hash::hash(slot.timers(), &mut hasher);
+        }
+        hasher.finish()
     }
 
     /// The messages of the last step that wait for a node's disk.

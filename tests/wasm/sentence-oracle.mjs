@@ -222,7 +222,10 @@ export function* faultsOf(sentence, before, after) {
   if (sent.length > 0 && / receives /.test(text) && !/ (sends|replies|answers) /.test(text)) yield "omits the messages";
   if (sentence.marked && !parts.some((part) => same(part, sentence.marked))) yield "marks no part of its text";
   const cited = (isMissed) => sentence.rules.filter((rule) => rule.isMissed === isMissed).map(({ id }) => id);
-  if (!same(cited(false), after.last.applied) || !cited(true).every((id) => after.last.missed.includes(id)))
+  if (
+    !cited(false).every((id) => after.last.applied.includes(id)) ||
+    !cited(true).every((id) => after.last.missed.includes(id))
+  )
     yield "cites other rules";
   if (after.last.violated.length > 0 !== Boolean(sentence.violation && sentence.isSignificant))
     yield "misreports a violation";

@@ -158,6 +158,22 @@ test("a quiet cluster has no significant step", () => {
   }
 });
 
+test("a rule is cited only if it decided what the sentence reports", () => {
+  const cited = (text) => lastStep(`protocol ${text}`).sentence.rules.map(({ id }) => id);
+  const prepare = (amount) => `two_phase_commit\npace manual\ndisk n2 a=100
+    invoke A transfer a b ${amount} to n1\ndeliver A->n1 Request\ndeliver n1->n2 Prepare`;
+  assert.deepEqual(cited(prepare(30)), ["locks-until-decision"]);
+  assert.deepEqual(cited(prepare(300)), []);
+  const capped = (amount, header = "") => `written\npace manual\n${header}\ncommand n1 go\nprogram
+memory(total = 0)
+def command_go():
+    my.total = min(${amount}, 5) if rule("cap") else ${amount}`;
+  for (const header of ["", "rule cap off"]) {
+    assert.deepEqual(cited(capped(9, header)), ["cap"]);
+    assert.deepEqual(cited(capped(3, header)), []);
+  }
+});
+
 const adding = (nodes, figure = "") => `protocol written\nnodes ${nodes}\npace manual\ncommand n1 go\ndeliver n1->n2 Add
 program
 memory(total = 0)

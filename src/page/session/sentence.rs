@@ -4,6 +4,7 @@ use serde::Serialize;
 
 use super::Session;
 use super::opening::SLICE_WORK;
+use crate::model::action::Action;
 use crate::model::ids::RuleId;
 #[cfg(test)]
 use crate::model::phrase::declared;
@@ -63,10 +64,11 @@ impl Session {
     /// The sentence of the step that led to `index` on the present branch.
     pub(crate) fn sentence(&mut self, index: u64) -> Option<StepSentence> {
         let cursor = self.timeline.cursor();
-        let action = &self.timeline.action(cursor.branch, index.checked_sub(1)?)?.kind;
+        let action = self.timeline.action(cursor.branch, index.checked_sub(1)?)?;
         let before = &self.world_after(index - 1, None);
         let after = &self.world_after(index, Some(before));
-        let transition = Transition { before, action, after };
+        let transition = Transition { before, action: &action.kind, after };
+        let rules = self.cited_rules(transition, action);
         let (sentence, is_significant) = (transition.sentence(), transition.is_significant());
         let changes =
             (index == cursor.index).then(|| self.cell_changes(before, sentence.marked.as_ref()));
@@ -74,7 +76,7 @@ impl Session {
             index,
             text: phrase!("{0}.", sentence.body),
             marked: sentence.marked,
-            rules: self.cited_rules(after),
+            rules,
             changes: changes.flatten().unwrap_or_default(),
             is_significant,
             violation: after
@@ -117,18 +119,27 @@ impl Session {
         }
     }
 
+    /// The rules that made a difference to the step: a handler may consult others as well.
     /// A scenario may leave out an optimisation to be simpler. Such a rule is not cited as missed.
-    fn cited_rules(&self, world: &World) -> Vec<CitedRule> {
+    fn cited_rules(&self, transition: Transition<'_>, action: &Action) -> Vec<CitedRule> {
+        let world = transition.after;
         let at_start = self.timeline.scenario().config.rules;
         let cite = |rule: RuleId, is_missed| {
-            Some(CitedRule { id: world.sheet().rules.get(usize::from(rule.0))?.id, is_missed })
+            let id = world.sheet().rules.get(usize::from(rule.0))?.id;
+            world.depends_on(rule, transition.before, action).then_some(CitedRule { id, is_missed })
         };
         let missed = world
             .last()
             .missed
             .iter()
             .filter(|it| at_start.contains(*it) || world.is_safety_rule(*it));
-        let applied = world.last().applied.iter().filter_map(|rule| cite(rule, false));
+        let is_explained = transition.cites_rules();
+        let applied = world
+            .last()
+            .applied
+            .iter()
+            .filter(|_| is_explained)
+            .filter_map(|rule| cite(rule, false));
         missed.filter_map(|rule| cite(rule, true)).chain(applied).collect()
     }
 

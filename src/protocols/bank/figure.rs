@@ -24,6 +24,37 @@ pub fn shown(shard: &Shard) -> Option<(Tx, &Record)> {
     shard.undecided().next().or_else(last)
 }
 
+/// The record on a participant's tile while the figure is about `focus`. An earlier outcome would read as that
+/// of `focus`, so it is shown only in the step that decides it, or if another shard contradicts it.
+pub fn shown_during<'a>(
+    focus: Option<Tx>,
+    shard: &'a Shard,
+    step_before: Option<&Shard>,
+    shards: &[&Shard],
+) -> Option<(Tx, &'a Record)> {
+    shown(shard).filter(|(tx, record)| {
+        let is_new = step_before.is_some_and(|it| it.state(*tx) != Some(record.state));
+        let mut states = shards.iter().filter_map(|it| it.state(*tx));
+        let is_disputed = states.any(|it| it.is_decided() && it != record.state);
+        Some(*tx) >= focus || !record.state.is_decided() || is_new || is_disputed
+    })
+}
+
+/// The status of a tile that shows another transaction than `focus`.
+pub fn other_transaction(shown: Option<Tx>, focus: Option<Tx>) -> Option<String> {
+    let (tx, focus) = shown.zip(focus).filter(|(tx, focus)| tx != focus)?;
+    Some(worded!("on {0}, not {1}", tx, focus))
+}
+
+/// The transaction that a figure is about. A crashed participant must not keep the figure at an old one.
+pub fn focus(shards: &[&Shard], is_running: &dyn Fn(NodeId) -> bool) -> Option<Tx> {
+    let counted = (0..)
+        .map(NodeId)
+        .zip(shards)
+        .filter(|(id, _)| *id == super::COORDINATOR || is_running(*id));
+    present(&counted.map(|(_, shard)| *shard).collect::<Vec<_>>()).or_else(|| present(shards))
+}
+
 /// A tile whose chip names its transaction.
 pub fn tile(id: NodeId, tx: Option<Tx>, status: &str, parts: Vec<Part>) -> Tile {
     let tier = if id == super::COORDINATOR { COORDINATOR_TIER } else { PARTICIPANTS_TIER };
@@ -116,7 +147,7 @@ pub fn account_rows(shard: &Shard) -> Vec<Row> {
         value if value.is_absent => row(name, &value.note, value.colour, CellState::Locked),
         value if shard.lock_on(name).is_some() => value.row(CellState::Locked),
         // Among rows, only a lock has a colour.
-        value => Row { colour: 0, ..value.row(CellState::Settled) },
+        value => Row { colour: 0, note: "free".to_owned(), ..value.row(CellState::Settled) },
     };
     let free = shard.accounts.keys().filter(|name| shard.lock_on(name).is_none());
     let locks = shard.undecided().filter(|(_, record)| !record.early);
@@ -144,7 +175,7 @@ pub fn blocked(history: &History, id: NodeId, reads: &super::Reads) -> Vec<Trace
 }
 
 /// The oldest transaction that is undecided at some node, or else the last. `shards` has one for each node.
-pub fn present(shards: &[&Shard]) -> Option<Tx> {
+fn present(shards: &[&Shard]) -> Option<Tx> {
     let all = || shards.iter().filter_map(|shard| shown(shard));
     let open = all().filter(|(_, record)| !record.state.is_decided()).map(|(tx, _)| tx).min();
     open.or_else(|| all().map(|(tx, _)| tx).max())

@@ -59,23 +59,29 @@ pub fn on_prepare(old: &Shard, new: &Shard, tx: Tx, request: &Request) -> Option
         let lock =
             accounts_of(&request.operation).into_iter().find_map(|it| Some((it, old.lock_on(it)?)));
         let payer = request.operation.key();
-        return Some(refuses(match lock {
-            Some((account, holder)) => {
-                phrase!("{0} has locked account {1}, so it votes no", holder, account)
-            }
-            None => phrase!(
-                "account {0} holds only {1}, so it votes no",
-                payer,
-                old.accounts.get(payer).unwrap_or(&0)
-            ),
-        }));
+        return Some(
+            refuses(match lock {
+                Some((account, holder)) => {
+                    phrase!("{0} has locked account {1}, so it votes no", holder, account)
+                }
+                None => phrase!(
+                    "account {0} holds only {1}, so it votes no",
+                    payer,
+                    old.accounts.get(payer).unwrap_or(&0)
+                ),
+            })
+            .citing_rules_if(lock.is_some()),
+        );
     }
-    Some(does(match &record.writes[..] {
-        [] => phrase!("has no account to lock"),
-        _ if record.early => phrase!("writes {0} without a lock", balances(record)),
-        [only] => phrase!("locks account {0}", only.account),
-        several => phrase!("locks accounts {0}", listed(several.iter().map(|it| &it.account))),
-    }))
+    Some(
+        does(match &record.writes[..] {
+            [] => phrase!("has no account to lock"),
+            _ if record.early => phrase!("writes {0} without a lock", balances(record)),
+            [only] => phrase!("locks account {0}", only.account),
+            several => phrase!("locks accounts {0}", listed(several.iter().map(|it| &it.account))),
+        })
+        .citing_rules_if(!record.writes.is_empty()),
+    )
 }
 
 fn balances(record: &Record) -> Phrase {

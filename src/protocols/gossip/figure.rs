@@ -155,17 +155,27 @@ fn has_newest(seen: &Seen<'_>, id: NodeId, key: &Text) -> bool {
     has(seen, id, key, newest(seen, key))
 }
 
-/// A node without the key lacks nothing if the newest version deletes it.
+/// A node without a death certificate would adopt an old value, so it is behind, unless certificates expire.
 fn has(seen: &Seen<'_>, id: NodeId, key: &Text, newest: Option<&Version>) -> bool {
+    let certificates_expire = seen.settings()[usize::from(rules::CERTIFICATES_MS)] > 0;
     match seen.disk(id).items.get(key) {
-        None => newest.and_then(Version::value).is_none(),
+        None if certificates_expire => newest.and_then(Version::value).is_none(),
         own => own == newest,
     }
 }
 
 fn copy(seen: &Seen<'_>, id: NodeId, own: &NodePicture, key: &Text) -> Row {
     let is_stale = !has_newest(seen, id, key);
-    own.value(key).map_or_else(|| copies::no_copy(key, is_stale), |it| copies::copy(it, is_stale))
+    let Some(value) = own.value(key) else { return copies::no_copy(key, is_stale) };
+    let mut row = copies::copy(value, is_stale);
+    // Versions with the same time have the same colour, and only the writer's id orders them.
+    if let Some((held, newest)) = seen.disk(id).items.get(key).zip(newest(seen, key))
+        && is_stale
+        && held.stamp.time == newest.stamp.time
+    {
+        row.note = format!("{} < {}", held.stamp, newest.stamp);
+    }
+    row
 }
 
 /// The origin of a node's latest copy, unless the node has crashed since; and the trace of the message that

@@ -15,7 +15,7 @@ pub fn wording(step: &NodeStep<'_>) -> Option<Wording> {
         (Event::Request(_), _) => write(new).map_or_else(repeated_request, does),
         (Event::Message(_, message), _) => on_message(step, old, new, message),
         (_, Some(key)) => does(phrase!("drops the expired death certificate of {0}", key)),
-        _ if step.is_silent() => does(phrase!("has nothing to send")).routine(),
+        _ if step.is_silent() => does(phrase!("has nothing to send")).routine().without_rules(),
         (Event::Timer(RUMOR), _) => does(phrase!("spreads its rumor")).routine(),
         _ => does(phrase!("begins an exchange")).routine(),
     })
@@ -74,6 +74,13 @@ fn merged(old: &Items, new: &Items, received: &Items) -> Wording {
             does(phrase!("keeps {0}, which has the higher timestamp", item(key, own)))
         }
         ([], None) => does(phrase!("stores nothing new")).routine(),
+        ([(key, version)], _) if old.get(*key).is_some_and(|it| it.value() == version.value()) => {
+            does(phrase!(
+                "adopts the higher timestamp {0} for {1}",
+                version.stamp,
+                item(key, version)
+            ))
+        }
         ([(key, version)], _) => does(phrase!("adopts {0}", item(key, version))),
         _ => does(phrase!(
             "adopts the received versions of {0}",

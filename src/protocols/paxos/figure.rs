@@ -125,12 +125,12 @@ fn proposer(seen: &Seen<'_>, id: NodeId, sizes: Sizes) -> Tile {
 
 /// The phases that a crashed proposer had begun.
 fn lost_attempt(seen: &Seen<'_>, id: NodeId) -> Option<Part> {
-    let second = match seen.latest(|past| Some(&past.node(id)?.attempt))? {
-        (Attempt::Preparing { .. }, Some(_)) => StepState::Pending,
-        (Attempt::Accepting { .. }, Some(_)) => StepState::Lost,
+    let [first, second] = match seen.latest(|past| Some(&past.node(id)?.attempt))? {
+        (Attempt::Preparing { .. }, Some(_)) => [StepState::Lost, StepState::Pending],
+        (Attempt::Accepting { .. }, Some(_)) => [StepState::Done, StepState::Lost],
         _ => return None,
     };
-    Some(parts::track(&[("phase 1", StepState::Lost), ("phase 2", second)]))
+    Some(parts::track(&[("phase 1", first), ("phase 2", second)]))
 }
 
 /// A proposer's counts of both phases. They are lost in a crash.

@@ -10,7 +10,10 @@ pub fn wording(step: &NodeStep<'_>) -> Option<Wording> {
         return fault(step.disks::<Paxos>()).map(does);
     };
     if let Some(clause) = progress(step, old, new) {
-        return Some(does(clause));
+        // The proposer also counts its own acceptance, which the clause leaves out.
+        let is_explained = !step.applied(rules::LEARN_ONLY_WHEN_CHOSEN)
+            || step.applied(rules::ADOPT_HIGHEST_ACCEPTED_VALUE);
+        return Some(does(clause).citing_rules_if(is_explained));
     }
     Some(match (step.event::<Paxos>(), &new.learned) {
         (Event::Message(_, message), _) => on_message(step, old, new, message),
@@ -84,7 +87,7 @@ fn on_message(step: &NodeStep<'_>, old: &Node, new: &Node, message: &Message) ->
         (Message::Promise { ballot, .. } | Message::Rejected { ballot, .. }, _)
             if new.ballot() != Some(*ballot) =>
         {
-            ignores(phrase!("it has given up ballot {0}", ballot))
+            ignores(phrase!("it is no longer trying ballot {0}", ballot))
         }
         (Message::Promise { .. }, _) if matches!(new.attempt, Attempt::Accepting { .. }) => {
             ignores(phrase!("it has already begun phase 2"))

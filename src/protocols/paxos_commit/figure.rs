@@ -45,7 +45,7 @@ pub fn figure(seen: &Seen<'_>) -> Picture {
     let mut figure = Picture::new(Arrangement::Rows);
     let shards: Vec<&Shard> = seen.ids().map(|id| &seen.disk(id).shard).collect();
     let acceptors = NodeSet::all(acceptor_count(seen.settings()) as u16);
-    let tx = bank::present(&shards);
+    let tx = bank::focus(&shards, &|id| seen.node(id).is_some());
     let instances = tx.map_or_else(Vec::new, |tx| instances(seen, &shards, acceptors, tx));
     let columns = match instances.len() {
         0 => participants_of_a_transfer(seen.node_count(), seen.settings()).into(),
@@ -70,7 +70,9 @@ pub fn figure(seen: &Seen<'_>) -> Picture {
     let chosen = instances.iter().map(|it| !it.holders.is_empty()).collect();
     figure.parts.push(Headings { name, columns, chosen, ..Headings::default() }.into());
     figure.parts.extend(majorities(&instances, acceptors));
-    figure.parts.extend(verdict(&instances, acceptors));
+    let is_committed =
+        tx.is_some_and(|tx| shards.iter().any(|it| it.state(tx) == Some(State::Committed)));
+    figure.parts.extend(verdict(&instances, acceptors, is_committed));
     for (id, node) in seen.ids().filter_map(|id| Some((id, seen.node(id)?))) {
         figure.traces.extend(bank::blocked(seen.history(), id, &node.reads));
     }
@@ -125,7 +127,7 @@ fn majorities(instances: &[Instance], acceptors: NodeSet) -> Vec<Part> {
 }
 
 /// The line behind the votes, which says what follows from them.
-fn verdict(instances: &[Instance], acceptors: NodeSet) -> Option<Part> {
+fn verdict(instances: &[Instance], acceptors: NodeSet, is_committed: bool) -> Option<Part> {
     let any = |is: &dyn Fn(&Instance) -> bool| instances.iter().any(is);
     let (name, state) = if any(&|it| it.is_overturned) {
         ("both yes and no were chosen", MarkState::Bad)
@@ -135,6 +137,8 @@ fn verdict(instances: &[Instance], acceptors: NodeSet) -> Option<Part> {
         ("a no is chosen: abort", MarkState::Bad)
     } else if any(&|it| it.chosen.is_none()) {
         ("each vote needs a majority", MarkState::Open)
+    } else if !is_committed {
+        ("all chosen; no node knows yet", MarkState::Settled)
     } else {
         ("every yes is chosen: commit", MarkState::Settled)
     };

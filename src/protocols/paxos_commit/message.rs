@@ -137,7 +137,10 @@ impl Message {
                 fields.push(Field::new("ballot", ballot));
                 fields.push(Field::new("value", word(*vote)));
                 let sign = if vote.is_ok() { "yes" } else { "no" };
-                worded!("{0} {1} {2}", tx, instance, sign)
+                match self {
+                    Message::Phase2a { .. } => worded!("{0} {1} {2}", tx, instance, sign),
+                    _ => worded!("{0} ack {1} {2}", tx, instance, sign),
+                }
             }
             Message::Decision { commit, .. } => {
                 let words = if *commit { "commit" } else { "abort" };

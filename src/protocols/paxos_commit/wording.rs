@@ -22,10 +22,15 @@ pub fn wording(step: &NodeStep<'_>) -> Option<Wording> {
         Event::Message(_, message) => transitions.or_else(|| on_message(step, old, new, message)),
         _ => transitions.or_else(|| {
             let (tx, _) = is.shard.undecided().next()?;
-            Some(does(match new.leading.get(&tx) {
-                Some(leading) => phrase!("tries to finish {0} in ballot {1}", tx, leading.ballot),
-                None => bank::status(&is.shard, tx)?,
-            }))
+            Some(
+                does(match new.leading.get(&tx) {
+                    Some(leading) => {
+                        phrase!("tries to finish {0} in ballot {1}", tx, leading.ballot)
+                    }
+                    None => bank::status(&is.shard, tx)?,
+                })
+                .citing_rules_if(!step.applied(rules::MAJORITY_OF_ACCEPTORS)),
+            )
         }),
     }
 }

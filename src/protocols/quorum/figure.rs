@@ -80,8 +80,16 @@ pub fn figure(seen: &Seen<'_>) -> Picture {
         figure.tiles.push(copies::replica(id, role, parts::table(size, rows), &rounds));
     }
     let mut quorums = copies::quorums(&rounds, sizes.n);
+    // A write begins with a read. The quorums of two writes must not pass for the two phases of one.
+    if let ([Some(write), Some(read)], [Some(written), Some(asked)]) =
+        (&mut quorums, copies::compared(&rounds))
+        && !asked.operation.is_read()
+    {
+        write.name = worded!("write of {0}", written.operation.brief());
+        read.name = worded!("read before {0}", asked.operation.brief());
+    }
     let is_answered = match rounds.first().filter(|round| round.is_open && round.reads) {
-        Some(read) => add_replier(&mut figure, &mut quorums, seen, read, sizes.n).is_some(),
+        Some(read) => add_replier(&mut figure, &mut quorums[1], seen, read).is_some(),
         None => !rounds.iter().any(|round| round.is_open && round.reads),
     };
     if is_answered {
@@ -145,10 +153,9 @@ fn add_late_writes(figure: &mut Picture, seen: &Seen<'_>, rounds: &[Round<'_>]) 
 /// when that replica answers, not when the answer arrives. `None` if there is no such replica.
 fn add_replier(
     figure: &mut Picture,
-    [write_quorum, read_quorum]: &mut [Option<Group>; 2],
+    read_quorum: &mut Option<Group>,
     seen: &Seen<'_>,
     read: &Round<'_>,
-    replicas: u32,
 ) -> Option<()> {
     let group = read_quorum.as_mut()?;
     let operations = &seen.node(read.coordinator)?.operations;
@@ -173,11 +180,7 @@ fn add_replier(
     let mut members = read.answered_by;
     members.insert(replier);
     group.nodes = members.iter().map(|id| id.0).collect();
-    // Beside a write quorum, the note serves the sum R + W, and the tally shows the missing reply.
-    group.note = match write_quorum.is_some() {
-        true => worded!("{0} = {1} of N = {2}", 'R', read.needed, replicas),
-        false => worded!("R = {0}, one reply due", read.needed),
-    };
+    group.note = worded!("R = {0}, one reply due", read.needed);
     if operations.len() == 1 {
         label_reply(figure, seen, read, replier);
     }

@@ -263,7 +263,7 @@ pub(crate) fn on_command(old: &Node, new: &Node) -> Option<Wording> {
 /// The two most important differences between a node's states.
 pub(crate) fn changes(step: &NodeStep<'_>, old: &Node, new: &Node) -> Wording {
     if new.is_leader() && !old.is_leader() {
-        return does(phrase!("becomes the leader of term {0}", new.disk.term));
+        return does(phrase!("becomes the leader of term {0}", new.disk.term)).without_rules();
     }
     let mut clauses = role_changes(old, new);
     log_changes(old, new, &mut clauses);

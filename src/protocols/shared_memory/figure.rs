@@ -129,8 +129,8 @@ pub fn figure(seen: &Seen<'_>) -> Picture {
         figure.parts.push(group.into());
     }
     for (id, node) in threads() {
-        if node.task.as_ref().is_some_and(|task| task.step == Step::Spin) {
-            let words = if has_counter || memory.lock.is_none() { "spins" } else { "locked out" };
+        if is_guarded && node.task.as_ref().is_some_and(|task| task.step == Step::Spin) {
+            let words = if has_counter { "spins" } else { "locked out" };
             figure.traces.push(arrows::trace(id, MEMORY, 0, words, TraceKind::Blocked));
         }
         for client in torn(seen, node) {
@@ -215,7 +215,12 @@ fn value(node: &Node, words: u64) -> Option<Row> {
             Work::Read(reads) => reads,
             Work::Write(write) => {
                 let Operation::Put { key, value } = &write.request.operation else { return None };
-                return Some(row(&format!("{key} = {value}"), "to be stored", 0, Open));
+                let note = match task.step {
+                    Step::Word => "being stored",
+                    Step::Release => "stored",
+                    _ => "to be stored",
+                };
+                return Some(row(&format!("{key} = {value}"), note, 0, Open));
             }
             Work::Mend => return None,
         };

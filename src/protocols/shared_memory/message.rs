@@ -109,6 +109,7 @@ impl Message {
             Message::Answer { id, content } => {
                 let short = match content {
                     Content::Owner(Some(holder)) => worded!("held by {0}", holder),
+                    Content::Owner(None) => "was free".to_owned(),
                     other => other.to_string(),
                 };
                 (short, vec![Field::new("content", content)], id)

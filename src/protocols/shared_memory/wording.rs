@@ -9,7 +9,11 @@ use stdx::{Phrase, phrase};
 
 pub fn wording(step: &NodeStep<'_>) -> Option<Wording> {
     let Some((old, new)) = step.states::<SharedMemory>() else {
-        let write = step.disks::<SharedMemory>().1.journal.as_ref()?;
+        let (was, is) = step.disks::<SharedMemory>();
+        if step.node == MEMORY && was.memory == is.memory {
+            return Some(does(phrase!("keeps the memory’s contents")));
+        }
+        let write = is.journal.as_ref()?;
         return Some(does(phrase!("has not finished {0}", quoted(&write.request.operation))));
     };
     Some(match step.event::<SharedMemory>() {

@@ -33,12 +33,13 @@ pub fn node_picture(local: &LocalState<'_, ThreePhaseCommit>) -> NodePicture {
 
 pub fn figure(seen: &Seen<'_>) -> Picture {
     let mut figure = parts::tiers(&["Coordinator", "Participants"], &[]);
-    figure.tiles.extend(seen.ids().map(|id| site(seen, id)));
     let shards: Vec<&Shard> = seen.ids().map(|id| &seen.disk(id).shard).collect();
+    let focus = bank::focus(&shards, &|id| seen.node(id).is_some());
+    figure.tiles.extend(seen.ids().map(|id| site(seen, id, focus, &shards)));
     for (id, node) in seen.ids().filter_map(|id| Some((id, seen.node(id)?))) {
         figure.traces.extend(bank::blocked(seen.history(), id, &node.reads));
     }
-    figure.parts.push(phases(seen, bank::present(&shards)));
+    figure.parts.push(phases(seen, focus));
     figure.summary = bank::summary(&shards);
     figure
 }
@@ -73,8 +74,13 @@ fn phases(seen: &Seen<'_>, tx: Option<Tx>) -> Part {
     } else {
         reached(second.is_some(), has_ended)
     };
+    let vote = if is_aborted && second.is_none() {
+        StepState::Failed
+    } else {
+        reached(tx.is_some(), has_ended || second.is_some())
+    };
     let mut steps = vec![
-        parts::step("vote", "as in 2PC", reached(tx.is_some(), has_ended || second.is_some())),
+        parts::step("vote", "as in 2PC", vote),
         parts::step(name, note, middle),
         parts::step("outcome", "another site can take over", outcome),
     ];
@@ -86,10 +92,13 @@ fn phases(seen: &Seen<'_>, tx: Option<Tx>) -> Part {
     parts::track_of(steps)
 }
 
-fn site(seen: &Seen<'_>, id: NodeId) -> Tile {
+fn site(seen: &Seen<'_>, id: NodeId, focus: Option<Tx>, shards: &[&Shard]) -> Tile {
     let (shard, node) = (&seen.disk(id).shard, seen.node(id));
-    let (shown, status) = (bank::shown(shard), node_picture(&seen.local(id)).status);
+    let before = seen.before().map(|past| &past.disk(id).shard);
+    let shown = bank::shown_during(focus, shard, before, shards);
     let (tx, record) = shown.unzip();
+    let status =
+        bank::other_transaction(tx, focus).unwrap_or_else(|| node_picture(&seen.local(id)).status);
     let state = record.map(|record| record.state);
     let own = parts::fields(vec![state_row(state)]);
     let heard = shown.and_then(|(tx, record)| heard(seen, id, tx, record));

@@ -2,8 +2,8 @@
 
 use super::{Message, Node, ThreePhaseCommit, VOTES, rules};
 use crate::model::ids::{NodeId, NodeSet};
-use crate::protocol::wording::{Event, NodeStep, Wording, does, refuses};
-use crate::protocols::bank::{Tx, wording as bank};
+use crate::protocol::wording::{Event, NodeStep, Wording, does, does_all, refuses};
+use crate::protocols::bank::{State, Tx, wording as bank};
 use crate::protocols::wording::*;
 use stdx::phrase;
 
@@ -19,6 +19,13 @@ pub fn wording(step: &NodeStep<'_>) -> Option<Wording> {
         }
         Event::Message(_, Message::Prepare { tx, request, .. }) => {
             bank::on_prepare(&was.shard, &is.shard, *tx, request)
+        }
+        Event::Message(_, Message::Acknowledge { tx, state: State::PreCommitted, .. })
+            if was.shard.state(*tx) == Some(State::PreCommitted)
+                && is.shard.state(*tx) == Some(State::Committed)
+                && step.missed.0 == 0 =>
+        {
+            Some(does_all(vec![phrase!("has a commit quorum"), phrase!("commits {0}", tx)]))
         }
         Event::Message(from, message) => {
             transitions.or_else(|| on_message(step, new, from, message))

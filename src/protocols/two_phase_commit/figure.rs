@@ -37,8 +37,9 @@ fn yes_votes(voting: &Voting) -> Tally {
 pub fn figure(seen: &Seen<'_>) -> Picture {
     let mut figure = parts::tiers(&["Coordinator", "Participants"], &[]);
     figure.tiles.push(coordinator(seen));
-    figure.tiles.extend(seen.ids().skip(1).map(|id| participant(seen, id)));
     let shards: Vec<&Shard> = seen.ids().map(|id| &seen.disk(id).shard).collect();
+    let focus = coordinated(seen);
+    figure.tiles.extend(seen.ids().skip(1).map(|id| participant(seen, id, focus, &shards)));
     for (id, node) in seen.ids().filter_map(|id| Some((id, seen.node(id)?))) {
         figure.traces.extend(bank::blocked(seen.history(), id, &node.reads));
     }
@@ -55,9 +56,8 @@ pub fn common_transaction(seen: &Seen<'_>) -> Option<Tx> {
 /// The transaction on the coordinator's tile.
 fn coordinated(seen: &Seen<'_>) -> Option<Tx> {
     let first_voting = |step: &Seen<'_>| step.node(COORDINATOR)?.voting.keys().next().copied();
-    first_voting(seen)
-        .or_else(|| seen.disk(COORDINATOR).commits.keys().next().copied())
-        .or_else(|| Some(seen.latest(first_voting)?.0))
+    let logged = seen.disk(COORDINATOR).commits.keys().next_back().copied();
+    first_voting(seen).or_else(|| logged.max(seen.latest(first_voting).map(|(tx, _)| tx)))
 }
 
 fn coordinator(seen: &Seen<'_>) -> Tile {
@@ -123,13 +123,15 @@ fn coordinator(seen: &Seen<'_>) -> Tile {
     tile
 }
 
-fn participant(seen: &Seen<'_>, id: NodeId) -> Tile {
+fn participant(seen: &Seen<'_>, id: NodeId, focus: Option<Tx>, shards: &[&Shard]) -> Tile {
     let (disk, node, own) = (seen.disk(id), seen.node(id), node_picture(&seen.local(id)));
-    let (tx, record) = bank::shown(&disk.shard).unzip();
+    let before = seen.before().map(|past| &past.disk(id).shard);
+    let (tx, record) = bank::shown_during(focus, &disk.shard, before, shards).unzip();
+    let other = bank::other_transaction(tx, focus);
     let is_in_doubt = node.zip(tx).is_some_and(|(node, tx)| node.in_doubt.contains_key(&tx));
     let status = match tx.and_then(|tx| disk.by_hand.0.get(&tx)) {
         Some(_) => "ended by an operator",
-        None => &own.status,
+        None => other.as_ref().unwrap_or(&own.status),
     };
     let track = track(record, id, seen.node_count(), is_in_doubt);
     bank::tile(id, tx, status, vec![track, bank::accounts(&disk.shard, seen.keys())])
@@ -161,6 +163,7 @@ fn track(record: Option<&Record>, id: NodeId, nodes: u16, is_in_doubt: bool) -> 
         (Done, Done | Failed) => ("prepared", Done),
         (Done, _) if is_in_doubt => ("in doubt", Stuck),
         (Done, _) => ("prepared", Current),
+        (_, Failed) => return parts::track(&[vote, outcome]),
         _ => ("prepared", Pending),
     };
     parts::track(&[vote, between, outcome])

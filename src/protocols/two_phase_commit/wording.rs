@@ -1,7 +1,7 @@
 //! Two-phase commit's words for a step.
 
 use super::{Message, Node, REPEAT, TwoPhaseCommit, VOTES};
-use crate::protocol::wording::{Event, NodeStep, Wording, does, ignores};
+use crate::protocol::wording::{Event, NodeStep, Wording, does, ignores, listed};
 use crate::protocols::bank::wording as bank;
 use crate::protocols::wording::*;
 use stdx::phrase;
@@ -40,8 +40,10 @@ pub fn wording(step: &NodeStep<'_>) -> Option<Wording> {
 fn fault(step: &NodeStep<'_>) -> Option<Wording> {
     let (old, new) = step.disks::<TwoPhaseCommit>();
     let Some(tx) = old.commits.keys().next() else {
-        let undecided =
-            step.state_before::<TwoPhaseCommit>().and_then(|it| it.voting.keys().next());
+        let undecided = step
+            .state_before::<TwoPhaseCommit>()
+            .filter(|it| !it.voting.is_empty())
+            .map(|it| listed(it.voting.keys()));
         let forgotten =
             undecided.map(|tx| does(phrase!("forgets {0}, which it had not decided", tx)));
         return forgotten.or_else(|| bank::fault(step, &old.shard, &new.shard));

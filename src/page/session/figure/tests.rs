@@ -210,7 +210,7 @@ fn paxos_shows_two_quorums_that_share_an_acceptor() {
         "paxos/chosen-but-nobody-knows",
         11,
         &[
-            "n1 | ballot 11 | crashed | [phase 1 (Gone), phase 2 (Gone)]",
+            "n1 | ballot 11 | crashed | [phase 1, phase 2 (Gone)]",
             "n2 |  (Now)[promised 13, accepted 11: tea (Open)]",
             "ballot 11 chose “tea” quorum of phase 2[n1, n2]",
             "promised ballot 13 quorum of phase 1[n2, n3]",
@@ -241,7 +241,7 @@ fn a_crashed_coordinator_shows_its_logged_decision() {
         6,
         &[
             "n1 | T1 | transfer 300 from a to b | yes votes[n3] of 2 | [prepare, abort, acks (Missing)]",
-            "n2 | T1 | participant | [voted no, prepared (Missing), aborted] | [a = 100]",
+            "n2 | T1 | participant | [voted no, aborted] | [a = 100 free]",
         ],
     );
 }
@@ -270,7 +270,7 @@ fn a_site_that_takes_over_goes_through_the_pre_commit() {
         "three_phase_commit/crash-after-pre-commit",
         13,
         &[
-            "n3 | T1 | took over |  (Now)[state committed] | [b = 80] | heard from[n2, n3] of 2",
+            "n3 | T1 | took over |  (Now)[state committed] | [b = 80 free] | heard from[n2, n3] of 2",
             "[vote as in 2PC, pre-commit spreads that all voted yes, \
              outcome another site can take over (Now)]",
         ],
@@ -427,3 +427,37 @@ fn memory_shows_half_a_write_and_a_torn_read() {
 
 mod arrows;
 mod picture;
+
+/// The figure at the end of a manual run, as one text.
+fn final_text(protocol: &str, steps: &str) -> String {
+    let mut session =
+        Session::from_text(&format!("protocol {protocol}\npace manual\n{steps}")).unwrap();
+    let end = session.timeline.own_length();
+    lines(figure_at(&mut session, end)).join("\n")
+}
+
+#[test]
+fn an_earlier_outcome_leaves_the_tiles_when_the_next_transaction_begins() {
+    let transfer = "invoke A transfer a b 30 to n1\ndeliver A->n1 Request";
+    for protocol in ["two_phase_commit", "three_phase_commit", "paxos_commit"] {
+        let text = final_text(protocol, &format!("disk n2 a=100\n{transfer}\nsettle\n{transfer}"));
+        let tile = text.lines().nth(1).unwrap();
+        assert!(tile.contains("a = 70") && !tile.contains("committed"), "{text}");
+    }
+}
+
+#[test]
+fn a_node_that_lacks_a_death_certificate_is_behind() {
+    let text = final_text("gossip", "nodes 3\ninvoke A delete x to n1\ndeliver A->n1 Request");
+    assert!(text.contains("Up to date: 1 of 3 nodes."), "{text}");
+}
+
+#[test]
+fn a_value_is_said_to_be_stored_once_its_words_are() {
+    let start = "invoke A put x 1 to n2\ndeliver A->n2 Request\n";
+    for (accesses, note) in [(0, "to be stored"), (1, "being stored"), (3, "stored")] {
+        let steps = start.to_owned() + &"deliver n2->n1\ndeliver n1->n2\n".repeat(accesses);
+        let text = final_text("shared_memory", &steps);
+        assert!(text.contains(&format!("x = 1 {note}")), "{text}");
+    }
+}

@@ -39,7 +39,7 @@ pub fn wording(step: &NodeStep<'_>) -> Option<Wording> {
     let result = Datum::root(Arc::new(evaluate(step)?.ok()?), 0)?;
     let nodes = step.after.node_count().into();
     if !result.is_dictionary() {
-        return Some(Wording { form: clauses(&result, nodes)?, is_routine: false });
+        return Some(Wording::new(clauses(&result, nodes)?));
     }
     let entry = |key: &str| {
         let mut pairs = (0..VALUES_MAX).map_while(|index| result.pair(index));
@@ -53,7 +53,7 @@ pub fn wording(step: &NodeStep<'_>) -> Option<Wording> {
         .unwrap_or(Form::Generic);
     let is_routine = entry("routine")
         .map_or(matches!(form, Form::Ignores(_)), |it| it.value == Value::Bool(true));
-    Some(Wording { form, is_routine })
+    Some(Wording::new(form).routine_if(is_routine))
 }
 
 /// The error of the sentence's function at this step. The step then has the generic sentence.

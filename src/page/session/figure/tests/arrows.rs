@@ -63,11 +63,11 @@ fn gossip_shows_who_told_whom() {
 #[test]
 fn a_read_quorum_takes_in_the_replica_whose_reply_is_on_its_way() {
     shows("quorum/quorums-overlap", 3, &["read quorum R = 2, one reply due (Open)[n1, n3]"]);
-    shows("quorum/read-after-write", 10, &["read quorum R = 2 of N = 3 (Open)[n2, n3]"]);
+    shows("quorum/read-after-write", 10, &["read quorum R = 2, one reply due (Open)[n2, n3]"]);
     let text = "protocol quorum\npace by-hand\ninvoke A get x to n3\ndeliver A->n3 Request\n\
                 deliver n3->n2 Read\ndrop n2->n3\n";
     let lines = lines(figure_at(&mut Session::from_text(text).unwrap(), 4));
-    assert!(lines.contains(&"read quorum not a quorum yet (Open)[n3]".to_owned()), "{lines:#?}");
+    assert!(lines.contains(&"read quorum needs 1 more (Open)[n3]".to_owned()), "{lines:#?}");
 }
 
 #[test]

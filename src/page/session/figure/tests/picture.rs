@@ -356,7 +356,7 @@ fn an_abort_differs_from_a_commit() {
     {
         let two = after(&transfer("two_phase_commit", amount));
         let [coordinator, payer] = [0, 1].map(|node| steps(&two.tiles[node].parts));
-        assert_eq!([coordinator[1], payer[0], payer[2]], [step; 3]);
+        assert_eq!([coordinator[1], payer[0], payer[payer.len() - 1]], [step; 3]);
         let three = after(&transfer("three_phase_commit", amount));
         let written = after(&format!(
             "written\nprogram\ndisk(decision = '{word}')\nshow(track = 'steps')\n\
