@@ -6,7 +6,7 @@ use super::{Log, intern};
 use crate::model::figure::Cell;
 use crate::model::lanes::LaneMarkKind as Kind;
 
-/// With more messages than this, and no quorums to sum them up, only those to one node are drawn.
+/// With more messages than this, only those to one node are drawn, unless the figure is about quorums.
 const MESH: usize = 40;
 
 /// `None` unless every message has a phase.
@@ -33,8 +33,14 @@ pub(super) fn arrange(log: &Log<'_>, diagram: &mut SpaceTime) -> Option<Phases> 
         columns.push(Column { name: phase.text.clone(), group, remarks, ..Column::default() });
     }
     add_tallies(log, messages, &phases, &mut columns);
+    if stamps.iter().all(|it| !it.name.is_empty()) {
+        omit_sole_value(&mut columns);
+    }
     let outcomes = add_stamps(log, messages, stamps, &mut columns);
-    let is_mesh = messages.len() > MESH && columns.iter().all(|it| it.need == 0);
+    let outcome = log.of_kind(Kind::Stamp).map(|it| &it.mark.name).find(|it| !it.is_empty());
+    let has_quorums = columns.iter().any(|it| it.need > 0);
+    let is_about_values = outcome.is_none() && !stamps.is_empty();
+    let is_mesh = messages.len() > MESH && (is_about_values || !has_quorums);
     if is_mesh {
         columns.iter_mut().for_each(|it| it.split = split(&it.stamps, stamps));
     }
@@ -47,7 +53,6 @@ pub(super) fn arrange(log: &Log<'_>, diagram: &mut SpaceTime) -> Option<Phases> 
             message.texts = vec![rest.to_owned()];
         }
     }
-    let outcome = log.of_kind(Kind::Stamp).map(|it| &it.mark.name).find(|it| !it.is_empty());
     let receiver = is_mesh.then(|| log.focus.unwrap_or(u16::from(log.byzantine.len() > 1)));
     Some(Phases { columns, outcome: outcome.cloned().unwrap_or_default(), outcomes, receiver })
 }
@@ -127,6 +132,10 @@ fn add_tallies(log: &Log<'_>, messages: &[Message], phases: &[&Cell], columns: &
             column.tallies.push(Tally { node, voters, need: cell.to, outcome, value });
         }
     }
+}
+
+/// Tallies need not name their value if the figure has no other.
+fn omit_sole_value(columns: &mut [Column]) {
     let tallies = columns.iter().flat_map(|it| &it.tallies);
     let mut values = tallies.map(|it| &it.value).filter(|it| !it.is_empty());
     let first = values.next();
@@ -148,7 +157,8 @@ fn add_stamps(
         let is_value =
             !matches!(content, Content::Remark | Content::Vector { .. } | Content::Recorded { .. });
         let sending = messages.iter().find(|it| it.sent == step && it.from == node);
-        let list = match sending.map(|it| it.column).or((step == 0).then_some(0)) {
+        let is_initial = messages.iter().all(|it| it.sent >= step);
+        let list = match sending.map(|it| it.column).or(is_initial.then_some(0)) {
             _ if step > log.now || log.is_byzantine(node) || !is_value => continue,
             _ if !name.is_empty() => &mut outcomes,
             None => continue,

@@ -76,14 +76,15 @@ def said_label(said, decided):
     if decided is not None:
         return "decided {decided}"
     words = "R{}: report {}" if len(said) % 2 == 1 else "R{}: propose {}"
-    return (words, said_colour(said), "?" if said[-1] is None else said[-1])
+    return (words, (len(said) + 1) // 2, "?" if said[-1] is None else said[-1])
 
-def said_colour(said):
-    return (len(said) + 1) // 2
+def said_colour(said, decided):
+    value = said[-1] if decided is None else decided
+    return 0 if value is None else value + 1
 
 # The figure.
 
-show(arrange = "lanes", phase = "phase_of", stamp = "latest", role = "progress")
+show(arrange = "lanes", phase = "phase_of", stamp = "latest", role = "progress", quorums = "received")
 show(table = "decided")
 
 def progress():
@@ -93,7 +94,25 @@ def phase_of(message):
     step = len(message["said"]) - 1
     if message["decided"] is not None:
         return (1000000, "decided")
-    return (step, ("round {}", step // 2 + 1), "propose" if step % 2 == 1 else "report")
+    remark = "propose" if step % 2 == 1 else ("report, a majority is {} of {}", majority(), node_count())
+    return (step, ("round {}", step // 2 + 1), remark)
+
+def received():
+    """The senders in the node's previous, present and next phase."""
+    present, rows = len(my.said) - 1, []
+    for step in range(max(0, present - 1), present + 2 if my.decided is None else present):
+        senders = [node for node, said in my.heard.items() if len(said) > step]
+        if step >= present:
+            rows.append((step, senders, ""))
+        elif len(senders) >= majority() and explains(step, [my.heard[node][step] for node in senders]):
+            rows.append((step, senders, "heard enough"))
+    return rows
+
+def explains(step, values):
+    """After a restart, a node may hear other values than those on which it acted."""
+    if step % 2 == 0:
+        return proposal(values) == my.said[-1]
+    return 1 - my.said[-1] not in values and (proposal(values) is None or my.decided is not None)
 
 def latest(nodes):
     if not my.said:
@@ -120,7 +139,8 @@ def sentence(event, before):
     if len(my.said) == step and my.decided != before.decided:
         return ("adopts the decision {}", my.decided)
     if len(my.said) == step and kind != "Said":
-        return {"routine": my.decided is not None or step > 1, "does": []}
+        words = ("{node} times out and sends its latest value to all others, in case they lack it", me)
+        return {"routine": my.decided is not None or step > 1, "says": words}
     if before.decided is not None:
         return {"ignores": ("it has already decided {}", my.decided)}
     heard = [other[step - 1] for other in my.heard.values() if len(other) >= step]
@@ -131,7 +151,7 @@ def sentence(event, before):
         return {"does": (words, len(heard), majority(), my.round), "routine": my.heard == before.heard}
     value = my.said[-1]
     if step % 2 and value is None:
-        return ("lacks {} equal reports", majority())
+        return ("sees no value {} times", majority())
     if step % 2:
         return ("sees a majority for {}", value)
     if my.decided is not None:

@@ -69,7 +69,7 @@ def colour(plan):
 
 # The figure.
 
-show(arrange = "lanes", phase = "round_of")
+show(arrange = "lanes", phase = "round_of", quorums = "received", need = "lieutenants")
 show(stamp = "instruction")
 show(stamp = "decision", name = "decision")
 show(table = "reports", rows = 2)
@@ -77,7 +77,14 @@ show(table = "reports", rows = 2)
 def round_of(message):
     if message["kind"] == "Order":
         return (1, "OM(1): command", "n1 is the commander")
-    return (2, "OM(0): relay", "lieutenants relay")
+    return (2, "OM(0): relay", "each waits for all (no timeout)")
+
+def lieutenants():
+    return node_count() - 1
+
+def received():
+    senders = [node for node, plan in enumerate(my.heard) if plan is not None]
+    return [(2, senders, "heard all" if len(senders) == lieutenants() else "")] if senders else []
 
 def instruction():
     plan = my.plan if me == 0 or not my.heard else my.heard[me]

@@ -378,7 +378,7 @@ def column(v, n, place):
 
 def phase_of(message):
     kind, v, n = message["kind"], message.get("v", 0), message.get("n", 0)
-    needs = ("n = {}, needs {} = {}", n, "2f + 1" if QUORUM == 2 * F + 1 else "N − f", QUORUM)
+    needs = ("seq {}, needs {} = {}", n, "2f + 1" if QUORUM == 2 * F + 1 else "N − f", QUORUM)
     if kind == "PrePrepare":
         return (column(v, n, 0), "pre-prepare", message["m"][0])
     return {
@@ -388,7 +388,7 @@ def phase_of(message):
         "Prepare": (column(v, n, 1), "prepare", needs),
         "Commit": (column(v, n, 2), "commit", needs),
         "ClientReply": (LAST, "reply", ("needs {} = {}", "f + 1", F + 1)),
-        "Checkpoint": (LAST + n, "checkpoint", ("n = {}", n)),
+        "Checkpoint": (LAST + n, "checkpoint", ("seq {}", n)),
     }[kind]
 
 def quorums():

@@ -183,7 +183,8 @@ def sentence(event, before):
         return None
     if kind == "timeout_again":
         is_silent = my.echoed is None and my.ready is None
-        return {"routine": True, "does": ["has nothing to repeat"] * is_silent}
+        words = "{node} has no message to repeat" if is_silent else "{node} repeats its messages, in case one was lost"
+        return {"routine": True, "says": (words, me)}
     steps = []
     if my.ready != before.ready and kind == "Ready":
         steps = [("joins f + 1 = {} ready nodes", liars() + 1)]
