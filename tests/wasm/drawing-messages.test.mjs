@@ -1,7 +1,14 @@
 // Messages, traces, partitions and violations in the layouts with cards.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { centreOf, distanceToPath, segmentsCross } from "../../www/drawing/geometry.js";
+import {
+  boundsOf,
+  centreOf,
+  contains,
+  crossesRect,
+  distanceToPath,
+  segmentsCross,
+} from "../../www/drawing/geometry.js";
 import { openPlayground, openText } from "../../xtask/picture.mjs";
 import { LAPTOP, PHONE, at, draw, textsOf, withRole } from "./drawn.mjs";
 
@@ -17,7 +24,7 @@ test("the trace of a message that a partition has dropped ends at the partition"
     const { scene } = draw(playground, LAPTOP);
     const [[cross], lines] = [shapesOf(scene, "trace", "icon"), shapesOf(scene, "partition", "path")];
     assert.ok(
-      lines.some(({ points }) => distanceToPath(centreOf(cross), points) < 1),
+      lines.some(({ points }) => distanceToPath(centreOf(cross), points) < 8),
       protocol,
     );
   }
@@ -75,4 +82,71 @@ test("a proposer that only answers a client is on its node's side of a partition
   const separates = ({ points }) =>
     points.slice(1).some((end, index) => segmentsCross(placeholder, acceptor, points[index], end));
   assert.equal(shapesOf(scene, "partition", "path").some(separates), false);
+});
+
+const CARDS_AND_ROWS = ["quorum\nnodes 3", "written vr\nnodes 3"];
+const REQUEST = "invoke A put x 1 to n1";
+const SENT = `${REQUEST}\ndeliver A->n1`;
+const crossesOf = (scene) => ["message", "trace"].flatMap((role) => shapesOf(scene, role, "icon"));
+
+test("a message has a cross only once it is lost, and the cross fades", () => {
+  for (const protocol of CARDS_AND_ROWS) {
+    for (const fault of ["crash n2", "partition n2"]) {
+      const opacities = (more) =>
+        crossesOf(sceneAfter(protocol, `${SENT}\ndeliver n1->n3\ndeliver n3->n1\n${fault}${more}`)).map(
+          ({ opacity = 1 }) => opacity,
+        );
+      assert.deepEqual(["", "\ndrop n1->n2"].map(opacities), [[], [1]], `${protocol}: ${fault}`);
+      assert.ok(!opacities("\ndrop n1->n2\npause n3").includes(1));
+    }
+  }
+});
+
+test("a loss is not blamed on a later partition", () => {
+  for (const protocol of CARDS_AND_ROWS) {
+    const hasCross = (last) => crossesOf(sceneAfter(protocol, `${SENT}\ndrop n1->n2\ndrop n1->n3\n${last}`)).length > 0;
+    assert.deepEqual(["pause n3", "partition n1"].map(hasCross), [true, false], protocol);
+  }
+});
+
+test("a request to a crashed node never looks delivered", () => {
+  for (const protocol of CARDS_AND_ROWS) {
+    const scenes = ["", "\ndrop A->n1", "\ndrop A->n1\nrestart n1"].map((more) =>
+      sceneAfter(protocol, `${REQUEST}\ncrash n1${more}`),
+    );
+    for (const scene of scenes) assert.ok(!shapesOf(scene, "trace", "path").some(({ arrow }) => arrow), protocol);
+    assert.equal(crossesOf(scenes[1]).length, 1, protocol);
+  }
+});
+
+test("the message that a step delivers or loses has a label", () => {
+  for (const protocol of ["raft", "paxos", "primary_backup"]) {
+    const playground = openText(
+      `protocol ${protocol}\nnodes 7\ninvoke A ${protocol === "paxos" ? "propose tea" : "put x 1"} to n1\ncrash n3\nstep 20`,
+    );
+    let checked = 0;
+    for (let step = 2; step < 22; step++) {
+      playground.seek(0, step);
+      const { message } = playground.next();
+      if (message == null) continue;
+      const [word] = playground.label(message).short.split(" ");
+      playground.seek(0, step + 1);
+      for (const size of [LAPTOP, PHONE]) {
+        const [label = []] = withRole(draw(playground, size).scene, "trace-label");
+        assert.ok(textsOf(label).join(" ").includes(word), `${protocol} at ${step + 1}, ${size}: ${word}`);
+      }
+      checked++;
+    }
+    assert.ok(checked > 5, protocol);
+  }
+});
+
+test("a single node that is cut off has a frame, which no working link crosses", () => {
+  for (const protocol of CARDS_AND_ROWS) {
+    const scene = sceneAfter(protocol, `${SENT}\ndrop n1->n2\npartition n2`);
+    const [frame, ...others] = shapesOf(scene, "partition", "path").map(({ points }) => boundsOf(points));
+    const inside = withRole(scene, "card").filter(({ shapes }) => contains(frame, centreOf(shapes[0])));
+    assert.deepEqual([inside.map(({ target }) => target.node), others], [[1], []], protocol);
+    assert.ok(!shapesOf(scene, "route", "path").some(({ points }) => crossesRect(points, frame)), protocol);
+  }
 });

@@ -249,13 +249,14 @@ test("beside many rows, messages travel in the panel, where a label keeps off ot
   assertShows(at("raft/nine-nodes", 3), ["candidate", "n1 · votes", "1 of 9"]);
 });
 
-test("messages that a partition stops are separate crosses, the first on the line", () => {
+test("messages towards a partition are separate dots that stay outside its frame", () => {
   for (const size of [LAPTOP, PHONE]) {
     const drawn = at("written/kafka-isr-shrinks", 20, size);
     const [first, second] = messagesOf(drawn).filter(({ lost }) => lost);
     assert.deepEqual(textsOf([first, second]), []);
-    assert.ok(distance(first.centre, second.centre) >= 13);
-    assert.ok(groupOf(drawn.scene, "partition").shapes.some(({ points }) => crossesRect(points, first.shapes[0])));
+    assert.ok(distance(first.centre, second.centre) >= first.shapes[0].w);
+    const { x } = groupBounds(groupOf(drawn.scene, "partition"));
+    for (const { shapes, centre } of [first, second]) assert.ok(shapes[0].type === "rect" && centre.x <= x);
   }
 });
 

@@ -150,14 +150,14 @@ test("a message to a crashed node passes a partition that does not concern the m
   const playground = openPlayground("raft/who-leads");
   playground.seek(0, 1);
   playground.act({ type: "crash", node: 2 });
-  const crossOf = () => {
+  const dotOf = () => {
     const { scene, context } = draw(playground, LAPTOP);
     const { id } = flightsAt(context.frame.messages, null).find(({ to }) => to === 2);
     return scene.groups.find(({ key }) => key === `message ${id}`).shapes;
   };
-  const before = crossOf();
+  const before = dotOf();
   playground.act({ type: "partition", side: [1] });
-  assert.deepEqual(crossOf(), before);
+  assert.deepEqual(dotOf(), before);
 });
 
 test("the time axis of a short election is to scale", () => {

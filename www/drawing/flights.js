@@ -9,7 +9,7 @@ import { MESSAGE, MESSAGE_STRIDE } from "../core/types.js";
  * @property {number} to
  * @property {number} kind
  * @property {number} progress from 0 to 1
- * @property {boolean} lost the message will not arrive
+ * @property {boolean} lost the message will be lost, unless a restart or a healed link saves it
  * @property {boolean} dead the receiver will ignore the message
  * @property {"delivered" | "dropped"} [exit] the message has left the run, and only finishes its animation
  * @property {number} [opacity]

@@ -96,7 +96,6 @@ export const MESSAGE_SIZE = {
   point: 4,
   ring: 4.5,
   gap: 5,
-  cross: 13,
 };
 
 export const NOTE = { padding: 7, radius: 8, gap: 11, widthsEm: [14, 10.5, 29, 7.5, 5.6], centredWidthEm: 21 };

@@ -1,6 +1,7 @@
-// Cuts of the network. A partition is a dashed line between its sides; any other cut is a cross on its link.
+// Cuts of the network. A partition is a dashed line between its sides, or around a single node; any other cut is a
+// cross on its link.
 
-import { lengthOf, pointAlong, range, rectAround, slicePath } from "../geometry.js";
+import { inflate, lengthOf, pointAlong, range, rectAround, slicePath } from "../geometry.js";
 import { LAYER } from "../scene.js";
 import { DASH, NOTE } from "../sizes.js";
 import { partitionLines } from "./partition-lines.js";
@@ -13,6 +14,16 @@ import { partitionLines } from "./partition-lines.js";
 
 const MARK_RADIUS = 10;
 const NAMED_MAX = 4;
+export const ENCLOSURE_GAP = 6;
+
+/** A closed line from the top right corner. @param {import("../geometry.js").Rect} rect */
+export const enclosure = ({ x, y, w, h }) => [
+  { x: x + w, y },
+  { x, y },
+  { x, y: y + h },
+  { x: x + w, y: y + h },
+  { x: x + w, y },
+];
 
 /**
  * Splits the cuts into a partition and further links.
@@ -84,8 +95,8 @@ export function addCuts(
     ? [`${title} · ${t("stage.heal")}`, { title, text: t("stage.heal") }, title]
     : [title];
   const [minority] = sides.toSorted((a, b) => a.length - b.length);
-  // With three or more lines, two sides look like many, so the label names the smaller side's nodes.
-  if (sides.length === 2 && lines.length > 2 && minority.length > 1 && minority.length <= NAMED_MAX) {
+  // With several lines, two sides look like many, so the label names the smaller side's nodes.
+  if (sides.length === 2 && lines.length > 1 && minority.length > 1 && minority.length <= NAMED_MAX) {
     const nodes = minority.map((node) => frame.nodes[node].name).join(" ");
     texts.unshift({ title, text: t("stage.oneSide", { nodes }) }, { title, text: nodes });
   }
@@ -110,7 +121,9 @@ function linesBetweenTiles({ figure, tiles, bounds }, sides, usedPorts) {
       ? []
       : { x, y, w, h, side: sides.findIndex((side) => side.includes(node)) };
   });
-  return partitionLines(boxes, bounds);
+  // A line across the stage would also cross the working links that pass a single node.
+  if (sides.filter((side) => side.length > 1).length > 1) return partitionLines(boxes, bounds);
+  return boxes.filter(({ side }) => sides[side].length === 1).map((box) => enclosure(inflate(box, ENCLOSURE_GAP)));
 }
 
 /** @type {(context: Context, link: CutLink, route: import("../layouts/routes.js").Route) => void} */

@@ -1,11 +1,10 @@
 // One message in flight: a pill with its label, or a dot.
 
 import { CLIENT_BASE } from "../../core/types.js";
-import { centreOf, inflate, rectAround } from "../geometry.js";
+import { inflate, rectAround } from "../geometry.js";
 import { LAYER, periodColour } from "../scene.js";
 import { DASH, MESSAGE_SIZE, STAGE, TEXT } from "../sizes.js";
 import { isBackground } from "./network.js";
-import { addLossMark } from "./symbols.js";
 
 /**
  * @import { Flight } from "../flights.js"
@@ -18,8 +17,6 @@ import { addLossMark } from "./symbols.js";
  *   a message glides if its route moves from step to step
  */
 
-/** A lost message gets its cross only after it has visibly left the sender. */
-const CROSS_FROM = 0.2;
 const DOTTED_NODES_MAX = 6;
 
 /** The look of a message, which is constant during a step. @param {Context} context @param {Flight} flight */
@@ -81,8 +78,8 @@ export const groupOf = ({ id, exit }, glides = false) => ({
 
 /** @type {(flight: Flight, message: Appearance) => import("../scene.js").Style & {colour: import("../scene.js").Colour}} */
 export function bodyStyle({ lost, dead, opacity }, { fill, stroke, isMuted }) {
-  const colour = dead || isMuted ? "soft" : "ink";
-  return { fill: dead ? "bg" : fill, stroke: lost ? "bad" : (stroke ?? colour), lineWidth: 1.5, colour, opacity };
+  const colour = lost || dead || isMuted ? "soft" : "ink";
+  return { fill: lost || dead ? "bg" : fill, stroke: stroke ?? colour, lineWidth: 1.5, colour, opacity };
 }
 
 /**
@@ -119,14 +116,10 @@ export function addPill(context, scene, flight, message, { point, positions, avo
   };
   return scene.label(request, (rect) => {
     addRing(scene, rect, message);
-    if (hasCross(flight)) addLossMark(scene, { x: rect.x + rect.w, y: rect.y }, MESSAGE_SIZE.cross, flight.opacity);
     if (!isWanted) return;
     scene.placer.reserve(inflate(rect, MESSAGE_SIZE.ring / 2));
   });
 }
-
-/** @param {Flight} flight */
-const hasCross = ({ lost, progress, exit }) => exit === "dropped" || (lost && progress >= CROSS_FROM);
 
 /** @type {(scene: SceneBuilder, rect: Rect, message: Appearance) => void} */
 function addRing(scene, rect, { isNext, isSelected, style: { radius = Infinity } = {} }) {
@@ -142,8 +135,7 @@ export function addDot(scene, flight, message, rect) {
   // Faint messages fade in, because they would otherwise pile up at their sender.
   const opacity = (flight.opacity ?? 1) * (message.isFaint ? Math.min(0.5, 2 * flight.progress) : 1);
   scene.group(groupOf(flight, message.glides), () => {
-    if (hasCross(flight)) addLossMark(scene, centreOf(rect), MESSAGE_SIZE.cross, flight.opacity);
-    else scene.rect(rect, { ...bodyStyle(flight, message), radius: Infinity, opacity });
+    scene.rect(rect, { ...bodyStyle(flight, message), radius: Infinity, opacity });
     addRing(scene, rect, message);
   });
 }

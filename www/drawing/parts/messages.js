@@ -6,6 +6,7 @@ import {
   clamp,
   contains,
   distance,
+  distanceToPath,
   inflate,
   lengthOf,
   pointAlong,
@@ -18,7 +19,6 @@ import { mix } from "../interpolation.js";
 import { LAYER, periodColour } from "../scene.js";
 import { MESSAGE_SIZE, ROUTE, SHAPE } from "../sizes.js";
 import { addDot, addPill, aheadStyle, bodyStyle, describeMessage, groupOf } from "./message.js";
-import { isUnheard } from "./network.js";
 import { extentOnRoute, fractionNear, positionsOnRoute, travelRange } from "./route-labels.js";
 
 /**
@@ -52,8 +52,6 @@ import { extentOnRoute, fractionNear, positionsOnRoute, travelRange } from "./ro
 /** Limits on the number of messages, above which routes, labels and colours would only be noise. */
 const MAX = { routes: 60, labels: 90, colours: 300 };
 const LABELLED_NODES_MAX = 9;
-/** A lost message that meets no partition stops at this fraction of its route. */
-const LOST_STOP = 0.62;
 
 /** @type {(context: Context, network: Pick<import("./network.js").Network, "routeOf">, options?: MessageOptions) => void} */
 export function addMessages(context, network, options = {}) {
@@ -67,7 +65,7 @@ export function addMessages(context, network, options = {}) {
       if (options.hasColourKey && look.fill === periodColour(0))
         look.fill = periodColour(context.figure.tiles[flight.to]?.colour ?? 0);
       const isFaint = look.isFaint || (!look.isWanted && Boolean(options.isFaint?.(flight)));
-      const stop = flight.lost ? lostStop(context, flight, route, barriers) : 1;
+      const stop = barrierStop(context, flight, route.points, barriers) ?? 1;
       messages.set(flight.id, { ...look, ...options.adapt?.(look), isFaint, route, stop, ranges: new Map() });
     }
     return messages.get(flight.id);
@@ -103,13 +101,6 @@ export function addMessages(context, network, options = {}) {
       if (!flight.exit && (flights.length <= MAX.routes || message.isHighlighted)) addRoute(context, scene, traveller);
     }
   });
-}
-
-/** A lost message stops at its cause: a partition, or a crashed node. @type {(context: Context, flight: Flight, route: Route, barriers: Point[][]) => number} */
-function lostStop(context, flight, { points, labelRange: [min, max] = [0, 1] }, barriers) {
-  const crossing = barrierStop(context, flight, points, barriers);
-  if (crossing) return crossing;
-  return isUnheard(context, flight) ? Math.max(0, 1 - ROUTE.endGap / lengthOf(points)) : mix(min, max, LOST_STOP);
 }
 
 /** @param {Traveller[]} travellers */
@@ -180,15 +171,11 @@ function placePill(context, scene, traveller, spills) {
 function placeDot(context, scene, traveller, avoidsLabels) {
   const { flight, message } = traveller;
   const { route, stop, isFaint } = message;
-  // A faint lost message stays at its end point, because its moving cross would seem to mark other routes.
-  const hasEnded = isFaint && flight.lost;
   const limits = limitsOf(traveller);
-  const fraction = hasEnded ? stop : clamp(flight.progress, ...limits);
-  const isSmall = isFaint && !flight.lost;
-  const wanted = rectAround(pointAlong(route.points, fraction), isSmall ? MESSAGE_SIZE.faintDot : MESSAGE_SIZE.dot);
+  const fraction = clamp(flight.progress, ...limits);
+  const wanted = rectAround(pointAlong(route.points, fraction), isFaint ? MESSAGE_SIZE.faintDot : MESSAGE_SIZE.dot);
   let rect = wanted;
-  // Messages pile up before a crashed node, where one cross can stand for all.
-  if (avoidsLabels && !(hasEnded && isUnheard(context, flight))) {
+  if (avoidsLabels) {
     const freeWithin = (/** @type {[number, number]} */ within) =>
       scene.placer.first(wanted, positionsOnRoute(route, fraction, wanted, within), { gap: 0, displaces: true });
     // If its route has no free position, a dot goes beside the route. That search is too slow during playback.
@@ -196,25 +183,23 @@ function placeDot(context, scene, traveller, avoidsLabels) {
       context.isPlaying ? undefined : scene.placer.nearest(wanted, wanted, { gap: 0 }, MESSAGE_SIZE.minHeight)?.rect;
     rect = freeWithin(limits) ?? (traveller.queue.length > 1 ? freeWithin([0, stop]) : undefined) ?? beside() ?? wanted;
     scene.displace(rect);
-    scene.placer.reserve(rect, { yields: isSmall });
+    scene.placer.reserve(rect, { yields: isFaint });
   }
-  addDot(scene, hasEnded ? { ...flight, progress: 1 } : flight, message, rect);
+  addDot(scene, flight, message, rect);
   traveller.fraction = distance(rect, wanted) === 0 ? fraction : fractionNear(route, centreOf(rect));
 }
 
 /** @type {(context: Context, scene: SceneBuilder, traveller: Traveller) => void} */
 function addRoute(context, scene, { flight, message, pill, fraction = 0 }) {
   const { route, isHighlighted } = message;
-  const isFaint = message.isFaint && !isHighlighted;
-  if (route.isDrawn || (isFaint && !flight.lost && flight.progress < 0.1)) return;
+  const isFaint = (message.isFaint || flight.lost) && !isHighlighted;
+  if (route.isDrawn || (isFaint && !pill && flight.progress < 0.1)) return;
   const { stroke } = bodyStyle(flight, message);
-  const layer = flight.lost ? LAYER.background : LAYER.paths;
-  scene.group({ key: `route ${flight.id}`, role: "route", layer, motion: "none" }, () => {
-    if (isFaint && !flight.lost) return scene.path(route.points, { stroke, lineWidth: 0.4 });
-    // On shared segments, a thick red line would seem to belong to the messages that do arrive.
-    const style = { stroke, lineWidth: isHighlighted ? 3 : flight.lost && (isFaint || route.labelRange) ? 0.6 : 2 };
+  scene.group({ key: `route ${flight.id}`, role: "route", layer: LAYER.paths, motion: "none" }, () => {
+    if (isFaint) return scene.path(route.points, { stroke, lineWidth: 0.4 });
+    const style = { stroke, lineWidth: isHighlighted ? 3 : 2 };
     scene.path(slicePath(route.points, 0, fraction), style);
-    if (flight.lost || fraction === 1) return;
+    if (fraction === 1) return;
     scene.path(slicePath(route.points, fraction, 1), { ...style, ...aheadStyle(context), arrow: true });
     // If the label hides the arrowhead, a second arrowhead behind the label shows the direction.
     const hides = (/** @type {number} */ at) =>
@@ -258,5 +243,8 @@ export function barrierStop({ frame }, { from, to }, points, barriers) {
     if (fractions.length > 0) return (travelled + Math.min(...fractions) * distance(a, b)) / lengthOf(points);
     travelled += distance(a, b);
   }
-  return undefined;
+  // A route may start or end just outside the frame around a node.
+  return [0.01, 0.99].find((end) =>
+    barriers.some((line) => distanceToPath(pointAlong(points, end), line) < MESSAGE_SIZE.dot),
+  );
 }

@@ -57,10 +57,6 @@ export function createNetwork(context, router) {
   };
 }
 
-/** True for a message to a crashed node, whose card already explains the loss. @type {(input: import("../layouts/context.js").Input, flight: import("../flights.js").Flight) => boolean} */
-export const isUnheard = ({ frame }, { lost, to }) => lost && frame.nodes[to]?.status === "down";
-
-/** True for a message that is drawn small and without a label. @type {typeof isUnheard} */
-export const isBackground = (input, flight) =>
-  flight.id !== input.next?.message &&
-  (isUnheard(input, flight) || Boolean(input.figure.kinds[flight.kind]?.isBackground));
+/** True for a message that is drawn small and without a label. @type {(input: import("../layouts/context.js").Input, flight: import("../flights.js").Flight) => boolean} */
+export const isBackground = ({ frame, figure, next }, { id, to, kind }) =>
+  id !== next?.message && (frame.nodes[to]?.status === "down" || Boolean(figure.kinds[kind]?.isBackground));

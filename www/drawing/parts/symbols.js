@@ -27,12 +27,6 @@ export function addPadlock(scene, { x, y }, size, colour) {
   scene.rect({ x: x - 0.43 * size, y: y - 0.1 * size, w: 0.86 * size, h: 0.62 * size }, { radius: 2, fill: colour });
 }
 
-/** A red cross on a disc of the background. @type {(scene: SceneBuilder, centre: Point, size: number, opacity?: number) => void} */
-export function addLossMark(scene, centre, size, opacity) {
-  scene.circle(centre, 0.6 * size, { fill: "bg", opacity });
-  scene.icon("cross", centre, 1.3 * size, { stroke: "bad", lineWidth: 2.2, opacity });
-}
-
 /** Strikes out a text that begins at `start`. @type {(scene: SceneBuilder, start: Point, width: number, colour: Colour, fontSize?: number) => void} */
 export function addStrikethrough(scene, { x, y }, width, colour, fontSize = 0) {
   const overhang = Math.max(2, fontSize - width) / 2 + 1;

@@ -1,10 +1,11 @@
 // Traces: arrows for messages that have just arrived or were lost, and from clients to their nodes. A trace is left
-// out if it would clutter the messages in flight.
+// out if it would clutter the messages in flight, except for the message of the present step.
 
 import { CLIENT_BASE } from "../../core/types.js";
 import { flightsAt } from "../flights.js";
-import { angleOf, crossesRect, inflate, polar, rectAround, segmentsCross, slicePath } from "../geometry.js";
+import { angleOf, crossesRect, inflate, pointAlong, polar, rectAround, segmentsCross, slicePath } from "../geometry.js";
 import { LAYER } from "../scene.js";
+import { DASH } from "../sizes.js";
 import { pillStyle, sideMargin } from "./message.js";
 import { barrierStop } from "./messages.js";
 import { positionsOnRoute } from "./route-labels.js";
@@ -15,7 +16,8 @@ import { positionsOnRoute } from "./route-labels.js";
  * @import { Context } from "../layouts/context.js"
  * @import { Route } from "../layouts/routes.js"
  *
- * @typedef {{ports: number[], route: Route, isNews: boolean}} Line a message in flight or a loss is news
+ * @typedef {{ports: number[], route: Route, isNews: boolean}} Line news is a message in flight, a loss, or the
+ *   present step's delivery
  * @typedef {Trace & Line & {points: Point[]}} RoutedTrace
  */
 
@@ -24,17 +26,38 @@ const LINES_MAX = { wide: 6, narrow: 4 };
 const CARD_GAP = 5;
 /** A lost or blocked trace ends at this fraction of its route. */
 const SHORT_END = 0.85;
+const CROSS_SIZE = 26;
 const BARRIER_LENGTH = 28;
 
-/** @type {Record<TraceKind, {stroke: import("../scene.js").Colour, lineWidth: number}>} */
+/** @type {Record<TraceKind, {stroke: import("../scene.js").Colour, lineWidth: number, opacity?: number}>} */
 const STYLES = {
   delivered: { stroke: "soft", lineWidth: 1.3 },
   waiting: { stroke: "soft", lineWidth: 1.3 },
   current: { stroke: "append", lineWidth: 2 },
   counted: { stroke: "ok", lineWidth: 2 },
   blocked: { stroke: "bad", lineWidth: 2 },
-  lost: { stroke: "bad", lineWidth: 2.6 },
+  lost: { stroke: "bad", lineWidth: 1.3, opacity: 0.6 },
 };
+
+/** True for the message that the present step delivered or lost. @param {Trace} trace */
+export const isOfPresentStep = ({ label }) => label.priority === "required";
+
+/** @param {Trace} trace @returns {typeof STYLES.lost} */
+function styleOf(trace) {
+  const style = STYLES[trace.kind];
+  return isOfPresentStep(trace) ? { stroke: style.stroke === "soft" ? "ink" : style.stroke, lineWidth: 2 } : style;
+}
+
+/** The present step's trace comes first. It would flicker during playback. @type {(context: Context, traces: Trace[]) => Trace[]} */
+function presentFirst({ isPlaying }, traces) {
+  const [present, others] = [traces.find(isOfPresentStep), traces.filter((trace) => !isOfPresentStep(trace))];
+  if (!present || isPlaying) return others;
+  // The figure's own arrow on that link may say more, such as that a vote counts or a client is blocked.
+  const own = present.kind !== "lost" && others.find(({ from, to }) => from === present.from && to === present.to);
+  const isSame = own && (own.from >= CLIENT_BASE || own.label.texts[0] === present.label.texts[0]);
+  const meaning = isSame && own.kind !== "lost" && { kind: own.kind, step: present.step ?? own.step };
+  return [{ ...present, ...meaning }, ...others];
+}
 
 /** @param {Trace} trace */
 const isPast = ({ kind }) => kind === "delivered" || kind === "counted" || kind === "lost";
@@ -68,7 +91,7 @@ export function visibleTraces(context, network, traces = context.figure.traces) 
   const { tiles, figure, isNarrow } = context;
   /** @type {Line[]} */
   const lines = network.active.map(({ ports, route }) => ({ ports, route, isNews: true }));
-  // The cross of a later message would make a delivered message on the same route look lost.
+  // An arrow along the route of a message that is held up would make that message look delivered.
   const lostRoutes =
     traces.length > 0
       ? flightsAt(context.frame.messages, Infinity)
@@ -76,19 +99,25 @@ export function visibleTraces(context, network, traces = context.figure.traces) 
           .map(network.routeOf)
       : [];
   let budget = LINES_MAX[isNarrow ? "narrow" : "wide"] - lines.length;
-  return [...traces, ...answerTraces(context)].flatMap((trace) => {
-    const link = { ...trace, kind: trace.messageKind };
-    const route = trace.from !== trace.to && (budget > 0 || !isPast(trace)) && network.routeOf(link);
+  /** @param {RoutedTrace} trace */
+  const clutters = (trace) => {
+    const { from, to, kind, route, ports } = trace;
+    if (from === to || (budget <= 0 && isPast(trace))) return true;
     // On a permanent arrow, such as a chain's link, a trace is only a label and would look like a message in flight.
-    if (!route || (route.isDrawn && trace.kind === "delivered" && network.active.length > 0)) return [];
-    if (trace.kind !== "lost" && isPast(trace) && lostRoutes.includes(route)) return [];
-    if (route.isDetour && isMereLink(trace, isNarrow)) return [];
-    const ports = network.portsOf(link);
+    if (route.isDrawn && kind === "delivered" && network.active.length > 0) return true;
+    if (lostRoutes.includes(route) || (route.isDetour && isMereLink(trace, isNarrow))) return true;
     const others = tiles.filter((_, tile) => !ports.includes(tile) && !figure.tiles[tile]?.isUnused);
-    if (!route.labelRange && others.some((box) => crossesRect(route.points, inflate(box, CARD_GAP)))) return [];
+    if (!route.labelRange && others.some((box) => crossesRect(route.points, inflate(box, CARD_GAP)))) return true;
+    return lines.some((line) => clashes(trace, line));
+  };
+  return [...presentFirst(context, traces), ...answerTraces(context)].flatMap((trace) => {
+    const link = { ...trace, kind: trace.messageKind };
+    const route = network.routeOf(link);
+    if (!route) return [];
     const points = endsShort(trace) ? slicePath(route.points, 0, SHORT_END) : route.points;
-    const routed = { ...trace, ports, route, points, isNews: trace.kind === "lost" };
-    if (lines.some((line) => clashes(routed, line))) return [];
+    const isNews = trace.kind === "lost" || (trace.kind === "delivered" && isOfPresentStep(trace));
+    const routed = { ...trace, ports: network.portsOf(link), route, points, isNews };
+    if (!isOfPresentStep(trace) && clutters(routed)) return [];
     lines.push(routed);
     budget -= Number(isPast(trace));
     return routed;
@@ -115,18 +144,18 @@ function clashes(trace, line) {
  * @type {(context: Context, traces: RoutedTrace[], barriers: Point[][]) => void}
  */
 export function addTraces(context, traces, barriers) {
-  const { scene, isNarrow } = context;
+  const { scene } = context;
   for (const trace of traces) {
     const { kind, route } = trace;
     const stop = kind === "lost" ? barrierStop(context, trace, route.points, barriers) : undefined;
     const points = stop ? slicePath(route.points, 0, stop) : trace.points;
-    const [key, style, end] = [`trace ${trace.ports}`, STYLES[kind], points[points.length - 1]];
+    const [key, style, end] = [`trace ${trace.ports}`, styleOf(trace), points[points.length - 1]];
     scene.group({ key, role: "trace", layer: LAYER.paths }, () => {
       if (!route.isDrawn) scene.path(points, { ...style, arrow: !endsShort(trace) });
       if (kind === "lost") {
-        const size = isNarrow ? 22 : 32;
-        scene.icon("cross", end, size, { stroke: "bad", lineWidth: 3 });
-        scene.placer.reserve(rectAround(end, size / 2));
+        if (stop) scene.path(slicePath(route.points, stop, 1), { ...style, dash: DASH.ahead });
+        scene.icon("cross", end, CROSS_SIZE, { ...style, lineWidth: 3 });
+        scene.placer.reserve(rectAround(end, CROSS_SIZE / 2));
       } else if (endsShort(trace)) {
         const normal = angleOf(points[points.length - 2], end) + Math.PI / 2;
         scene.path(
@@ -146,21 +175,29 @@ export function addTraces(context, traces, barriers) {
 
 /** @type {(context: Context, trace: RoutedTrace, stop?: number) => Omit<import("../label-box.js").LabelRequest, "key">} */
 function labelOf(context, trace, stop) {
-  const { kind, route, label } = trace;
-  const { stroke } = STYLES[kind];
+  const { route, label } = trace;
+  const { stroke } = styleOf(trace);
   const step = trace.step ?? context.figure.kinds[trace.messageKind ?? -1]?.step;
   // A numbered step is the subject of its figure, so its text is not greyed.
   const colour = step && stroke === "soft" ? "ink" : stroke;
-  const [min, max] = stop ? [0, stop] : (route.labelRange ?? [0, endsShort(trace) ? SHORT_END : 1]);
+  const [min, max] = route.labelRange ?? [0, 1];
+  const middle = stop ?? (min + max) / 2;
   const pill = pillStyle(context);
-  const emphasis = kind === "lost" && { weight: 600, lineWidth: 1.8 };
+  const emphasis = isOfPresentStep(trace) && { weight: 600, radius: CARD_GAP, wrap: [Infinity, 6 * context.small] };
+  const spills = emphasis || (route.maySpill && endsShort(trace));
   return {
     ...label,
+    // The present step's label leaves a full route, but never moves into the caption, which already has its text.
+    ...(emphasis && {
+      priority: "normal",
+      displaces: true,
+      anchor: rectAround(pointAlong(route.points, middle)),
+      leader: { stroke },
+    }),
     role: "trace-label",
     gap: CARD_GAP,
     sideMargin: sideMargin(context),
     style: { ...pill, paddingY: (pill.paddingY ?? 1) - 1, fill: "bg", stroke, colour, step, ...emphasis },
-    positions: (size) =>
-      positionsOnRoute(route, (min + max) / 2, size, [route.maySpill && endsShort(trace) ? 0 : min, max]),
+    positions: (size) => positionsOnRoute(route, middle, size, [spills ? 0 : min, spills ? 1 : max]),
   };
 }

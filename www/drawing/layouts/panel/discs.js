@@ -8,7 +8,7 @@ import { addCuts } from "../../parts/cuts.js";
 import { statusTexts } from "../../parts/header.js";
 import { addMessages } from "../../parts/messages.js";
 import { createNetwork } from "../../parts/network.js";
-import { addTraces, visibleTraces } from "../../parts/traces.js";
+import { addTraces, isOfPresentStep, visibleTraces } from "../../parts/traces.js";
 import { periodColour } from "../../scene.js";
 import { ROUTE } from "../../sizes.js";
 import { DISC } from "../../sizes/panel.js";
@@ -54,8 +54,8 @@ export function addDiscFigure(context, colours, bendOf, avoid = []) {
   addCallouts(context, { avoid: [...network.busyPaths, ...avoid], anchorOf: ({ node }) => tiles[node] });
   const barriers = addCuts(context, network);
   addMessages(context, network, { barriers });
-  const losses = context.figure.traces.filter(({ kind }) => kind === "lost");
-  addTraces(context, visibleTraces(context, network, losses), barriers);
+  const traces = context.figure.traces.filter((trace) => trace.kind === "lost" || isOfPresentStep(trace));
+  addTraces(context, visibleTraces(context, network, traces), barriers);
   return context;
 }
 

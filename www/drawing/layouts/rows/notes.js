@@ -2,6 +2,7 @@
 
 import { boundsOf, centreOf, clamp, gapBetween, inflate, nearestPoint, rectAround } from "../../geometry.js";
 import { calloutRequest, LEADER } from "../../parts/callouts.js";
+import { enclosure, ENCLOSURE_GAP } from "../../parts/cuts.js";
 import { LAYER } from "../../scene.js";
 import { CELL, NOTE } from "../../sizes.js";
 import { ROWS, ROWS_PANEL } from "../../sizes/rows.js";
@@ -106,6 +107,18 @@ export function partitionLines({ rows, tiles, controller, variant, block, bounds
     side: sideOf(run[0]),
     ...inflate(boundsOf(run.map(({ node }) => tiles[node])), gap / 2),
   }));
+  // Working links pass a single row or rows in the middle, so such rows are enclosed.
+  const [largest, second] = sides.toSorted((a, b) => b.length - a.length);
+  if (
+    largest.length > 1 &&
+    (second.length === 1 || runs.length > 2) &&
+    (!controller || largest.includes(controller.node))
+  )
+    return runs
+      .filter(({ side }) => sides[side] !== largest)
+      .map((run) =>
+        enclosure(inflate(run, Math.min(ENCLOSURE_GAP, bounds.x) - gap / 2, Math.min(0, ENCLOSURE_GAP / 2 - gap / 2))),
+      );
   const lines = runs.slice(1).map(({ y }) => [right, bounds.x].map((x) => ({ x, y })));
   if (!controller) return lines;
   const cutOff = runs.filter(({ side }) => side !== sideOf(controller));

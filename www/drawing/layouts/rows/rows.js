@@ -2,12 +2,11 @@
 
 import { addWords } from "../../../i18n/i18n.js";
 import words from "../../../locale/en.rows.js";
-import { flightsAt } from "../../flights.js";
 import { addCard } from "../../parts/card.js";
 import { addClients } from "../../parts/clients.js";
 import { addCuts } from "../../parts/cuts.js";
 import { createNetwork } from "../../parts/network.js";
-import { addTraces, visibleTraces } from "../../parts/traces.js";
+import { addTraces, isOfPresentStep, visibleTraces } from "../../parts/traces.js";
 import { CARD, CELL, TEXT } from "../../sizes.js";
 import { ROWS_COLUMN, ROWS_RESULT } from "../../sizes/rows.js";
 import { createContext } from "../context.js";
@@ -51,11 +50,11 @@ function layout(space) {
   const router =
     variant === "panel" ? addPanel(context) : (variant === "facing" ? facingRouter : gutterRouter)(context);
   const network = createNetwork(context, router);
-  // Traces are the arrows of past messages. A lost message in flight hides the traces of losses, and no others.
   const active = network.active.filter(({ lost }) => !lost || variant === "facing");
-  const hasLoss = flightsAt(context.frame.messages, Infinity).some(({ lost }) => lost);
-  const wanted = context.figure.traces.filter(({ kind }) => kind !== "lost" || !hasLoss);
-  const traces = variant === "panel" && active.length > 0 ? [] : visibleTraces(context, { ...network, active }, wanted);
+  const wanted = context.figure.traces.filter(
+    (trace) => isOfPresentStep(trace) || variant !== "panel" || active.length === 0,
+  );
+  const traces = visibleTraces(context, { ...network, active }, wanted);
 
   const constraints = noteConstraints(context, router);
   addRowCallouts(context, constraints, brace);
