@@ -45,8 +45,8 @@ test("a chart places labels by priority in either orientation, and reports a req
 
 test("the figures in lanes have the words of their idea, and none of a later step", () => {
   for (const [id, index, words, later] of [
-    ["past-and-future", 9, ["causal past", "concurrent", "causal future", "held back", "<", ">"], []],
-    ["past-and-future", 9, ["question", "answer", "until [1, 0, 0] is delivered"], ["write"]],
+    ["past-and-future", 9, ["causal past", "concurrent", "causal future", "<", ">"], []],
+    ["past-and-future", 9, ["question a1", "answer b1", "b1 held back · needs a1"], ["write"]],
     ["pbft-three-phases", 18, ["n1 proposes “tea”", "needs 2f + 1 = 3"], []],
     ["pbft-three-phases", 1, ["pre-prepare"], ["n1 proposes “tea”"]],
     ["later-write-wins", 16, ["max(0, 61)", "61 + 1: writes “milk”", "x=tea, time 61"], ["put x tea"]],
@@ -151,15 +151,38 @@ test("a partition runs between the lanes to their end", () => {
   }
 });
 
-test("a held-back message arrives in the causal future, unless a concurrent event follows", () => {
+test("a held-back message arrives outside the causal future, which begins at its delivery", () => {
   const opening =
     "protocol written causal-broadcast\npace by-hand\ncommand n1 write n1\ndeliver n1->n2 Line\ncommand n2 write n2\n";
   for (const between of ["", "command n3 write n3\n"]) {
     const text = `${opening}deliver n2->n3 Line\n${between}deliver n1->n3 Line\ndeliver n2->n1 Line`;
     const { scene, context } = draw(atEnd(openText(text)), LAPTOP);
     const { id } = context.diagram.messages.find(({ from, to }) => from === 1 && to === 2);
-    assert.equal(isInPolygon(pathOf(scene, `arrow ${id}`).at(-1), pathOf(scene, "future")), between === "");
+    assert.ok(!isInPolygon(pathOf(scene, `arrow ${id}`).at(-1), pathOf(scene, "future")));
   }
+});
+
+test("a message to a crashed node has no cross until it is lost", () => {
+  const text = "protocol written broadcast\nnodes 2\nnetwork delay 50..50\ntimeout n1 speak\ncrash n2\nrun ";
+  const [early, late] = [40, 60].map((ms) => draw(atEnd(openText(text + ms)), LAPTOP).scene);
+  const { id } = withRole(early, "message")[0].target;
+  assert.ok(groupOf(early, `arrow ${id} ahead`));
+  assert.doesNotMatch(JSON.stringify(early.groups), /cross/);
+  assert.ok(groupOf(late, `arrow ${id} cross`));
+});
+
+test("lanes name senders and clock jumps, and a crash of the server ends no lease", () => {
+  const shown = (text) => draw(atEnd(openText(`protocol written ${text}`)), LAPTOP).texts.join("|");
+  assert.match(shown("broadcast\ntimeout n2 speak\ndeliver n2->n3 Say"), /n2 #1/);
+  assert.match(shown("hlc\nclock n1 ahead 150"), /clock \+150 ms/);
+  const lease = "lease\ncommand n2 write n2\ndeliver n2->n1 Acquire\ndeliver n1->n2 Grant\ncrash n1\nrun 20";
+  assert.doesNotMatch(shown(lease), /still believes/);
+});
+
+test("the caption of a coin counts the held coins that it releases", () => {
+  const steps = "command n1 pay n2\ndelay n1->n2 Coin by 200\ncommand n1 pay n2\nrun 100";
+  const playground = atEnd(openText(`protocol written snapshot\n${steps}\ndeliver n1->n2 Coin`));
+  assert.match(JSON.stringify(playground.sentence(playground.cursor().index).text), /that it had held back/);
 });
 
 test("the first steps of a long run fill its lanes", () => {

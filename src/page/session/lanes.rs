@@ -24,6 +24,8 @@ const STEPS_MAX: u64 = 512;
 const TENURES: [&str; 4] = ["term", "ballot", "view", "epoch"];
 /// The most messages of one step that get an arrow.
 const ARROWS_MAX: usize = 200;
+/// The slot of a clock jump's stamp, beyond the slots of a protocol's own stamps.
+const CLOCK_JUMP_SLOT: u64 = 1000;
 
 impl Session {
     /// At most `most` steps, of which the present one is one: all of a run that is short enough. Longer
@@ -164,6 +166,11 @@ fn describe(event: &mut LaneEvent, before: &World, action: &ActionKind, world: &
         },
         ActionKind::Invoke { client, .. } | ActionKind::Retry(client) => {
             event.at = Some(Endpoint::Client(*client).code());
+        }
+        ActionKind::JumpClock { node, ahead_ms } => {
+            let cell = Cell::new(worded!("clock +{0} ms", ahead_ms), 0, CellState::Open);
+            event.at = Some(node.0);
+            event.marks.push(LaneMark::new(LaneMarkKind::Stamp, node.0, CLOCK_JUMP_SLOT, cell));
         }
         ActionKind::Crash(id)
         | ActionKind::Restart(id)

@@ -34,15 +34,8 @@ pub(super) fn cone(log: &Log<'_>, diagram: &mut SpaceTime) -> Option<Cone> {
     for node in 0..log.byzantine.len() as u16 {
         let past = last_own(&|it| it.mark.node == node && entry(it, node) <= entry(chosen, node));
         cone.past.push(past.map(|it| it.step));
-        // A message that is held back arrives before the receiver's vector counts it. The future begins at
-        // the arrival, unless a concurrent event of the receiver lies in between.
-        let counted = counted_at(node);
-        let concurrent =
-            last_own(&|it| it.mark.node == node && it.step < counted).map_or(0, |it| it.step);
-        let arrivals = diagram.messages.iter().filter(|it| {
-            it.to == node && !it.is_lost && it.ended > concurrent && it.sent >= counted_at(it.from)
-        });
-        let first = arrivals.map(|it| it.ended).fold(counted, usize::min);
+        // A message that is held back has no effect yet, so the future begins at its delivery.
+        let first = counted_at(node);
         cone.future.push((first <= log.now).then_some(first));
     }
     Some(cone)

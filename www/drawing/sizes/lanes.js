@@ -140,7 +140,9 @@ export const LANE_ARROW = {
   maxAvoided: 24,
   maxUnshared: 6,
   maxWaiting: 4,
-  maxNotableLosses: 2,
+  manyLanes: 5,
+  /** With more equal messages in flight than this, they are faint. */
+  maxEqualTrails: 8,
   maxForged: 2,
   labelsInCrowd: 8,
   flightLabels: 40,

@@ -30,8 +30,8 @@ fn a_line_that_comes_early_is_held_back_and_moves_no_clock() {
     let clocks: Vec<_> =
         marks(&events, Kind::Vector, 2).iter().map(|it| it.numbers.clone()).collect();
     assert_eq!(clocks, [[0, 0, 0], [1, 1, 0]]);
-    assert_eq!(texts(&events, Kind::Span, 2), ["held back", ""]);
-    assert_eq!(marks(&events, Kind::Span, 2)[0].cell.note, "until [1, 0, 0] is delivered");
+    assert_eq!(texts(&events, Kind::Span, 2), ["b1 held back", ""]);
+    assert_eq!(marks(&events, Kind::Span, 2)[0].cell.note, "needs a1");
     assert!(marks(&events, Kind::Span, 0).is_empty());
 }
 

@@ -1,13 +1,15 @@
 """FIFO broadcast: every node delivers a sender’s messages in the order of their sequence numbers."""
 
 settings(sayings = 5)  # How many messages each node broadcasts.
+settings(one_sender = 0)  # If 1, only the first node broadcasts.
 
 disk(said = 0, log = [])
 memory(hold_back = [])
 tolerates(clock_skew = True)
 
 def on_start():
-    set_timer("speak", 100, 300)
+    if me == 0 or not one_sender:
+        set_timer("speak", 100, 300)
 
 def timeout_speak():
     """Broadcasts a message with the next sequence number."""
@@ -63,22 +65,30 @@ def is_say(message):
 def duty():
     return "sender" if my.said > 0 else "receiver"
 
+def named(who, numbers):
+    """Each sender has its own numbers, so they need its name unless n1 is the only sender so far."""
+    text = " ".join([f"#{number}" for number in numbers])
+    return text if who == 0 and all(said[0] == 0 for said in my.log) else f"n{who + 1} {text}"
+
 def own():
-    return ("#%d" % my.said, "", "", my.said) if my.said > 0 else None
+    return (f"#{my.said}", "broadcasts", "", my.said) if my.said > 0 else None
 
 def wait():
     if not my.hold_back:
         return None
-    who, number = my.hold_back[0]
-    return (("{}’s {} held back", f"n{who + 1}", f"#{number}"), "", "open", number)
+    who, number = min(my.hold_back)
+    gap = min(it for it in range(1, number + 1) if (who, it) not in my.log)
+    return (("waits for {}", named(who, [gap])), "", "open", gap)
 
 def delivery(message):
     who, number = message["sender"], message["number"]
-    if (who, number) in my.log + my.hold_back or (rule("in-turn") and not is_next((who, number))):
+    if (who, number) in my.log + my.hold_back:
         return None
+    if not is_next((who, number)) and rule("in-turn"):
+        return (("holds {}", named(who, [number])), "", "open", number)
     if not is_next((who, number)):
-        return (f"#{number}", "out of order", "bad")
-    return ("#%d" % number, "delivers", "", number)
+        return (named(who, [number]), "out of order", "bad")
+    return (named(who, [number]), "delivers", "", number)
 
 def released(message):
     """Those that have waited for the message."""
@@ -86,9 +96,9 @@ def released(message):
     last = number
     for said in sorted(my.hold_back):
         last += said == (who, last + 1)
-    if last == number or delivery(message) is None:
+    if last == number or (who, number) in my.log or not is_next((who, number)):
         return None
-    return (" ".join(["#%d" % it for it in range(number + 1, last + 1)]), "delivers", "", number + 1)
+    return (named(who, range(number + 1, last + 1)), "delivers", "", number + 1)
 
 def delivered():
     return [("n%d #%d" % (node + 1, number), "", "", node + 1) for node, number in my.log]
@@ -100,6 +110,8 @@ show(sentence = "sentence")
 def sentence(event, before):
     if event["kind"] == "timeout_speak":
         return {"says": ("{node} broadcasts its message #{}", me, my.said)}
+    if event["kind"] == "crash" and before.hold_back:
+        return "loses all that it held back"
     if event["kind"] == "Say":
         said, new = (event["sender"], event["number"]), my.log[len(before.log):]
         if new == [said]:

@@ -50,47 +50,83 @@ aliases(early = "delay_queue")
 
 # The labels of messages. Nothing from here on changes a run.
 
-show(message = "Line", label = "[{clock}]")
+show(message = "Line", label = "vector_label")
+
+def vector_label(clock):
+    """A long vector is shown without its trailing zeros."""
+    end = max([3] + [node + 2 for node, count in enumerate(clock) if count > 0])
+    return str(clock) if end + 1 >= len(clock) else str(clock[:end])[:-1] + ", …]"
 
 # The figure.
 
-show(arrange = "lanes", vector = "clock", note = "topic", role = "no_role")
-show(span = "wait", stamp = "release")
+show(arrange = "lanes", vector = "short_clock", note = "topic", role = "no_role")
+show(span = "wait", stamp = "delivery")
+show(stamp = "release")
+show(stamp = "own")
 show(table = "progress", log = "lines", rows = 2)
 
 def no_role():
     return ""
 
+def line_name(writer, number):
+    """n1 writes a1, a2, …, and n2 writes b1, b2, …"""
+    return "abcdefghijklmnopqrstuvwxyz"[writer % 26] + str(number)
+
+def names(lines):
+    return " ".join([line_name(writer, clock[writer]) for writer, clock in lines])
+
+def short_clock():
+    """The boxes of longer vectors would hide the arrows."""
+    return my.clock if node_count() <= 4 else None
+
+def colour_of(writer):
+    """Beside the boxes of vectors, colours already stand for causal relations."""
+    return 0 if short_clock() else writer + 1
+
+def own():
+    mine = [line for line in my.chat if line[0] == me]
+    if mine and not short_clock():
+        return (("writes {}", names(mine[-1:])), "", "", colour_of(me))
+
 def topic(nodes):
     """The line that opens the chat is the question, and one that follows it alone an answer."""
+    if not my.chat or my.chat[-1][0] != me:
+        return ""
+    name = names(my.chat[-1:])
     if sum([sum(a.clock) for a in nodes]) == 1:
-        return "question"
-    return "answer" if sum(my.clock) == 2 and my.clock[me] == 1 and my.chat[-1][0] == me else ""
+        return ("question {}", name)
+    return ("answer {}" if sum(my.clock) == 2 and my.clock[me] == 1 else "writes {}", name)
 
-def wait(nodes):
-    """The first line that is missing here, though the writer of one that waits had read it."""
-    for writer, clock in my.delay_queue:
-        for node, a in enumerate(nodes):
-            missing = [line[1] for line in a.chat if line[0] == node and line[1][node] == my.clock[node] + 1]
-            if missing and clock[node] > my.clock[node] + (node == writer):
-                return ("held back", ("until {} is delivered", str(missing[0])))
-    return "held back" if my.delay_queue else None
+def wait():
+    held = my.delay_queue
+    if not held:
+        return None
+    text = ("{} held back", names(held)) if len(held) <= 3 else ("{} messages held back", len(held))
+    missing = first_missing(held[0], my.chat + held)
+    return (text, ("needs {}", missing)) if missing else text
+
+def delivery(message):
+    line = (message["sender"], message["clock"])
+    if line in my.chat + my.delay_queue:
+        return None
+    if is_deliverable(line):
+        return (names([line]), "delivers", "", colour_of(line[0]))
+    return None if rule("causes-first") else (names([line]), "out of order", "bad")
 
 def release(message):
-    """Marks the arrival of the only line that a held one still waits for."""
-    sender, clock = message["sender"], message["clock"]
-    if len(my.delay_queue) != 1 or clock[sender] <= my.clock[sender] or not is_deliverable((sender, clock)):
+    """The held lines that the message frees, in the order of their delivery."""
+    if delivery(message) is None or not rule("causes-first"):
         return None
-    writer, held = my.delay_queue[0]
-    merged = [max(pair) for pair in zip(my.clock, clock)]
-    is_free = all(held[node] <= count + (node == writer) for node, count in enumerate(merged))
-    return ("", "delivers both") if is_free else None
+    chat, freed = my.chat + [(message["sender"], message["clock"])], []
+    for round in my.delay_queue:
+        freed += [it for it in my.delay_queue if it not in freed and not first_missing(it, chat + freed)][:1]
+    return (names(freed), "then", "", colour_of(freed[0][0])) if freed else None
 
 def progress():
     return {"clock": " ".join([str(count) for count in my.clock]), "held back": len(my.delay_queue)}
 
 def lines():
-    return [("n%d #%d" % (writer + 1, clock[writer]), "", "", writer + 1) for writer, clock in my.chat]
+    return [(line_name(writer, clock[writer]), "", "", writer + 1) for writer, clock in my.chat]
 
 # The captions of steps, and the reasons for violations.
 
@@ -98,7 +134,8 @@ show(sentence = "sentence")
 
 def sentence(event, before):
     if event["kind"] == "command_write":
-        return {"says": ("{node} writes a line and broadcasts it with the vector {}", me, str(my.clock))}
+        return {"says": ("{node} writes line {} and broadcasts it with the vector {}",
+                         me, names(my.chat[-1:]), str(my.clock))}
     if event["kind"] == "crash" and before.delay_queue:
         return "loses all that it held back"
     if event["kind"] != "Line":
@@ -107,12 +144,12 @@ def sentence(event, before):
     if line in before.chat + before.delay_queue:
         return None if count else {"ignores": "it already has this line"}
     if line in my.delay_queue:
-        return ("holds it back until {} is delivered", first_missing(line, my.chat))
+        return ("holds line {} back until {} is delivered", names([line]), first_missing(line, my.chat))
     if missing := first_missing(line, my.chat):
-        return ("delivers it although {} is missing", missing)
+        return ("delivers line {} although {} is missing", names([line]), missing)
     if count > 1:
-        return ("delivers it with {} more that it had held back", count - 1)
-    return "delivers it, as no earlier line is missing"
+        return ("delivers the lines {}, in this order", names(my.chat[-count:]).split(" "))
+    return ("delivers line {}, as no earlier line is missing", names([line]))
 
 def first_missing(line, chat):
     """The first line that the writer had read and the chat lacks."""
@@ -120,10 +157,10 @@ def first_missing(line, chat):
     for node, count in enumerate(line[1]):
         for number in range(1, count + 1):
             if (node, number) not in present:
-                return ("{node}’s line {}", node, number)
+                return line_name(node, number)
 
 def why_causes_first(nodes):
     for place, line in enumerate(my.chat):
         if missing := first_missing(line, my.chat[:place]):
             return ("{} from {node} is delivered before {}, on which it depends",
-                    str(line[1]), line[0], missing)
+                    names([line]), line[0], missing)

@@ -229,7 +229,9 @@ def sentence(event, before):
         return "publishes its outbox"
     if kind == "Ack":
         if my.outbox != before.outbox:
-            return "removes the event from its outbox"
+            if event["sender"] == BILLING:
+                return "removes the charge from its outbox"
+            return "removes the invalidation from its outbox"
         return "forgets the event" if my.unsent != before.unsent else {"ignores": "no such event is pending"}
     if kind == "Charge":
         if my.charges == before.charges:

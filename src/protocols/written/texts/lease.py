@@ -84,7 +84,8 @@ def grant():
     return (("lease {} for {}", my.last_token, f"n{my.holder + 1}"), "", "", my.last_token)
 
 def belief(nodes):
-    if nodes[0].holder in [me, 0] and nodes[0].last_token == my.token:
+    """A crashed server has no holder while the lease still runs, so only a newer token proves an expiry."""
+    if nodes[0].last_token <= my.token:
         return (("token {}", my.token), "", "", my.token)
     return (("lease {} expires", my.token), "still believes that it holds the lock", "bad")
 

@@ -85,7 +85,13 @@ def is_between_nodes(message):
     return True
 
 def refusal(message):
-    return ("refused", "", "gone") if message["kind"] == "Decided" and not message["done"] else None
+    """The server refuses a new request for a lock that another client holds."""
+    if message["kind"] != "Ask" or message["what"] != "lock" or not rule("one-holder"):
+        return None
+    who, session, number, kind = message["client"]
+    is_new = number > my.answers.get(session, (0, False))[0]
+    is_taken = my.holders.get(message["file"], []) not in [[], [who]]
+    return ("refused", "", "gone") if is_new and is_taken else None
 
 def tenure():
     """The first lock that is held."""

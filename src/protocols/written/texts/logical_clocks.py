@@ -78,8 +78,9 @@ def is_main(message):
     return True
 
 def summary():
-    order = [f"n{process + 1}" for Tm, process in my.queue[-3:]]
-    return " ⇒ ".join(order) if len(order) > 1 else ("clock {}", my.C)
+    """The order of the latest requests matters only if their timestamps tie."""
+    tied = [f"n{process + 1}" for Tm, process in my.queue if Tm == my.queue[-1][0]]
+    return ("tie: {} first", tied[0]) if len(tied) > 1 else ("clock {}", my.C)
 
 def timestamp():
     if my.event is None:

@@ -61,7 +61,7 @@ show(message = "REPLY", label = "REPLY", colour = 3)
 
 # The figure.
 
-show(arrange = "lanes", span = "stay_of", stamp = "deferral")
+show(arrange = "lanes", span = "stay_of", stamp = "deferral", role = "status")
 show(table = "progress", rows = 2)
 show(tally = "granted", need = "others", name = "replies")
 
@@ -74,6 +74,9 @@ def progress(nodes):
         rows = [("critical section", "", "locked" if is_alone else "bad", 3)]
     deferred = ["n%d" % (node + 1) for node, sequence in my.reply_deferred]
     return rows + [(("defers {}", deferred), "", "", 1) if deferred else ("defers nobody", "", "missing")]
+
+def status():
+    return ("{} of {} replies", len(my.replies), others()) if my.role == "waiting" else my.role
 
 def granted():
     return my.replies if my.our_sequence is not None else []

@@ -73,7 +73,7 @@ show(message = "Marker", label = "marker", colour = 4)
 
 # The figure.
 
-show(arrange = "lanes", order = "lanes", stamp = "in_channel", role = "no_role")
+show(arrange = "lanes", order = "lanes", stamp = "in_channel", role = "balance")
 show(stamp = "payment")
 show(span = "early", name = "held back")
 show(coins = "heaps", need = "at_start", name = "snapshot")
@@ -86,8 +86,8 @@ def lanes():
     """The last node starts the count of the built-in run, so it stands between the others."""
     return sorted(range(node_count()), key = lambda node: node == 1)
 
-def no_role():
-    return ""
+def balance():
+    return ("balance {}", my.money)
 
 def in_channel():
     words = "adds it to the channel" if my.channel_state == 1 else ("in channel: {}", my.channel_state)
@@ -96,7 +96,7 @@ def in_channel():
 def payment():
     """All that a node has sent but its markers."""
     coins = sum(my.sent.values()) - (0 if my.recorded is None else node_count() - 1)
-    return None if coins == 0 else ("", "pays 1" if coins == 1 else ("pays 1, {} in all", coins))
+    return None if coins == 0 else ("", "pays 1" if coins == 1 else ("payment {}", coins))
 
 def heaps(nodes):
     is_open = any(a.recorded is None or a.recording != [] for a in nodes)
@@ -136,6 +136,9 @@ def sentence(event, before, sent, nodes):
             return "holds it back, as an earlier message on this channel is missing"
         return {"ignores": "it is a duplicate"}
     clauses = [("raises its balance to {}", my.money)] if my.money > before.money else []
+    released = my.money - before.money - (kind == "Coin")
+    if released > 0:
+        clauses = [("raises its balance to {}, with {} that it had held back", my.money, released)]
     if my.channel_state > before.channel_state:
         clauses.append(("adds {} to the channel’s recorded state", my.channel_state - before.channel_state))
     if my.recorded != before.recorded:

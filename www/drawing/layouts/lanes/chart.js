@@ -141,7 +141,9 @@ export class LaneChart extends Plot {
     this.group(item, "region", LAYER.background, () => this.scene.path(outline, { closed: true, ...item.style }));
     this.#queue(item, (size) =>
       [0, from.length - 1, ...range(from.length).slice(1, -1)].flatMap((index) => {
-        const v = this.v(this.inside(0, this.v(from[index]), size));
+        // A title stands beside a lane, whose line would otherwise strike it through.
+        const offset = index > 0 && index < from.length - 1 && !this.isVertical ? size.h / 2 : 0;
+        const v = this.v(this.inside(0, this.v(from[index]) + offset, size));
         return this.within(this.band(this.u(from[index]), this.u(to[index]), v, 0), size);
       }),
     );

@@ -61,6 +61,12 @@ export function pathsToAvoid(routes) {
   return visible.length > ARROW.maxAvoided ? [] : visible.map(({ points }) => points);
 }
 
+/** In a crowd, only the messages that leave a stamp on their receiver keep their full colour. @param {Context} context @param {Message} message */
+function crowdedStyle({ diagram: { phases, stamps } }, { isImplied, ended }) {
+  if (!phases && stamps.some(({ step }) => step === ended)) return { lineWidth: 1.2 };
+  return { lineWidth: 1, opacity: isImplied ? 0.7 : 0.5 };
+}
+
 /** @param {Context} context @param {Route} route @param {boolean} isCrowded @returns {Style} */
 function lineStyle(context, { message, colour }, isCrowded) {
   const { role, isLost, isForged, isImplied, ended } = message;
@@ -68,7 +74,7 @@ function lineStyle(context, { message, colour }, isCrowded) {
   const isLatest = ended === context.diagram.now;
   if (opacity) return { stroke, lineWidth: 1, opacity: isLatest || (isLost && stroke === "bad") ? 1 : opacity };
   const extra = extraWidth ?? Number(isForged ? !context.isNarrow : isLatest && (isCrowded || !isImplied));
-  if (isCrowded && extra === 0 && !isForged) return { stroke, dash, lineWidth: 1, opacity: isImplied ? 0.7 : 0.5 };
+  if (isCrowded && extra === 0 && !isForged) return { stroke, dash, ...crowdedStyle(context, message) };
   return { stroke, dash, lineWidth: arrowWidth(context) + extra };
 }
 
@@ -110,7 +116,9 @@ export function addArrows(context, routes, { isCrowded, avoid, cut = [] }) {
   }
   const candidates = ended.filter(({ message }, index) => {
     if (message.isForged) return !(hasReceivedValues ? isOneOfMany : isMuted)(message);
-    if (message.isImplied || (isCrowded && index < ended.length - (isDense ? 1 : ARROW.labelsInCrowd))) return false;
+    const isOld = isCrowded && index < ended.length - (isDense ? 1 : ARROW.labelsInCrowd);
+    const isFirst = !isDense && ended.findIndex((it) => it.message.wording === message.wording) === index;
+    if (message.isImplied || (isOld && !isFirst)) return false;
     return !ROLES[message.role].opacity || (message.role === "minor" && message.ended === diagram.now);
   });
   addLabels(context, candidates, avoid, cut);

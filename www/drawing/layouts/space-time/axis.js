@@ -87,7 +87,7 @@ function gapsOf(context, { halves, rowHalves }) {
   }
   for (const bar of bars) {
     const length = barLength(context, bar);
-    add(bar.step, bar.until, length - em / 2, length + rowHalves[bar.until]);
+    add(bar.step, bar.until, length - em / 2 + rowHalves[bar.until], length + rowHalves[bar.until]);
   }
   const [lastEvents, lastBoxes] = [new Map(), new Map()];
   const loopStart = cycle ? cycle[0] - first : Infinity;
@@ -119,15 +119,16 @@ function busyTimes({ diagram: { steps, messages } }) {
   return [startsIdle ? firstMs - AXIS.shownWait * (lastMs - firstMs) : openedMs, lastMs];
 }
 
-/** The space after the last step: for boxes, unfinished messages and the title of the causal future. @param {Context} context @param {number[]} halves */
+/** The space after the last step: for boxes, new bars, unfinished messages and the title of the causal future. @param {Context} context @param {number[]} halves */
 function tailOf(context, halves) {
   const { chart, em } = context;
-  const { steps, messages, stamps, cycle } = context.diagram;
+  const { steps, messages, bars, stamps, cycle } = context.diagram;
   const isOpen = cycle || isLongRun(context) || messages.some(({ ended }) => ended >= steps.length);
   const isWide = !chart.isVertical && chart.end - chart.start > AXIS.futureFromEm * em;
   const hasFuture = isWide && stamps.some(({ content }) => content.kind === "vector");
   const boxes = Math.max(...halves.slice(-AXIS.edgeSteps)) + em / 2;
-  return Math.max(boxes, (hasFuture ? AXIS.futureEm : 1) * em, isOpen ? AXIS.openFlightEm * em : 0);
+  const newBars = bars.filter(({ step }) => step === steps.length - 1).map((bar) => barLength(context, bar) + em / 2);
+  return Math.max(boxes, ...newBars, (hasFuture ? AXIS.futureEm : 1) * em, isOpen ? AXIS.openFlightEm * em : 0);
 }
 
 /** Positions in proportion to time; null if a gap would be too small. @param {Context} context @param {Demands} demands @param {number[]} times to include */

@@ -27,9 +27,9 @@ function describe(context, flight, { message, colour, destination }, open) {
   const { diagram, isNarrow, hover } = context;
   const look = describeMessage(context, flight);
   const isInFocus = look.isSelected || (hover?.type === "message" && hover.id === flight.id);
-  const isNotableLoss = flight.lost && message.role !== "futile" && open.length <= ARROW.maxNotableLosses;
-  const isFaint = (look.isFaint && !isNotableLoss) || (["late", "background"].includes(message.role) && !look.isWanted);
   const alike = open.filter((it) => it.message.wording === message.wording);
+  const isInSwarm = !diagram.phases && alike.length > ARROW.maxEqualTrails && message.sent < diagram.now;
+  const isFaint = look.isFaint || ((isInSwarm || ["late", "background"].includes(message.role)) && !look.isWanted);
   const isRepeat = alike.length > ARROW.maxEqualLabels && alike[0].message !== message;
   const hasSpace =
     !isRepeat && open.length <= (isNarrow && message.sent < diagram.now ? ARROW.phoneFlightLabels : ARROW.flightLabels);
@@ -64,7 +64,9 @@ export function addFlights(context, routes, present) {
   /** @type {Record<number, Look>} */
   const looks = {};
   context.moving.push((scene, { flights }) => {
-    const travellers = flights.flatMap((flight) => {
+    const travellers = flights.flatMap((forecast) => {
+      // A message may still arrive after a restart or a healed cut, so only its finished arrow shows a loss.
+      const flight = { ...forecast, lost: false };
       const route = open.get(flight.id);
       if (!route) return [];
       looks[flight.id] ??= describe(context, flight, route, [...open.values()]);
@@ -86,7 +88,7 @@ export function addFlights(context, routes, present) {
 function locate(context, flight, route, present) {
   // The arrows of a phase cross in its middle, so messages wait beyond the middle.
   const progress = context.diagram.phases && context.isManual ? Math.cbrt(flight.progress) : flight.progress;
-  const stop = flight.lost ? lostFraction(context, route) : 1 - ARROW.endClearance;
+  const stop = route.message.isLost ? lostFraction(context, route) : 1 - ARROW.endClearance;
   const [start, end] = [route.points[0], route.points[route.points.length - 1]].map(context.chart.u);
   // A waiting message is still in flight at the present step, and must not seem to lie in the past.
   const reached = context.isManual && !context.diagram.phases && end > start ? (present - start) / (end - start) : 0;
@@ -124,7 +126,7 @@ function placeDot({ diagram, isNarrow, isPlaying }, scene, { flight, route, look
  * The path is solid behind a message and dotted ahead. The solid part has the key of the later arrow, which grows from it.
  * @type {(context: Context, scene: SceneBuilder, traveller: Traveller, fraction: number) => void}
  */
-function addTrail(context, scene, { flight: { id, lost }, route: { points, message }, look }, fraction) {
+function addTrail(context, scene, { flight: { id }, route: { points, message }, look }, fraction) {
   const { stroke, isInFocus } = look;
   const isQuiet = !isInFocus && (look.isFaint || ROLES[message.role].opacity);
   const style = isQuiet
@@ -132,17 +134,15 @@ function addTrail(context, scene, { flight: { id, lost }, route: { points, messa
     : { stroke, lineWidth: arrowWidth(context) + Number(isInFocus) };
   const group = /** @type {const} */ ({ role: "route", layer: LAYER.paths, motion: "fade" });
   scene.group({ ...group, key: `arrow ${id}` }, () => scene.path(slicePath(points, 0, fraction), style));
-  if (lost) return;
   // In a diagram of phases, many paths end at one point, where only arrived messages have an arrowhead.
   const ahead = { ...style, ...aheadStyle(context), arrow: isInFocus || !context.diagram.phases };
   scene.group({ ...group, key: `arrow ${id} ahead` }, () => scene.path(slicePath(points, fraction, 1), ahead));
 }
 
 /** A stub is the click target of its message, and shows the whole path while in focus. @param {SceneBuilder} scene @param {Traveller} traveller */
-function addStub(scene, { flight: { id, lost }, route: { points, destination, message }, look }) {
+function addStub(scene, { flight: { id }, route: { points, destination, message }, look }) {
   scene.group({ key: `stub ${id}`, role: "stub", layer: LAYER.paths, target: { type: "message", id } }, () => {
-    scene.path(points, { stroke: "soft", dash: ARROW.stubDash, arrow: !lost && message.role !== "late" });
-    if (lost) scene.icon("cross", points[1], ARROW.cross.small, { stroke: "soft" });
+    scene.path(points, { stroke: "soft", dash: ARROW.stubDash, arrow: message.role !== "late" });
   });
   if (!look.isWanted || !destination) return;
   scene.group({ key: `arrow ${id} ahead`, role: "route", layer: LAYER.paths }, () =>

@@ -12,7 +12,7 @@ import { RELATION_FILLS } from "./stamps.js";
  * @import { Context } from "./space-time.js"
  */
 
-const REGION_OPACITY = 0.45;
+const REGION_OPACITY = 0.32;
 
 /** The end of the regions, a little after the present. @param {Context} context @param {Axis} axis */
 const horizonOf = ({ chart, diagram: { now }, em }, { us, tail }) =>

@@ -57,7 +57,8 @@ function endAt({ chart }, { point, box, barThickness }, other) {
 function bendOf({ chart, spacing, em }, ends, boxes) {
   const [[start, end], [a, b]] = [ends.map(chart.u), ends.map(chart.v)];
   if (a === b) return chart.point((start + end) / 2, a - Math.min(spacing - em, ARROW.archEm * em));
-  for (const box of boxes) {
+  // A curve that passes after the latest box in its way also clears the earlier boxes on that lane.
+  for (const box of boxes.toReversed()) {
     const fraction = (chart.v(centreOf(box)) - a) / (b - a);
     const clearance = (chart.along(box) + Math.abs((end - start) / (b - a)) * chart.across(box) + em) / 2;
     const offset = start + (end - start) * fraction - chart.u(centreOf(box));

@@ -52,7 +52,9 @@ export function alongSteps(context) {
     if (lane === null || (step < now && !isViolation)) return;
     scene.placer.reserve(inflate(areaOf(siteOf(step, lane)), EVENT.ring / 2), { yields: true });
   });
-  addArrows(context, routes, { isCrowded: messages.length > LANE_ARROW.crowd, avoid, cut });
+  // Between many lanes, each arrow crosses more of the others.
+  const crowd = context.count > LANE_ARROW.manyLanes ? LANE_ARROW.crowd / 2 : LANE_ARROW.crowd;
+  addArrows(context, routes, { isCrowded: messages.length > crowd, avoid, cut });
   addEvents(context, siteOf, avoid);
   if (cycle && chart.isVertical) addLaneNames(context);
   // Beside the nodes' own clocks, a further scale would confuse.
@@ -156,9 +158,10 @@ function addEvents(context, siteOf, avoid) {
  * @param {Site} site
  * @param {boolean} [isMinor] undefined for a step without messages
  */
-function needsCause({ chart, diagram: { steps, now, cycle, cone } }, step, { box, barThickness }, isMinor) {
+function needsCause({ chart, diagram: { steps, stamps, now, cycle, cone } }, step, { box, barThickness }, isMinor) {
   const isExplained = steps[step].isCommand && isMinor !== undefined;
-  if (box && (cone || isExplained)) return false;
+  const hasNote = !cycle && isMinor !== undefined && stamps.some((it) => it.step === step && it.note);
+  if (box && (cone || isExplained || hasNote)) return false;
   if (step === now) return true;
   if (isExplained || isMinor || steps.length > EVENT.maxNamed) return false;
   return Boolean(cycle) || (!chart.isVertical && barThickness === 0);
