@@ -58,7 +58,7 @@ test("the figures in lanes have the words of their idea, and none of a later ste
     ["one-liar-of-four", 31, [], ["send: attack", "echo: retreat"]],
     ["late-holder", 15, ["✓ written with token 2"], ["write"]],
     ["pbft-three-phases", 18, ["pre-prepare", "✓ prepared", "2 of 3", "milk", "Byzantine"], ["prepare milk"]],
-    ["pbft-three-phases", 4, ["prepare"], ["✓ prepared", "milk", "tea"]],
+    ["pbft-three-phases", 4, ["prepare", "tea"], ["✓ prepared", "milk"]],
     ["late-holder", 15, ["paused for 400 ms", "lease 1 expires", "refused: 1 < 2"], []],
     ["late-holder", 5, ["token 1"], ["paused for 400 ms", "lease 1 expires", "refused: 1 < 2"]],
   ]) {

@@ -15,6 +15,8 @@ export default {
   "versions.uncommitted": "uncommitted",
   "versions.rolledBack": "rolled back",
   "versions.checker": "Schedule check",
+  "versions.pending": "no verdict yet",
+  "versions.interrupted": "interrupted",
   "versions.none": "no anomaly committed",
   "versions.serializable": "serializable",
 };

@@ -16,6 +16,8 @@ export default {
   "versions.uncommitted": "未提交",
   "versions.rolledBack": "已回滚",
   "versions.checker": "调度检查",
+  "versions.pending": "尚无结论",
+  "versions.interrupted": "已中断",
   "versions.none": "已提交部分无异常",
   "versions.serializable": "可串行化",
 };

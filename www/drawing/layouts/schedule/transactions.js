@@ -49,6 +49,7 @@ function addLane(grid, transaction, steps) {
   const { chart, view, em, hidden, pitch, uOf } = grid;
   const [key, v, colour] = [`T${transaction}`, grid.laneOf(transaction), colourOf(transaction)];
   const [thickness, outline] = [grid.pill + 2 * SCHEDULE.padding, { stroke: colour, lineWidth: 1.5 }];
+  const isInterrupted = grid.frame.nodes[0].status === "down" && steps.length > 0 && !steps.some(isEnd);
   chart.lane({ key, v, to: grid.end });
   const head = chart.band(
     chart.start,
@@ -60,7 +61,9 @@ function addLane(grid, transaction, steps) {
     grid.scene.rect(head, { ...outline, fill: "panel", radius: SCHEDULE.radius });
     addLines(grid, head, [
       { texts: [key], size: em + 2, weight: 700, colour, align: "left" },
-      { texts: [view.titles[transaction - 1]], colour: "soft", align: "left" },
+      isInterrupted
+        ? { texts: [grid.t("versions.interrupted")], colour: "bad", align: "left" }
+        : { texts: [view.titles[transaction - 1]], colour: "soft", align: "left" },
     ]);
   });
   const last = steps.find(isEnd)?.column ?? view.steps.length;

@@ -35,7 +35,7 @@ export function addLevels(grid, area, rowCount) {
       scene.rect(bounds, { fill: "panel", stroke: isChosen ? "ink" : "line", lineWidth: isChosen ? 2 : 1, radius });
       if (isChosen) scene.rect(header, { fill: "ink", radius });
       addLines(grid, header, [{ texts: [text], size, colour: isChosen ? "bg" : "soft" }]);
-      const result = note ? signed(note, state) : signed("–", "open");
+      const result = note ? signed(note, state) : { ...signed("", "open"), texts: [t("versions.pending"), "–"] };
       addLines(grid, withoutTop(bounds, header.h), [{ ...result, size, weight: isChosen ? 700 : 400 }]);
     });
     const attributes = {

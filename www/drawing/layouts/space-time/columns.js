@@ -69,7 +69,7 @@ function fitColumns(context, { columns }, { indices, hasVoters }, [start, end]) 
 }
 
 /** The variants, best first: all columns with the voters' names, all with counts, and ever fewer columns around the present. @param {Context} context @param {Phases} phases */
-function* variants({ diagram: { messages, now } }, { columns }) {
+function* variants({ diagram: { messages, now } }, { columns, receiver }) {
   const active = messages.filter(({ sent, ended }) => sent === now || ended === now);
   const sent = active.length > 0 ? active : messages.filter((it) => it.sent <= now);
   const present = Math.max(0, ...sent.map(({ column }) => column));
@@ -77,7 +77,7 @@ function* variants({ diagram: { messages, now } }, { columns }) {
   yield { indices: range(columns.length), hasVoters: true };
   for (let count = columns.length; count > 0; count--) {
     const first = Math.min(present, Math.max(0, latest + 1 - count));
-    yield { indices: range(count).map((index) => first + index), hasVoters: false };
+    yield { indices: range(count).map((index) => first + index), hasVoters: receiver !== null };
   }
 }
 

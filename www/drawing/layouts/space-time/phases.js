@@ -8,10 +8,11 @@ import { LANES, LANE_ARROW, LANE_EVENT, PHASE } from "../../sizes/lanes.js";
 import { addArrows, pathsToAvoid } from "./arrows.js";
 import { addColumns } from "./columns.js";
 import { addLegend } from "./guides.js";
-import { stopAtPartition } from "./partition.js";
+import { partitionStep, stopAtPartition } from "./partition.js";
 import { leave } from "./routes.js";
 import { addNote, addStamp, stampSize } from "./stamps.js";
 import { addTally } from "./tallies.js";
+import { hasValues } from "./votes.js";
 
 /**
  * @import { Phases } from "../../../../src/page/space-time.js"
@@ -23,7 +24,7 @@ import { addTally } from "./tallies.js";
 /** @param {Context} context @param {Phases} phases @returns {Drawn} */
 export function alongPhases(context, phases) {
   const { chart, spacing, em, t, names, diagram } = context;
-  const { columns, outcomeAt, end } = addColumns(context, phases);
+  const { columns, outcomeAt, end } = addColumns(context, withRecentTallies(context, phases));
   for (const node of context.byzantine) {
     const band = {
       from: chart.start,
@@ -38,11 +39,18 @@ export function alongPhases(context, phases) {
       hatch: { stroke: "bad", lineWidth: 2, opacity: 0.3 },
     });
   }
-  for (const column of columns) for (const tally of column.tallies) addTally(context, column, tally);
+  for (const column of columns)
+    for (const tally of column.tallies) if (!context.byzantine.includes(tally.node)) addTally(context, column, tally);
   addOutcomes(context, phases, outcomeAt);
-  const routes = columns.flatMap((column) => stopAtPartition(context, addColumn(context, column), chart.start));
+  const since = partitionStep(diagram);
+  const affected = columns.find(({ index }) => diagram.messages.some((it) => it.column === index && it.ended >= since));
+  const partitionStart = affected?.from ?? columns[columns.length - 1].receiveAt;
+  const routes = columns.flatMap((column) => stopAtPartition(context, addColumn(context, column), partitionStart));
   const { receiver } = phases;
-  const drawn = routes.filter(({ message: it }) => receiver === null || it.to === receiver || it.isForged || it.isLost);
+  const drawn = routes.filter(
+    ({ message: it }) =>
+      receiver === null || it.to === receiver || it.isForged || it.isLost || it.ended === diagram.now,
+  );
   const arrived = drawn.filter(({ message }) => message.ended <= diagram.now).length;
   addArrows(context, drawn, {
     isCrowded: arrived > LANE_ARROW.crowd * (chart.isVertical || columns.length > PHASE.manyColumns ? 0.5 : 2),
@@ -51,7 +59,30 @@ export function alongPhases(context, phases) {
   const bottom = chart.isVertical ? chart.end : chart.minV + PHASE.legendEm * context.small;
   if (receiver !== null)
     addLegend(context, "receiver", t("lanes.onlyTo", { node: names[receiver] }), [Number(chart.isVertical)], bottom);
-  return { routes, present: end, partitionStart: chart.start };
+  return { routes, present: end, partitionStart };
+}
+
+/** Among too many messages, only the two latest columns keep their tallies, so that more rounds fit. @param {Context} context @param {Phases} phases */
+function withRecentTallies({ diagram: { messages, now } }, phases) {
+  if (phases.receiver === null) return phases;
+  const latest = Math.max(0, ...messages.map((it) => (it.sent <= now ? it.column : 0)));
+  const columns = phases.columns.map((it, index) =>
+    [latest - 1, latest].includes(index) ? it : { ...it, need: 0, tallies: [] },
+  );
+  return { ...phases, columns };
+}
+
+/**
+ * The caption's message has a label, and the other messages that a tally of values sums up recede.
+ * @param {Context} context
+ * @param {Route["message"]} message
+ * @param {boolean} isSummedUp
+ * @returns {Route["message"]}
+ */
+function withEmphasis({ diagram }, message, isSummedUp) {
+  if (message.isForged || message.role === "enabling" || message.ended > diagram.now) return message;
+  if (message.ended === diagram.now) return { ...message, role: "main", isImplied: false };
+  return isSummedUp ? { ...message, role: message.isLost ? "futile" : "background" } : message;
 }
 
 /** Adds each node's outcome, or an empty box while that is to come. @param {Context} context @param {Phases} phases @param {number} u */
@@ -85,12 +116,17 @@ function addColumn(context, column) {
     const dot = { key: `${column.key} sender ${node}`, u: uOf(node), v: lane(node), radius: LANE_EVENT.radius };
     if (!boxes.get(node)) chart.event({ ...dot, style: { fill: isForged ? "bad" : colour } });
   }
+  const isSummedUp = hasValues(context) && messages.length > 2 * context.nodes.length;
   const routes = messages.map((message) => {
     const isEnabling = message.role === "enabling";
     const from = chart.point(uOf(message.from), lane(message.from));
     const to = chart.point(isEnabling ? uOf(message.to) : receiveAt, lane(message.to));
     const end = leave(to, from, isEnabling ? boxes.get(message.to) : undefined);
-    return { message, colour, points: [leave(from, to, boxes.get(message.from)), end] };
+    return {
+      message: withEmphasis(context, message, isSummedUp),
+      colour,
+      points: [leave(from, to, boxes.get(message.from)), end],
+    };
   });
   if (column.split.length > 0 && addSummary(context, column)) return routes;
   for (const stamp of stamps) {
