@@ -91,7 +91,10 @@ impl Differences {
             if is_in(old, row) || matches!(row.state, CellState::Missing | CellState::Gone) {
                 continue;
             }
-            let former = old.rows.iter().find(|it| subject(it) == subject(row) && !is_in(new, it));
+            let changed =
+                || old.rows.iter().filter(|it| subject(it) == subject(row) && !is_in(new, it));
+            let former =
+                changed().find(|it| it.version == row.version).or_else(|| changed().next());
             let is_replaced =
                 |it: &&Row| !is_in(new, it) && !it.text.contains('=') && !row.text.contains('=');
             let former = former.or(old.rows.get(index).filter(is_replaced));

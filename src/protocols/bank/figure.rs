@@ -24,8 +24,8 @@ pub fn shown(shard: &Shard) -> Option<(Tx, &Record)> {
     shard.undecided().next().or_else(last)
 }
 
-/// The record on a participant's tile while the figure is about `focus`. An earlier outcome would read as that
-/// of `focus`, so it is shown only in the step that decides it, or if another shard contradicts it.
+/// The record on a participant's tile while the figure is about `focus`. An earlier outcome would read as
+/// that of `focus`, so it is shown only in the step that decides it, or if another shard contradicts it.
 pub fn shown_during<'a>(
     focus: Option<Tx>,
     shard: &'a Shard,

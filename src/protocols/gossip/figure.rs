@@ -168,10 +168,10 @@ fn copy(seen: &Seen<'_>, id: NodeId, own: &NodePicture, key: &Text) -> Row {
     let is_stale = !has_newest(seen, id, key);
     let Some(value) = own.value(key) else { return copies::no_copy(key, is_stale) };
     let mut row = copies::copy(value, is_stale);
-    // Versions with the same time have the same colour, and only the writer's id orders them.
+    // Only the timestamps explain why one of two equal values, or of two deletions, is stale.
     if let Some((held, newest)) = seen.disk(id).items.get(key).zip(newest(seen, key))
         && is_stale
-        && held.stamp.time == newest.stamp.time
+        && held.value() == newest.value()
     {
         row.note = format!("{} < {}", held.stamp, newest.stamp);
     }

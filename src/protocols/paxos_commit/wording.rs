@@ -29,7 +29,7 @@ pub fn wording(step: &NodeStep<'_>) -> Option<Wording> {
                     }
                     None => bank::status(&is.shard, tx)?,
                 })
-                .citing_rules_if(!step.applied(rules::MAJORITY_OF_ACCEPTORS)),
+                .without_rules(),
             )
         }),
     }
@@ -52,10 +52,10 @@ fn on_message(step: &NodeStep<'_>, old: &Node, new: &Node, message: &Message) ->
             does(phrase!("promises ballot {0}", ballot))
         }
         (Message::Phase2a { instance, vote: Ok(()), .. }, _) => {
-            does(phrase!("accepts yes as {0}’s vote", instance))
+            does(phrase!("accepts yes as {0}’s vote", instance)).without_rules()
         }
         (Message::Phase2a { instance, .. }, _) => {
-            does(phrase!("accepts no as {0}’s vote", instance))
+            does(phrase!("accepts no as {0}’s vote", instance)).without_rules()
         }
         (_, Some(leading)) if step.applied(rules::COUNT_PRESENT_BALLOT) => {
             ignores(phrase!("it counts only answers to ballot {0}", leading.ballot))

@@ -9,14 +9,23 @@ use stdx::{Phrase, phrase};
 
 pub fn wording(step: &NodeStep<'_>) -> Option<Wording> {
     let (old, new) = step.states::<TotalOrder>()?;
-    let clauses = Vec::from_iter(change(old, new).into_iter().chain(deliveries(old, new)));
+    let mut clauses = Vec::from_iter(change(old, new).into_iter().chain(deliveries(old, new)));
     if new.is_sequencer() && !old.is_sequencer() {
         return change(old, new).map(does);
+    }
+    let is_one_more =
+        new.disk.log.len() == old.disk.log.len() + 1 && new.disk.epoch == old.disk.epoch;
+    if is_one_more
+        && clauses.len() == 1
+        && deliveries(old, new).is_none()
+        && step.applied(rules::DELIVER_ONLY_STABLE)
+    {
+        clauses.push(phrase!("holds it back"));
     }
     if !clauses.is_empty() {
         return Some(does_all(clauses));
     }
-    Some(match step.event::<TotalOrder>() {
+    let wording = match step.event::<TotalOrder>() {
         Event::Message(from, message) => on_message(step, new, from, message),
         Event::Request(_) => {
             redirection(step, unavailable(new)).unwrap_or_else(|| match step.replies.is_empty() {
@@ -28,7 +37,9 @@ pub fn wording(step: &NodeStep<'_>) -> Option<Wording> {
         }
         Event::Timer(HEARTBEAT) => uneventful(),
         _ => retransmission(step),
-    })
+    };
+    // This rule is consulted at every step for as long as any message is held back.
+    Some(wording.citing_rules_if(!step.applied(rules::DELIVER_ONLY_STABLE)))
 }
 
 fn unavailable(node: &Node) -> Phrase {

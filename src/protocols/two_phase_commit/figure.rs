@@ -134,7 +134,13 @@ fn participant(seen: &Seen<'_>, id: NodeId, focus: Option<Tx>, shards: &[&Shard]
         None => other.as_ref().unwrap_or(&own.status),
     };
     let track = track(record, id, seen.node_count(), is_in_doubt);
-    bank::tile(id, tx, status, vec![track, bank::accounts(&disk.shard, seen.keys())])
+    let mut tile =
+        bank::tile(id, tx, status, vec![track, bank::accounts(&disk.shard, seen.keys())]);
+    // A crash takes the place of the status.
+    if let (Some(tx), Some(other), None) = (tx, other, node) {
+        tile.chip = Chip::Text { texts: vec![other, tx.to_string()], colour: tile.colour };
+    }
+    tile
 }
 
 /// A step of a track.
