@@ -255,8 +255,9 @@ test("messages towards a partition are separate dots that stay outside its frame
     const [first, second] = messagesOf(drawn).filter(({ lost }) => lost);
     assert.deepEqual(textsOf([first, second]), []);
     assert.ok(distance(first.centre, second.centre) >= first.shapes[0].w);
-    const { x } = groupBounds(groupOf(drawn.scene, "partition"));
-    for (const { shapes, centre } of [first, second]) assert.ok(shapes[0].type === "rect" && centre.x <= x);
+    const { x, w } = groupBounds(groupOf(drawn.scene, "partition"));
+    for (const { shapes, centre } of [first, second])
+      assert.ok(shapes[0].type === "rect" && (centre.x <= x || centre.x >= x + w));
   }
 });
 

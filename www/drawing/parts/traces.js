@@ -17,7 +17,7 @@ import { positionsOnRoute } from "./route-labels.js";
  * @import { Route } from "../layouts/routes.js"
  *
  * @typedef {{ports: number[], route: Route, isNews: boolean}} Line news is a message in flight, a loss, or the
- *   present step's delivery
+ *   present step's delivery on a shared segment
  * @typedef {Trace & Line & {points: Point[]}} RoutedTrace
  */
 
@@ -115,7 +115,8 @@ export function visibleTraces(context, network, traces = context.figure.traces) 
     const route = network.routeOf(link);
     if (!route) return [];
     const points = endsShort(trace) ? slicePath(route.points, 0, SHORT_END) : route.points;
-    const isNews = trace.kind === "lost" || (trace.kind === "delivered" && isOfPresentStep(trace));
+    const isNews =
+      trace.kind === "lost" || (trace.kind === "delivered" && isOfPresentStep(trace) && Boolean(route.labelRange));
     const routed = { ...trace, ports: network.portsOf(link), route, points, isNews };
     if (!isOfPresentStep(trace) && clutters(routed)) return [];
     lines.push(routed);
