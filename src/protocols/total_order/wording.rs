@@ -13,8 +13,8 @@ pub fn wording(step: &NodeStep<'_>) -> Option<Wording> {
     if new.is_sequencer() && !old.is_sequencer() {
         return change(old, new).map(does);
     }
-    let is_one_more =
-        new.disk.log.len() == old.disk.log.len() + 1 && new.disk.epoch == old.disk.epoch;
+    let is_one_more = new.disk.log.len() == old.disk.log.len() + 1
+        && (new.disk.epoch, new.disk.installed) == (old.disk.epoch, old.disk.installed);
     if is_one_more
         && clauses.len() == 1
         && deliveries(old, new).is_none()
