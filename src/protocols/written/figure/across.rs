@@ -102,7 +102,7 @@ pub fn marks(
         }
         if former > now || entries.any(|it| it.last <= now && it.state == CellState::Open) {
             mark.legend_after.push("dashed: not known to be committed".to_owned());
-            mark.legend_after.push("dashed: not known yet".to_owned());
+            mark.legend_after.push("dashed: commit unknown".to_owned());
         } else {
             mark.legend_after.push("not committed →".to_owned());
         }

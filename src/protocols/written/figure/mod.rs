@@ -109,7 +109,7 @@ fn arranged(sources: &Sources<'_>) -> Picture {
         );
     }
     if let Some(panel) = panel {
-        panel::chips(&panel, &mut figure.tiles);
+        panel::chips(sources, call, &panel, &mut figure.tiles);
         (figure.arrangement, figure.parts) = (Arrangement::Panel, vec![panel]);
     }
     for (call, source) in sources.calls("group") {
@@ -164,6 +164,11 @@ fn tile(sources: &Sources<'_>, id: NodeId, arrangement: &str, is_apart: bool) ->
     }
     if sources.seen.node(id).is_some_and(|node| node.failure.is_some()) {
         tile.activity = Some("handler failed".to_owned());
+    }
+    let period = view::period_field(sources.program).and_then(|name| sources.field(name));
+    let is_volatile = period.is_some_and(|place| !sources.program.fields[place].is_durable);
+    if is_volatile && sources.seen.node(id).is_none() {
+        tile.chip = Chip::None;
     }
     if sources.seen.disk(id).is_liar {
         // Its fields mean nothing. Its parts keep their room.

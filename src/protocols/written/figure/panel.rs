@@ -115,10 +115,16 @@ fn owner(members: &[RingMember], tick: u64) -> u64 {
 }
 
 /// Puts into the corner of each tile what the panel says of its node: its arc, or its own number.
-pub fn chips(panel: &Part, tiles: &mut [Tile]) {
+pub fn chips(sources: &Sources<'_>, call: Call<'_>, panel: &Part, tiles: &mut [Tile]) {
     for tile in tiles.iter_mut().filter(|tile| matches!(tile.chip, Chip::Period { .. })) {
         let chip = match panel {
-            Part::Ring(ring) => arc(ring, tile.node),
+            Part::Ring(ring) => {
+                let id = NodeId(tile.node);
+                let known = call.text("order").map(|order| super::members(sources, order, id));
+                // A node that has not heard of a change does not own its new arc yet.
+                let own = arc(ring, &known.unwrap_or_default(), tile.node);
+                own.filter(|own| arc(ring, &[], tile.node).as_ref() == Some(own))
+            }
             Part::Matrix(matrix) if !matrix.name.is_empty() => {
                 let own = &matrix.rows[usize::from(tile.node)].cells[usize::from(tile.node)];
                 own.notes.first().map(|note| (note.clone(), own.colour))
@@ -131,8 +137,11 @@ pub fn chips(panel: &Part, tiles: &mut [Tile]) {
     }
 }
 
-/// The arc that a node owns, from the tick of the member before it, and its colour.
-fn arc(Ring { ticks, members, .. }: &Ring, node: u16) -> Option<(String, u64)> {
+/// The arc that a node owns among the members that it knows (all, if it keeps no list), and its colour.
+fn arc(Ring { ticks, members, .. }: &Ring, known: &[u16], node: u16) -> Option<(String, u64)> {
+    let mut members = members.clone();
+    members.retain(|it| known.is_empty() || known.contains(&it.node));
+    let members = &members[..];
     let own = members.iter().find(|it| it.node == node && owner(members, it.tick) == it.colour)?;
     let from = members.iter().map(|it| it.tick).max_by_key(|from| (*from < own.tick, *from))?;
     let [first, last] = [from + 1, own.tick].map(|tick| &ticks[tick as usize % ticks.len()].text);
@@ -155,13 +164,10 @@ pub fn node_ring(sources: &Sources<'_>, tiles: &[Tile]) -> NodeRing {
         for hops in 1..=count {
             let rows = tiles[node_at(hops).index()].rows();
             let Some(row) = rows.iter().find(|row| row.colour == journey.colour) else { continue };
-            let has_skipped = row.state == CellState::Open;
-            let mut visited = if has_skipped { hops } else { journey.hops + 1 }..=hops;
             // A path through a crashed node would look like a sign of life.
-            if visited.any(|hop| sources.seen.node(node_at(hop)).is_none()) {
-                return None;
-            }
-            journey.gaps.extend(has_skipped.then_some(Link { from: journey.hops, to: hops }));
+            let has_gap = row.state == CellState::Open
+                || (journey.hops + 1..hops).any(|hop| sources.seen.node(node_at(hop)).is_none());
+            journey.gaps.extend(has_gap.then_some(Link { from: journey.hops, to: hops }));
             (journey.hops, journey.is_stopped) = (hops, row.state == CellState::Bad);
             (journey.text, journey.note) = (row.text.clone(), row.note.clone());
         }

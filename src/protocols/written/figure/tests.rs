@@ -182,7 +182,7 @@ fn a_copy_of_a_committed_record_is_dashed_until_its_node_has_heard_so() {
     assert_eq!(states(3), [CellState::Open]);
     assert_eq!(
         texts(&figure.parts[1]),
-        ["← committed", "dashed: not known to be committed", "dashed: not known yet"]
+        ["← committed", "dashed: not known to be committed", "dashed: commit unknown"]
     );
 }
 
@@ -272,7 +272,7 @@ fn a_table_tells_of_a_message_only_once_it_is_handled() {
         all[step].tiles.iter().filter_map(|it| Some(&*it.parts[0].cells.first()?.text)).collect()
     };
     assert_eq!((fates(4).len(), fates(5).len()), (0, 1));
-    assert_eq!(fates(12), ["n4 goes on", "n1 stops", "n2 stops", "n3 stops"]);
+    assert_eq!(fates(12), ["id n4 passed", "id n1 stops", "id n2 stops", "id n3 stops"]);
     let mut traces: Vec<_> = all[12].arrows.iter().map(|it| &*it.text).collect();
     traces.sort_unstable();
     assert_eq!(

@@ -215,7 +215,8 @@ def sentence(event, before, sent):
             return "becomes the head"
         return ("learns of the removal of {node}", gone)
     if kind == "Heartbeat":
-        return {"routine": True, "does": ("notes that {node} is alive", event["sender"])}
+        does = "renews the lease of {node}" if event["sender"] in my.chain else "has already removed {node}"
+        return {"routine": True, "does": (does, event["sender"])}
     if kind == "timeout_detect":
         return {"routine": True, "does": "leaves the chain as it is"}
     if kind == "Lease" and my.lease_until > before.lease_until:

@@ -57,7 +57,8 @@ show(node = "others")
 show(message = "Count", label = "state_label")
 
 def state_label(counts):
-    return str(counts) if len(str(counts)) <= 20 else ("total {}", sum(counts))
+    text = str(counts) if len(str(counts)) <= 20 else str(counts).replace(" ", "")
+    return text if len(text) <= 26 else ("vector of {} counts", len(counts))
 
 # The figure.
 

@@ -203,7 +203,7 @@ def ends():
 def replica(nodes):
     if me == MASTER:
         return None
-    rows, tail = [], nodes[nodes[MASTER].chain[-1]]
+    rows, tail = [], nodes[([me] + nodes[MASTER].chain)[-1]]
     for key in sorted({key for a in nodes for key in a.objects}):
         for version, value, client in versions(key):
             text = f"v{version} · {key} = {value}" if version else ("v0 · {} = absent", key)
@@ -215,7 +215,7 @@ def replica(nodes):
                 rows.append((text, "clean", "", 3))
     for key, entries in nodes[(my.chain + [me])[0]].objects.items():
         if len(rows) < 3 and me in nodes[MASTER].chain and entries[-1][0] > versions(key)[-1][0]:
-            rows.append((f"v{entries[-1][0]} · {key}", "not here yet", "missing"))
+            rows.append((f"v{versions(key)[-1][0] + 1} · {key}", "not here yet", "missing"))
     return rows or [("no value", "", "missing")]
 
 # The sentences for steps and violations.
@@ -234,7 +234,8 @@ def sentence(event, before, sent):
             return "becomes the head"
         return ("learns of the removal of {node}", gone)
     if kind == "Heartbeat":
-        return {"routine": True, "does": ("notes that {node} is alive", event["sender"])}
+        does = "renews the lease of {node}" if event["sender"] in my.chain else "has already removed {node}"
+        return {"routine": True, "does": (does, event["sender"])}
     if kind == "timeout_detect":
         return {"routine": True, "does": "leaves the chain as it is"}
     if kind == "Lease" and my.lease_until > before.lease_until:

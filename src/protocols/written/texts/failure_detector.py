@@ -116,7 +116,7 @@ show(node = "newest")
 show(node = "accused")
 show(message = "Ping", label = "ping_label", colour = "news_colour")
 show(message = "Ack", label = "ack_label", colour = "news_colour")
-show(message = "PingReq", label = "ping-req {target}")
+show(message = "PingReq", label = "ping {target} for {asker}")
 show(message = "IndirectAck", label = "ack from {target}")
 
 def ping_label(members):
@@ -159,11 +159,12 @@ def nothing():
     return None
 
 def opinion(nodes):
-    if any(a.members.get(me, (0, ALIVE))[1] != ALIVE and a.members[me][0] < my.incarnation for a in nodes):
+    beliefs = [a.members[me] for a in nodes if me in a.members]
+    if me in my.newest and any(state != ALIVE and number < my.incarnation for number, state in beliefs):
         return "refutes"
-    names = ["n%d" % (node + 1) for node in sorted(my.suspected + my.dead)]
+    names = ["n%d" % (node + 1) for node in my.suspected or my.dead]
     if len(names) > 2:
-        return ("suspects {} nodes", len(names))
+        return ("suspects {} nodes" if my.suspected else "takes {} nodes for dead", len(names))
     return ("suspects {}" if my.suspected else "takes {} for dead", names) if names else "suspects nobody"
 
 # The sentences for steps and violations.

@@ -121,13 +121,16 @@ def all_keys(nodes):
 def duty(nodes):
     if me not in nodes[0].members:
         return "directory" if me == 0 else "not on the ring"
+    if me not in my.members or any(successor(place(new), my.members) == me
+                                   for new in nodes[0].members[len(my.members):]):
+        return "not told yet"
     return "member" if my.ready else "joining"
 
 def held(nodes):
     values = {key: value for key, value, writer in my.log}
     rows, moved = [], {}
     for key in all_keys(nodes):
-        holder = successor(key, nodes[0].members)
+        holder = successor(key, my.members)
         if key in values and holder == me:
             rows.append(("%s = %s" % (key, values[key]), "", "", colour(me)))
         elif key in values:
@@ -161,7 +164,7 @@ def sentence(event, before, sent):
     if key and me == 0:
         return ("finds {node} next on the ring", sent[0]["receiver"])
     if kind == "Want":
-        return ("gives up the arc that ends at “{}”", place(event["sender"]))
+        return ("looks up the keys in the arc of {node}", event["sender"])
     if kind == "Keys":
         if before.ready:
             return {"ignores": "it already answers for its arc", "routine": False}

@@ -315,7 +315,7 @@ show(table = "partition", rows = 3)
 
 def partition():
     if me == CONTROLLER:
-        spare = "ELR" if rule("eligible-leader-replicas") else "last in ISR"
+        spare = "reserve (ELR)" if rule("eligible-leader-replicas") else "last in ISR"
         return [("leader", names({my.leader} - {None})), ("ISR", names(my.isr)), (spare, names(my.elr))]
 
 def names(brokers):
@@ -369,7 +369,12 @@ def without_change(kind, event, before, sent):
         if "new_isr" in first:
             return ("finds that {node} has caught up", sender)
         if event["fetch_offset"] > before.fetch_offsets.get(sender, 0):
-            return ("notes that {node} has {}", sender, quoted([my.log[event["fetch_offset"] - 1]]))
+            end = event["fetch_offset"]
+            record = quoted([my.log[end - 1]])
+            late = [broker for broker in my.isr - {me} if my.fetch_offsets.get(broker, 0) < end]
+            if late and end > my.high_watermark and not sent:
+                return ("still needs {node} to confirm {}", late, record)
+            return ("notes that {node} has {}", sender, record)
         return {"routine": not sent, "does": "finds newer records" if sent else "waits for new records"}
     if "position" in event and not sent:
         return {"ignores": "it answers an earlier fetch"}
@@ -379,9 +384,11 @@ def without_change(kind, event, before, sent):
         return ("finds {node} lagging", my.isr - before.heard)
     if kind == "BrokerRegistration":
         return "accepts the registration"
-    idle = {"BrokerHeartbeat": ("notes that {node} is alive", sender),
-            "timeout_lag": "finds no lag in the ISR", "timeout_session": "leaves the ISR as it is",
-            "timeout_fetch": "has no new records" if sent else None}
+    is_leader = my.role == "leader"
+    idle = {"BrokerHeartbeat": ("renews the session of {node}", sender),
+            "timeout_lag": "finds that no ISR member has lagged for too long",
+            "timeout_session": "leaves the ISR as it is",
+            "timeout_fetch": "has no new records" if sent else "has no fetch to answer" if is_leader else None}
     return {"routine": kind != "client_get", "does": idle.get(kind)}
 
 def quoted(records):

@@ -102,8 +102,10 @@ def name_of(tag):
 
 def state_label(elements, tombstones):
     names = [name_of(tag) if tag else item for item, tag in sorted(elements | tombstones)]
-    if len(names) > 2 or (elements and tombstones):
-        return ("tags: {}, removed: {}", len(elements), len(tombstones))
+    if len(names) > 2 or (elements and tombstones) or len({it[0] for it in elements | tombstones}) > 1:
+        items = ["+" + item for item, tag in elements] + ["−" + item for item, tag in tombstones]
+        text = " ".join([it + f"×{items.count(it)}" * (items.count(it) > 1) for it in sorted(set(items))[:9]])
+        return text if len(text) <= 26 else ("{} live, {} removed", len(elements), len(tombstones))
     return ("added {}" if elements else "removed {}", " ".join(names)) if names else "empty state"
 
 # The figure.
@@ -164,6 +166,9 @@ def sentence(event, before, sent):
                    ("puts {} in its cart", new - old),
                    ("keeps {}, whose other tag the remove did not see", buried & old & new)]
         does = [(text, sorted(items)) for text, items in changes if items]
+        stale = sorted({item for item, tag in event["elements"] & before.tombstones})
+        if stale and not does:
+            return ("has a tombstone that cancels an old add of {}", stale)
         return does[-3:] or {"does": "leaves its cart as it is", "routine": True}
 
 def why_add_wins(nodes):

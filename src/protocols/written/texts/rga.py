@@ -234,7 +234,7 @@ def sentence(event, before, sent):
     if kind in ["start", "crash", "timeout_sync"]:
         return None
     if kind == "Sync":
-        return ("finds edits that {node} has missed", event["sender"]) if sent else None
+        return ("finds edits that {node} lacked when it asked", event["sender"]) if sent else None
     if my.text != before.text:
         does = [("now reads “{}”", excerpt(my.text)) if my.text else "now has an empty text"]
         id, clock, target, character = applied[0]

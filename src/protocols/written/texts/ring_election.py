@@ -85,18 +85,18 @@ def way(message):
 
 def came_round(message):
     if message["kind"] == "Election" and message["number"] == me:
-        return [(("{} came round", name(me)), "", way(message), colour(me))]
+        return [(("id {} came round", name(me)), "", way(message), colour(me))]
 
 def goes_on(message):
     if message["kind"] == "Election" and message["number"] not in [me] + my.skipped and next_node() != me:
         number = message["number"]
         if stops(message) is None:
-            return [(("{} goes on", name(number)), "", way(message), colour(number))]
+            return [(("id {} passed", name(number)), "", way(message), colour(number))]
 
 def stops(message):
     if message["kind"] == "Election" and message["number"] < me and rule("smaller-stops"):
         number = message["number"]
-        return [(("{} stops", name(number)), ("{} < {}", name(number), name(me)), "bad", colour(number))]
+        return [(("id {} stops", name(number)), ("{} < {}", name(number), name(me)), "bad", colour(number))]
 
 # The sentences of steps and violations.
 

@@ -287,7 +287,7 @@ def duty():
 
 def cells(nodes):
     if my.status == "recovering":
-        return [("forgotten", "", "missing")]
+        return [("log lost", "", "missing")]
     row = [("✓", "checkpoint")] * my.checkpoint[0]
     for view, client, operation, key, value in my.log:
         text = words(operation, key, value)
@@ -307,6 +307,8 @@ def turns(nodes):
     view = max(a.view for a in nodes)
     has_begun = any(a.last_normal_view == view for a in nodes)
     notes = {view: "primary" if has_begun else "view change", view + 1: "next in turn"}
+    if has_begun and nodes[primary(view)].status == "recovering":
+        notes[view] = "primary has failed"
     return [(("view {}: {}", v, f"n{primary(v) + 1}"), notes.get(v, ""), "now" if v == view else "missing")
             for v in range(max(0, view - 1), max(3, view + 2))]
 

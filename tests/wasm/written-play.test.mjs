@@ -1,0 +1,77 @@
+// Moves, goals and figures of the written protocols stay true after faults and at other node counts.
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { test } from "node:test";
+import { fieldsOf } from "../../www/core/fields.js";
+import { openText } from "../../xtask/picture.mjs";
+import { LAPTOP, draw, folder } from "./drawn.mjs";
+
+const template = (subject) => readFileSync(new URL(`written/${subject}-play.txt`, folder), "utf8");
+
+function atEnd(text) {
+  const playground = openText(text);
+  playground.seek(0, playground.cursor().length);
+  return playground;
+}
+
+const after = (subject, ...steps) => atEnd([template(subject), ...steps].join("\n"));
+const withNodes = (subject, nodes) =>
+  atEnd(openText("protocol raft").newRun(fieldsOf({ template: template(subject), nodes })));
+const drawn = (playground) => draw(playground, LAPTOP).texts.join(" ");
+const lastSentence = (playground) => playground.sentence(playground.cursor().index);
+
+function reached(playground) {
+  let play;
+  do play = playground.play();
+  while (play.isPending);
+  return play.goals.filter((goal) => goal.reachedAt !== null).map((goal) => goal.id);
+}
+
+test("a read at the chain's tail goes to the last server at every node count", () => {
+  for (let nodes = 3; nodes <= 9; nodes++) {
+    const playground = withNodes("chain", nodes);
+    playground.makeMove("read");
+    assert.match(playground.text(), new RegExp(`^invoke B get x to n${nodes}$`, "m"));
+  }
+});
+
+test("a run that only resembles a goal does not reach it", () => {
+  for (const [subject, goal, ...steps] of [
+    ["counter", "relay", "partition n1", "run 600"],
+    ["failure-detector", "detect", "pause n3", "run 1500", "crash n2"],
+    ["failure-detector", "false-positive", "crash n3", "run 1500", "restart n3"],
+    ["failure-detector", "refute", "crash n3", "run 600", "restart n3", "run 1500"],
+    ["ring-election", "stall", "rule whole-ring off", "crash n5", "run 1500"],
+  ])
+    assert.ok(!reached(after(subject, ...steps)).includes(goal), goal);
+});
+
+test("an ack changes a CRAQ version from dirty to clean, and not its value", () => {
+  const playground = after("craq-chain", "deliver n2->n3", "deliver n3->n4", "deliver n4->n3");
+  assert.match(JSON.stringify(lastSentence(playground).changes[0]), /dirty.*clean/);
+});
+
+test("a counter of seven nodes sends a vector", () => {
+  assert.match(JSON.stringify(lastSentence(withNodes("counter", 7))), /\[1,1,0,0,0,0,0\]/);
+});
+
+test("a crashed replica without a disk has neither a view nor a lagging log", () => {
+  const playground = after("vr", "settle", "crash n2");
+  assert.match(drawn(playground), /n2 crashed log lost/);
+  assert.doesNotMatch(drawn(playground), /lags behind/);
+});
+
+test("a restarted node that has heard nothing refutes nothing", () => {
+  assert.doesNotMatch(drawn(after("failure-detector", "crash n2", "run 300", "restart n2")), /refutes/);
+});
+
+test("a crashed member of a hash ring gives nothing away", () => {
+  const texts = drawn(after("hash-ring", "settle", "crash n3", "command n1 join n5"));
+  assert.match(texts, /tea = 4/);
+  assert.doesNotMatch(texts, /now n5’s|owns v–y|joining/);
+});
+
+test("an id keeps its trail when a node that it has passed crashes", () => {
+  const hops = ["n4->n5", "n5->n1", "n1->n2"].map((link) => `deliver ${link} Election`);
+  assert.match(drawn(after("ring-election", ...hops, "crash n1")), /id n5 passed/);
+});
