@@ -413,10 +413,10 @@ test("seven low rows keep their roles and the notes of their entries", () => {
 
 test("the name of a quorum states its index, and in a footer stands below that column", () => {
   const writes = ["A", "B", "C", "D"].map((client) => `invoke ${client} put x 1 to n1\ndeliver ${client}->n1`);
-  const playground = atEnd(`protocol raft\nnodes 3\nclients 4\ntimeout n1 election\nsettle\n${writes.join("\n")}`);
+  const playground = atEnd(`protocol total_order\nnodes 3\nclients 4\n${writes.join("\n")}`);
   const { scene, context } = draw(playground, [960, 490]);
   const [[{ index }], [name]] = [context.groups, withRole(scene, "group-name")];
   const column = context.columns.find(({ first }) => first === index);
-  assert.ok(name.shapes.some(({ text }) => text?.includes(`index ${index}`)));
+  assert.ok(name.shapes.some(({ text }) => text?.includes(`number ${index}`)));
   assert.ok(Math.abs(centreOf(groupBounds(name)).x - column.x - column.w / 2) < column.w / 2);
 });

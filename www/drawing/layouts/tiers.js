@@ -112,8 +112,9 @@ function measureBand({ figure, count, isNarrow }, { name, tiles: all }, grid) {
   const lines = Math.min(holdsState ? grid.tableLines : grid.lines, linesNeeded(all));
   const minWidth = (lines > 0 ? WIDTH[grid.isTight ? "tight" : "min"] : WIDTH.bare) * em;
   const capacity = Math.max(1, Math.floor((grid.w + cardGap) / (minWidth + cardGap)));
-  // Unused roles keep their places only while that costs no further row.
-  const parked = all.length > capacity && (isNarrow || grid.mayWrap) ? all.filter(({ isUnused }) => isUnused) : [];
+  // Unused roles keep their places only while that neither costs a further row nor crowds the used roles into a corner.
+  const isFull = all.length >= TIERS.parkedFrom || (all.length > capacity && (isNarrow || grid.mayWrap));
+  const parked = isFull ? all.filter(({ isUnused }) => isUnused) : [];
   const tiles = all.filter((tile) => !parked.includes(tile));
   const rows = Math.max(1, Math.ceil(tiles.length / capacity));
   const columns = Math.max(1, Math.ceil(tiles.length / rows));

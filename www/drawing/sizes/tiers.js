@@ -7,5 +7,7 @@ export const TIERS = {
   nameHeightEm: 1.5,
   namesBesideFrom: 1000,
   footerEm: { groups: 3.6, narrowGroups: 6.6, pair: 3.6, minGap: 8 },
+  /** From this many cards in a tier, unused roles give up their places. */
+  parkedFrom: 7,
   padding: 8,
 };

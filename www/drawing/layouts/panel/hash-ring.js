@@ -4,6 +4,7 @@
 import { arc, centreOf, clamp, contains, polar, range, rectAround } from "../../geometry.js";
 import { cellStyle } from "../../parts/cell.js";
 import { LAYER, periodColour } from "../../scene.js";
+import { DASH } from "../../sizes.js";
 import { HASH_RING } from "../../sizes/panel.js";
 import { clockAngle } from "./discs.js";
 
@@ -89,9 +90,17 @@ function addTicks({ scene, frame, measurer, small: size }, { ticks, members, rad
     const [centre, member] = [point(tick, radius), members.find((one) => one.tick === tick)];
     if (member) {
       scene.group({ key: `member ${member.node}`, role: "member", layer: LAYER.marks }, () => {
-        scene.circle(centre, memberRadius, { fill: periodColour(member.colour), stroke: "ink", lineWidth: 2 });
+        const isDown = frame.nodes[member.node].status === "down";
+        const colour = isDown ? "bad" : "ink";
+        const fill = isDown ? "panel" : periodColour(member.colour);
+        scene.circle(centre, memberRadius, {
+          fill,
+          stroke: colour,
+          lineWidth: 2,
+          dash: isDown ? DASH.dashed : undefined,
+        });
         const font = { size: Math.max(size, 0.85 * memberRadius), weight: 700 };
-        scene.text(frame.nodes[member.node].name, centre, { ...font, align: "center" });
+        scene.text(frame.nodes[member.node].name, centre, { ...font, colour, align: "center" });
       });
     } else if (measurer.width(text, { size }) <= maxWidth) {
       scene.group({ key: `tick ${tick}`, role: "tick" }, () => scene.text(text, centre, { size, align: "center" }));

@@ -78,12 +78,13 @@ function namePosition({ variant, block, tiles, rows, gap, headerWidth, em }, ban
 
 /** @type {(context: RowsContext, constraints: import("../../labels.js").Constraints) => void} */
 export function addGroupNames(context, constraints) {
-  const { scene, groups, columns, indexName, indexOffset, instances, isNarrow, em } = context;
+  const { scene, rows, groups, columns, indexName, indexOffset, instances, isNarrow, em } = context;
   for (const group of groups) {
     const [{ id, name: title, note, index }, [band]] = [group, bandsOf(context, group)];
     if (!title || !band) continue;
-    // The name may stand beside other columns than its own, so the note names the index. A bad group names its entry.
-    const place = index && indexName && !instances && !group.isBad ? `${indexName} ${index - indexOffset}` : "";
+    // Without its index, the name would seem to be about the latest entry.
+    const isEarlier = index && rows.some(({ entries }) => entries.some(({ last }) => last > index));
+    const place = isEarlier && indexName && !instances ? `${indexName} ${index - indexOffset}` : "";
     scene.label({
       ...constraints,
       key: `group name ${id}`,

@@ -80,6 +80,8 @@ function addFirstGap(context, { entries }, line) {
     (column) => !entries.some((entry) => intersects(entry, column)) && (isCommitted(column) || isAtHub(column)),
   );
   if (!gap || instances || isFold(gap) || gap.w < ROWS_ENTRY.largeEm * size) return;
+  // A missing entry already says why the log ends.
+  if (entries.at(-1)?.state === "missing") return;
   // A log that ends inside a fold has its last index written where the outline would be.
   if (gap.first > (entries.at(-1)?.last ?? 0) + 1) return;
   const box = cellBox(context, gap, line);

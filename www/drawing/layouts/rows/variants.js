@@ -188,10 +188,12 @@ function arrange(given, variant, { em, lines, minRowEm }) {
   };
 }
 
-/** The gutter of few rows is wider, because their few routes must each hold two labels side by side. @param {Space} space */
+/** The gutter is wider beside few rows and beside low rows, whose routes must each hold two labels side by side. @param {Space} space */
 function gutterWidth({ isNarrow, rows, bounds, fontSizes }) {
-  const { narrow, min, share, usualEm, fewRowsEm } = ROWS.gutter;
-  return isNarrow ? narrow : clamp((rows.length <= 3 ? fewRowsEm : usualEm) * fontSizes[0], min, share * bounds.w);
+  const { narrow, min, share, usualEm, twoLabelsEm } = ROWS.gutter;
+  return isNarrow
+    ? narrow
+    : clamp((rows.length <= 3 || rows.length >= 7 ? twoLabelsEm : usualEm) * fontSizes[0], min, share * bounds.w);
 }
 
 /** @type {(space: Space, em: number, available: number, fixedGap?: number) => {h: number, gap: number}} */
