@@ -69,7 +69,8 @@ function linesOf(context, entry, box, labelling) {
   const isCrowded =
     context.hasManyRows && !entry.isNoOp && values.length > 0 && box.w < ROWS_ENTRY.largeEm * size - CELL.padding;
   const periods = labelling === "both" && entry.colour > 0 && !isCrowded ? periodTexts(context, entry.colour) : [];
-  const notes = own.length > 0 ? own : periods.filter((text) => measurer.width(text, { size }) <= maxWidth).slice(0, 1);
+  const notes =
+    entry.noteLines.length > 0 ? own : periods.filter((text) => measurer.width(text, { size }) <= maxWidth).slice(0, 1);
   // An empty line keeps the space for the entry's padlock icon.
   if (entry.state === "locked" && notes.length === 0) notes.push("");
   return { values, notes: notes.slice(0, capacity - values.length) };
