@@ -9,7 +9,6 @@ import { createCaption } from "./pages/main/caption.js";
 import { errorNotices } from "./pages/main/error-notices.js";
 import { createHeader } from "./pages/main/header.js";
 import { createKeys } from "./pages/main/keys.js";
-import { createMeters } from "./pages/main/meters.js";
 import { createRunName } from "./pages/main/run-name.js";
 import { prepareSide } from "./pages/main/side.js";
 import { createTimeControls } from "./pages/main/time-controls.js";
@@ -78,7 +77,6 @@ async function boot() {
   const controls = new StageControls(new Stage(part("stage"), app, app.run), app, overlays);
   createRunName(part("name"), app, overlays, controls, showError);
   createCaption(part("sentence"), part("log"), app, overlays);
-  createMeters(part("name"), app);
   createTransport(part("bar"), app, overlays, createTimeControls(part("time"), app, overlays));
   prepareSide(part("side"), app, overlays);
   watchViolations(part("card"), app, overlays);

@@ -12,7 +12,7 @@ import { authorText } from "./notes.js";
  * @property {string} [heading] context, such as an earlier note
  * @property {string} [aside] follows the text: the step of a held sentence, or a hint
  * @property {{id: string, label: string, text: string, isMissed: boolean}} [rule] the rule that decided the step
- * @property {import("../drawing/parts/changes.js").Change[]} [changes] the cells that `marked` names
+ * @property {import("../drawing/changes.js").Change[]} [changes] the cells that `marked` names
  * @property {string} [pattern] equal for significant steps that repeat each other, such as the votes of an election
  * @property {"bad" | "ok"} [mood]
  */

@@ -4,7 +4,7 @@
 // the first sentence of each pattern, such as the first vote of an election, and passes through the repetitions.
 
 import { clamp, range } from "../drawing/geometry.js";
-import { markChanges } from "../drawing/parts/changes.js";
+import { markChanges } from "../drawing/changes.js";
 import { authorText, readingMs } from "./notes.js";
 import { joinSentences, noteHeading, sentenceCaption } from "./step-caption.js";
 import "./sentences.js";

@@ -5,7 +5,7 @@ import { figureInView, layoutFigure } from "../../drawing/figure.js";
 import { flightsAt } from "../../drawing/flights.js";
 import dots from "../../drawing/layouts/dots.js";
 import { loadedLayouts } from "../../drawing/layouts/index.js";
-import { markChanges } from "../../drawing/parts/changes.js";
+import { markChanges } from "../../drawing/changes.js";
 import { LAYER, SceneBuilder, translateShape } from "../../drawing/scene.js";
 import { STAGE } from "../../drawing/sizes.js";
 import { stepCaption } from "../../run/step-caption.js";
@@ -20,7 +20,7 @@ import { stepCaption } from "../../run/step-caption.js";
  * @property {Playground} playground at that frame
  * @property {Sheet} sheet
  * @property {About} about
- * @property {import("../../drawing/parts/changes.js").Change[]} [changes] the cells to highlight
+ * @property {import("../../drawing/changes.js").Change[]} [changes] the cells to highlight
  * @property {number} [nowMs] the frame's time by default
  * @property {Selection} [selection]
  * @property {import("../../drawing/figure.js").View} [view]

@@ -1,8 +1,10 @@
-// The lazily loaded parts of the main page's caption: marked clause, rule chip and heading, and the screen reader's log.
+// The lazily loaded parts of the main page's caption: marked clause, rule chip and heading, the meters above the
+// caption, and the screen reader's log.
 
 import { fill, h } from "../../lib/dom.js";
 import { addStyles } from "../../lib/workers.js";
 import { captionNodes } from "../../ui/caption.js";
+import { createMeters } from "./meters.js";
 
 const LOG_LINES_MAX = 30;
 
@@ -13,6 +15,7 @@ const LOG_LINES_MAX = 30;
  */
 export async function loadDetails(log, app) {
   await addStyles("ui/caption.css");
+  createMeters(/** @type {HTMLElement} */ (document.getElementById("name")), app);
   app.on("open", () => fill(log));
   app.on("change", () => {
     // Speech cannot keep up with a fast run.

@@ -21,7 +21,7 @@ export function createMeters(host, app) {
   const list = h("div", { class: "meters", role: "group", hidden: true });
   host.append(list);
   // Only a new picture, another view or another language, is worth asking the core.
-  let [isNew, view] = [false, app.run.view];
+  let [isNew, view] = [true, app.run.view];
   const update = () => {
     const meters = (isNew || view !== app.run.view) && measured(app);
     [isNew, view] = [false, app.run.view];
@@ -52,7 +52,9 @@ function measured(app) {
   const figure = view === "figure" && frame?.figure;
   if (figure && (partOf(figure, "track") || figure.tiles.some((tile) => partOf(tile, "tally")))) return [];
   try {
-    return app.run.playground?.meters().filter((meter) => !isGoal(meter) || !meter.value) ?? null;
+    const { playground } = app.run;
+    // Beside a scenario's own goals, a liveness property would read as one more.
+    return playground?.meters().filter((meter) => !isGoal(meter) || !(meter.value || playground.hasPlay())) ?? null;
   } catch {
     return null;
   }

@@ -14,7 +14,6 @@ document.addEventListener("click", submits);
 
 /** Called before anything opens. @param {import("../../run/app.js").App} app */
 export async function prepare(app) {
-  void app.caption.load();
   offerLessonAfterCrash(app);
   // The bar needs the sentences to name the next step.
   void app.caption.load();

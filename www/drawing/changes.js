@@ -1,16 +1,16 @@
 // Highlights the cell that a step has changed, and shows "old → new" in it if there is room. This edits a finished
 // layout, so no box moves. A layout takes part by using the id of a picture's item as a word of its group's key.
 
-import { groupBounds } from "../backends/hit-test.js";
-import { boundsOf, centreOf, clamp, contains, inflate, sum } from "../geometry.js";
-import { SceneBuilder } from "../scene.js";
-import { CELL } from "../sizes.js";
-import { addStrikethrough } from "./symbols.js";
+import { groupBounds } from "./backends/hit-test.js";
+import { boundsOf, centreOf, clamp, contains, inflate, sum } from "./geometry.js";
+import { SceneBuilder } from "./scene.js";
+import { CELL } from "./sizes.js";
+import { addStrikethrough } from "./parts/symbols.js";
 
 /**
- * @import { Rect } from "../geometry.js"
- * @import { Context } from "../layouts/context.js"
- * @import { Group, Shape, TextShape } from "../scene.js"
+ * @import { Rect } from "./geometry.js"
+ * @import { Context } from "./layouts/context.js"
+ * @import { Group, Shape, TextShape } from "./scene.js"
  * @typedef {{id: string, old: string, new: string}} Change `old` is empty for a new cell
  */
 
