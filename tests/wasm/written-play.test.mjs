@@ -57,7 +57,7 @@ test("a counter of seven nodes sends a vector", () => {
 
 test("a crashed replica without a disk has neither a view nor a lagging log", () => {
   const playground = after("vr", "settle", "crash n2");
-  assert.match(drawn(playground), /n2 crashed log lost/);
+  assert.match(drawn(playground), /n2 crashed .*log lost/);
   assert.doesNotMatch(drawn(playground), /lags behind/);
 });
 
