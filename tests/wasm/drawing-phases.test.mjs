@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { periodColour } from "../../www/drawing/scene.js";
 import { openText } from "../../xtask/picture.mjs";
-import { LAPTOP, PHONE, at, draw, groupOf, textsOf } from "./drawn.mjs";
+import { LAPTOP, PHONE, at, draw, textsOf } from "./drawn.mjs";
 
 const [RETREAT, ATTACK] = [1, 2].map(periodColour);
 
@@ -15,6 +15,7 @@ function afterLies(protocol, kind, size) {
   return draw(playground, size).scene;
 }
 
+const groupOf = (scene, key) => scene.groups.find((it) => it.key === key);
 const colours = (group) => group.shapes.map(({ fill }) => fill).filter((it) => [RETREAT, ATTACK].includes(it));
 
 test("each vote has the colour of its value", () => {

@@ -137,10 +137,11 @@ function addBand({ chart, scene, em, small }, { key, name, from, to, colour }) {
 }
 
 /** @param {Context} context @param {PlacedColumn} column */
-function addRemark({ chart, small }, { key, remarks, from, to, colour }) {
+function addRemark({ chart, small }, { key, remarks, split, from, to, colour }) {
   chart.label({
     key: `${key} remark`,
-    texts: remarks,
+    // On a phone, the summary of the stamps shares the line.
+    texts: chart.isVertical && split.length > 0 ? remarks.slice(-1) : remarks,
     priority: "optional",
     style: { colour, fill: chart.isVertical ? "bg" : undefined },
     positions: (size) => {

@@ -64,10 +64,10 @@ export function alongPhases(context, phases) {
 
 /** Among too many messages, only the two latest columns keep their tallies, so that more rounds fit. @param {Context} context @param {Phases} phases */
 function withRecentTallies({ diagram: { messages, now } }, phases) {
-  if (phases.receiver === null) return phases;
+  if (phases.receiver === null || phases.columns.length <= PHASE.manyColumns / 2) return phases;
   const latest = Math.max(0, ...messages.map((it) => (it.sent <= now ? it.column : 0)));
   const columns = phases.columns.map((it, index) =>
-    [latest - 1, latest].includes(index) ? it : { ...it, need: 0, tallies: [] },
+    [latest - 1, latest].includes(index) ? it : { ...it, need: 0, tallies: [], followers: [] },
   );
   return { ...phases, columns };
 }
