@@ -183,7 +183,7 @@ function placeDot(context, scene, traveller, avoidsLabels) {
       context.isPlaying ? undefined : scene.placer.nearest(wanted, wanted, { gap: 0 }, MESSAGE_SIZE.minHeight)?.rect;
     rect = freeWithin(limits) ?? (traveller.queue.length > 1 ? freeWithin([0, stop]) : undefined) ?? beside() ?? wanted;
     scene.displace(rect);
-    scene.placer.reserve(rect, { yields: isFaint });
+    scene.placer.reserve(rect, { yields: isFaint && !flight.lost });
   }
   addDot(scene, flight, message, rect);
   traveller.fraction = distance(rect, wanted) === 0 ? fraction : fractionNear(route, centreOf(rect));
