@@ -25,7 +25,9 @@ export function addClients(context, { showsAll = context.isNarrow || context.sho
   frame.clients.forEach(({ open, last }, client) => {
     const isIdle = !open && !last;
     const isSelected = selection?.type === "client" && selection.client === client;
-    const isUninvolved = isIdle || (!open && figure.clients[client]?.isBystander && !hasMessage(client));
+    // In a timed run, a waiting client retries by itself and so stays involved.
+    const isUninvolved =
+      isIdle || ((!open || context.isManual) && figure.clients[client]?.isBystander && !hasMessage(client));
     if (!context.clients[client] || (isUninvolved && hasBegun && !showsAll && !isSelected)) return;
     scene.group({ key: `client ${client}`, role: "client", target: { type: "client", client } }, () => {
       addDisc(context, client, isIdle, isSelected);
