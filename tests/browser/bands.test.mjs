@@ -155,11 +155,11 @@ test("a read's answer never stands before it, and a read that is left open is no
   await page.close();
 });
 
-test("it is the first entry of the course, and leads to the first lesson and to each run", async () => {
+test("it is the first entry of its chapter, and leads to the next lesson and to each run", async () => {
   const { page, calm } = await open(browser, server.address, "", { reducedMotion: "reduce" });
   await page.getByRole("button", { name: "Course" }).click();
-  const lesson = await page.locator("[data-item]").first().getAttribute("data-item");
-  await page.locator(".course-list .scenario-entry").first().click();
+  const lesson = await page.locator(".course-figure + [data-item]").getAttribute("data-item");
+  await page.locator(".course-figure").click();
   assert.equal(await page.getByRole("link", { name: "Course" }).getAttribute("href"), `./?lesson=${lesson}`);
   await page.getByRole("link", { name: /^gossip with anti-entropy/ }).click();
   await titled(page, "Eventual: gossip with anti-entropy");

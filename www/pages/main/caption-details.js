@@ -16,7 +16,7 @@ const LOG_LINES_MAX = 30;
 export async function loadDetails(log, app) {
   await addStyles("ui/caption.css");
   createMeters(/** @type {HTMLElement} */ (document.getElementById("name")), app);
-  app.on("open", () => fill(log));
+  app.on(["open", "language"], () => fill(log));
   app.on("change", () => {
     // Speech cannot keep up with a fast run.
     if (app.playback.playing && app.playback.speed > 1) return;
