@@ -92,12 +92,6 @@ impl Workload {
         self.operations.iter().all(|kind| sheet.operations.contains(kind))
     }
 
-    /// The number of clients that the workload needs for useful work: a transfer takes two accounts.
-    #[cfg(any(test, target_arch = "wasm32"))]
-    pub(crate) fn clients_min(&self) -> u8 {
-        if self.operations.contains(&TRANSFER) { 2 } else { 1 }
-    }
-
     /// The operation that a client calls after `count` others.
     pub fn operation(&self, seed: u64, client: ClientId, count: u32, clients: u8) -> Operation {
         (self.make)(&Turn { seed, client, count, clients, writes_amounts: false })

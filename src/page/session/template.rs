@@ -1,7 +1,9 @@
 //! A new run that starts from a subject's play scenario, with any number of nodes and clients.
 
 use super::SessionError;
+use crate::model::action::ActionKind;
 use crate::model::ids::NodeId;
+use crate::model::operation::TRANSFER;
 use crate::scenario::blocks::{Blocks, with_lines};
 use crate::scenario::line_reader::node;
 use crate::scenario::{Scenario, Step, run, text};
@@ -33,20 +35,22 @@ pub(super) fn from_template(source: &str, chosen: &[String]) -> Result<String, S
     let lines: Vec<&str> = added.chain(kept).collect();
     let mut scenario = text::parse(&with_lines(&template, &lines.join("\n")))
         .map_err(|error| SessionError::text(error.message))?;
-    if let Some(conditions) = scenario.config.workload {
-        let needed = WORKLOADS[usize::from(conditions.workload)].clients_min();
-        scenario.config.clients = scenario.config.clients.max(needed);
-    }
+    let workload = scenario.config.workload.map(|it| &WORKLOADS[usize::from(it.workload)]);
+    // A transfer takes the accounts of two clients, and each client must fund its own by its first request.
+    let is_bank = workload.is_some_and(|it| it.operations.contains(&TRANSFER));
+    let clients_min = if is_bank { 2 } else { workload.is_some().into() };
+    scenario.config.clients = scenario.config.clients.max(clients_min);
     let timeline =
         Timeline::begin(scenario.clone()).map_err(|why| SessionError::text(why.to_string()))?;
     let mut world = timeline.world().clone();
-    // Notes and expectations may be false in another cluster.
     let is_same = scenario.config == template.config;
-    for step in template
-        .steps
-        .iter()
-        .filter(|it| is_same || !matches!(it, Step::Note(..) | Step::Expect(_)))
-    {
+    let applies = |step: &&Step| match step {
+        // Notes and expectations may be false in another cluster.
+        Step::Note(..) | Step::Expect(_) => is_same,
+        Step::Act(ActionKind::Invoke { .. }) => is_same || !is_bank,
+        _ => true,
+    };
+    for step in template.steps.iter().filter(applies) {
         let line = text::print_step(template.sheet(), step);
         // The last node may have a role of its own, such as PBFT's client, so its actions move with it.
         let first_replaced =
