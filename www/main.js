@@ -84,7 +84,6 @@ async function boot() {
   // Whoever is sent a run that was changed is told so.
   app.on("undo", () => app.run.playground.setInterventions(app.undo.steps));
   document.addEventListener("visibilitychange", () => document.hidden && app.savedRuns.save());
-  announceFirstBranch();
   loadOverlaysAtFirstSign();
   // The first run leaves a corner free for a hint; another run or a panel may need it.
   part("hint").hidden = Boolean(location.search + location.hash);
@@ -101,16 +100,6 @@ async function boot() {
   });
   await yieldToBrowser();
   followAddress(app, overlays, showError);
-}
-
-/** Once is enough: from then on the bar has a button for the branches. */
-function announceFirstBranch() {
-  const off = app.on("act", (before) => {
-    const { branches, branch } = app.run.frame.cursor;
-    if (branches <= before.branches) return;
-    off();
-    app.toast(app.t("toast.newBranch", { branch: branch + 1 }));
-  });
 }
 
 function loadOverlaysAtFirstSign() {

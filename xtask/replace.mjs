@@ -28,6 +28,7 @@ export const LAZY_STYLES = [
   "ui/search-report.css",
   "features/code/code.css",
   "pages/main/forms.css",
+  "pages/main/meters.css",
   "pages/main/overlays.css",
   "features/why/why.css",
 ];

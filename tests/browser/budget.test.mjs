@@ -6,8 +6,8 @@ import { idle } from "./idle.mjs";
 import { ready } from "./internals.mjs";
 import { browser, server, useBrowser } from "./lib.mjs";
 
-const SCRIPTS_MAX = 66_000;
-const CORE_MAX = 228_000;
+const SCRIPTS_MAX = 64_500;
+const CORE_MAX = 230_500;
 const MARKUP_MAX = 15_000;
 /** Everything, the core and the protocol included. */
 const TOTAL_MAX = 300_000;

@@ -10,4 +10,8 @@ export default {
   "caption.quiet": "Nothing more happens by itself.",
   "caption.makeMove": "Choose a move.",
   "caption.clickNode": "Click a node to act on it.",
+
+  "meters.label": "Measured over the whole cluster",
+  "meters.unmet": "Goal not met now: “{name}”",
+  "meters.of": "{value} of {of}",
 };

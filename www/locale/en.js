@@ -103,7 +103,6 @@ export default {
   "toast.close": "Close",
   "toast.severalFiles": "{count} files were dropped, and none was opened. Drop one at a time.",
   "toast.violated": "Violated: {what}. The run stands still.",
-  "toast.newBranch": "Branch {branch} begins here. The earlier branch keeps its steps.",
   "toast.nothingDone": "There is nothing to take back.",
   "toast.selectNode": "Select a node first: ↑ ↓ or 1–9.",
   "toast.replaying": "Replaying…",

@@ -300,4 +300,5 @@ export default {
   "design.among": "among all {count} outcomes",
   "design.requires": "It requires: {text}",
   "design.again": "step {step} again",
+  "toast.newBranch": "Branch {branch} begins here. The earlier branch keeps its steps.",
 };

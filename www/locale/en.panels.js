@@ -7,9 +7,5 @@ export default {
   "action.crash": "Crash",
   "action.restart": "Restart",
 
-  "meters.label": "Measured over the whole cluster",
-  "meters.unmet": "Goal not met now: “{name}”",
-  "meters.of": "{value} of {of}",
-
   "share.copied": "Copied.",
 };

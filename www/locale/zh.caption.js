@@ -11,4 +11,8 @@ export default {
   "caption.quiet": "不会再有事件自行发生。",
   "caption.makeMove": "请选择下一步。",
   "caption.clickNode": "点击节点即可操作。",
+
+  "meters.label": "对整个集群的度量",
+  "meters.unmet": "目标（目前未达成）：{name}",
+  "meters.of": "{value} / {of}",
 };

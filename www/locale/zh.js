@@ -100,7 +100,6 @@ export default {
   "toast.close": "关闭",
   "toast.severalFiles": "拖入了 {count} 个文件，均未打开。请一次拖入一个。",
   "toast.violated": "被违反：{what}。运行已停住。",
-  "toast.newBranch": "从这里开始分支 {branch}。原分支的后续步骤仍然保留。",
   "toast.nothingDone": "没有可以撤销的操作。",
   "toast.selectNode": "请先用 ↑ ↓ 或 1–9 选择一个节点。",
   "toast.replaying": "正在重放…",

@@ -300,4 +300,5 @@ export default {
   "design.among": "从全部 {count} 个结果中",
   "design.requires": "它要求：{text}",
   "design.again": "再次执行第 {step} 步",
+  "toast.newBranch": "从这里开始分支 {branch}。原分支的后续步骤仍然保留。",
 };

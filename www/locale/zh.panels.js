@@ -8,9 +8,5 @@ export default {
   "action.crash": "崩溃",
   "action.restart": "重启",
 
-  "meters.label": "对整个集群的度量",
-  "meters.unmet": "目标（目前未达成）：{name}",
-  "meters.of": "{value} / {of}",
-
   "share.copied": "已复制。",
 };

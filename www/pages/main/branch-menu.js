@@ -16,3 +16,13 @@ export function openBranchMenu(app, button) {
   }));
   standBelow(openMenu(anchorOf(button), { title: app.t("timeline.branches") }, rows), button);
 }
+
+/** Once is enough: from then on the bar has a button for the branches. @param {import("../../run/app.js").App} app */
+export function announceFirstBranch(app) {
+  const off = app.on("act", (before) => {
+    const { branches, branch } = app.run.frame.cursor;
+    if (branches <= before.branches) return;
+    off();
+    app.toast(app.t("toast.newBranch", { branch: branch + 1 }));
+  });
+}

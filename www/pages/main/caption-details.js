@@ -14,7 +14,7 @@ const LOG_LINES_MAX = 30;
  * @returns {Promise<(content: import("../../run/caption.js").CaptionContent) => ReturnType<typeof captionNodes>>}
  */
 export async function loadDetails(log, app) {
-  await addStyles("ui/caption.css");
+  await Promise.all([addStyles("ui/caption.css"), addStyles("pages/main/meters.css")]);
   createMeters(/** @type {HTMLElement} */ (document.getElementById("name")), app);
   app.on(["open", "language"], () => fill(log));
   app.on("change", () => {

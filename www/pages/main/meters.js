@@ -23,6 +23,8 @@ export function createMeters(host, app) {
   // Only a new picture, another view or another language, is worth asking the core.
   let [isNew, view] = [true, app.run.view];
   const update = () => {
+    // The texts of the meters load with the caption.
+    if (!app.caption.isLoaded) return;
     const meters = (isNew || view !== app.run.view) && measured(app);
     [isNew, view] = [false, app.run.view];
     if (!meters) return;

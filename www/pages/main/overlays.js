@@ -1,5 +1,6 @@
 // Everything on the main page that opens on request. It is loaded at the first sign of the user.
 
+import { announceFirstBranch } from "./branch-menu.js";
 import { offerLessonAfterCrash } from "./landing.js";
 import { createWhyButton } from "../../features/why/button.js";
 import { addStyles } from "../../lib/workers.js";
@@ -15,6 +16,7 @@ document.addEventListener("click", submits);
 /** Called before anything opens. @param {import("../../run/app.js").App} app */
 export async function prepare(app) {
   offerLessonAfterCrash(app);
+  announceFirstBranch(app);
   // The bar needs the sentences to name the next step.
   void app.caption.load();
   // What was said of a run goes with it, but for a warning or a button: they may be about the work that is left.
