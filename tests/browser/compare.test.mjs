@@ -348,7 +348,10 @@ test("a lease is compared with itself without its rule, which either side can sw
   await goTo(page, 2000);
   await page.locator("#left .side-last", { hasText: "refuses token 1" }).waitFor();
   const caption = page.locator("#right .side-caption");
-  assert.match(await caption.innerText(), /^\s*Violated: Nobody writes after a later holder\. This fails at n1\.\s*$/);
+  assert.equal(
+    (await caption.innerText()).trim(),
+    "Violated: Nobody writes after a later holder. This fails at n1: the file accepts a write with token 1 after one with token 2.",
+  );
   assert.ok((await caption.boundingBox()).y < 400);
   assert.equal(await page.locator("#cap:visible, .figures, #spoken p").count(), 0, "nothing is there to measure");
   assert.equal(await page.locator("#left .side-broken").isVisible(), false);

@@ -136,21 +136,21 @@ test("traces show why two-phase commit blocks", () => {
   for (const size of [LAPTOP, PHONE]) assert.ok(at(...where, size).texts.includes("blocked"));
 });
 
-test("a trace yields to messages in flight, and a client's arrow to its request", () => {
-  assert.deepEqual(tracesAt("paxos/chosen-but-nobody-knows", 11), ["4→0 bad"]);
+test("an earlier step's trace yields to messages in flight, and a client's arrow to its request", () => {
+  assert.deepEqual(tracesAt("paxos/chosen-but-nobody-knows", 11), ["2→4 ink", "4→0 bad"]);
   assert.ok(tracesAt("paxos/chosen-but-nobody-knows", 3).includes("1000→0 soft"));
   assert.deepEqual(tracesAt("paxos/chosen-but-nobody-knows", 1), []);
 });
 
-test("Raft's votes leave traces, and its heartbeats none", () => {
+test("Raft's votes leave traces, and a heartbeat only at its own step", () => {
   assert.deepEqual(
     [6, 7, 40].map((index) => tracesAt("raft/who-leads", index)),
-    [["4→0 ok"], ["2→0 ok", "4→0 ok"], []],
+    [["4→0 ok"], ["2→0 ok", "4→0 ok"], ["0→1 ink"]],
   );
 });
 
 test("a client's arrow points at the node while the client waits, and at the client after the answer", () => {
-  assert.deepEqual(tracesAt("quorum/quorums-overlap", 13), ["1001→1 soft", "2→1000 soft"]);
+  assert.deepEqual(tracesAt("quorum/quorums-overlap", 13), ["1001→1 soft", "1→2 bad", "2→1000 soft"]);
 });
 
 test("background messages have no label until they are selected", () => {

@@ -21,7 +21,7 @@ function compare(playground, index, size) {
 
 test("a changed row shows its old and new value, and nothing else changes", () => {
   const { groups } = compare(openPlayground("two_phase_commit/heuristic-hazard"), 11, LAPTOP);
-  assert.deepEqual(groups.map(textsOf), [["a =", "100", "→", "70"]]);
+  assert.deepEqual(groups.map(textsOf), [["a =", "100", "→", "70", "free"]]);
 });
 
 test("a highlight adds no fault to a scene, in any kind of cell", () => {
