@@ -420,3 +420,12 @@ test("the name of a quorum states its index, and in a footer stands below that c
   assert.ok(name.shapes.some(({ text }) => text?.includes(`number ${index}`)));
   assert.ok(Math.abs(centreOf(groupBounds(name)).x - column.x - column.w / 2) < column.w / 2);
 });
+
+test("a node whose log ends before the commit index has a mark of its own", () => {
+  const playground = openText(
+    "protocol raft\nnodes 3\nclients 1\ntimeout n1 election\nrun 200\npartition n3\ninvoke A put x 1 to n1\nsettle",
+  );
+  playground.seek(0, 1e9);
+  const keys = withRole(draw(playground, LAPTOP).scene, "own-mark").map(({ key }) => key);
+  assert.match(keys.join(), /own 2/);
+});

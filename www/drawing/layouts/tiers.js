@@ -25,6 +25,8 @@ import { curvedRouter } from "./routes.js";
  */
 
 const { widthEm: WIDTH, gapEm: GAP, footerEm: FOOTER } = TIERS;
+/** The height for the routes between the first band and clients above it. */
+const CLIENT_ROUTES_EM = 2;
 
 /** @param {Space} space */
 function layout(space) {
@@ -39,8 +41,37 @@ function layout(space) {
   const prefersColumns = !space.isNarrow && partOf(figure, "track") && !figure.tiers.some(Boolean);
   return (
     firstFit(prefersColumns ? space.fontSizes : [], (em) => inColumns(space, tiers, em)) ??
-    firstFit(bandVariants(space), (variant) => inBands(space, tiers, variant))
+    firstFit(bandVariants(space), (variant) => belowClients(space, tiers, variant) ?? inBands(space, tiers, variant))
   );
+}
+
+/**
+ * On a phone, a row of clients moves above the first of a node's two roles, so that no request crosses the second.
+ * @type {typeof inBands}
+ */
+function belowClients(space, tiers, variant) {
+  const { figure, bounds, clients, count, isNarrow, height } = space;
+  const isOneRow = clients.length > 0 && clients.every(({ y }) => y === clients[0].y);
+  if (!isNarrow || !isOneRow || figure.tiles.length !== 2 * count) return null;
+  const y = bounds.y + clients[0].h + CLIENT_ROUTES_EM * variant.em;
+  const moved = {
+    clients: clients.map((box) => ({ ...box, y: bounds.y })),
+    bounds: { ...bounds, y, h: height - STAGE.narrowMargin - y },
+  };
+  return inBands({ ...space, ...moved }, tiers, variant);
+}
+
+/** @type {(context: Context, band: Band, from: number, to: number) => import("./routes.js").Route | null} */
+function routeFromAbove({ figure, tiles, clients, bounds, isNarrow, em }, band, from, to) {
+  const [tile, rank] = [Math.min(from, to), Math.max(from, to) - CLIENT_BASE];
+  const [card, client] = [tiles[tile], clients[rank]];
+  if (!isNarrow || !client || client.y >= bounds.y || band.rows > 1 || figure.tiles[tile]?.tier !== 0) return null;
+  const start = { x: discOf(client).x, y: discOf(client).y + client.radius + 2 };
+  // The right end of a card is clear of the band's name.
+  const end = { x: card.x + card.w - (clients.length - rank) * em, y: card.y - 3 };
+  const y = bounds.y - (0.6 + 0.4 * rank) * em;
+  const corners = [start, { x: start.x, y }, { x: end.x, y }, end];
+  return { points: orthogonalRoute(from > to ? corners : corners.reverse(), 1).points };
 }
 
 /** @type {(space: Space, tiers: Tier[], em: number) => Context | null} */
@@ -172,7 +203,10 @@ function inBands(space, tiers, variant) {
   const curved = curvedRouter(context, { isMirrored: !space.isNarrow });
   const pair = bands[bands.length - 1].tiles.map((tile) => boxes[figure.tiles.indexOf(tile)]);
   /** @type {import("./routes.js").Router} */
-  const router = (from, to) => (footer === "pair" && routeBelowPair(context, pair, from, to)) || curved(from, to);
+  const router = (from, to) =>
+    (footer === "pair" && routeBelowPair(context, pair, from, to)) ||
+    routeFromAbove(context, bands[0], from, to) ||
+    curved(from, to);
   return addCardFigure(context, { router, groups: groupStyle(context, footer) });
 }
 

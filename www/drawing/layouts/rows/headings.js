@@ -6,7 +6,7 @@ import { LAYER } from "../../scene.js";
 import { CARD, CELL, DASH, NOTE } from "../../sizes.js";
 import { ROWS } from "../../sizes/rows.js";
 import { extentOf, intersects, isFold } from "./columns.js";
-import { spanText } from "./content.js";
+import { isPresent, spanText } from "./content.js";
 
 /**
  * @import { Mark } from "../../../../src/page/picture.js"
@@ -93,12 +93,14 @@ function addMarkLine(context, { id, index, state }) {
       const { y, h } = tiles[node];
       const isDown = frame.nodes[node].status === "down";
       const open = state === "settled" && entries.find((entry) => entry.state === "open" && entry.first <= index);
-      if (!isDown && !open) continue;
+      const end = entries.findLast(isPresent)?.last ?? 0;
+      const known = open ? open.first - 1 : state === "settled" ? end : index;
+      if (!isDown && known >= index) continue;
       addLine(index, top, y);
       top = y + h;
       scene.group({ key: `across ${node}` }, () => addLine(index, y, top, 1.2));
-      if (open && !isDown && columns.some(({ first }) => first === open.first))
-        scene.group({ key: `own ${node}`, role: "own-mark" }, () => addLine(open.first - 1, y + 2, y + h - 2));
+      if (!isDown && columns.some(({ first }) => first === known + 1))
+        scene.group({ key: `own ${node}`, role: "own-mark" }, () => addLine(known, y + 2, y + h - 2));
     }
     addLine(index, top, block.y + block.h + CELL.gap);
   });

@@ -15,17 +15,35 @@ import { ROWS_ROUTE } from "../../sizes/rows.js";
 
 /** With more messages in the panel, only the next one and those in focus get a label. */
 const PANEL_LABELS_MAX = 3;
+/** With more messages in the gutter, a label is not repeated. */
+const GUTTER_LABELS_MAX = 9;
 
 /** @param {RowsContext} context @param {Network} network @param {Point[][]} barriers the lines of a partition */
 export function addRowMessages(context, network, barriers) {
   const { variant } = context;
+  const repeated = repeatedInCrowd(context);
   addMessages(context, network, {
     barriers,
     adapt: variant === "facing" || variant === "panel" ? undefined : (message) => fitToGutter(context, message),
     // Lost messages pile up in the gutter, where their labels would crowd out all others.
-    isFaint: ({ lost }) => lost && variant !== "facing",
+    isFaint: ({ id, lost }) => variant !== "facing" && (lost || repeated.includes(id)),
     isCrowded: variant === "panel" && context.flights.length > PANEL_LABELS_MAX,
   });
+}
+
+/**
+ * The ids of the messages that give up their labels in a crowd, so that the present step's messages stand out.
+ * @type {(context: RowsContext) => number[]}
+ */
+function repeatedInCrowd({ flights, frame, labelOf, variant, isManual, isPlaying }) {
+  const live = flights.filter(({ lost }) => !lost);
+  if (isManual || isPlaying || variant === "panel" || live.length <= GUTTER_LABELS_MAX) return [];
+  // The route to the acting node is kept free for the message that has just arrived.
+  const others = live.filter(({ to }) => to !== frame.last.touched);
+  const examples = new Map(others.map(({ id }) => [labelOf(id)?.short, id]));
+  const sent = live.filter(({ from, progress }) => from === frame.last.touched && progress === 0).map(({ id }) => id);
+  const kept = new Set([...sent, ...examples.values()]);
+  return live.map(({ id }) => id).filter((id) => !kept.has(id));
 }
 
 /**
