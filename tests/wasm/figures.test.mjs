@@ -15,7 +15,7 @@ test("a figure says what its idea turns on, and no more than a node knows", () =
     ["paxos_commit/leader-crash", 14, /new leader/],
     ["three_phase_commit/commit", 7, /commit quorum/],
     ["two_phase_commit/coordinator-crash-blocks", 18, /commit logged/],
-    ["quorum/quorums-overlap", 13, /^(?=.*x = 5 \[n3:1\]).*in both/, /has 5|what is x.*what is x/],
+    ["quorum/quorums-overlap", 13, /^(?=.*has 5 \[n3:1\]).*in both/, /has 5(?! \[)|what is x.*what is x/],
     ["quorum/quorums-overlap", 12, /^(?=.*x = 5, late).*in both, because R \+ W > N/, /kept/],
     ["quorum/quorums-overlap", 6, /x=5/, /late/],
     ["shared_memory/with-a-lock", 10, /x is half written/],

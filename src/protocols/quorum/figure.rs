@@ -200,7 +200,7 @@ fn label_reply<'a>(
         step.received(replier).is_some_and(|it| it.0 == read.coordinator && it.1.kind() == READ)
     })?;
     if let Some(own) = copy(&asked).filter(|own| own.len() == 1 && own[0].value.is_some()) {
-        let text = format!("{key} = {} {}", values(own), stamps(own));
+        let text = worded!("has {0}", format!("{} {}", values(own), stamps(own)));
         let (from, to) = (replier, read.coordinator);
         figure.link_labels.push(LinkLabel { from, to, kind: READ_REPLY, text, is_muted: false });
     }

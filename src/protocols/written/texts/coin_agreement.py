@@ -135,7 +135,7 @@ show(sentence = "sentence")
 def sentence(event, before):
     kind, step = event["kind"], len(before.said)
     if kind in ["crash", "start"]:
-        return None
+        return "must collect the others’ values again" if kind == "start" and my.decided is None else None
     if len(my.said) == step and my.decided != before.decided:
         return ("adopts the decision {}", my.decided)
     if len(my.said) == step and kind != "Said":
@@ -148,8 +148,13 @@ def sentence(event, before):
         return {"ignores": "it has finished that phase"}
     if len(my.said) == step:
         words = "has {} of {} reports for round {}" if step % 2 else "has {} of {} proposals for round {}"
-        return {"does": (words, len(heard), majority(), my.round), "routine": my.heard == before.heard}
+        does = ["finds the sender’s earlier values in it"] * (len(event["said"]) > step)
+        does.append((words, len(heard), majority(), my.round))
+        return {"does": does, "routine": my.heard == before.heard}
     value = my.said[-1]
+    if step % 2 and len(heard) > majority():
+        words = "{node} is catching up, one phase per message: it has {} reports by now, and proposes {}"
+        return {"says": (words, me, len(heard), "“?”" if value is None else value)}
     if step % 2 and value is None:
         return ("sees no value {} times", majority())
     if step % 2:
@@ -159,6 +164,9 @@ def sentence(event, before):
     if value in heard:
         return ("adopts the proposed {} without deciding", value)
     choice = ("tosses a coin and reports {}" if rule("toss-a-coin") else "reports its {} again", value)
+    if len(event.get("said", [])) > step:
+        words = "{node}’s message repeats its “?” of round {}. {node} has only “?”, so it {}"
+        return {"says": (words, event["sender"], before.round, me, choice)}
     return {"says": ("{node} has received only “?” in round {}, so it {}", me, before.round, choice)}
 
 def why_one_decision(nodes):

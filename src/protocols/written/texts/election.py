@@ -123,7 +123,8 @@ def sentence(event, before):
     if my.role == "leader" and before.role != "leader":
         return ("wins term {} with {} of {} votes", my.term, len(my.votes), node_count())
     if kind == "timeout_election":
-        return ("becomes a candidate in term {}", my.term)
+        failed = [("has not won term {}", before.term)] * (before.role == "candidate")
+        return failed + [("becomes a candidate in term {}", my.term)]
     if kind == "timeout_heartbeat":
         return {"routine": True}
     if term < my.term:

@@ -349,6 +349,11 @@ def sentence(event, before, sent):
         does.append((verb, quoted(my.log[before.high_watermark:my.high_watermark])))
     if len(my.log) > len(before.log):
         does.insert(0, ("appends {}", quoted(my.log[len(before.log):])))
+    if "position" in event and sent:
+        # The next fetch is a new request, which the default sentence would call a reply.
+        change = ("{} and also {}", does[0], does[1]) if does[1:] else (does + ["gets no new records"])[0]
+        words = "{node} {}, then asks {node} for more: “fetch offset {}”"
+        return {"says": (words, me, change, my.leader, len(my.log)), "routine": not does}
     return does[-2:] or without_change(kind, event, before, sent)
 
 def without_change(kind, event, before, sent):
