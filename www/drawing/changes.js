@@ -117,7 +117,7 @@ function insertOld(context, group, change, room, neighbours) {
   const own = { size: shape.size, weight: shape.weight, colour: shape.fill };
   const isOnInk = shape.fill === "bg" && group.role !== "status";
   const size = Math.min(shape.size, context.small);
-  /** @type {({text: string, isOld?: boolean} & import("../scene.js").TextStyle)[]} */
+  /** @type {({text: string, isOld?: boolean} & import("./scene.js").TextStyle)[]} */
   const pieces = [
     { text: old, size, colour: isOnInk ? "bg" : "soft", isOld: true },
     { text: "→", size, weight: 700, colour: isOnInk ? "bg" : "client" },
