@@ -438,16 +438,12 @@ test("a replay is one file that plays from disk, and every moment of it is a mom
   await slider.fill("40");
   assert.match(await slider.getAttribute("aria-valuetext"), /^step 40 of/);
   const told = await viewer.getByRole("img").getAttribute("aria-label");
-  const words = await page.evaluate(() => {
-    probe.seek(40);
-    return {
-      said: probe.frame.note?.en || probe.frame.last.text,
-      names: probe.frame.nodes.map(({ name, view }) => `${name} ${view.role}`),
-    };
-  });
-  assert.ok(told.includes(words.said), told);
+  assert.equal(told, "The cluster. n5’s “append 2: x=3” to n2 is dropped.");
   const texts = await viewer.locator("svg text").allTextContents();
-  for (const part of words.names.flatMap((name) => name.split(" ").slice(0, 1))) assert.ok(texts.includes(part), part);
+  for (const name of ["n1", "n2", "n3", "n4", "n5"]) assert.ok(texts.includes(name), name);
+  await slider.fill("0");
+  const note = await page.evaluate(() => (probe.seek(0), probe.frame.note.en));
+  assert.equal(await viewer.locator("#words").innerText(), note);
   assert.deepEqual(
     fetched.filter((url) => !url.startsWith("file:") && !url.startsWith("data:")),
     [],
