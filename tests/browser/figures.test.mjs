@@ -153,10 +153,10 @@ test("in lanes a message is dropped by a click, and the figure follows the user'
     while (probe.frame.messages.length > 0) probe.act({ type: "deliver", message: probe.frame.messages[0] });
   });
   // The marker behind the lost coin waits for ever, so the snapshot is never complete.
-  await written("held back");
+  await written("n1’s marker held back");
   await written("so far");
   await page.getByRole("button", { name: "中文" }).click();
-  await written("暂缓");
+  await written("暂缓 n1 的标记");
   await written("切面之前");
   calm();
   await page.close();

@@ -185,6 +185,15 @@ test("the caption of a coin counts the held coins that it releases", () => {
   assert.match(JSON.stringify(playground.sentence(playground.cursor().index).text), /that it had held back/);
 });
 
+test("messages in flight point to their receiver in the order in which they are due", () => {
+  const steps = "command n1 pay n2\ndelay n1->n2 Coin by 200\ncommand n1 pay n2";
+  const playground = atEnd(openText(`protocol written snapshot\nnetwork delay 140..180\n${steps}\nrun 20`));
+  const { scene } = draw(playground, LAPTOP);
+  const ids = flightsAt(playground.messages(), null).map(({ id }) => id);
+  const [delayed, prompt] = ids.sort((a, b) => a - b).map((id) => pathOf(scene, `arrow ${id} ahead`).at(-1).x);
+  assert.ok(prompt < delayed);
+});
+
 test("the first steps of a long run fill its lanes", () => {
   const { scene, texts } = at("raft/who-leads", 9, LAPTOP, { view: "lanes" });
   assert.ok(groupBounds(groupOf(scene, "lane 0")).w > 0.4 * LAPTOP[0]);

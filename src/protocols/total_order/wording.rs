@@ -11,7 +11,8 @@ pub fn wording(step: &NodeStep<'_>) -> Option<Wording> {
     let (old, new) = step.states::<TotalOrder>()?;
     let mut clauses = Vec::from_iter(change(old, new).into_iter().chain(deliveries(old, new)));
     if new.is_sequencer() && !old.is_sequencer() {
-        return change(old, new).map(does);
+        let cites_rules = !step.applied(rules::DELIVER_ONLY_STABLE);
+        return change(old, new).map(|it| does(it).citing_rules_if(cites_rules));
     }
     let is_one_more = new.disk.log.len() == old.disk.log.len() + 1
         && (new.disk.epoch, new.disk.installed) == (old.disk.epoch, old.disk.installed);

@@ -64,7 +64,10 @@ fn on_message(step: &NodeStep<'_>, old: &Node, new: &Node, message: &Message) ->
             None if !old.voting.contains_key(&tx) => {
                 ignores(phrase!("it no longer collects votes on {0}", tx))
             }
-            None if vote.is_ok() => does(phrase!("decides to commit {0}", tx)),
+            // The rule of repetition only starts a timer here.
+            None if vote.is_ok() => {
+                does(phrase!("decides to commit {0}", tx)).citing_rules_if(false)
+            }
             None => does(phrase!("decides to abort {0}", tx)),
         },
         Message::Acknowledge { .. } => match new.disk.commits.get(&tx) {
@@ -79,7 +82,7 @@ fn on_message(step: &NodeStep<'_>, old: &Node, new: &Node, message: &Message) ->
             _ if new.disk.commits.contains_key(&tx) => {
                 does(phrase!("finds the commit of {0} on its disk", tx))
             }
-            _ => does(phrase!("has no record of {0}", tx)),
+            _ => does(phrase!("finds no commit of {0} on its disk", tx)),
         },
         Message::Inquiry { .. } | Message::Decision { .. }
             if new.disk.by_hand.0.contains_key(&tx) =>

@@ -52,7 +52,7 @@ export const HASH_RING = {
 
 export const MATRIX = {
   column: { min: 36, word: 56, max: 140 },
-  row: { min: 19, narrow: 34, max: 100 },
+  row: { min: 19, short: 21, narrow: 34, max: 100 },
   headingWidthEm: 5,
   headingHeightEm: 2,
   twoLinesEm: 2.3,

@@ -71,12 +71,15 @@ show(message = "Coordinator", label = "coordinator", colour = 2)
 
 # The figure.
 
-show(arrange = "lanes", order = "by_id", main = "is_news", stamp = "withdrawal")
+show(arrange = "lanes", order = "by_id", main = "is_news", stamp = "withdrawal", role = "standing")
 show(span = "office", during = "heartbeat")
 show(table = "belief", rows = 1)
 
 def by_id():
     return [node_count() - 1 - node for node in range(node_count())]
+
+def standing():
+    return my.role if my.leader in [None, me] else ("follows {}", "n%d" % (my.leader + 1))
 
 def is_news(message):
     """A leader's heartbeats only repeat its announcement."""
@@ -109,7 +112,7 @@ def sentence(event, before):
     if kind == "timeout_silence":
         return "starts an election" if me + 1 < node_count() else "starts an election as the highest id"
     if kind == "timeout_answer":
-        return "has no answer from a higher id"
+        return ["has no answer from a higher id", "claims the lead"]
     if kind == "timeout_heartbeat":
         return {"routine": True} if before.role == "leader" else "becomes the leader"
     if kind == "Election":
@@ -121,7 +124,7 @@ def sentence(event, before):
     if kind != "Coordinator":
         return None
     if my.leader == event["sender"]:
-        steps = ["steps down"] * (before.role == "leader") + [("accepts {node} as the leader", my.leader)]
+        steps = ["steps down"] * (before.role == "leader") + [("accepts {node}’s claim to lead", my.leader)]
         return {"routine": True} if before.leader == my.leader else steps
     if before.role == "follower":
         return "challenges the lower id with an election"

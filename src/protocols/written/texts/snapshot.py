@@ -75,7 +75,7 @@ show(message = "Marker", label = "marker", colour = 4)
 
 show(arrange = "lanes", order = "lanes", stamp = "in_channel", role = "balance")
 show(stamp = "payment")
-show(span = "early", name = "held back")
+show(span = "held")
 show(coins = "heaps", need = "at_start", name = "snapshot")
 show(table = "amounts", rows = 3)
 
@@ -85,6 +85,13 @@ def amounts():
 def lanes():
     """The last node starts the count of the built-in run, so it stands between the others."""
     return sorted(range(node_count()), key = lambda node: node == 1)
+
+def held():
+    """The bar names the held message, because other channels deliver meanwhile."""
+    if len(my.early) != 1:
+        return (("{} messages held back", len(my.early)), "") if my.early else None
+    who, place, paid = my.early[0]
+    return (("{}’s coin held back" if paid else "{}’s marker held back", "n%d" % (who + 1)), "")
 
 def balance():
     return ("balance {}", my.money)
@@ -96,7 +103,7 @@ def in_channel():
 def payment():
     """All that a node has sent but its markers."""
     coins = sum(my.sent.values()) - (0 if my.recorded is None else node_count() - 1)
-    return None if coins == 0 else ("", "pays 1" if coins == 1 else ("payment {}", coins))
+    return None if coins == 0 else ("", "pays 1" if coins == 1 else ("payment #{}", coins))
 
 def heaps(nodes):
     is_open = any(a.recorded is None or a.recording != [] for a in nodes)
@@ -139,6 +146,8 @@ def sentence(event, before, sent, nodes):
     released = my.money - before.money - (kind == "Coin")
     if released > 0:
         clauses = [("raises its balance to {}, with {} that it had held back", my.money, released)]
+    if released == 1 and kind == "Marker":
+        clauses = ["releases the held coin"]
     if my.channel_state > before.channel_state:
         clauses.append(("adds {} to the channel’s recorded state", my.channel_state - before.channel_state))
     if my.recorded != before.recorded:
@@ -147,6 +156,9 @@ def sentence(event, before, sent, nodes):
         clauses.append("stops recording this channel")
         if all(a.recorded is not None and not a.recording for a in nodes):
             clauses[-1] = ("completes the snapshot, which has {} coins", counted(nodes))
+    blocked = sorted({who for who, place, paid in my.early})
+    if blocked and len(clauses) == 1:
+        clauses.append(("still holds back what came early from {node}", blocked))
     return clauses or None
 
 def counted(nodes):

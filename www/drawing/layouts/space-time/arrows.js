@@ -61,8 +61,9 @@ export function pathsToAvoid(routes) {
   return visible.length > ARROW.maxAvoided ? [] : visible.map(({ points }) => points);
 }
 
-/** In a crowd, only the messages that leave a stamp on their receiver keep their full colour. @param {Context} context @param {Message} message */
-function crowdedStyle({ diagram: { phases, stamps } }, { isImplied, ended }) {
+/** In a crowd, only the latest message and those that leave a stamp on their receiver keep their full colour. @param {Context} context @param {Message} message */
+function crowdedStyle({ diagram: { phases, stamps, now } }, { isImplied, ended }) {
+  if (ended === now) return { lineWidth: 3 };
   if (!phases && stamps.some(({ step }) => step === ended)) return { lineWidth: 1.2 };
   return { lineWidth: 1, opacity: isImplied ? 0.7 : 0.5 };
 }
@@ -94,12 +95,12 @@ export function addArrows(context, routes, { isCrowded, avoid, cut = [] }) {
   const hasReceivedValues = diagram.stamps.some(({ name }) => !name);
   const isDense = !diagram.phases && ended.length > ARROW.maxArrowheads;
   const haloWidth = diagram.messages.length > ARROW.maxThick ? ARROW.thinHalo : undefined;
-  const crossSize = chart.isVertical ? ARROW.cross.vertical : ARROW.cross.usual;
   for (const route of ended) {
     const { id, role, isLost, isForged, colour } = route.message;
     const style = lineStyle(context, route, isCrowded);
+    const isPast = route.message.ended < diagram.now;
     // In a dense diagram arrowheads merge, and the direction of time is enough.
-    const ending = isDense && route.message.ended < diagram.now ? "none" : "head";
+    const ending = isDense && isPast ? "none" : "head";
     chart.arrow({
       key: `arrow ${id}`,
       motion: "grow",
@@ -109,11 +110,11 @@ export function addArrows(context, routes, { isCrowded, avoid, cut = [] }) {
       haloWidth,
       isZigzag: isForged,
       ending: isLost || role === "uncounted" ? "cross" : ending,
-      crossSize: isCrowded || role === "futile" ? ARROW.cross.small : crossSize,
-      crossColour: role === "futile" ? "soft" : "bad",
+      ...crossStyle(context, route.message, isCrowded),
       isCircled: role === "uncounted" && !isLost,
     });
   }
+  reserveLatestLoss(context, ended);
   const candidates = ended.filter(({ message }, index) => {
     if (message.isForged) return !(hasReceivedValues ? isOneOfMany : isMuted)(message);
     const isOld = isCrowded && index < ended.length - (isDense ? 1 : ARROW.labelsInCrowd);
@@ -122,6 +123,20 @@ export function addArrows(context, routes, { isCrowded, avoid, cut = [] }) {
     return !ROLES[message.role].opacity || (message.role === "minor" && message.ended === diagram.now);
   });
   addLabels(context, candidates, avoid, cut);
+}
+
+/** The cross of the latest loss is never muted. @param {Context} context @param {Message} message @param {boolean} isCrowded @returns {{crossSize: number, crossColour: Colour}} */
+function crossStyle({ chart, diagram }, { role, ended }, isCrowded) {
+  if (ended < diagram.now && (isCrowded || role === "futile"))
+    return { crossSize: ARROW.cross.small, crossColour: role === "futile" ? "soft" : "bad" };
+  return { crossSize: chart.isVertical ? ARROW.cross.vertical : ARROW.cross.usual, crossColour: "bad" };
+}
+
+/** The caption names the latest loss, so no label may cover its cross. @param {Context} context @param {Route[]} routes */
+function reserveLatestLoss(context, routes) {
+  const { scene, diagram, small } = context;
+  const route = routes.find(({ message }) => message.isLost && message.ended === diagram.now);
+  if (route && !diagram.phases) scene.placer.reserve(rectAround(pointAlong(arrowPath(context, route), 1), small));
 }
 
 /**

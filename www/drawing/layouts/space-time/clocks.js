@@ -34,6 +34,13 @@ function readingsAsNotes(stamps) {
   });
 }
 
+/** A bracket may cover lanes without events. @param {Context} context @param {number} node @param {number} depth */
+function isIdleBelow({ chart, lane, diagram }, node, depth) {
+  const [top, bottom] = [lane(node), lane(node) + depth];
+  if (chart.isVertical || bottom > chart.maxV) return false;
+  return !diagram.steps.some((step) => step.lane !== null && lane(step.lane) > top && lane(step.lane) < bottom);
+}
+
 /** Chooses the axis, and sorts the stamps into readings on rulers, brackets and boxes. @param {Context} context */
 export function arrangeClocks(context) {
   const { chart, spacing, em, diagram } = context;
@@ -41,7 +48,11 @@ export function arrangeClocks(context) {
   const readings = spacing >= limits.rulersFromEm * em ? diagram.stamps.filter(isReading) : [];
   const stamps = readings.length > 0 ? diagram.stamps.filter((it) => !isReading(it)) : readingsAsNotes(diagram.stamps);
   const intervals = stamps.filter(({ content }) => content.kind === "interval");
-  if (intervals.length > 0 && spacing >= limits.bracketsFromEm * em) {
+  const needed = limits.bracketsFromEm * em;
+  if (
+    intervals.length > 0 &&
+    (spacing >= needed || intervals.every(({ node }) => isIdleBelow(context, node, needed)))
+  ) {
     const rest = stamps.filter((stamp) => !intervals.includes(stamp));
     const axis = stepAxis(context, rest, intervals.flatMap(endsOf));
     if (axis.scale) return { axis, stamps: rest, readings, intervals };

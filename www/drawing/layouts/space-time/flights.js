@@ -22,8 +22,12 @@ import { ROLES, arrowWidth, lostFraction, pathsToAvoid } from "./arrows.js";
 
 const FAINT_OPACITY = 0.4;
 
+/** A label would hide a stub, or a route that ends at a partition. @param {Route} route */
+const isCutShort = ({ destination, isBlocked }) => Boolean(destination || isBlocked);
+
 /** The look of a message during a step. @param {Context} context @param {Flight} flight @param {Route} route @param {Route[]} open the routes of all messages in flight */
-function describe(context, flight, { message, colour, destination }, open) {
+function describe(context, flight, route, open) {
+  const { message, colour } = route;
   const { diagram, isNarrow, hover } = context;
   const look = describeMessage(context, flight);
   const isInFocus = look.isSelected || (hover?.type === "message" && hover.id === flight.id);
@@ -34,7 +38,7 @@ function describe(context, flight, { message, colour, destination }, open) {
   const hasSpace =
     !isRepeat && open.length <= (isNarrow && message.sent < diagram.now ? ARROW.phoneFlightLabels : ARROW.flightLabels);
   // In a diagram of phases, a column's heading names its messages, which therefore need no label.
-  const isUsual = !diagram.phases && (look.isNext || (hasSpace && !isFaint && !destination));
+  const isUsual = !diagram.phases && (look.isNext || (hasSpace && !isFaint && !isCutShort(route)));
   return {
     ...look,
     texts: message.texts,

@@ -76,7 +76,9 @@ export function addCut(context, axis) {
   if (recorded.length === 0) return [];
   const horizon = horizonOf(context, axis);
   const steps = nodes.map((_, node) => recorded.find((it) => it.node === node)?.step);
-  const points = steps.map((step, node) => chart.point(step === undefined ? horizon : axis.us[step], nodes[node]));
+  // The provisional cut passes just after the present, so that no marker in flight seems to arrive before the cut.
+  const pending = Math.min(horizon, axis.us[now] + em, axis.us[now + 1] ?? Infinity);
+  const points = steps.map((step, node) => chart.point(step === undefined ? pending : axis.us[step], nodes[node]));
   const [path, isComplete] = [chart.boundary(points), !steps.includes(undefined)];
   const style = { fill: RELATION_FILLS.past, opacity: REGION_OPACITY };
   chart.region({ key: "before", from: chart.start, to: points, style, label: title(context, t("lanes.before"), 400) });

@@ -1,5 +1,6 @@
 // The paths of messages between the steps at which they are sent and received.
 
+import { MESSAGE, MESSAGE_STRIDE } from "../../../core/types.js";
 import { between, centreOf, clamp, curve, inflate, rectAround } from "../../geometry.js";
 import { LANE_ARROW as ARROW, STEP_AXIS } from "../../sizes/lanes.js";
 import { stampSize } from "./stamps.js";
@@ -92,6 +93,14 @@ function stubPath({ chart, lane, em }, message, { point, box, barThickness }, st
   return [chart.point(thickness > 0 ? u : chart.u(point), v), chart.point(u + em / 2, v + side * ARROW.stubEm * em)];
 }
 
+/** The ids of the messages in flight to an endpoint, in the order in which they are due. @param {Context} context @param {number} to */
+function arrivalOrder({ frame: { messages } }, to) {
+  const rows = [];
+  for (let row = 0; row < messages.length; row += MESSAGE_STRIDE) if (messages[row + MESSAGE.to] === to) rows.push(row);
+  rows.sort((a, b) => messages[a + MESSAGE.dueMs] - messages[b + MESSAGE.dueMs]);
+  return rows.map((row) => messages[row + MESSAGE.id]);
+}
+
 /** The routes of the messages sent so far. @param {Context} context @param {Axis} axis @param {Sites} siteOf @returns {Route[]} */
 export function routeMessages(context, { us, offsets, rowHalves }, siteOf) {
   const { chart, lane, em, small } = context;
@@ -108,9 +117,17 @@ export function routeMessages(context, { us, offsets, rowHalves }, siteOf) {
     if (!site.box || rowHalves[step] === 0) return site;
     return { ...site, point: chart.point(us[step] + (side * (chart.along(site.box) - em)) / 2, lane(endpoint)) };
   };
-  /** Messages without a recorded end fan out after the last step. @param {Message} message @returns {Site} */
+  /** @type {Record<number, number[]>} */
+  const arrivals = {};
+  /** Messages without a recorded end fan out after the last step; in a timed run, in their order of arrival. @param {Message} message @returns {Site} */
   const openEnd = ({ id, to }) => {
-    const u = us[us.length - 1] + STEP_AXIS.openFlightEm * em * ARROW.fan[id % ARROW.fan.length];
+    const last = us[us.length - 1];
+    let u = last + STEP_AXIS.openFlightEm * em * ARROW.fan[id % ARROW.fan.length];
+    const order = context.isManual ? [] : (arrivals[to] ??= arrivalOrder(context, to));
+    if (order.includes(id)) {
+      const reach = Math.min(chart.end - ARROW.dotClearance - last, 2 * STEP_AXIS.openFlightEm * em);
+      u = last + reach * (0.5 + (0.5 * (order.indexOf(id) + 1)) / order.length);
+    }
     return { point: chart.point(Math.min(chart.end - ARROW.dotClearance, u), lane(to)), barThickness: 0 };
   };
   const sent = messages.filter((it) => it.sent <= now);
