@@ -75,3 +75,11 @@ test("an id keeps its trail when a node that it has passed crashes", () => {
   const hops = ["n4->n5", "n5->n1", "n1->n2"].map((link) => `deliver ${link} Election`);
   assert.match(drawn(after("ring-election", ...hops, "crash n1")), /id n5 passed/);
 });
+
+test("losing a reply in Ricart–Agrawala drops one message, however many are in flight", () => {
+  const playground = withNodes("ricart-agrawala", 7);
+  for (let step = 0; step < 8; step++) playground.forward();
+  const { index } = playground.cursor();
+  playground.makeMove("lose");
+  assert.equal(playground.cursor().index, index + 1);
+});

@@ -19,7 +19,7 @@ type Seen<'a> = Observation<'a, Gossip>;
 /// The number of rounds that the track shows.
 const ROUNDS_SHOWN: u64 = 3;
 /// From this many nodes on, a tree of who told whom says more than their cards.
-const TREE_FROM: usize = 7;
+const TREE_FROM: usize = 8;
 
 pub fn node_picture(local: &LocalState<'_, Gossip>) -> NodePicture {
     let activity = |node: &Node| if node.hot.is_empty() { "listens" } else { "spreads news" };
@@ -171,9 +171,12 @@ fn copy(seen: &Seen<'_>, id: NodeId, own: &NodePicture, key: &Text) -> Row {
     // Only the timestamps explain why one of two equal values, or of two deletions, is stale.
     if let Some((held, newest)) = seen.disk(id).items.get(key).zip(newest(seen, key))
         && is_stale
-        && held.value() == newest.value()
     {
-        row.note = format!("{} < {}", held.stamp, newest.stamp);
+        row.note = if held.value() == newest.value() {
+            format!("{} < {}", held.stamp, newest.stamp)
+        } else {
+            worded!("stale: {0}", held.stamp)
+        };
     }
     row
 }

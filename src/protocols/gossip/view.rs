@@ -69,10 +69,11 @@ pub fn meters(cluster: &Cluster<'_, Gossip>) -> Vec<Meter> {
             }
         }
     }
+    let certificates_expire = cluster.settings[usize::from(rules::CERTIFICATES_MS)] > 0;
     let has = |disk: &Disk, key, version: &Version| match disk.items.get(key) {
         Some(own) => own == version,
         // A death certificate that was dropped has done its work.
-        None => version.value().is_none(),
+        None => certificates_expire && version.value().is_none(),
     };
     let count = |is_one: &dyn Fn(&Disk) -> bool| {
         cluster.ids().filter(|id| is_one(cluster.disk(*id))).count() as u64

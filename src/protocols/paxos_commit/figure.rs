@@ -167,7 +167,10 @@ fn head(
 ) -> Tile {
     let (node, own) = (seen.node(id), node_picture(&seen.local(id)));
     let ballot = || Some(node?.leading.get(&tx?)?.ballot).filter(|it| *it != Ballot::ZERO);
-    let has_led = || seen.remembered(id, |past| past.node(id)?.leading.get(&tx?)).is_some();
+    let has_led = || {
+        seen.remembered(id, |past| past.node(id)?.leading.get(&tx?).filter(|it| it.proposes))
+            .is_some()
+    };
     let promised = tx.and_then(|tx| Some(seen.disk(id).acceptors.get(&tx)?.promised));
     // A running coordinator learns of a successor only from that node's ballot.
     let is_replaced =

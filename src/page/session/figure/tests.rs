@@ -374,7 +374,7 @@ fn gossip_shows_who_told_whom() {
     shows(
         "gossip/death-certificate",
         6,
-        &["n3 | behind | [x = 1 stale (Bad)]", "Up to date: 2 of 3 nodes."],
+        &["n3 | behind | [x = 1 stale: 1.n1 (Bad)]", "Up to date: 2 of 3 nodes."],
     );
     shows(
         "gossip/death-certificate",

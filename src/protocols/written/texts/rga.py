@@ -149,10 +149,14 @@ show(message = "Delete", label = "delete_label", colour = "site_colour")
 show(message = "Sync", label = "anything new?")
 show(message = "Resend", label = "missed operations")
 
+IS_CROWDED = node_count() > 5  # Many rows leave room for short labels only, and one line in a cell.
+
 def name_of(id):
     return f"({id[0]}, n{id[1] + 1})"
 
 def insert_label(left, character):
+    if IS_CROWDED:
+        return "+" + character
     return ("insert {} · after {}", character, name_of(left)) if left else ("insert {} first", character)
 
 def delete_label(target):
@@ -216,7 +220,11 @@ def cells(nodes):
             note, state = "forgotten · ", "missing"
         else:
             note, state = "lost · ", "bad"
-        found.append((applied.get(id) or recent[id][3], note + name_of(id), state, id[1] + 1))
+        character = applied.get(id) or recent[id][3]
+        if IS_CROWDED and len(ids) <= 8:
+            found.append((f"{character} {name_of(id)}", note[:-3], state, id[1] + 1))
+        else:
+            found.append((character, note + name_of(id), state, id[1] + 1))
     return found
 
 def lefts(nodes):
