@@ -71,12 +71,15 @@ show(message = "Coordinator", label = "coordinator", colour = 2)
 
 # The figure.
 
-show(arrange = "lanes", order = "by_id", main = "is_news", stamp = "withdrawal")
+show(arrange = "lanes", order = "by_id", main = "is_news", stamp = "withdrawal", role = "standing")
 show(span = "office", during = "heartbeat")
 show(table = "belief", rows = 1)
 
 def by_id():
     return [node_count() - 1 - node for node in range(node_count())]
+
+def standing():
+    return my.role if my.leader in [None, me] else ("follows {}", "n%d" % (my.leader + 1))
 
 def is_news(message):
     """A leader's heartbeats only repeat its announcement."""

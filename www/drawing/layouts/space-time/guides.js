@@ -38,7 +38,7 @@ export function addTimes(context, { us, scale }) {
   }
   const times = diagram.steps.slice(0, diagram.now + 1).map(({ ms }) => ms);
   if (times[0] === times[diagram.now]) return;
-  addLegend(context, "uneven", t("lanes.uneven"), [0]);
+  addLegend(context, "uneven", t("lanes.uneven"), [0, 1, 0.5]);
   const interval = roundInterval(times[diagram.now] - times[0], GUIDE.ticks);
   times.forEach((ms, step) => {
     // The wait before the first event is shortened, so the start time would seem to be the time of that event.
