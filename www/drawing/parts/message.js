@@ -132,8 +132,8 @@ function addRing(scene, rect, { isNext, isSelected, style: { radius = Infinity }
 
 /** Adds a message without a label. @type {(scene: SceneBuilder, flight: Flight, message: Appearance, rect: Rect) => void} */
 export function addDot(scene, flight, message, rect) {
-  // Faint messages fade in, because they would otherwise pile up at their sender.
-  const opacity = (flight.opacity ?? 1) * (message.isFaint ? Math.min(0.5, 2 * flight.progress) : 1);
+  // Faint messages are palest at their sender, where they pile up.
+  const opacity = (flight.opacity ?? 1) * (message.isFaint ? Math.min(0.5, 0.3 + flight.progress) : 1);
   scene.group(groupOf(flight, message.glides), () => {
     scene.rect(rect, { ...bodyStyle(flight, message), radius: Infinity, opacity });
     addRing(scene, rect, message);
