@@ -138,6 +138,8 @@ const codeOf = (program = "") => program.replace(/"""[^]*?"""|#.*/g, "");
 function notation(playground, text) {
   const sheet = playground.sheet();
   const lines = text.split("\n").filter((line) => !/^(title|about|note|#)/.test(line));
+  // A Chinese note quotes the values of clients as they are.
+  lines.push(...(text.match(/(?<=^note\.zh .*“)\w+(?=”)/gm) ?? []));
   lines.push(...codeOf(playground.program()).split("\n"));
   const names = [
     ...sheet.messages.map(({ name }) => name),
@@ -238,7 +240,8 @@ test("every sentence of every scenario is said in Chinese, with nothing left of 
         seen.add(words);
         if (words in tables.get(protocol).words || words in tables.get(COMMON).words) continue;
         const rest = isCitation(words) ? [] : left(chinese[index] ?? translator.say(words), allowed);
-        if (rest.length === 0 || wrong.has(`${protocol} ${words}`)) continue;
+        const isTyped = (word) => playground.picture().tiles.some(({ editor }) => editor === word);
+        if (rest.every(isTyped) || wrong.has(`${protocol} ${words}`)) continue;
         wrong.set(
           `${protocol} ${words}`,
           `${protocol}/${name}: “${words}” leaves ${rest.join(" ")}: ${translator.say(words)}`,

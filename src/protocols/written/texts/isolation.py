@@ -303,4 +303,5 @@ def why_isolation(everyone):
     if level not in (LOCKING, SSI):
         return ("T1 and T2 run concurrently, both write {}, and both commit", shared)
     reads = [[f"{row} = {seen}" for by, verb, row, seen in schedule if (by, verb) == (each, "read")] for each in (1, 2)]
-    return ("T{} commits, but no serial order gives these versions and the reads of T1 ({}) and T2 ({})", t, reads[0], reads[1])
+    return ("T{} commits, but no serial order gives these versions and the reads of T1 ({}) and T2 ({})",
+            t, reads[0], reads[1])
