@@ -103,9 +103,14 @@ impl Differences {
                 true => phrase!("now has “{0}”", row.text),
                 false => phrase!("now has “{0}” ({1})", row.text, row.note),
             });
+            // A table that lists several versions adds each new version beside the older ones.
+            let is_other_version =
+                |it: &Row| subject(it) == subject(row) && it.version != row.version;
+            let lists_versions = new.rows.iter().any(is_other_version);
             let (old, new) = match former.filter(|it| it.state != CellState::Missing) {
                 None if new.style != TableStyle::Remarks => ("", &*row.note),
                 None => ("", &*row.text),
+                Some(it) if lists_versions && it.version != row.version => ("", &*row.text),
                 Some(it) if it.text != row.text => (&*it.text, &*row.text),
                 Some(it) if it.note != row.note => (&*it.note, &*row.note),
                 Some(it) => (&*it.version, &*row.version),

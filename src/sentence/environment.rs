@@ -105,11 +105,11 @@ pub(super) fn event(world: &World, action: &ActionKind) -> Phrase {
 /// `None` for a message that would have arrived.
 fn reason_for_loss(world: &World, message: &MessageInfo) -> Option<Phrase> {
     match (message.from, message.to) {
-        (_, Endpoint::Node(to)) if world.status(to) == Status::Down => {
-            Some(phrase!("{0} is down", to))
-        }
         (Endpoint::Node(from), Endpoint::Node(to)) if world.cuts()[from.index()].contains(to) => {
             Some(phrase!("the link is cut"))
+        }
+        (_, Endpoint::Node(to)) if world.status(to) == Status::Down => {
+            Some(phrase!("{0} is down", to))
         }
         (Endpoint::Node(from), _)
             if message.lost

@@ -16,7 +16,7 @@ export default {
   "lanes.violation": "violation",
   "lanes.lasted": "{what} for {ms} ms",
   "lanes.uneven": "not to scale",
-  "lanes.onlyTo": "only {node}’s arrivals",
+  "lanes.onlyTo": "past arrows: to {node}",
   "lanes.split": "split {counts}",
   "lanes.all": "all {value}",
   "lanes.ms": "{ms} ms",

@@ -45,7 +45,7 @@ import { extentOnRoute, fractionNear, positionsOnRoute, travelRange } from "./ro
  * @property {boolean} [hasColourKey] a message without a colour takes the colour of its receiver
  * @property {(message: Appearance) => Partial<Appearance>} [adapt] changes a message's label to suit the layout
  * @property {boolean} [isCrowded] only the next message and messages in focus get a label
- * @property {(flight: Flight) => boolean} [isFaint] further messages to draw small and without a label
+ * @property {(flight: Flight) => boolean} [isFaint] selects the messages to draw small and without a label
  * @property {(flight: Flight) => Route | null} [routeOf] in place of the network's route
  */
 
@@ -64,7 +64,7 @@ export function addMessages(context, network, options = {}) {
       const look = describeMessage(context, flight);
       if (options.hasColourKey && look.fill === periodColour(0))
         look.fill = periodColour(context.figure.tiles[flight.to]?.colour ?? 0);
-      const isFaint = look.isFaint || (!look.isWanted && Boolean(options.isFaint?.(flight)));
+      const isFaint = !look.isWanted && (options.isFaint?.(flight) ?? look.isFaint);
       const stop = barrierStop(context, flight, route.points, barriers) ?? 1;
       messages.set(flight.id, { ...look, ...options.adapt?.(look), isFaint, route, stop, ranges: new Map() });
     }

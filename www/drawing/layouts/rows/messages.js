@@ -1,12 +1,15 @@
 // The messages in flight beside the rows, with labels that fit the gutter.
 
+import { flightsAt } from "../../flights.js";
 import { textBox } from "../../label-box.js";
 import { pillStyle, sideMargin } from "../../parts/message.js";
 import { addMessages } from "../../parts/messages.js";
+import { isBackground } from "../../parts/network.js";
 import { LABEL, MESSAGE_SIZE } from "../../sizes.js";
 import { ROWS_ROUTE } from "../../sizes/rows.js";
 
 /**
+ * @import { Flight } from "../../flights.js"
  * @import { Point } from "../../geometry.js"
  * @import { Appearance } from "../../parts/message.js"
  * @import { Network } from "../../parts/network.js"
@@ -20,15 +23,33 @@ const GUTTER_LABELS_MAX = 9;
 
 /** @param {RowsContext} context @param {Network} network @param {Point[][]} barriers the lines of a partition */
 export function addRowMessages(context, network, barriers) {
-  const { variant } = context;
+  const { variant, frame, isManual } = context;
   const repeated = repeatedInCrowd(context);
+  const announced = announcedMessage(context);
+  // Messages that are lost or wait for a paused node pile up in the gutter, where their labels crowd out all others.
+  const pilesUp = (/** @type {Flight} */ { id, lost, to }) =>
+    variant !== "facing" && (lost || repeated.includes(id) || (!isManual && frame.nodes[to]?.status === "paused"));
   addMessages(context, network, {
     barriers,
     adapt: variant === "facing" || variant === "panel" ? undefined : (message) => fitToGutter(context, message),
-    // Lost messages pile up in the gutter, where their labels would crowd out all others.
-    isFaint: ({ id, lost }) => variant !== "facing" && (lost || repeated.includes(id)),
+    isFaint: (flight) => flight.id !== announced && (isBackground(context, flight) || pilesUp(flight)),
     isCrowded: variant === "panel" && context.flights.length > PANEL_LABELS_MAX,
   });
+}
+
+/**
+ * The id of one message that the acting node has just sent. The caption names that message, so it keeps its label even
+ * if the receiver is down or paused.
+ * @type {(context: RowsContext) => number | undefined}
+ */
+function announcedMessage({ frame, isManual, isPlaying }) {
+  if (isManual || isPlaying) return undefined;
+  const flights = flightsAt(frame.messages, frame.cursor.nowMs);
+  const sent = flights.filter(({ from, progress }) => from === frame.last.touched && progress === 0);
+  // In front of a partition, a label has no space.
+  const isUnheard = (/** @type {Flight} */ { from, to }) =>
+    ["down", "paused"].includes(frame.nodes[to]?.status) && !frame.cuts[from]?.includes(to);
+  return sent.every(isUnheard) ? sent.at(-1)?.id : undefined;
 }
 
 /**

@@ -143,6 +143,8 @@ function addSummary(context, { key, from, sendAt, stamps, split }) {
   const values =
     split.length > 1 ? t("lanes.split", { counts: split.join(" : ") }) : t("lanes.all", { value: stamp.text });
   const text = sum(split) < nodes.length || stamp.tone === "tentative" ? "" : values;
+  // Below the last lane, a note would seem to describe that lane's node, which may have no stamp yet.
+  if (stamp.tone === "tentative" && sum(split) < nodes.length) return null;
   const top = Math.max(...nodes) + Math.max(...diagram.stamps.map((it) => stampSize(context, it).h)) / 2 + 1;
   return chart.label({
     key: `${key} summary`,
