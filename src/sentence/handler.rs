@@ -123,8 +123,12 @@ pub(super) fn command_opening(world: &World, node: NodeId, index: u8, argument: 
 
 fn command_name(world: &World, node: NodeId, index: u8, argument: NodeId) -> Phrase {
     let name = world.sheet().commands[usize::from(index)].name;
+    // In two-phase commit the argument only selects a transaction; nothing is done for that node.
+    let is_target = world.sheet().id != "two_phase_commit";
     match Command::new(index, argument) {
-        Command::About(_, other) if other != node => phrase!("“{0}” for {1}", name, other),
+        Command::About(_, other) if is_target && other != node => {
+            phrase!("“{0}” for {1}", name, other)
+        }
         _ => phrase!("“{0}”", name),
     }
 }
