@@ -137,7 +137,9 @@ def held(nodes):
             moved[holder] = moved.get(holder, []) + [key]
         elif holder == me:
             rows.append((key, "not here" if my.ready else "not here yet", "missing"))
-    gone = [(", ".join(keys), ("now {}’s", "n%d" % (to + 1)), "gone", colour(me)) for to, keys in moved.items()]
+    # The small cards of a large cluster count their hidden rows, so there each key has its own row.
+    gone = [(text, ("now {}’s", "n%d" % (to + 1)), "gone", colour(me)) for to, keys in moved.items()
+            for text in (keys if node_count() > 6 else [", ".join(keys)])]
     return gone + rows if me != 0 else None
 
 # The sentences for steps and violations.

@@ -118,7 +118,7 @@ def value_label(value):
 
 def newest():
     if not my.versions:
-        return "group leader"
+        return "no commits"
     (s, value), key = max((versions[-1], key) for key, versions in my.versions.items())
     return ("{} = {} @ {}", key, value, s)
 

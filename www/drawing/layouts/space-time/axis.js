@@ -89,6 +89,11 @@ function gapsOf(context, { halves, rowHalves }) {
     const length = barLength(context, bar);
     add(bar.step, bar.until, length - em / 2 + rowHalves[bar.until], length + rowHalves[bar.until]);
   }
+  // The dot of a recording step stands after its box, and the node's next event must follow that dot.
+  for (const { step, node } of stamps.filter(({ content }) => content.kind === "recorded")) {
+    const next = steps.findIndex(({ lane }, later) => later > step && lane === node);
+    add(step, next, halves[step] + em + STAMP.gap, 0);
+  }
   const [lastEvents, lastBoxes] = [new Map(), new Map()];
   const loopStart = cycle ? cycle[0] - first : Infinity;
   // A snapshot's cut passes between steps, and in a vertical loop every step has a label.

@@ -4,7 +4,7 @@ import { plain } from "../../../core/names.js";
 import { boundsOf, clamp, inflate, rectAround } from "../../geometry.js";
 import { LANE_ARROW, LANE_EVENT as EVENT } from "../../sizes/lanes.js";
 import { addArrows, pathsToAvoid } from "./arrows.js";
-import { addBarLabel, addBars } from "./bars.js";
+import { addBarLabel, addBars, barThickness as usualThickness } from "./bars.js";
 import { addInterval, addRulers, arrangeClocks } from "./clocks.js";
 import { addFaults, addLaneNames, addLoop, addTimes } from "./guides.js";
 import { partitionStep, stopAtPartition } from "./partition.js";
@@ -101,11 +101,14 @@ function addStamps(context, axis, stamps, siteOf) {
   const avoid = diagram.messages.length > LANE_ARROW.maxBent ? [] : pathsToAvoid(routeMessages(context, axis, siteOf));
   const rank = (/** @type {Stamp} */ { step, content }) =>
     Number(step === diagram.now || step === diagram.cone?.step || content.kind === "recorded");
+  // Bars are compared with the intervals of clocks, so a box must not hide a bar's end.
+  const clearance = diagram.stamps.some(({ content }) => content.kind === "interval") ? usualThickness(context) : 0;
   const anchors = new Map();
   for (const stamp of stamps.toSorted((a, b) => rank(b) - rank(a))) {
     const site = siteOf(stamp.step, stamp.node);
     const u = axis.us[stamp.step] + (axis.offsets.get(stamp) ?? 0);
-    const { rect, isOnLane } = addStamp(context, stamp, u, { barThickness: site.barThickness, avoid }) ?? {};
+    const { rect, isOnLane } =
+      addStamp(context, stamp, u, { barThickness: site.barThickness || clearance, avoid }) ?? {};
     if (rect || stamp.content.kind === "remark") anchors.set(stamp, rect ?? areaOf(site));
     if (!rect || !isOnLane) continue;
     anchors.set(stamp, boundsOf([rect, chart.band(u, u, chart.v(site.point), site.barThickness)]));
