@@ -376,25 +376,29 @@ def needed():
 def column(v, n, place):
     return 300 * v + 3 * n + place
 
+def reply_column(t):
+    return LAST - 100 + t
+
 def phase_of(message):
     kind, v, n = message["kind"], message.get("v", 0), message.get("n", 0)
     needs = ("seq {}, needs {} = {}", n, "2f + 1" if QUORUM == 2 * F + 1 else "N − f", QUORUM)
     if kind == "PrePrepare":
         return (column(v, n, 0), "pre-prepare", message["m"][0])
+    t = message["m"][1] if "m" in message else 0  # Each request has its own columns.
     return {
-        "ClientRequest": (0, "request"),
+        "ClientRequest": (column(0, 0, t % 3), "request"),
         "ViewChange": (column(v, 0, 0), "view change", ("view {}", v)),
         "NewView": (column(v, 0, 1), "new view", ("view {}", v)),
         "Prepare": (column(v, n, 1), "prepare", needs),
         "Commit": (column(v, n, 2), "commit", needs),
-        "ClientReply": (LAST, "reply", ("needs {} = {}", "f + 1", F + 1)),
+        "ClientReply": (reply_column(t), "reply", ("needs {} = {}", "f + 1", F + 1)),
         "Checkpoint": (LAST + n, "checkpoint", ("seq {}", n)),
     }[kind]
 
 def quorums():
     if me == CLIENT:
-        found = [(LAST, voters(my.replies, (m, r)), "", f"#{r}") for m, r, i in my.replies]
-        return found or [(LAST, [], "accepted", f"#{r}") for r in list(my.results.values())[-1:]]
+        found = [(reply_column(m[1]), voters(my.replies, (m, r)), "", f"#{r}") for m, r, i in my.replies]
+        return found or [(reply_column(t), [], "accepted", f"#{r}") for t, r in list(my.results.items())[-1:]]
     v, found = my.view, []
     for n, m in assigned(v).items():
         is_prepared = my.prepared.get(n) == (v, m)

@@ -251,7 +251,7 @@ def sentence(event, before, sent):
         if character is None and target in my.ids:
             return ["leaves a tombstone"] + does
         if id in my.ids and len(applied) == 1 and ([HEAD] + my.ids)[my.ids.index(id)] != target:
-            return ["skips a greater id"] + does
+            return ["skips each greater id in its way"] + does
         return does
     if len(applied) == 1:
         is_known = applied[0][2] in my.ids
