@@ -83,6 +83,7 @@ async function followClicks(markdown, reader) {
     [/Open \[.+?\]\(\.\.\/\.\.\/(.+?)\)/, (path) => tab.open(server.address + path)],
     [/Open the copied link/, () => tab.open(tab.copied.at(-1))],
     [/In the inbox of (n\d), click \*\*(.+?)\*\*/, (node, label) => tab.clickInInbox(node, label)],
+    [/Below it, press \*\*(.+?)\*\*/, (label) => tab.page.locator("li:focus-within").getByText(label).click()],
     [/\*\*(n\d)\*\*/, (node) => tab.button(`Node ${node},`).click()],
     [/\*\*(.+?)\*\*/, (label) => tab.press(label)],
     [/paste `(.+?)`/, (name) => tab.paste(reader.read(name))],
