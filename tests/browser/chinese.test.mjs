@@ -102,7 +102,8 @@ for (const scenario of SCENARIOS) {
 
 test("the language is the first of the browser's that there is, and changes under way, for all that is shown @short", async () => {
   const { page, calm } = await open(browser, server.address, "?scenario=raft/leader-election", CHINESE);
-  assert.deepEqual(await wordsOf(page), ["common.json", "messages.js", "raft.json"]);
+  await idle(page);
+  assert.deepEqual(await wordsOf(page), ["common.json", "messages.js", "raft.json", "sentence.json"]);
   const seen = () =>
     page.evaluate(() => {
       const { frame, sheet } = probe;

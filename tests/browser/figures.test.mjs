@@ -179,7 +179,8 @@ test("beside nine rows a message is dropped by a click, and a fold opens and clo
   const disc = await page.evaluate(() => globalThis.drawn.findLast(({ text }) => text === "n6"));
   await page.mouse.move(disc.x, disc.y);
   await written("n6 follower · term 5");
-  const { x, y } = await (await written("ok 40")).jsonValue();
+  // The message that has just arrived has the same label, and is drawn first.
+  const { x, y } = await page.evaluate(() => globalThis.drawn.findLast(({ text }) => text === "ok 40"));
   await page.mouse.click(x, y);
   await page.getByRole("menuitem", { name: /^Drop/ }).click();
   await page.waitForFunction(() => probe.frame.cursor.index === 22);

@@ -45,3 +45,10 @@ test("in Paxos Commit, a node whose ballot is answered with the outcome does not
   assert.match(drawn(...missedCommit, "at 700"), /leads ballot 1\.n3/);
   assert.doesNotMatch(drawn(...missedCommit, "at 1000"), /new leader|leads ballot/);
 });
+
+test("a loss is not drawn again after a later message on its link has arrived", () => {
+  const start = ["protocol written rga", "nodes 2", "partition n1", "at 1137", "heal", "at 1579"];
+  const { traces } = after(...start, "crash n2", "at 4607").picture();
+  const senders = traces.filter(({ kind }) => kind === "lost").map(({ from }) => from);
+  assert.deepEqual([...new Set(senders)], [0]);
+});

@@ -68,6 +68,7 @@ for (const subject of subjects) {
     for (const nodes of allowedCounts(template())) {
       const [playground, name] = [newRun({ nodes, seed: 10 + nodes }), `${nodes} nodes`];
       assert.ok(playground.cursor().index > 0, `${name}: stays at step 0`);
+      assert.equal(playground.note()?.index, playground.cursor().index, `${name}: has no introduction`);
       wait(playground, IS_ALL ? 400 : 100);
       assert.deepEqual([name, ...reached(playground), ...violated(playground)], [name]);
       const move = view(playground).moves.find(({ isPossible }) => isPossible);

@@ -63,6 +63,12 @@ pub(super) fn from_template(source: &str, chosen: &[String]) -> Result<String, S
             }
         }
     }
+    if !is_same {
+        // The sentence of the last step, often a wait, would not introduce the subject.
+        scenario.steps.extend(
+            template.about.iter().map(|(language, text)| Step::Note(*language, text.clone())),
+        );
+    }
     scenario.open_at = if template.open_at > 0 { world.step() } else { 0 };
     Ok(Blocks::of_text(source).carried_over(&template, &scenario).print_with(&scenario))
 }

@@ -48,12 +48,14 @@ impl Past<'_> {
         None
     }
 
-    /// True if the sender's links were cut or healed after a loss, which a new cut would seem to explain.
-    fn predates_cuts(&self, loss: &Trace) -> bool {
+    /// True if a later message of the same kind has arrived, or if the sender's links were cut or healed
+    /// after the loss, which a new cut would seem to explain.
+    fn is_outdated(&self, loss: &Trace) -> bool {
         let (link, sender) = ((loss.from, loss.to, loss.message_kind), usize::from(loss.from));
         let cuts = self.timeline.world().cuts().get(sender);
-        self.last_trace(&|from, to, kind| (from, to, Some(kind)) == link)
-            .is_some_and(|(_, before)| before.cuts().get(sender) != cuts)
+        self.last_trace(&|from, to, kind| (from, to, Some(kind)) == link).is_some_and(
+            |(last, before)| last.kind != TraceKind::Lost || before.cuts().get(sender) != cuts,
+        )
     }
 }
 
@@ -98,7 +100,7 @@ fn complete_traces(picture: &mut Picture, world: &World, past: &Past<'_>) {
         TraceKind::Delivered | TraceKind::Counted => {
             Observed::node(world, NodeId(trace.from)).is_some()
         }
-        TraceKind::Lost => !past.predates_cuts(trace),
+        TraceKind::Lost => !past.is_outdated(trace),
         _ => true,
     });
     // The caption names the message of the present step, so its trace is required.
