@@ -3787,7 +3787,7 @@ export class Playground {
      */
     transcript(from: number, to: number): string[];
     /**
-     * The recorded action that comes next, in a few words.
+     * The recorded action that comes next, in one line.
      */
     upcoming(): string;
     /**
@@ -4095,6 +4095,7 @@ export interface InitOutput {
     readonly playground_fromLink: (a: number, b: number) => [number, number, number];
     readonly playground_fromQuery: (a: number, b: number) => [number, number, number];
     readonly playground_fromText: (a: number, b: number) => [number, number, number];
+    readonly playground_hasPlay: (a: number) => number;
     readonly playground_history: (a: number) => [number, number, number, number];
     readonly playground_hunts: (a: number) => [number, number, number];
     readonly playground_inspect: (a: number, b: number, c: number) => [number, number, number];
@@ -4106,10 +4107,12 @@ export interface InitOutput {
     readonly playground_lanes: (a: number, b: number, c: number, d: number) => [number, number, number];
     readonly playground_lasso: (a: number) => [number, number, number];
     readonly playground_last: (a: number) => [number, number, number];
+    readonly playground_lastSignificant: (a: number, b: number, c: number) => [number, number, number];
     readonly playground_leaderSpans: (a: number, b: number) => [number, number, number];
     readonly playground_lies: (a: number, b: number) => [number, number, number, number];
     readonly playground_limit: (a: number) => [number, number];
     readonly playground_link: (a: number, b: number) => [number, number, number, number];
+    readonly playground_makeMove: (a: number, b: number, c: number) => [number, number];
     readonly playground_mermaid: (a: number, b: number, c: number) => [number, number];
     readonly playground_mermaidNotes: (a: number) => [number, number, number];
     readonly playground_messages: (a: number) => any;
@@ -4118,6 +4121,7 @@ export interface InitOutput {
     readonly playground_missed: (a: number) => [number, number, number];
     readonly playground_newRun: (a: number, b: number, c: number) => [number, number, number, number];
     readonly playground_next: (a: number) => [number, number, number];
+    readonly playground_nextClause: (a: number) => [number, number];
     readonly playground_nextMs: (a: number) => [number, number];
     readonly playground_nodes: (a: number) => [number, number, number];
     readonly playground_notableRulesOff: (a: number) => number;
@@ -4126,6 +4130,7 @@ export interface InitOutput {
     readonly playground_openChoice: (a: number, b: number, c: number) => [number, number, number];
     readonly playground_operations: (a: number, b: number) => [number, number, number];
     readonly playground_picture: (a: number) => [number, number, number];
+    readonly playground_play: (a: number) => [number, number, number];
     readonly playground_playUntil: (a: number, b: number) => number;
     readonly playground_preventions: (a: number, b: number, c: number) => [number, number, number];
     readonly playground_program: (a: number) => [number, number];
@@ -4145,6 +4150,8 @@ export interface InitOutput {
     readonly playground_searchStart: (a: number, b: number, c: number) => [number, number];
     readonly playground_searchText: (a: number) => [number, number];
     readonly playground_seek: (a: number, b: number, c: number) => void;
+    readonly playground_sentence: (a: number, b: number) => [number, number, number];
+    readonly playground_setContinuing: (a: number, b: number) => void;
     readonly playground_setInterventions: (a: number, b: number, c: number) => void;
     readonly playground_setNote: (a: number, b: number, c: number, d: number, e: number, f: number, g: number) => [number, number];
     readonly playground_setNow: (a: number, b: number) => void;
@@ -4153,6 +4160,7 @@ export interface InitOutput {
     readonly playground_setup: (a: number) => [number, number, number];
     readonly playground_sheet: (a: number) => [number, number, number];
     readonly playground_snapshotCut: (a: number) => [number, number];
+    readonly playground_solution: (a: number, b: number, c: number) => [number, number, number, number];
     readonly playground_spaceTime: (a: number, b: number, c: number, d: number) => [number, number, number];
     readonly playground_statuses: (a: number, b: number, c: number) => [number, number];
     readonly playground_stop: (a: number) => void;

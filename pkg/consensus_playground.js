@@ -1215,6 +1215,19 @@ export class Playground {
         return Playground.__wrap(ret[0]);
     }
     /**
+     * True if the scenario has moves, challenges or setbacks.
+     * @returns {boolean}
+     */
+    hasPlay() {
+        if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
+            throw new Error('Invalid stale object from previous Wasm instance');
+        }
+        let ret;
+        __wbg_call_guard();
+        ret = wasm.playground_hasPlay(this.__wbg_ptr);
+        return ret !== 0;
+    }
+    /**
      * The history up to the present moment, as lines of JSON.
      * @returns {string}
      */
@@ -1399,6 +1412,24 @@ export class Playground {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
+     * The latest significant step with `from < index <= to`, or null. For our page only.
+     * @param {number} from
+     * @param {number} to
+     * @returns {any}
+     */
+    lastSignificant(from, to) {
+        if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
+            throw new Error('Invalid stale object from previous Wasm instance');
+        }
+        let ret;
+        __wbg_call_guard();
+        ret = wasm.playground_lastSignificant(this.__wbg_ptr, from, to);
+        if (ret[2]) {
+            throw takeFromExternrefTable0(ret[1]);
+        }
+        return takeFromExternrefTable0(ret[0]);
+    }
+    /**
      * The last action and its effects.
      * @returns {LastView}
      */
@@ -1498,6 +1529,23 @@ export class Playground {
         } finally {
             __wbg_call_guard();
             wasm.__wbindgen_free(deferred2_0, deferred2_1, 1);
+        }
+    }
+    /**
+     * Makes the move of this name at the present moment.
+     * @param {string} id
+     */
+    makeMove(id) {
+        if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
+            throw new Error('Invalid stale object from previous Wasm instance');
+        }
+        const ptr0 = passStringToWasm0(id, wasm.__wbindgen_malloc, wasm.__wbindgen_realloc);
+        const len0 = WASM_VECTOR_LEN;
+        let ret;
+        __wbg_call_guard();
+        ret = wasm.playground_makeMove(this.__wbg_ptr, ptr0, len0);
+        if (ret[1]) {
+            throw takeFromExternrefTable0(ret[0]);
         }
     }
     /**
@@ -1632,6 +1680,28 @@ export class Playground {
         } finally {
             __wbg_call_guard();
             wasm.__wbindgen_free(deferred3_0, deferred3_1, 1);
+        }
+    }
+    /**
+     * The action that comes next, in a few words.
+     * @returns {string}
+     */
+    nextClause() {
+        let deferred1_0;
+        let deferred1_1;
+        try {
+            if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
+                throw new Error('Invalid stale object from previous Wasm instance');
+            }
+            let ret;
+            __wbg_call_guard();
+            ret = wasm.playground_nextClause(this.__wbg_ptr);
+            deferred1_0 = ret[0];
+            deferred1_1 = ret[1];
+            return getStringFromWasm0(ret[0], ret[1]);
+        } finally {
+            __wbg_call_guard();
+            wasm.__wbindgen_free(deferred1_0, deferred1_1, 1);
         }
     }
     /**
@@ -1790,6 +1860,22 @@ export class Playground {
         __wbg_call_guard();
         ret = wasm.playground_playUntil(this.__wbg_ptr, ms);
         return ret;
+    }
+    /**
+     * The `PlayView` of `play.d.ts`.
+     * @returns {any}
+     */
+    play() {
+        if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
+            throw new Error('Invalid stale object from previous Wasm instance');
+        }
+        let ret;
+        __wbg_call_guard();
+        ret = wasm.playground_play(this.__wbg_ptr);
+        if (ret[2]) {
+            throw takeFromExternrefTable0(ret[1]);
+        }
+        return takeFromExternrefTable0(ret[0]);
     }
     /**
      * The rules with which the same run keeps an invariant that it has broken.
@@ -2124,6 +2210,34 @@ export class Playground {
         wasm.playground_seek(this.__wbg_ptr, branch, index);
     }
     /**
+     * The `StepSentence` (see `sentence.d.ts`) of the step that led to `index`, or null. For our page only.
+     * @param {number} index
+     * @returns {any}
+     */
+    sentence(index) {
+        if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
+            throw new Error('Invalid stale object from previous Wasm instance');
+        }
+        let ret;
+        __wbg_call_guard();
+        ret = wasm.playground_sentence(this.__wbg_ptr, index);
+        if (ret[2]) {
+            throw takeFromExternrefTable0(ret[1]);
+        }
+        return takeFromExternrefTable0(ret[0]);
+    }
+    /**
+     * While true, a manual run continues by itself at its end.
+     * @param {boolean} is_continuing
+     */
+    setContinuing(is_continuing) {
+        if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
+            throw new Error('Invalid stale object from previous Wasm instance');
+        }
+        __wbg_call_guard();
+        wasm.playground_setContinuing(this.__wbg_ptr, is_continuing);
+    }
+    /**
      * Names the actions by which a person changed the run: branch and index of the moment after each, oldest
      * first. Texts and links then say where the run leaves its notes.
      * @param {Uint32Array | number[]} moments
@@ -2267,6 +2381,37 @@ export class Playground {
         return v1;
     }
     /**
+     * The text of the scenario that solves the challenge of this name.
+     * @param {string} id
+     * @returns {string}
+     */
+    solution(id) {
+        let deferred3_0;
+        let deferred3_1;
+        try {
+            if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
+                throw new Error('Invalid stale object from previous Wasm instance');
+            }
+            const ptr0 = passStringToWasm0(id, wasm.__wbindgen_malloc, wasm.__wbindgen_realloc);
+            const len0 = WASM_VECTOR_LEN;
+            let ret;
+            __wbg_call_guard();
+            ret = wasm.playground_solution(this.__wbg_ptr, ptr0, len0);
+            var ptr2 = ret[0];
+            var len2 = ret[1];
+            if (ret[3]) {
+                ptr2 = 0; len2 = 0;
+                throw takeFromExternrefTable0(ret[2]);
+            }
+            deferred3_0 = ptr2;
+            deferred3_1 = len2;
+            return getStringFromWasm0(ptr2, len2);
+        } finally {
+            __wbg_call_guard();
+            wasm.__wbindgen_free(deferred3_0, deferred3_1, 1);
+        }
+    }
+    /**
      * The typed diagram, an `Update` of `space-time.d.ts`. It is for our page only, and so undeclared.
      * @param {number} most
      * @param {number} focus
@@ -2369,7 +2514,7 @@ export class Playground {
         return v1;
     }
     /**
-     * The recorded action that comes next, in a few words.
+     * The recorded action that comes next, in one line.
      * @returns {string}
      */
     upcoming() {

@@ -1,0 +1,1 @@
+import{E as r,F as o,o as e,t as a}from"./shared.js";r({},async()=>{let{addFallback:t,tableOf:c}=await import("./messages.js");return t(await c("sentence",e)),{default:{}}});async function m({language:t}){await Promise.all([a("sentence"),o(t).catch(()=>{})])}export{m as a};
