@@ -351,7 +351,10 @@ def sentence(event, before, sent):
         does.insert(0, ("appends {}", quoted(my.log[len(before.log):])))
     if "position" in event and sent:
         # The next fetch is a new request, which the default sentence would call a reply.
-        change = ("{} and also {}", does[0], does[1]) if does[1:] else (does + ["gets no new records"])[0]
+        if does[1:]:
+            words = "{node} {} and {}, then asks {node} for more: “fetch offset {}”"
+            return {"says": (words, me, does[0], does[1], my.leader, len(my.log))}
+        change = (does + ["gets no new records"])[0]
         words = "{node} {}, then asks {node} for more: “fetch offset {}”"
         return {"says": (words, me, change, my.leader, len(my.log)), "routine": not does}
     return does[-2:] or without_change(kind, event, before, sent)
