@@ -8,6 +8,7 @@ import { MESSAGE, MESSAGE_STRIDE } from "../core/types.js";
  * @property {number} from
  * @property {number} to
  * @property {number} kind
+ * @property {number} [sentIndex] the step that sent the message
  * @property {number} progress from 0 to 1
  * @property {boolean} lost the message will be lost, unless a restart or a healed link saves it
  * @property {boolean} dead the receiver will ignore the message
@@ -42,6 +43,7 @@ export function flightsAt(messages, nowMs) {
       from,
       to,
       kind: field("kind"),
+      sentIndex: field("sentIndex"),
       progress,
       lost: field("lost") !== 0,
       dead: field("dead") !== 0,

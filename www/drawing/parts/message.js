@@ -4,7 +4,7 @@ import { CLIENT_BASE } from "../../core/types.js";
 import { inflate, rectAround } from "../geometry.js";
 import { LAYER, periodColour } from "../scene.js";
 import { DASH, MESSAGE_SIZE, STAGE, TEXT } from "../sizes.js";
-import { isBackground } from "./network.js";
+import { isBackground, isJustSent } from "./focus.js";
 
 /**
  * @import { Flight } from "../flights.js"
@@ -19,26 +19,34 @@ import { isBackground } from "./network.js";
 
 const DOTTED_NODES_MAX = 6;
 
-/** The look of a message, which is constant during a step. @param {Context} context @param {Flight} flight */
-export function describeMessage(context, flight) {
+/**
+ * The look of a message, which is constant during a step.
+ * @param {Context} context
+ * @param {Flight} flight
+ * @param {import("./focus.js").Emphasis} [emphasis]
+ */
+export function describeMessage(context, flight, { isAnnounced, recedes, isUnlabelled } = {}) {
   const { figure, selection, hover, next } = context;
   const { id, from, to, kind } = flight;
   const { label, shorter = [], isMuted = false } = figure.messages.find((style) => style.id === id) ?? {};
   const { short, period } = context.labelOf(id) ?? { short: "", period: 0 };
   const [isSelected, isHovered] = [selection, hover].map((target) => target?.type === "message" && target.id === id);
   const isNext = id === next?.message;
-  const isWanted = isNext || isSelected || isHovered;
+  const isWanted = [isAnnounced, isNext && !recedes, isSelected, isHovered].includes(true);
+  const isHighlighted = isSelected || isHovered || [from, to].includes(hover?.node);
   return {
     texts: label?.texts ?? [short, ...shorter],
     step: figure.kinds[kind]?.step,
     fill: periodColour(isMuted ? 0 : period),
     isMuted,
+    recedes: recedes && !isHighlighted,
+    isJustSent: isJustSent(context, flight),
     isNext,
     isSelected,
     /** The message gets a label before all others. */
     isWanted,
-    isFaint: !isWanted && isBackground(context, flight),
-    isHighlighted: isSelected || isHovered || [from, to].includes(hover?.node),
+    isFaint: !isWanted && (isUnlabelled || isBackground(context, flight)),
+    isHighlighted,
   };
 }
 
@@ -92,7 +100,7 @@ export function bodyStyle({ lost, dead, opacity }, { fill, stroke, isMuted }) {
  */
 export function addPill(context, scene, flight, message, { point, positions, avoid }) {
   const { frame, em, t } = context;
-  const { texts, step, isNext, isWanted, isMuted } = message;
+  const { texts, step, isNext, isWanted, isMuted, recedes } = message;
   const [from, to] = [flight.from, flight.to].map((end) => (frame.nodes[end] ?? frame.clients[end - CLIENT_BASE]).name);
   /** @type {import("../label-box.js").LabelRequest} */
   const request = {
@@ -101,7 +109,8 @@ export function addPill(context, scene, flight, message, { point, positions, avo
     style: {
       ...pillStyle(context),
       ...bodyStyle(flight, message),
-      weight: isMuted ? 400 : 600,
+      weight: isMuted || recedes ? 400 : 600,
+      ...(recedes && { lineWidth: 0.8 }),
       step,
       ...message.style,
     },
@@ -109,15 +118,14 @@ export function addPill(context, scene, flight, message, { point, positions, avo
     avoid,
     gap: MESSAGE_SIZE.gap,
     // The ring stays on the stage, unless the layout has already squeezed the label to make it fit.
-    sideMargin: sideMargin(context) + (isWanted && !message.style ? MESSAGE_SIZE.ring : 0),
+    sideMargin: sideMargin(context) + ((isWanted || isNext) && !message.style ? MESSAGE_SIZE.ring : 0),
     displaces: true,
     ...(isWanted && { anchor: rectAround(point), maxDistance: 5 * em }),
-    ...(isNext && { priority: "required", caption: t("stage.next", { what: texts[0], from, to }) }),
+    ...(isNext && isWanted && { priority: "required", caption: t("stage.next", { what: texts[0], from, to }) }),
   };
   return scene.label(request, (rect) => {
     addRing(scene, rect, message);
-    if (!isWanted) return;
-    scene.placer.reserve(inflate(rect, MESSAGE_SIZE.ring / 2));
+    if (isWanted || isNext) scene.placer.reserve(inflate(rect, MESSAGE_SIZE.ring / 2));
   });
 }
 

@@ -5,6 +5,7 @@ import {
   centreOf,
   clamp,
   contains,
+  crossesRect,
   distance,
   distanceToPath,
   inflate,
@@ -18,6 +19,7 @@ import {
 import { mix } from "../interpolation.js";
 import { LAYER, periodColour } from "../scene.js";
 import { MESSAGE_SIZE, ROUTE, SHAPE } from "../sizes.js";
+import { emphasisOf, linksOfStep } from "./focus.js";
 import { addDot, addPill, aheadStyle, bodyStyle, describeMessage, groupOf } from "./message.js";
 import { extentOnRoute, fractionNear, positionsOnRoute, travelRange } from "./route-labels.js";
 
@@ -29,8 +31,9 @@ import { extentOnRoute, fractionNear, positionsOnRoute, travelRange } from "./ro
  * @import { SceneBuilder } from "../scene.js"
  * @import { Appearance } from "./message.js"
  *
- * @typedef {Appearance & {route: Route, stop: number, ranges: Map<number, [number, number]>}} RoutedMessage `stop` is
- *   the fraction of the route at which the message ends; `ranges` has the travel range for each width of label
+ * @typedef {Appearance & {route: Route, stop: number, barred: Route[], ranges: Map<number, [number, number]>}}
+ *   RoutedMessage `stop` is the fraction of the route at which the message ends; on a `barred` route the label would
+ *   seem to belong to the present step; `ranges` has the travel range for each width of label
  *
  * @typedef {object} Traveller a message in one animation frame
  * @property {Flight} flight
@@ -45,7 +48,7 @@ import { extentOnRoute, fractionNear, positionsOnRoute, travelRange } from "./ro
  * @property {boolean} [hasColourKey] a message without a colour takes the colour of its receiver
  * @property {(message: Appearance) => Partial<Appearance>} [adapt] changes a message's label to suit the layout
  * @property {boolean} [isCrowded] only the next message and messages in focus get a label
- * @property {(flight: Flight) => boolean} [isFaint] selects the messages to draw small and without a label
+ * @property {(flight: Flight) => boolean} [isFaint] selects further messages to draw small and without a label
  * @property {(flight: Flight) => Route | null} [routeOf] in place of the network's route
  */
 
@@ -58,15 +61,18 @@ export function addMessages(context, network, options = {}) {
   const { barriers = [], routeOf = network.routeOf, isCrowded = context.count > LABELLED_NODES_MAX } = options;
   /** @type {Map<number, RoutedMessage>} */
   const messages = new Map();
+  const emphasis = emphasisOf(context);
+  const stepRoutes = linksOfStep(context).flatMap((link) => network.routeOf(link) ?? []);
   const messageOf = (/** @type {Flight} */ flight) => {
     const route = messages.has(flight.id) ? null : routeOf(flight);
     if (route) {
-      const look = describeMessage(context, flight);
+      const look = describeMessage(context, flight, emphasis(flight));
       if (options.hasColourKey && look.fill === periodColour(0))
         look.fill = periodColour(context.figure.tiles[flight.to]?.colour ?? 0);
-      const isFaint = !look.isWanted && (options.isFaint?.(flight) ?? look.isFaint);
+      const isFaint = look.isFaint || Boolean(!look.isWanted && !look.isJustSent && options.isFaint?.(flight));
       const stop = barrierStop(context, flight, route.points, barriers) ?? 1;
-      messages.set(flight.id, { ...look, ...options.adapt?.(look), isFaint, route, stop, ranges: new Map() });
+      const barred = look.recedes ? stepRoutes : [];
+      messages.set(flight.id, { ...look, ...options.adapt?.(look), isFaint, route, stop, barred, ranges: new Map() });
     }
     return messages.get(flight.id);
   };
@@ -88,7 +94,7 @@ export function addMessages(context, network, options = {}) {
     }
     for (const traveller of labelled) {
       const { flight, pill, message, queue } = traveller;
-      if (pill || message.isWanted) continue;
+      if (pill || message.isWanted || message.recedes) continue;
       // In a timed run, the labels of messages with equal progress may stand in any order.
       if (!context.isManual)
         traveller.queue = queue.filter((it) => it === traveller || it.flight.progress !== flight.progress);
@@ -133,12 +139,19 @@ function limitsOf(traveller, min = 0, max = traveller.message.stop) {
 
 /** The order in which messages get labels. @param {{flight: Flight, message: Appearance}} item */
 const rankOf = ({ flight, message }) =>
-  [message.isNext, message.isWanted, !flight.lost && !flight.exit, true].indexOf(true);
+  [
+    message.isNext && message.isWanted,
+    message.isWanted,
+    message.isJustSent && !flight.lost,
+    message.isNext,
+    !flight.lost && !flight.exit,
+    true,
+  ].indexOf(true);
 
 /** @type {(context: Context, scene: SceneBuilder, traveller: Traveller, spills?: boolean) => void} */
 function placePill(context, scene, traveller, spills) {
   const { flight, message, queue } = traveller;
-  const { route, stop, ranges } = message;
+  const { route, stop, barred, ranges } = message;
   const point = pointAlong(route.points, Math.min(stop, mix(...(route.labelRange ?? [0, 1]), flight.progress)));
   const [min, max] = (!spills && route.labelRange) || [0, 1];
   const limits = limitsOf(traveller, stop < min ? 0 : min, Math.min(stop, max));
@@ -153,7 +166,9 @@ function placePill(context, scene, traveller, spills) {
       const pitch = Math.min(extent, (end - start) / (queue.length - 1));
       wanted = clamp(wanted, start + (queue.length - 1 - ahead) * pitch, end - ahead * pitch);
     }
-    return limits[0] > limits[1] ? [] : positionsOnRoute(route, clamp(wanted, ...limits), size, limits);
+    const all = limits[0] > limits[1] ? [] : positionsOnRoute(route, clamp(wanted, ...limits), size, limits);
+    if (barred.length === 0) return all;
+    return [...all].filter((at) => !barred.some(({ points }) => crossesRect(points, rectAround(at, size.w, size.h))));
   };
   const pill = addPill(context, scene, flight, message, { point, positions, avoid: route.avoid });
   if (!pill) return;
@@ -192,12 +207,14 @@ function placeDot(context, scene, traveller, avoidsLabels) {
 /** @type {(context: Context, scene: SceneBuilder, traveller: Traveller) => void} */
 function addRoute(context, scene, { flight, message, pill, fraction = 0 }) {
   const { route, isHighlighted } = message;
-  const isFaint = (message.isFaint || flight.lost) && !isHighlighted;
+  const isFaint = (message.isFaint || flight.lost) && !isHighlighted && !message.isJustSent;
   if (route.isDrawn || (isFaint && !pill && flight.progress < 0.1)) return;
   const { stroke } = bodyStyle(flight, message);
   scene.group({ key: `route ${flight.id}`, role: "route", layer: LAYER.paths, motion: "none" }, () => {
-    if (isFaint) return scene.path(route.points, { stroke, lineWidth: 0.4 });
-    const style = { stroke, lineWidth: isHighlighted ? 3 : 2 };
+    if (isFaint) return scene.path(route.points, { stroke: "soft", lineWidth: 0.4 });
+    const style = message.recedes
+      ? { stroke, lineWidth: 1, opacity: 0.6 }
+      : { stroke, lineWidth: isHighlighted ? 3 : 2 };
     scene.path(slicePath(route.points, 0, fraction), style);
     if (fraction === 1) return;
     scene.path(slicePath(route.points, fraction, 1), { ...style, ...aheadStyle(context), arrow: true });

@@ -4,6 +4,7 @@ import { flightsAt } from "../flights.js";
 import { centreOf } from "../geometry.js";
 import { boxOf } from "../layouts/context.js";
 import { cachedRouter } from "../layouts/routes.js";
+import { isBackground } from "./focus.js";
 
 /**
  * @typedef {{from: number, to: number, kind?: number | null}} Link endpoints, and the kind of message
@@ -56,7 +57,3 @@ export function createNetwork(context, router) {
     busyPaths: context.isPlaying ? chords : [...chords, ...new Set(active.map(({ route }) => route.points))],
   };
 }
-
-/** True for a message that is drawn small and without a label. @type {(input: import("../layouts/context.js").Input, flight: import("../flights.js").Flight) => boolean} */
-export const isBackground = ({ frame, figure, next }, { id, to, kind }) =>
-  id !== next?.message && (frame.nodes[to]?.status === "down" || Boolean(figure.kinds[kind]?.isBackground));

@@ -6,6 +6,7 @@ import { flightsAt } from "../flights.js";
 import { angleOf, crossesRect, inflate, pointAlong, polar, rectAround, segmentsCross, slicePath } from "../geometry.js";
 import { LAYER } from "../scene.js";
 import { DASH } from "../sizes.js";
+import { isAboutStep, isOfPresentStep } from "./focus.js";
 import { pillStyle, sideMargin } from "./message.js";
 import { barrierStop } from "./messages.js";
 import { positionsOnRoute } from "./route-labels.js";
@@ -39,13 +40,10 @@ const STYLES = {
   lost: { stroke: "bad", lineWidth: 1.3, opacity: 0.6 },
 };
 
-/** True for the message that the present step delivered or lost. @param {Trace} trace */
-export const isOfPresentStep = ({ label }) => label.priority === "required";
-
 /** @param {Trace} trace @returns {typeof STYLES.lost} */
 function styleOf(trace) {
   const style = STYLES[trace.kind];
-  return isOfPresentStep(trace) ? { stroke: style.stroke === "soft" ? "ink" : style.stroke, lineWidth: 2 } : style;
+  return isOfPresentStep(trace) ? { stroke: style.stroke === "soft" ? "ink" : style.stroke, lineWidth: 2.6 } : style;
 }
 
 /** The present step's trace comes first. It would flicker during playback. @type {(context: Context, traces: Trace[]) => Trace[]} */
@@ -103,6 +101,8 @@ export function visibleTraces(context, network, traces = context.figure.traces) 
   const clutters = (trace) => {
     const { from, to, kind, route, ports } = trace;
     if (from === to || (budget <= 0 && isPast(trace))) return true;
+    // An earlier message would be taken for the message that the caption names. A numbered step has its own order.
+    if (isAboutStep(context) && (kind === "lost" || (kind === "delivered" && !trace.step))) return true;
     // On a permanent arrow, such as a chain's link, a trace is only a label and would look like a message in flight.
     if (route.isDrawn && kind === "delivered" && network.active.length > 0) return true;
     if (lostRoutes.includes(route) || (route.isDetour && isMereLink(trace, isNarrow))) return true;
@@ -141,7 +141,7 @@ function clashes(trace, line) {
 }
 
 /**
- * Call after `addMessages`, so that the labels of traces yield to messages.
+ * Call after `addMessages`, so that the labels of earlier steps yield to messages.
  * @type {(context: Context, traces: RoutedTrace[], barriers: Point[][]) => void}
  */
 export function addTraces(context, traces, barriers) {
@@ -154,7 +154,13 @@ export function addTraces(context, traces, barriers) {
     scene.group({ key, role: "trace", layer: LAYER.paths }, () => {
       if (!route.isDrawn) scene.path(points, { ...style, arrow: !endsShort(trace) });
       if (kind === "lost") {
-        if (stop) scene.path(slicePath(route.points, stop, 1), { ...style, dash: DASH.ahead });
+        if (stop)
+          scene.path(slicePath(route.points, stop, 1), {
+            ...style,
+            lineWidth: 1.3,
+            dash: DASH.ahead,
+            arrow: stop < 0.5,
+          });
         scene.icon("cross", end, CROSS_SIZE, { ...style, lineWidth: 3 });
         scene.placer.reserve(rectAround(end, CROSS_SIZE / 2));
       } else if (endsShort(trace)) {
@@ -170,7 +176,8 @@ export function addTraces(context, traces, barriers) {
     // A label on two arrows could belong to either.
     const avoid = traces.filter((other) => other !== trace && !route.labelRange).map((other) => other.points);
     const request = { ...labelOf(context, trace, stop), key: `${key} label`, avoid };
-    context.moving.push((frame) => frame.label(request));
+    const isFirst = isOfPresentStep(trace) && isAboutStep(context);
+    context.moving[isFirst ? "unshift" : "push"]((frame) => frame.label(request));
   }
 }
 

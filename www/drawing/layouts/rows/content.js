@@ -1,7 +1,7 @@
 // The parts of a figure that the rows show, independent of any size.
 
 import { flightsAt } from "../../flights.js";
-import { isBackground } from "../../parts/network.js";
+import { isBackground } from "../../parts/focus.js";
 import { partOf, partsOf } from "../context.js";
 
 /**

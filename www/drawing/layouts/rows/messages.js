@@ -1,10 +1,8 @@
 // The messages in flight beside the rows, with labels that fit the gutter.
 
-import { flightsAt } from "../../flights.js";
 import { textBox } from "../../label-box.js";
 import { pillStyle, sideMargin } from "../../parts/message.js";
 import { addMessages } from "../../parts/messages.js";
-import { isBackground } from "../../parts/network.js";
 import { LABEL, MESSAGE_SIZE } from "../../sizes.js";
 import { ROWS_ROUTE } from "../../sizes/rows.js";
 
@@ -18,53 +16,19 @@ import { ROWS_ROUTE } from "../../sizes/rows.js";
 
 /** With more messages in the panel, only the next one and those in focus get a label. */
 const PANEL_LABELS_MAX = 3;
-/** With more messages in the gutter, a label is not repeated. */
-const GUTTER_LABELS_MAX = 9;
 
 /** @param {RowsContext} context @param {Network} network @param {Point[][]} barriers the lines of a partition */
 export function addRowMessages(context, network, barriers) {
   const { variant, frame, isManual } = context;
-  const repeated = repeatedInCrowd(context);
-  const announced = announcedMessage(context);
   // Messages that are lost or wait for a paused node pile up in the gutter, where their labels crowd out all others.
-  const pilesUp = (/** @type {Flight} */ { id, lost, to }) =>
-    variant !== "facing" && (lost || repeated.includes(id) || (!isManual && frame.nodes[to]?.status === "paused"));
+  const pilesUp = (/** @type {Flight} */ { lost, to }) =>
+    variant !== "facing" && (lost || (!isManual && frame.nodes[to]?.status === "paused"));
   addMessages(context, network, {
     barriers,
     adapt: variant === "facing" || variant === "panel" ? undefined : (message) => fitToGutter(context, message),
-    isFaint: (flight) => flight.id !== announced && (isBackground(context, flight) || pilesUp(flight)),
+    isFaint: pilesUp,
     isCrowded: variant === "panel" && context.flights.length > PANEL_LABELS_MAX,
   });
-}
-
-/**
- * The id of one message that the acting node has just sent. The caption names that message, so it keeps its label even
- * if the receiver is down or paused.
- * @type {(context: RowsContext) => number | undefined}
- */
-function announcedMessage({ frame, isManual, isPlaying }) {
-  if (isManual || isPlaying) return undefined;
-  const flights = flightsAt(frame.messages, frame.cursor.nowMs);
-  const sent = flights.filter(({ from, progress }) => from === frame.last.touched && progress === 0);
-  // In front of a partition, a label has no space.
-  const isUnheard = (/** @type {Flight} */ { from, to }) =>
-    ["down", "paused"].includes(frame.nodes[to]?.status) && !frame.cuts[from]?.includes(to);
-  return sent.every(isUnheard) ? sent.at(-1)?.id : undefined;
-}
-
-/**
- * The ids of the messages that give up their labels in a crowd, so that the present step's messages stand out.
- * @type {(context: RowsContext) => number[]}
- */
-function repeatedInCrowd({ flights, frame, labelOf, variant, isManual, isPlaying }) {
-  const live = flights.filter(({ lost }) => !lost);
-  if (isManual || isPlaying || variant === "panel" || live.length <= GUTTER_LABELS_MAX) return [];
-  // The route to the acting node is kept free for the message that has just arrived.
-  const others = live.filter(({ to }) => to !== frame.last.touched);
-  const examples = new Map(others.map(({ id }) => [labelOf(id)?.short, id]));
-  const sent = live.filter(({ from, progress }) => from === frame.last.touched && progress === 0).map(({ id }) => id);
-  const kept = new Set([...sent, ...examples.values()]);
-  return live.map(({ id }) => id).filter((id) => !kept.has(id));
 }
 
 /**
