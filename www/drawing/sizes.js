@@ -100,7 +100,12 @@ export const MESSAGE_SIZE = {
 
 export const NOTE = { padding: 7, radius: 8, gap: 11, widthsEm: [14, 10.5, 29, 7.5, 5.6], centredWidthEm: 21 };
 
-export const CIRCLE = { widthsEm: [14.5, 13, 11.6, 10.4, 9.4, 8.4, 7.2], timerCardEm: 11, overlapLabelEm: 2.2 };
+export const CIRCLE = {
+  widthsEm: [14.5, 13, 11.6, 10.4, 9.4, 8.4, 7.2],
+  timerCardEm: 11,
+  overlapLabelEm: 2.2,
+  clientGap: 44,
+};
 
 export const RACE = {
   minStageWidth: 1000,

@@ -30,6 +30,9 @@ function layout(space) {
   if (isSpacious) bounds = { ...bounds, w: width - 2 * bounds.x };
   const hasHulls = isSpacious && figure.hasGroups;
   if (hasHulls) bounds = withoutTop({ ...bounds, h: bounds.h - 18 }, CIRCLE.overlapLabelEm * space.fontSizes[0]);
+  // On a phone, a few cards leave space for the label of a client's message.
+  if (space.isNarrow && !race && count <= 4 && space.clients.length > 0)
+    bounds = { ...bounds, h: bounds.h - CIRCLE.clientGap };
   const placement = placeOnCircle(space, bounds);
   if (!placement) return null;
   const context = createContext(space, { ...placement, clients: race ? undefined : seatClients(space, placement) });

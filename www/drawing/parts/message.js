@@ -120,7 +120,7 @@ export function addPill(context, scene, flight, message, { point, positions, avo
     // The ring stays on the stage, unless the layout has already squeezed the label to make it fit.
     sideMargin: sideMargin(context) + ((isWanted || isNext) && !message.style ? MESSAGE_SIZE.ring : 0),
     displaces: true,
-    ...(isWanted && { anchor: rectAround(point), maxDistance: 5 * em }),
+    ...(isWanted && { anchor: rectAround(point), maxDistance: (message.isJustSent ? 10 : 5) * em }),
     ...(isNext && isWanted && { priority: "required", caption: t("stage.next", { what: texts[0], from, to }) }),
   };
   return scene.label(request, (rect) => {

@@ -159,7 +159,7 @@ export function addTraces(context, traces, barriers) {
             ...style,
             lineWidth: 1.3,
             dash: DASH.ahead,
-            arrow: stop < 0.5,
+            arrow: stop < SHORT_END,
           });
         scene.icon("cross", end, CROSS_SIZE, { ...style, lineWidth: 3 });
         scene.placer.reserve(rectAround(end, CROSS_SIZE / 2));

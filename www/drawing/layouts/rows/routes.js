@@ -111,6 +111,19 @@ function clientBranch({ clients, block, isNarrow }, end, { x, isRight }, directi
   return [{ x: disc.x, y: edge }, ...horizontal(disc.x, x, edge + towardsRows * ROUTE.cornerRadius)];
 }
 
+/** On a narrow stage, the lower of two rows stands between the clients and the upper row. @type {(context: RowsContext, from: number, to: number) => import("../routes.js").Route} */
+function pastLowerRow({ clients, tiles: [upper, lower], em }, from, to) {
+  const client = clients[Math.max(from, to) - CLIENT_BASE];
+  const [start, edge, end] = [discOf(client).x, lower.x / 2, upper.x + 2 * em];
+  const corners = [
+    { x: start, y: client.y },
+    ...horizontal(start, edge, (client.y + lower.y + lower.h) / 2),
+    ...horizontal(edge, end, lower.y - ROUTE.cornerRadius),
+    { x: end, y: upper.y + upper.h },
+  ];
+  return from > to ? orthogonalRoute(corners, corners.length - 2) : orthogonalRoute(corners.reverse(), 0);
+}
+
 /** Routes straight between two rows: at an entry if all messages of the route are about that entry, or else clear of the entries. @param {RowsContext} context @returns {Router} */
 export function facingRouter(context) {
   const { frame, figure, tiles, columns, block, headerWidth, em } = context;
@@ -125,6 +138,8 @@ export function facingRouter(context) {
     return others.length === 0 ? extentOf(columns, index) : undefined;
   });
   return (from, to) => {
+    if (context.isNarrow && Math.min(from, to) === 0 && Math.max(from, to) >= CLIENT_BASE)
+      return pastLowerRow(context, from, to);
     if (from + to !== 1) return curvedRouter(context)(from, to);
     const extent = extents[from];
     const shift = extent?.x === extents[to]?.x ? (from - to) * ROWS_ROUTE.facingOffset : 0;
