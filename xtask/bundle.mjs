@@ -152,7 +152,10 @@ function keepingStageWhole(inputs) {
     .filter((modules) => modules.has("www/stage/stage.js"));
   const common = [...(hosts[0] ?? [])].filter((path) => hosts.every((modules) => modules.has(path)));
   const imports = common.map((path) => `import ${JSON.stringify(join(root, path.replace(/^replaced:/, "")))};`);
-  const lazy = inputs["www/drawing/layouts/index.js"]?.imports.map(({ path }) => join(root, path)) ?? [];
+  const lazy = ["layouts", "parts"]
+    .flatMap((folder) => inputs[`www/drawing/${folder}/index.js`]?.imports ?? [])
+    .filter(({ kind }) => kind === "dynamic-import")
+    .map(({ path }) => join(root, path));
   lazy.push(join(root, "www/run/narrator.js"));
   lazy.push(join(root, "www/embed/code.js"), join(root, "www/stage/input/inbox-buttons.js"));
   return {

@@ -2,9 +2,9 @@
 
 import circle from "./layouts/circle.js";
 import { spaceOf } from "./layouts/context.js";
+import { lazyParts } from "./parts/index.js";
 import { calloutCaption } from "./parts/callouts.js";
 import { addButtons } from "./parts/endpoint-buttons.js";
-import { addBanner } from "./parts/track.js";
 
 /**
  * @import { Picture } from "../../src/page/picture.js"
@@ -39,7 +39,7 @@ export function layoutFigure(input, size, measurer, preferred, dots) {
   const isFallback = !arranged && input.figure.tiles.length > 0;
   const context = arranged ?? (preferred && circle.layout(space)) ?? dots?.layout(space);
   if (!context) return null;
-  addBanner(context);
+  lazyParts?.addBanner(context);
   input.overlay?.(context);
   addButtons(context);
   omitUnplacedCallouts(context);

@@ -7,6 +7,7 @@ import { figureInView, layoutFigure } from "../drawing/figure.js";
 import { flightsAt } from "../drawing/flights.js";
 import { range } from "../drawing/geometry.js";
 import { LAZY_LAYOUTS, loadedLayouts, loadLayout } from "../drawing/layouts/index.js";
+import { loadParts, needsLazyParts } from "../drawing/parts/index.js";
 import { STAGE } from "../drawing/sizes.js";
 import { fetchWords } from "../i18n/i18n.js";
 import { h } from "../lib/dom.js";
@@ -197,7 +198,11 @@ export class Stage {
     const figure = figureInView(source.note ? frame.figure : { ...frame.figure, callouts: [] }, view);
     const { arrangement } = figure;
     const load = () => loadLayout(arrangement).then(() => fetchWords(language).catch(() => {}));
-    if (LAZY_LAYOUTS[arrangement] && fetchCode(`${arrangement} layout`, load) === "loading") return null;
+    const states = [
+      LAZY_LAYOUTS[arrangement] && fetchCode(`${arrangement} layout`, load),
+      needsLazyParts(figure) && fetchCode("parts", loadParts),
+    ];
+    if (states.includes("loading")) return null;
     const preferred = loadedLayouts[arrangement];
     const isNarrow = size.width < STAGE.narrowBelow;
     const focus = this.focus.hover?.node ?? (selection?.type === "node" ? selection.node : undefined);

@@ -5,7 +5,7 @@ import { addCallouts } from "../parts/callouts.js";
 import { addCard } from "../parts/card.js";
 import { addClients } from "../parts/clients.js";
 import { addCuts } from "../parts/cuts.js";
-import { addGroups } from "../parts/groups.js";
+import { lazyParts } from "../parts/index.js";
 import { addMessages } from "../parts/messages.js";
 import { createNetwork } from "../parts/network.js";
 import { addTraces, visibleTraces } from "../parts/traces.js";
@@ -31,7 +31,7 @@ export function addCardFigure(context, { router = curvedRouter(context), groups,
   });
   addClients(context);
   const avoid = [...network.busyPaths, ...(context.isPlaying ? [] : traces.map(({ points }) => points))];
-  const outlines = addGroups(context, { ...groups, avoid });
+  const outlines = lazyParts?.addGroups(context, { ...groups, avoid }) ?? [];
   addCallouts(context, { avoid: [...avoid, ...outlines] });
   const barriers = addCuts(context, network, { usedPorts });
   addMessages(context, network, { barriers, hasColourKey });

@@ -1,5 +1,7 @@
 // The layouts that are loaded on demand, by arrangement. The circle is always loaded.
 
+import { loadParts } from "../parts/index.js";
+
 // Each layout is a default export, because a namespace import would add the bundler's helpers to the first load.
 /** @type {Partial<Record<string, () => Promise<{default: import("./context.js").Layout}>>>} */
 export const LAZY_LAYOUTS = {
@@ -21,4 +23,4 @@ export async function loadLayout(arrangement) {
 }
 
 /** For code that draws any step without waiting. */
-export const loadAllLayouts = () => Promise.all(Object.keys(LAZY_LAYOUTS).map(loadLayout));
+export const loadAllLayouts = () => Promise.all([loadParts(), ...Object.keys(LAZY_LAYOUTS).map(loadLayout)]);

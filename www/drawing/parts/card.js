@@ -2,13 +2,12 @@
 
 import { centreOf, inflate } from "../geometry.js";
 import { focusOf, partOf } from "../layouts/context.js";
+import { lazyParts } from "./index.js";
 import { CARD, CELL, DASH } from "../sizes.js";
 import { allotLines, headerHeight } from "./card-size.js";
 import { addHeader } from "./header.js";
 import { addLog } from "./log.js";
-import { addTable } from "./table.js";
 import { addTally } from "./tally.js";
-import { addTrack } from "./track.js";
 
 /**
  * @import { Part, Tile } from "../../../src/page/picture.js"
@@ -49,9 +48,9 @@ export function addCard(context, tile, box, options) {
 
 /** @type {(context: Context, part: Part, box: Rect, lines: number) => void} */
 function addPart(context, part, box, lines) {
-  if (part.kind === "table") addTable(context, part, box, lines);
+  if (part.kind === "table") lazyParts?.addTable(context, part, box, lines);
   else if (part.kind === "tally") addTally(context, part, box);
-  else if (part.kind === "track") addTrack(context, part, box);
+  else if (part.kind === "track") lazyParts?.addTrack(context, part, box);
   else if (part.kind === "log") addLog(context, part, box);
 }
 

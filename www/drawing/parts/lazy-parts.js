@@ -1,0 +1,7 @@
+// The parts of a figure that the first picture does not have. index.js loads them on demand.
+
+import { addGroups } from "./groups.js";
+import { addTable } from "./table.js";
+import { addBanner, addTrack } from "./track.js";
+
+export default { addBanner, addGroups, addTable, addTrack };
