@@ -4,6 +4,7 @@ use super::model::{Bar, BarKind, Content, Heap, Relation, Stamp, Sum, Tone};
 use super::{Lasting, Log};
 use crate::model::figure::CellState;
 use crate::model::lanes::{LaneMark, LaneMarkKind as Kind};
+use stdx::worded;
 
 fn tone(state: CellState) -> Tone {
     match state {
@@ -16,7 +17,8 @@ fn tone(state: CellState) -> Tone {
 }
 
 pub(super) fn bars(log: &Log<'_>) -> Vec<Bar> {
-    let bar = |&Lasting { mark, step, until, .. }: &Lasting<'_>| {
+    let bar = |lasting: &Lasting<'_>| {
+        let Lasting { mark, step, until, .. } = *lasting;
         let LaneMark { node, slot, ref cell, .. } = *mark;
         let kind = match mark.kind {
             _ if cell.state == CellState::Missing => return None,
@@ -33,9 +35,25 @@ pub(super) fn bars(log: &Log<'_>) -> Vec<Bar> {
         if tone == Tone::Failure && !note.is_empty() {
             text = std::mem::take(&mut note);
         }
+        if kind == BarKind::Round {
+            note = answers(log, lasting).unwrap_or_default();
+        }
         Some(Bar { node, slot, step, until, kind, tone, text, note, colour: cell.colour, alarm })
     };
     log.marks.iter().filter_map(bar).collect()
+}
+
+/// The answers that a round has by now, against the number that it needs.
+fn answers(log: &Log<'_>, round: &Lasting<'_>) -> Option<String> {
+    let tally = log.of_kind(Kind::Tally).rfind(|it| {
+        (it.mark.node, it.mark.slot) == (round.mark.node, round.mark.slot)
+            && it.step <= log.now
+            && it.step < round.until
+    })?;
+    // The answer that ends a round is in no tally.
+    let has_last = round.until <= log.now && log.events[round.until].taken.is_some();
+    let count = tally.mark.numbers.len() + usize::from(has_last);
+    Some(worded!("{0} of {1}", count, tally.mark.cell.to))
 }
 
 pub(super) fn stamps(log: &Log<'_>) -> Vec<Stamp> {

@@ -90,12 +90,14 @@ fn assign_rounds(SpaceTime { messages, bars, .. }: &mut SpaceTime) {
     }
     for index in 0..messages.len() {
         let Message { from, to, sent, colour, .. } = messages[index];
-        let answered = trigger(&messages[..index], sent)
-            .and_then(|it| messages[it].round)
-            .filter(|it| bars[*it].node == to);
+        let cause = trigger(&messages[..index], sent);
+        let answered = cause.and_then(|it| messages[it].round).filter(|it| bars[*it].node == to);
+        let is_open = |it: &Bar| it.kind == BarKind::Round && covers(it, from, sent);
+        // A retransmission could belong to any open round.
+        let is_only = cause.is_none() && bars.iter().filter(|it| is_open(it)).count() == 1;
         let own = bars
             .iter()
-            .position(|it| it.kind == BarKind::Round && covers(it, from, sent))
+            .position(|it| is_open(it) && (is_only || (sent > 0 && it.step == sent)))
             .filter(|_| Endpoint::from_code(to).is_some_and(|it| it.node().is_some()));
         messages[index].round = answered.or(own);
         // The bar names the messages of its round. Only an answer that brings a version needs a label.

@@ -3,7 +3,7 @@
 use super::rules::{self, Quorum};
 use super::{Abd, Phase};
 use crate::model::figure::{Cell, CellState};
-use crate::model::ids::NodeSet;
+use crate::model::ids::{NodeId, NodeSet};
 use crate::model::lanes::{LaneAdditions, LaneMark, LaneMarkKind};
 use crate::model::operation::Text;
 use crate::model::picture::{Arrangement, NodePicture, Picture, StoredValue};
@@ -65,29 +65,38 @@ fn latest(seen: &Seen<'_>, key: &Text) -> NodeSet {
     seen.ids().filter(|id| highest.is_some() && tag(*id) == highest).collect()
 }
 
-/// On a node's lane: the round that it coordinates, and each value that it stores.
+/// The bar and the tally of each round that a node coordinates. Each operation has its own slot.
+fn round_marks(seen: &Seen<'_>, id: NodeId) -> Vec<LaneMark> {
+    let mut marks = Vec::new();
+    for round in open(&seen.local(id)) {
+        let stores = if round.operation.is_read() { "write back" } else { "store" };
+        let (name, colour) = if round.reads { ("query", 4) } else { (stores, 3) };
+        let mark = |kind, cell, numbers| LaneMark {
+            numbers,
+            ..LaneMark::new(kind, id.0, round.number.into(), cell)
+        };
+        let bar = Cell::new(name.to_owned(), colour, CellState::Settled);
+        marks.push(mark(LaneMarkKind::Span, bar, vec![round.needed.into()]));
+        let tally = Cell { to: round.needed.into(), ..Cell::default() };
+        let voters = round.answered_by.iter().map(|it| it.0.into()).collect();
+        marks.push(mark(LaneMarkKind::Tally, tally, voters));
+    }
+    marks
+}
+
+/// On a node's lane: the rounds that it coordinates, and each value that it stores.
 pub fn lane_additions(seen: &Seen<'_>) -> LaneAdditions {
-    let round = |seen: &Seen<'_>, id| match open(&seen.local(id)).first() {
-        None => Cell::new(String::new(), 0, CellState::Missing),
-        Some(round) => {
-            let stores = if round.operation.is_read() { "write back" } else { "store" };
-            let (name, colour) = if round.reads { ("query", 4) } else { (stores, 3) };
-            Cell {
-                at: round.number.into(),
-                ..Cell::new(name.to_owned(), colour, CellState::Settled)
-            }
-        }
-    };
     let (before, mut marks) = (seen.before(), Vec::new());
     for id in seen.ids() {
-        let now = round(seen, id);
-        if before.as_ref().map_or(now.state != CellState::Missing, |it| round(it, id) != now) {
-            let numbers = match &open(&seen.local(id))[..] {
-                [only] => vec![only.needed.into()],
-                _ => Vec::new(),
-            };
-            marks.push(LaneMark { numbers, ..LaneMark::new(LaneMarkKind::Span, id.0, 0, now) });
+        let now = round_marks(seen, id);
+        let earlier = before.as_ref().map(|it| round_marks(it, id)).unwrap_or_default();
+        for bar in earlier.iter().filter(|it| it.kind == LaneMarkKind::Span) {
+            if now.iter().all(|it| it.slot != bar.slot) {
+                let end = Cell::new(String::new(), 0, CellState::Missing);
+                marks.push(LaneMark::new(LaneMarkKind::Span, id.0, bar.slot, end));
+            }
         }
+        marks.extend(now.into_iter().filter(|it| !earlier.contains(it)));
         let held = |key: &Text| Some(before.as_ref()?.disk(id).registers.get(key)?.tag);
         if let Some((key, own)) =
             seen.disk(id).registers.iter().find(|(key, own)| held(key) != Some(own.tag))

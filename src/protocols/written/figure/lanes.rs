@@ -153,15 +153,12 @@ fn state(sources: &Sources<'_>) -> Vec<LaneMark> {
                 let timer = sources.program.timers.iter().position(|it| *it.name == *name)?;
                 seen.timer(id, TimerId(timer as u8))
             };
-            let lasts =
-                seen.node(id).is_some() && call.text("during").is_none_or(|it| runs(it).is_some());
-            marks.push(mark_of(
-                kind,
-                id,
-                slot,
-                call,
-                value(source).filter(|_| kind == Kind::Stamp || lasts),
-            ));
+            let lasts = |it: &Datum| {
+                (seen.node(id).is_some() || described(it).state == CellState::Locked)
+                    && call.text("during").is_none_or(|it| runs(it).is_some())
+            };
+            let datum = value(source).filter(|it| kind == Kind::Stamp || lasts(it));
+            marks.push(mark_of(kind, id, slot, call, datum));
         }
         if let Some((call, source)) = sources.calls("vector").next()
             && let Some(vector) = value(source)
