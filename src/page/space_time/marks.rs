@@ -4,7 +4,6 @@ use super::model::{Bar, BarKind, Content, Heap, Relation, Stamp, Sum, Tone};
 use super::{Lasting, Log};
 use crate::model::figure::CellState;
 use crate::model::lanes::{LaneMark, LaneMarkKind as Kind};
-use stdx::worded;
 
 fn tone(state: CellState) -> Tone {
     match state {
@@ -53,7 +52,7 @@ fn answers(log: &Log<'_>, round: &Lasting<'_>) -> Option<String> {
     // The answer that ends a round is in no tally.
     let has_last = round.until <= log.now && log.events[round.until].taken.is_some();
     let count = tally.mark.numbers.len() + usize::from(has_last);
-    Some(worded!("{0} of {1}", count, tally.mark.cell.to))
+    Some(format!("{count}/{}", tally.mark.cell.to))
 }
 
 pub(super) fn stamps(log: &Log<'_>) -> Vec<Stamp> {

@@ -28,6 +28,8 @@ export const LANE_HEAD = {
   slimBelow: 900,
   /** The space of a client's lane, as a fraction of a node's. */
   clientShare: 0.62,
+  /** From this many idle lanes on, they close up. */
+  minIdle: 3,
   phoneClient: 36,
   minClientPitch: 21,
   clientRadius: 15,
@@ -72,6 +74,19 @@ export const STEP_AXIS = {
   squeezes: [0.8, 0.6, 0.45, 0.3, 0.2, 0.1],
 };
 
+/** The axis of free play. */
+export const LIVE_AXIS = {
+  /** The fraction of the lanes that lies after the last step, for the messages in flight. */
+  ahead: 0.2,
+  stepEm: 1,
+  /** The last `recentSteps` have their full distances. Each earlier step shrinks by `decay`, down to `minWeight`. */
+  recentSteps: 6,
+  decay: 0.92,
+  minWeight: 0.3,
+  /** The bounds of the factor that makes the steps fill the lanes. */
+  zoom: [0.25, 3],
+};
+
 export const STAMP = {
   gap: 5,
   inset: 4,
@@ -102,6 +117,9 @@ export const LANE_BAR = {
   thin: 10,
   thicknessEm: 1.75,
   wideEm: 3.7,
+  sharedEm: 1.4,
+  /** The distance between lanes, in bar thicknesses, from which a second bar fits beside a lane. */
+  asideFrom: 3,
   /** The distances between lanes from which bars hold their labels. */
   thickFromEm: 2.7,
   wideFromEm: 11,
@@ -118,6 +136,8 @@ export const LANE_ARROW = {
   thickFromFontSize: 14,
   dotClearance: 6,
   thinHalo: 5,
+  highlight: { lineWidth: 2.6, halo: 10 },
+  receded: { totalOpacity: 8, minOpacity: 0.18, maxOpacity: 0.55 },
   noteClearanceEm: 3,
   archEm: 5,
   stubEm: 1.25,
@@ -130,9 +150,11 @@ export const LANE_ARROW = {
   /** Fractions of a path. */
   maxTrim: 0.45,
   endClearance: 0.14,
+  liveStart: 0.45,
   fan: [0.55, 0.7, 0.85, 1],
   cutSamples: 40,
   /** Numbers of messages, above which the level of detail drops. */
+  maxCalm: { wide: 12, narrow: 6 },
   crowd: 36,
   maxThick: 16,
   maxBent: 60,

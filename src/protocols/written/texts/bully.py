@@ -114,22 +114,27 @@ def sentence(event, before):
     if kind == "timeout_answer":
         return ["has no answer from a higher id", "claims the lead"]
     if kind == "timeout_heartbeat":
-        return {"routine": True} if before.role == "leader" else "becomes the leader"
+        if before.role == "leader":
+            return {"routine": True, "does": "shows that it is still alive"}
+        return "turns its claim into leadership"
     if kind == "Election":
         return "starts its own election" if before.role == "follower" else "overrules the lower id"
     if kind == "Answer" and before.role == "candidate":
         return "leaves the election to the higher id"
     if kind == "Answer":
-        return {"ignores": "it is not a candidate"}
+        return {"ignores": "it is no longer a candidate"}
     if kind != "Coordinator":
         return None
     if my.leader == event["sender"]:
         steps = ["steps down"] * (before.role == "leader") + [("accepts {node}’s claim to lead", my.leader)]
-        return {"routine": True} if before.leader == my.leader else steps
+        if before.leader == my.leader:
+            return {"routine": True, "does": ("keeps following {node}", my.leader)}
+        return steps
     if before.role == "follower":
         return "challenges the lower id with an election"
     return {"ignores": "its own id is higher" if event["sender"] < me else "it leads, and does not give way"}
 
 def why_one_leader(nodes):
     others = [a.id for a in nodes if a.role == "leader" and a.id != me]
-    return ("{node} becomes the leader while {node} still leads", me, others)
+    return ("{node} leads beside {node}. The bully algorithm assumes no partitions and no late messages",
+            me, others)

@@ -181,7 +181,8 @@ def is_main(message):
 
 def duty():
     if my.outbox:
-        return ("in the outbox", "", "", 2)
+        orders = sorted({order for consumer, order in my.outbox})
+        return (("outbox: {}", " ".join([f"#{order}" for order in orders])), "", "locked", 2)
     if my.unsent:
         return ("event in memory", "", "open", 2)
     return None if my.lease is None else (("lease {}", my.lease), "", "", 4)
@@ -218,7 +219,7 @@ def sentence(event, before):
         return "retries with the same key" if my.pending else ("gives up on key {}", before.pending)
     if kind == "PlaceOrder":
         if my.orders == before.orders:
-            return "recognises the key"
+            return ["recognises the key", "stores no second order"]
         return ("stores the repeat as order #{}" if key in before.orders else "stores order #{}",
                 len(my.orders))
     if kind == "Confirmed":
@@ -244,11 +245,17 @@ def sentence(event, before):
     if kind == "Invalidate":
         if before.lease:
             return ("revokes lease {}", before.lease)
-        return "has nothing cached" if before.cached is None else "deletes the cached value"
+        return "has no cached order count to delete" if before.cached is None else "deletes the cached value"
     if kind == "crash" and before.unsent:
         return "loses the events in its memory"
     if kind in ["crash", "start"] and my.outbox:
         return "still has its outbox on disk"
+    if kind in ["crash", "start"] and my.orders:
+        return "still has its orders and their keys on disk"
+    if kind in ["crash", "start"] and my.charges:
+        return "still has its charges on disk"
+    if kind in ["crash", "start"] and my.pending:
+        return ("still has the unconfirmed key {} on disk", my.pending)
     return {"Hit": "displays the number", "Miss": "turns to the database", "Select": "counts the orders",
             "Get": "looks in the cache", "Result": "tries to fill the cache"}.get(kind)
 

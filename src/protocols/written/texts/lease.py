@@ -122,6 +122,8 @@ def sentence(event, before, sent, nodes):
         if my.token < nodes[0].last_token:
             return "still believes that it holds the lock"
         return "finishes its work"
+    if kind == "timeout_expire" and before.holder == me:
+        return [("is now sure that lease {} is over", before.last_token)] + grants
     if kind == "timeout_expire":
         return [("ends lease {}", before.last_token)] + grants
     if kind == "Write":
@@ -131,7 +133,15 @@ def sentence(event, before, sent, nodes):
             return ("overwrites the newer write of token {}", before.file[-1])
         return ["writes the file"] + (grants or (["frees the lock"] if my.holder != before.holder else []))
     if kind == "start" and my.holder is not None:
-        return ("waits out lease {}", my.last_token)
+        return ("waits a full {} ms, as lease {} may still run", lease, my.last_token)
+    if kind == "crash" and before.queue:
+        return ("forgets the holder and the queued request of {node}", set(before.queue))
+    if kind == "crash" and before.holder is not None:
+        return ("forgets who holds lease {}, but keeps that number on disk", my.last_token)
+    if kind == "crash" and me == 0:
+        return "keeps the file and its token counter on disk"
+    if kind == "crash" and nodes[0].holder == me:
+        return "cannot tell the server, so its lease runs on"
 
 def why_in_turn(nodes):
     return ("the file accepts a write with token {} after one with token {}", my.file[-1], my.file[-2])

@@ -98,7 +98,7 @@ def tenure():
     for file, holders in my.holders.items():
         if holders:
             words = ("held by {}", [letter(who) for who in holders])
-            return (words, "", "bad") if len(holders) > 1 else (words, file, "", holders[0] + 1)
+            return (words, "", "bad") if len(holders) > 1 else (words, file, "locked", holders[0] + 1)
     return None
 
 def duty():
@@ -120,9 +120,13 @@ def sentence(event, before):
     kind = event["kind"]
     if kind in ["crash", "start"]:
         held = [letter(who) for holders in my.holders.values() for who in holders]
-        return ("still has {}’s lock on disk", held[0]) if held else None
+        if me != 0:
+            return "has no locks to lose" if kind == "crash" else None
+        if held:
+            return ("still has {}’s lock on disk", held[0])
+        return "leaves nobody to grant locks" if kind == "crash" else "can grant locks again"
     if me != 0:
-        return "acts as a proxy"
+        return "passes on the server’s decision" if kind == "Decided" else "leaves the decision to the server"
     if my.answers == before.answers:
         return "recognises an old request"
     who = letter(event["client"][0]) if kind == "Ask" else event["client"]

@@ -109,7 +109,9 @@ def sentence(event, before):
     kind = event["kind"]
     if kind == "crash" and before.reply_deferred:
         return ("forgets that it owes {node} a reply", {it[0] for it in before.reply_deferred})
-    if kind in ["crash", "start"]:
+    if kind == "crash":
+        return "can no longer reply, although every request needs its reply"
+    if kind == "start":
         return None
     if my.role == "inside" and before.role != "inside":
         return ["has all replies", "enters the critical section"]
@@ -123,6 +125,9 @@ def sentence(event, before):
     if kind == "REPLY":
         if my.replies == before.replies:
             return {"ignores": "it is not waiting for this reply"}
+        missing = [node for node in range(node_count()) if node != me and node not in my.replies]
+        if len(missing) <= 2:
+            return ("still needs a reply from {node}", missing)
         return ("has {} of {} replies", len(my.replies), others())
     if my.role == "outside":
         return "has no request of its own"

@@ -1,9 +1,10 @@
 // The messages that have arrived or were lost: arrows in the style of their roles, and labels where there is space.
 
 import { centreOf, distanceToPath, lengthOf, pointAlong, range, rectAround, slicePath } from "../../geometry.js";
-import { periodColour } from "../../scene.js";
+import { LAYER, periodColour } from "../../scene.js";
 import { DASH } from "../../sizes.js";
 import { LANE_ARROW as ARROW, STAMP } from "../../sizes/lanes.js";
+import { isBusy, isOfStep, recededLabel, recededOpacity, recedes } from "./emphasis.js";
 import { addCoin } from "./sum.js";
 
 /**
@@ -73,6 +74,9 @@ function lineStyle(context, { message, colour }, isCrowded) {
   const { role, isLost, isForged, isImplied, ended } = message;
   const { stroke = isLost || isForged ? "bad" : colour, extraWidth, opacity, dash } = ROLES[role];
   const isLatest = ended === context.diagram.now;
+  if (isOfStep(context, message))
+    return { stroke: isLost ? "bad" : stroke, dash, lineWidth: ARROW.highlight.lineWidth };
+  if (recedes(context, message)) return { stroke, dash, lineWidth: 1.2, opacity: recededOpacity(context) };
   if (opacity) return { stroke, lineWidth: 1, opacity: isLatest || (isLost && stroke === "bad") ? 1 : opacity };
   const extra = extraWidth ?? Number(isForged ? !context.isNarrow : isLatest && (isCrowded || !isImplied));
   if (isCrowded && extra === 0 && !isForged) return { stroke, dash, ...crowdedStyle(context, message) };
@@ -94,9 +98,8 @@ export function addArrows(context, routes, { isCrowded, avoid, cut = [] }) {
   const isMuted = (/** @type {Message} */ it) => isOneOfMany(it) && it.column > Math.min(...lies);
   const hasReceivedValues = diagram.stamps.some(({ name }) => !name);
   const isDense = !diagram.phases && ended.length > ARROW.maxArrowheads;
-  const haloWidth = diagram.messages.length > ARROW.maxThick ? ARROW.thinHalo : undefined;
   for (const route of ended) {
-    const { id, role, isLost, isForged, colour } = route.message;
+    const { id, role, isLost, isForged } = route.message;
     const style = lineStyle(context, route, isCrowded);
     const isPast = route.message.ended < diagram.now;
     // In a dense diagram arrowheads merge, and the direction of time is enough.
@@ -104,25 +107,38 @@ export function addArrows(context, routes, { isCrowded, avoid, cut = [] }) {
     chart.arrow({
       key: `arrow ${id}`,
       motion: "grow",
+      // A bar on a third lane would interrupt the arrow that the reader follows.
+      layer: isOfStep(context, route.message) ? LAYER.marks : undefined,
       points: arrowPath(context, route),
       style: isMuted(route.message) ? { ...style, lineWidth: 1, opacity: 0.6 } : style,
-      halo: role === "main" && colour && style.stroke !== "bad" && !isCrowded ? periodColour(colour) : undefined,
-      haloWidth,
+      ...haloOf(context, route.message, isCrowded || style.stroke === "bad"),
       isZigzag: isForged,
       ending: isLost || role === "uncounted" ? "cross" : ending,
-      ...crossStyle(context, route.message, isCrowded),
+      ...crossStyle(context, route.message, isCrowded || isBusy(context)),
       isCircled: role === "uncounted" && !isLost,
     });
   }
-  reserveLatestLoss(context, ended);
   const candidates = ended.filter(({ message }, index) => {
+    if (isOfStep(context, message)) return false;
     if (message.isForged) return !(hasReceivedValues ? isOneOfMany : isMuted)(message);
     const isOld = isCrowded && index < ended.length - (isDense ? 1 : ARROW.labelsInCrowd);
     const isFirst = !isDense && ended.findIndex((it) => it.message.wording === message.wording) === index;
+    if (isCrowded && recedes(context, message) && !isFirst) return false;
     if (message.isImplied || (isOld && !isFirst)) return false;
     return !ROLES[message.role].opacity || (message.role === "minor" && message.ended === diagram.now);
   });
   addLabels(context, candidates, avoid, cut);
+}
+
+/** The wide line behind a message of the present step. */
+export const HIGHLIGHT = /** @type {const} */ ({ halo: "mark", haloWidth: ARROW.highlight.halo });
+
+/** In a narrated run, main messages have a halo in their colour. @param {Context} context @param {Message} message @param {boolean} isPlain */
+function haloOf(context, message, isPlain) {
+  if (isOfStep(context, message)) return HIGHLIGHT;
+  if (isPlain || context.isLive || message.role !== "main" || !message.colour) return {};
+  const haloWidth = context.diagram.messages.length > ARROW.maxThick ? ARROW.thinHalo : undefined;
+  return { halo: periodColour(message.colour), haloWidth };
 }
 
 /** The cross of the latest loss is never muted. @param {Context} context @param {Message} message @param {boolean} isCrowded @returns {{crossSize: number, crossColour: Colour}} */
@@ -132,11 +148,18 @@ function crossStyle({ chart, diagram }, { role, ended }, isCrowded) {
   return { crossSize: chart.isVertical ? ARROW.cross.vertical : ARROW.cross.usual, crossColour: "bad" };
 }
 
-/** The caption names the latest loss, so no label may cover its cross. @param {Context} context @param {Route[]} routes */
-function reserveLatestLoss(context, routes) {
+/**
+ * The caption names the message that ended last, so its cross, and in free play its label, come before other labels.
+ * @type {(context: Context, routes: Route[], avoid: Point[][], cut: Point[]) => void}
+ */
+export function addStepLabel(context, routes, avoid, cut) {
   const { scene, diagram, small } = context;
-  const route = routes.find(({ message }) => message.isLost && message.ended === diagram.now);
-  if (route && !diagram.phases) scene.placer.reserve(rectAround(pointAlong(arrowPath(context, route), 1), small));
+  const route = routes.find(({ message }) => message.ended === diagram.now);
+  if (!route) return;
+  const isNamed = isOfStep(context, route.message);
+  if (isNamed || route.message.isLost)
+    scene.placer.reserve(rectAround(pointAlong(arrowPath(context, route), 1), small));
+  if (isNamed) addLabel(context, route, { avoid: avoid.filter((path) => path !== route.points) }, cut);
 }
 
 /**
@@ -152,10 +175,12 @@ function addLabels(context, routes, avoid, cut) {
   // Key messages are labelled first, and among them long arrows, of which a label hides the smallest part.
   const rank = (/** @type {Route} */ { message, points }) =>
     isKey(message) && !message.isLost ? lengthOf(points) : Number(isKey(message));
-  const ranked = (chart.isVertical ? routes.toReversed() : routes).toSorted((a, b) => rank(b) - rank(a));
+  const ranked = isBusy(context)
+    ? routes.toReversed()
+    : (chart.isVertical ? routes.toReversed() : routes).toSorted((a, b) => rank(b) - rank(a));
   const [named, wordings] = [new Set(), new Set()];
   for (const mayHide of [false, true]) {
-    for (const route of ranked) {
+    for (const route of ranked.filter(({ message }) => !(mayHide && recedes(context, message)))) {
       const { message } = route;
       // Among many arrows, one label names a whole broadcast.
       const isShared = diagram.messages.length > ARROW.maxUnshared && !diagram.cycle;
@@ -202,6 +227,9 @@ function addLabel(context, route, constraints, cut) {
       ...(isLost ? [...chart.inLine(cross, size), ...chart.beside(cross, size)] : []),
     ],
   };
+  if (recedes(context, route.message)) label.style = chart.pill(recededLabel(context));
+  if (isOfStep(context, route.message))
+    Object.assign(label, { priority: "normal", anchor: rectAround(pointAlong(points, 0.5)), maxDistance: 5 * small });
   if (role === "orphan")
     Object.assign(label, { texts: [`${texts[0]} · ${t("lanes.orphan")}`, texts[0]], isStrict: false });
   if (role === "inChannel") {

@@ -1,8 +1,9 @@
 // The position of each step along the lanes. The axis is to scale if all boxes, bars and arrows then fit. Otherwise steps
-// keep their order, each gets the space that its state needs, and the distances grow with time.
+// keep their order, each gets the space that its state needs, and the distances grow with time. In free play, the
+// latest steps get most of the space.
 
-import { clamp, sum } from "../../geometry.js";
-import { STAMP, STEP_AXIS as AXIS } from "../../sizes/lanes.js";
+import { clamp, range, sum } from "../../geometry.js";
+import { LIVE_AXIS as LIVE, STAMP, STEP_AXIS as AXIS } from "../../sizes/lanes.js";
 import { firstFit } from "../../variants.js";
 import { barLength } from "./bars.js";
 import { stampSize } from "./stamps.js";
@@ -96,8 +97,9 @@ function gapsOf(context, { halves, rowHalves }) {
   }
   const [lastEvents, lastBoxes] = [new Map(), new Map()];
   const loopStart = cycle ? cycle[0] - first : Infinity;
+  const { stepEm } = context.isLive ? LIVE : AXIS;
   // A snapshot's cut passes between steps, and in a vertical loop every step has a label.
-  const stepGap = (cuts.length > 0 || (cycle && chart.isVertical) ? AXIS.wideStepEm : AXIS.stepEm) * em;
+  const stepGap = (cuts.length > 0 || (cycle && chart.isVertical) ? AXIS.wideStepEm : stepEm) * em;
   steps.forEach(({ lane }, step) => {
     const [event, box] = [lastEvents.get(lane) ?? 0, lastBoxes.get(lane) ?? 0];
     const isAtLoopStart = step === loopStart || step === loopStart + 1;
@@ -133,7 +135,8 @@ function tailOf(context, halves) {
   const hasFuture = isWide && stamps.some(({ content }) => content.kind === "vector");
   const boxes = Math.max(...halves.slice(-AXIS.edgeSteps)) + em / 2;
   const newBars = bars.filter(({ step }) => step === steps.length - 1).map((bar) => barLength(context, bar) + em / 2);
-  return Math.max(boxes, ...newBars, (hasFuture ? AXIS.futureEm : 1) * em, isOpen ? AXIS.openFlightEm * em : 0);
+  const ahead = context.isLive ? LIVE.ahead * (chart.end - chart.start) : 0;
+  return Math.max(ahead, boxes, ...newBars, (hasFuture ? AXIS.futureEm : 1) * em, isOpen ? AXIS.openFlightEm * em : 0);
 }
 
 /** Positions in proportion to time; null if a gap would be too small. @param {Context} context @param {Demands} demands @param {number[]} times to include */
@@ -191,6 +194,30 @@ function spreadSteps(context, { gaps, lead, tail }) {
   );
 }
 
+/** The positions of the steps in free play. Older steps close up as far as their boxes and bars allow. @param {Context} context @param {Demands} demands */
+function favourRecent({ chart, diagram: { steps } }, { gaps, lead, tail }) {
+  const [last, length] = [steps.length - 1, Math.max(1, chart.end - chart.start - lead - tail)];
+  const spanMs = Math.max(AXIS.minSpanMs, steps[last].ms - steps[0].ms);
+  const spread = (/** @type {number} */ zoom) => {
+    const us = [0];
+    for (const step of range(steps.length).slice(1)) {
+      const weight = zoom * clamp(LIVE.decay ** (last - step - LIVE.recentSteps), LIVE.minWeight, 1);
+      const pause = (AXIS.minTimeWeight * length * (steps[step].ms - steps[step - 1].ms)) / spanMs;
+      const ends = gaps[step].map(({ from, min, preferred }) => us[from] + Math.max(min, weight * preferred));
+      us[step] = Math.max(us[step - 1] + weight * pause, ...ends);
+    }
+    return us;
+  };
+  let [low, high] = LIVE.zoom;
+  while (high - low > 0.01) {
+    const zoom = (low + high) / 2;
+    if (spread(zoom)[last] <= length) low = zoom;
+    else high = zoom;
+  }
+  const us = spread(low);
+  return us.map((u) => chart.start + lead + u * Math.min(1, length / us[last]));
+}
+
 /** Stretches or shrinks the distances of the steps to the length of the lanes. @param {Context} context @param {Demands} demands @param {number[]} distances */
 function fillLanes(context, { halves, lead, tail }, distances) {
   const { start, end } = context.chart;
@@ -213,6 +240,8 @@ export function stepAxis(context, stamps, times = []) {
   const lead = Math.max(em / 2, ...rows.halves.slice(0, AXIS.edgeSteps)) + em / 2;
   const tail = tailOf(context, rows.halves);
   const demands = { gaps: gapsOf(context, rows), halves: rows.halves, lead, tail };
+  if (context.isLive && times.length === 0 && !isLongRun(context))
+    return { ...rows, us: favourRecent(context, demands), tail };
   const scaled = axisToScale(context, demands, times);
   // Bunched steps are accepted if further times need the scale, or if there are no boxes to hide the arrows.
   const mayBunch = times.length > 0 || stamps.length === 0;

@@ -1,5 +1,6 @@
 // The bars of states that last: roles, leases, rounds and faults.
 
+import { range } from "../../geometry.js";
 import { periodColour } from "../../scene.js";
 import { DASH } from "../../sizes.js";
 import { LANES, LANE_BAR } from "../../sizes/lanes.js";
@@ -12,7 +13,8 @@ import { TONES } from "./stamps.js";
  * @import { Label } from "../lanes/chart.js"
  * @import { Axis } from "./axis.js"
  * @import { Context } from "./space-time.js"
- * @typedef {{bar: Bar, key: string, rect: Rect, isAside: boolean}} PlacedBar `isAside`: another bar occupies the lane
+ * @typedef {{bar: Bar, key: string, rect: Rect, isAside: boolean, breadth: number}} PlacedBar `isAside`: another bar
+ *   occupies the lane. `breadth`: the thickness of the bar together with the bars that share its lane
  */
 
 /** True if `other` pushes a bar off its lane. @param {Bar} bar @param {Bar} other */
@@ -46,9 +48,10 @@ export function barThickness(context) {
 }
 
 /** The length that a bar's label needs. @param {Context} context @param {Bar} bar */
-export function barLength({ chart, scene, em, small }, { text }) {
+export function barLength({ chart, scene, em, small, isLive }, { kind, text, note }) {
   if (chart.isVertical) return LANE_BAR.verticalLengthEm * small;
-  return Math.min(LANE_BAR.maxLengthEm * em, scene.measurer.width(text, { size: small, weight: 700 }) + em);
+  const label = isLive && note && kind === "round" ? `${text} · ${note} ` : text;
+  return Math.min(LANE_BAR.maxLengthEm * em, scene.measurer.width(label, { size: small, weight: 700 }) + em);
 }
 
 /** @param {Bar} bar @returns {{style: Style, hatch?: Style}} */
@@ -62,11 +65,27 @@ function styleOf({ kind, tone, colour }) {
   };
 }
 
+/** The row of each bar: the first that is free of the bars to which it yields. @param {Bar[]} bars */
+function rowsOf(bars) {
+  /** @type {Map<Bar, number>} */
+  const rows = new Map();
+  for (const bar of bars.toSorted(
+    (a, b) => Number(a.kind === "fault") - Number(b.kind === "fault") || a.slot - b.slot,
+  )) {
+    const taken = bars.filter((other) => yieldsTo(bar, other)).map((other) => rows.get(other));
+    rows.set(
+      bar,
+      range(taken.length + 1).findIndex((row) => !taken.includes(row)),
+    );
+  }
+  return rows;
+}
+
 /** Adds the bars that have begun. @param {Context} context @param {Axis} axis @returns {PlacedBar[]} */
 export function addBars(context, { us, rowHalves }) {
   const { chart, em } = context;
   const { bars, now, first, cycle } = context.diagram;
-  const thickness = barThickness(context);
+  const [usual, rows] = [barThickness(context), rowsOf(bars)];
   // The state at the end of a loop carries on into the next iteration.
   const present = cycle && now === us.length - 1 && !chart.isVertical ? chart.end : us[now] + em / 2;
   const begun = bars.filter(({ step }) => step <= now);
@@ -78,10 +97,14 @@ export function addBars(context, { us, rowHalves }) {
     const needed = barLength(context, bar);
     const length = needed < LANE_BAR.maxLengthEm * em ? needed : em;
     const to = until <= now ? end : Math.min(end, Math.max(present, us[step] + length));
-    const isAside = bars.some((other) => yieldsTo(bar, other));
-    const v = context.lane(node) - (isAside ? thickness + LANES.labelGap : 0);
+    const row = rows.get(bar) ?? 0;
+    // Concurrent rounds are equals, and share their lane. So do bars that have no space beside their lane.
+    const mayShare = kind === "round" || context.spacing < LANE_BAR.asideFrom * usual;
+    const shares = mayShare && (row > 0 || bars.some((other) => yieldsTo(other, bar)));
+    const thickness = shares ? Math.min(usual, LANE_BAR.sharedEm * context.small) : usual;
+    const v = context.lane(node) - (shares ? (row - 0.5) * thickness : row * (thickness + LANES.labelGap));
     const rect = chart.span({ key, from: us[step], to, v, thickness, motion: "fade", ...styleOf(bar) });
-    return { bar, key, rect, isAside };
+    return { bar, key, rect, isAside: row > 0 && !shares, breadth: shares ? 2 * thickness : thickness };
   });
 }
 
@@ -115,7 +138,7 @@ function verticalLabels({ chart, spacing, small }, { bar, rect }) {
     bar.tone === "failure" ? [...chart.beside(rect, size), ...chart.inLine(rect, size).slice(0, 1)] : [];
   return [
     { style: { ...style, wrap: [rect.w] }, positions: positionsInside(chart, rect) },
-    { style: chart.pill({ ...style, stroke: style.colour, fill: "panel" }), positions: across },
+    { style: chart.pill({ ...style, stroke: style.colour, fill: "panel" }), positions: across, sideMargin: 1 },
     { style: { ...style, fill: "bg", wrap: [spacing - 2 * LANE_BAR.thin] }, positions: outside },
   ];
 }
@@ -129,7 +152,8 @@ export function addBarLabel(context, placed, avoid, bars) {
   const ms = isTimed ? diagram.steps[bar.until].ms - diagram.steps[bar.step].ms : 0;
   const long = ms > 0 ? t("lanes.lasted", { what: bar.text, ms }) : bar.note && `${bar.text} · ${bar.note}`;
   const maxWidth = (chart.isVertical ? spacing - small : rect.w) - small;
-  const fits = scene.measurer.width(long, { size: small, weight: 700 }) <= maxWidth;
+  const fits =
+    (chart.isVertical && bar.kind === "round") || scene.measurer.width(long, { size: small, weight: 700 }) <= maxWidth;
   const label = /** @type {const} */ ({ key: `${key} label`, motion: "fade" });
   const texts = fits ? [long, bar.text] : [bar.text];
   // A label must not land on a bar beside the lane. A pill across a thin vertical bar cannot avoid that.
@@ -137,7 +161,8 @@ export function addBarLabel(context, placed, avoid, bars) {
   const variants = (chart.isVertical ? verticalLabels : horizontalLabels)(context, placed);
   const isLabelled = variants.some((variant) => chart.label({ ...label, texts, avoid, keepOut, ...variant }));
   // A note that does not fit into a thick horizontal bar stands below the bar.
-  if (!isLabelled || fits || chart.isVertical || rect.h < small) return;
+  if (!isLabelled || fits || (bar.kind === "round" && bar.until < diagram.now) || chart.isVertical || rect.h < small)
+    return;
   chart.label({
     ...label,
     key: `${key} note`,

@@ -1,14 +1,16 @@
 // The messages in flight. Each travels along its own arrow, as a pill with its label or as a dot.
 
 import { flightsAt } from "../../flights.js";
-import { centreOf, clamp, distance, pointAlong, rectAround, slicePath } from "../../geometry.js";
+import { centreOf, clamp, distance, lengthOf, pointAlong, rectAround, slicePath } from "../../geometry.js";
 import { mix } from "../../interpolation.js";
+import { isAboutStep } from "../../parts/focus.js";
 import { addDot, addPill, aheadStyle, describeMessage } from "../../parts/message.js";
 import { fractionNear, positionsOnRoute } from "../../parts/route-labels.js";
 import { LAYER, periodColour } from "../../scene.js";
 import { DASH, MESSAGE_SIZE } from "../../sizes.js";
 import { LANE_ARROW as ARROW } from "../../sizes/lanes.js";
-import { ROLES, arrowWidth, lostFraction, pathsToAvoid } from "./arrows.js";
+import { HIGHLIGHT, ROLES, arrowWidth, lostFraction, pathsToAvoid } from "./arrows.js";
+import { isOfStep, recededLabel, recededOpacity, recedes } from "./emphasis.js";
 
 /**
  * @import { Flight } from "../../flights.js"
@@ -48,7 +50,25 @@ function describe(context, flight, route, open) {
     hasLabel: isInFocus || message.isForged || isUsual,
     stroke: message.isForged ? /** @type {const} */ ("bad") : colour,
     glides: true,
+    ...emphasise(context, route, open, isInFocus),
   };
+}
+
+/**
+ * The changes to a message's look in free play. Of equal messages, the one with the longest route has the label.
+ * @type {(context: Context, route: Route, open: Route[], isInFocus: boolean) => {hasLabel?: boolean, isWanted?: boolean, isFaint?: boolean, style?: ReturnType<typeof recededLabel>}}
+ */
+function emphasise(context, route, open, isInFocus) {
+  const { message } = route;
+  const isNamed = isOfStep(context, message);
+  if (isInFocus || !(isNamed || (recedes(context, message) && isAboutStep(context)))) return {};
+  const alike = open.filter(
+    (it) => it.message.wording === message.wording && (!isNamed || isOfStep(context, it.message)),
+  );
+  const isExample = alike.reduce((a, b) => (lengthOf(b.points) > lengthOf(a.points) ? b : a)) === route;
+  if (isNamed) return { hasLabel: isExample, isWanted: isExample, isFaint: false };
+  const hasLabel = isExample && !context.isNarrow && !alike.some((it) => isOfStep(context, it.message));
+  return { hasLabel, isWanted: false, isFaint: true, style: recededLabel(context) };
 }
 
 /** @param {Context} context @param {Route[]} routes @param {number} present the `u` that the run has reached */
@@ -64,7 +84,7 @@ export function addFlights(context, routes, present) {
     addPill(context, context.scene, hidden, look, { point: context.bounds, positions: () => [] });
   }
   // A moving label would jump across each arrow that it avoids.
-  const paths = context.isPlaying ? [] : pathsToAvoid(routes);
+  const paths = context.isPlaying ? [] : pathsToAvoid(routes.filter(({ message }) => !recedes(context, message)));
   /** @type {Record<number, Look>} */
   const looks = {};
   context.moving.push((scene, { flights }) => {
@@ -95,10 +115,17 @@ function locate(context, flight, route, present) {
   const stop = route.message.isLost ? lostFraction(context, route) : 1 - ARROW.endClearance;
   const [start, end] = [route.points[0], route.points[route.points.length - 1]].map(context.chart.u);
   // A waiting message is still in flight at the present step, and must not seem to lie in the past.
-  const reached = context.isManual && !context.diagram.phases && end > start ? (present - start) / (end - start) : 0;
-  const wanted = mix(ARROW.endClearance, 1 - ARROW.endClearance, progress);
+  const isLive = context.isLive && !context.diagram.phases;
+  const reached =
+    (isLive || context.isManual) && !context.diagram.phases && end > start ? (present - start) / (end - start) : 0;
+  // Next to their sender, the copies of a broadcast would hide each other.
+  const wanted = mix(isLive ? ARROW.liveStart : ARROW.endClearance, 1 - ARROW.endClearance, progress);
   const fraction = route.destination ? 1 : clamp(wanted, Math.min(reached, stop - ARROW.endClearance), stop);
-  const positions = (/** @type {Size} */ size) => positionsOnRoute(route, fraction, size, [ARROW.endClearance, stop]);
+  const positions = (/** @type {Size} */ size) =>
+    positionsOnRoute(route, fraction, size, [
+      ARROW.endClearance,
+      isOfStep(context, route.message) ? Math.min(stop, 1 - 2 * ARROW.endClearance) : stop,
+    ]);
   return { fraction, point: pointAlong(route.points, fraction), positions };
 }
 
@@ -132,11 +159,18 @@ function placeDot({ diagram, isNarrow, isPlaying }, scene, { flight, route, look
  */
 function addTrail(context, scene, { flight: { id }, route: { points, message }, look }, fraction) {
   const { stroke, isInFocus } = look;
-  const isQuiet = !isInFocus && (look.isFaint || ROLES[message.role].opacity);
+  const isNamed = isOfStep(context, message);
+  const isQuiet = !isInFocus && !isNamed && (look.isFaint || ROLES[message.role].opacity);
   const style = isQuiet
-    ? { stroke, opacity: FAINT_OPACITY, lineWidth: 1.3 }
-    : { stroke, lineWidth: arrowWidth(context) + Number(isInFocus) };
-  const group = /** @type {const} */ ({ role: "route", layer: LAYER.paths, motion: "fade" });
+    ? { stroke, opacity: recedes(context, message) ? recededOpacity(context) : FAINT_OPACITY, lineWidth: 1.3 }
+    : { stroke, lineWidth: arrowWidth(context) + Number(isInFocus || isNamed) };
+  const group = /** @type {const} */ ({ role: "route", layer: isNamed ? LAYER.marks : LAYER.paths, motion: "fade" });
+  if (isNamed) {
+    const halo = { stroke: HIGHLIGHT.halo, lineWidth: HIGHLIGHT.haloWidth };
+    scene.group({ ...group, key: `arrow ${id} halo`, role: "halo", layer: LAYER.background }, () =>
+      scene.path(points, halo),
+    );
+  }
   scene.group({ ...group, key: `arrow ${id}` }, () => scene.path(slicePath(points, 0, fraction), style));
   // In a diagram of phases, many paths end at one point, where only arrived messages have an arrowhead.
   const ahead = { ...style, ...aheadStyle(context), arrow: isInFocus || !context.diagram.phases };

@@ -21,6 +21,17 @@ function ranksOf({ figure: { tiles }, count }) {
   return range(count).map((node) => order.indexOf(node));
 }
 
+/** In free play, the number of lanes at the bottom on which nothing but faults is drawn; 0 for too few. @param {Space} space */
+function idleCount(space) {
+  /** @type {ReturnType<typeof import("./query.js").querySpaceTime>} */
+  const diagram = space.data;
+  if (!diagram?.isLive || diagram.phases || space.isNarrow || diagram.messages.length === 0) return 0;
+  const marks = [...diagram.stamps, ...diagram.bars.filter(({ kind }) => kind !== "fault")];
+  const busy = new Set([...diagram.messages.flatMap(({ from, to }) => [from, to]), ...marks.map(({ node }) => node)]);
+  const idle = space.count - 1 - Math.max(HEAD.minIdle - 1, ...ranksOf(space).filter((_, node) => busy.has(node)));
+  return idle < HEAD.minIdle ? 0 : idle;
+}
+
 /** @param {Space} space @param {Variant} variant */
 function verticalLanes(space, variant) {
   const { count, clients, width, height } = space;
@@ -46,15 +57,16 @@ function headWidth(space, em) {
   return (width < HEAD.slimBelow || (isShort && needsLength) ? HEAD.slimEm : HEAD.wideEm) * em;
 }
 
-/** @param {Space} space @param {Variant} variant */
-function horizontalLanes(space, variant) {
-  const { figure, count, clients, width, height } = space;
+/** @param {Space} space @param {Variant} variant @param {{count: number, pitch: number}} idle */
+function horizontalLanes(space, variant, idle) {
+  const { figure, clients, width, height } = space;
+  const count = space.count - idle.count;
   const { em } = variant;
   const [w, h] = [headWidth(space, em), cardHeight(null, variant)];
   const bounds = { x: HEAD.margin + w, y: HEAD.margin / 2, w: width - w - 2 * HEAD.margin, h: height - HEAD.margin };
   const titles = clients.length > 0 ? HEAD.titlesEm.clients : HEAD.titlesEm[height < HEAD.lowBelow ? "low" : "usual"];
   const shares = count + HEAD.clientShare * clients.length;
-  const even = (bounds.h - (titles + HEAD.timesEm) * em) / shares;
+  const even = (bounds.h - idle.count * idle.pitch - (titles + HEAD.timesEm) * em) / shares;
   // The outer lanes need less than half a spacing on their outer sides, and the lanes move apart to use the rest.
   const spare = (/** @type {number} */ neededEm) => Math.max(0, even / 2 - Math.max(h / 2, neededEm * em));
   const hasTallies = clients.length === 0 && figure.tiles.some((tile) => partOf(tile, "tally"));
@@ -63,7 +75,7 @@ function horizontalLanes(space, variant) {
     spare(hasTallies ? HEAD.belowTallyEm : HEAD.belowEm),
   ];
   const gaps = Math.max(1, clients.length > 0 ? shares : count - 1);
-  const extra = Math.min(HEAD.maxSpread * even, (above + below) / gaps);
+  const extra = idle.count > 0 ? 0 : Math.min(HEAD.maxSpread * even, (above + below) / gaps);
   const spacing = even + extra;
   if (spacing < h + HEAD.gap) return null;
   const lift = clients.length > 0 ? 0 : extra / 2 + (extra * gaps * above) / (above + below || 1);
@@ -74,19 +86,25 @@ function horizontalLanes(space, variant) {
 export function placeHeads(space) {
   const { isNarrow, fontSizes, width } = space;
   const variants = (hasStatus(space) ? [0, -1] : [-1]).flatMap((lines) => fontSizes.map((em) => ({ em, lines })));
+  const busyCount = space.count - idleCount(space);
   return firstFit(variants, (variant) => {
-    const lanes = (isNarrow ? verticalLanes : horizontalLanes)(space, variant);
+    const idle = { count: space.count - busyCount, pitch: cardHeight(null, { ...variant, lines: -1 }) + 1 };
+    const lanes = isNarrow ? verticalLanes(space, variant) : horizontalLanes(space, variant, idle);
     if (!lanes || (space.clients.length > 0 && lanes.clientPitch < HEAD.minClientPitch)) return null;
     const { w, h, bounds, spacing, clientPitch, start } = lanes;
     /** @type {(v: number, length: number) => import("../../geometry.js").Point} */
     const centre = (v, length) => (isNarrow ? { x: v, y: HEAD.margin + h / 2 } : { x: HEAD.margin + length / 2, y: v });
     const clientLanes = space.clients.map((_, client) => Math.round(start + (client + 0.5) * clientPitch));
-    const nodes = ranksOf(space).map((rank) =>
-      Math.round(start + clientLanes.length * clientPitch + (rank + 0.5) * spacing),
-    );
+    const ranks = ranksOf(space);
+    const offsetOf = (/** @type {number} */ rank) =>
+      rank < busyCount ? (rank + 0.5) * spacing : busyCount * spacing + (rank - busyCount + 0.5) * idle.pitch;
+    const nodes = ranks.map((rank) => Math.round(start + clientLanes.length * clientPitch + offsetOf(rank)));
     const radius = Math.min(HEAD.clientRadius, clientPitch / 2 - 1);
     const clientWidth = width < HEAD.slimBelow ? 2 * radius : w;
-    const tiles = nodes.map((v) => ({ ...rectAround(centre(v, w), w, h), lines: variant.lines }));
+    const tiles = nodes.map((v, node) => {
+      const lines = ranks[node] < busyCount ? variant.lines : -1;
+      return { ...rectAround(centre(v, w), w, cardHeight(null, { ...variant, lines })), lines };
+    });
     const clients = clientLanes.map((v) => ({
       ...rectAround(centre(v, clientWidth), clientWidth, 2 * radius),
       radius,

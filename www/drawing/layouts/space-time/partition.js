@@ -16,11 +16,11 @@ export const partitionStep = ({ steps, now }) =>
   steps.findLastIndex(({ isPartitioned }, step) => step <= now && !isPartitioned) + 1;
 
 /** The `v` of each line between neighbouring lanes on different sides, ascending. @param {Context} context @param {number[][]} sides */
-export function partitionBorders({ nodes, spacing }, sides) {
+export function partitionBorders({ nodes }, sides) {
   const order = [...nodes.keys()].sort((a, b) => nodes[a] - nodes[b]);
   return order
-    .filter((node, rank) => rank > 0 && !areOnOneSide(sides, node, order[rank - 1]))
-    .map((node) => nodes[node] - spacing / 2);
+    .slice(1)
+    .flatMap((node, rank) => (areOnOneSide(sides, node, order[rank]) ? [] : (nodes[node] + nodes[order[rank]]) / 2));
 }
 
 /**
@@ -43,7 +43,10 @@ export function stopAtPartition(context, routes, startU) {
     const crossed = borders.filter((v) => v > nodes[from] !== v > nodes[to]);
     const v = nodes[from] < nodes[to] ? Math.min(...crossed) : Math.max(...crossed);
     const [start, end] = [route.points[0], route.points[route.points.length - 1]];
-    const u = mix(chart.u(start), chart.u(end), (v - nodes[from]) / (nodes[to] - nodes[from]));
+    const crossing = (v - nodes[from]) / (nodes[to] - nodes[from]);
+    // In free play, a loss stands at its own step, and the copies of a blocked broadcast fan out along the line.
+    const live = ended < diagram.steps.length ? 1 : Math.cbrt(crossing);
+    const u = mix(chart.u(start), chart.u(end), context.isLive && !diagram.phases ? live : crossing);
     // A message that was sent before the partition must not end before the line begins.
     return { ...route, points: [start, chart.point(Math.max(u, startU), v)], isBlocked: true };
   });

@@ -10,6 +10,8 @@ import { fetchWords } from "../../../i18n/i18n.js";
 
 /** The number of steps in a page, the part of a run that is shown at once. `chosen` applies if the reader selects lanes. */
 const PAGE = { figure: 64, crowded: 24, phone: 14, phases: 256, chosen: 512 };
+/** The page of free play grows with the cluster, whose broadcasts take a step for each node. */
+const LIVE_PAGE = { wide: { base: 20, perNode: 2 }, narrow: { base: 8, perNode: 2 } };
 /** A page with more stamps than this is crowded. */
 const STAMPS_MAX = 48;
 /** A phone shows a run of up to this many steps whole. */
@@ -21,7 +23,7 @@ const FIRST_PAGE = 16;
 const answers = new WeakMap();
 
 /** @param {Query} query */
-function pageSize({ playground, frame: { cursor, figure }, view, isNarrow }) {
+function pageSize({ playground, frame: { cursor, figure, nodes }, view, isNarrow }) {
   if (view === "lanes") {
     if (figure?.arrangement === "lanes" || cursor.length <= 2 * FIRST_PAGE) return PAGE.chosen;
     // The page doubles as the run goes on, so that future steps do not squeeze the beginning into a corner.
@@ -29,12 +31,14 @@ function pageSize({ playground, frame: { cursor, figure }, view, isNarrow }) {
   }
   const last = answers.get(playground);
   if (last?.hasPhases) return PAGE.phases;
+  const { base, perNode } = LIVE_PAGE[isNarrow ? "narrow" : "wide"];
+  if (Object(playground).hasPlay() && !last?.diagram.cycle) return base + perNode * nodes.length;
   if (cursor.length <= PHONE_WHOLE || last?.diagram.cycle) return PAGE.figure;
   if (isNarrow) return PAGE.phone;
   return last?.isCrowded ? PAGE.crowded : PAGE.figure;
 }
 
-/** @param {Query} query @returns {SpaceTime | null} null until the core's code for lanes has arrived */
+/** @param {Query} query @returns {SpaceTime & {isLive: boolean} | null} null until the core's code for lanes has arrived */
 export function querySpaceTime(query) {
   const { playground, frame, language, focus = -1 } = query;
   const run = `${frame.cursor.branch} ${language} ${Boolean(playground.translator)}`;
@@ -56,5 +60,6 @@ export function querySpaceTime(query) {
   }
   const isCrowded = last?.isCrowded || (size === PAGE.figure && diagram.stamps.length > STAMPS_MAX);
   answers.set(playground, { run, revision, diagram, isCrowded, hasPhases: Boolean(last?.hasPhases || diagram.phases) });
-  return pageSize(query) === size ? diagram : querySpaceTime(query);
+  const isLive = Object(playground).hasPlay() && !diagram.cycle;
+  return pageSize(query) === size ? { ...diagram, isLive } : querySpaceTime(query);
 }

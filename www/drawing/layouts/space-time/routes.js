@@ -102,7 +102,7 @@ function arrivalOrder({ frame: { messages } }, to) {
 }
 
 /** The routes of the messages sent so far. @param {Context} context @param {Axis} axis @param {Sites} siteOf @returns {Route[]} */
-export function routeMessages(context, { us, offsets, rowHalves }, siteOf) {
+export function routeMessages(context, { us, offsets, rowHalves, tail }, siteOf) {
   const { chart, lane, em, small } = context;
   const { messages, bars, now } = context.diagram;
   const stubs = stubsOf(context);
@@ -125,7 +125,7 @@ export function routeMessages(context, { us, offsets, rowHalves }, siteOf) {
     let u = last + STEP_AXIS.openFlightEm * em * ARROW.fan[id % ARROW.fan.length];
     const order = context.isManual ? [] : (arrivals[to] ??= arrivalOrder(context, to));
     if (order.includes(id)) {
-      const reach = Math.min(chart.end - ARROW.dotClearance - last, 2 * STEP_AXIS.openFlightEm * em);
+      const reach = Math.min(chart.end - ARROW.dotClearance - last, Math.max(tail, 2 * STEP_AXIS.openFlightEm * em));
       u = last + reach * (0.5 + (0.5 * (order.indexOf(id) + 1)) / order.length);
     }
     return { point: chart.point(Math.min(chart.end - ARROW.dotClearance, u), lane(to)), barThickness: 0 };

@@ -30,6 +30,7 @@ addWords(words, () => import("../../../locale/zh.lanes.js"));
  * @typedef {object} Lanes
  * @property {LaneChart} chart
  * @property {import("../../../../src/page/space-time.js").SpaceTime} diagram
+ * @property {boolean} isLive true in free play, where the latest steps matter more than the whole run
  * @property {number} spacing the distance between the lanes of two nodes
  * @property {number[]} nodes the `v` of each node's lane
  * @property {(endpoint: number) => number} lane the `v` of a node's or a client's lane
@@ -59,6 +60,7 @@ function layout(space) {
     ...base,
     chart: new LaneChart(base.scene, { bounds, lanes, fontSize: base.small, isVertical: isNarrow }),
     diagram,
+    isLive: Boolean(diagram?.isLive),
     spacing,
     nodes,
     lane: (endpoint) => (endpoint >= CLIENT_BASE ? clientLanes[endpoint - CLIENT_BASE] : nodes[endpoint]),
@@ -103,7 +105,9 @@ function addLifelines(context, present, hasColours) {
   const future = aheadStyle(context, DASH.dotted);
   chart.lanes.forEach((v, index) => {
     const key = `lane ${index}`;
-    const colour = hasColours && index < count && figure.tiles[index].colour;
+    // In free play, only the status in a head explains the colour.
+    const isExplained = !context.isLive || context.tiles[index]?.lines === 0;
+    const colour = hasColours && isExplained && index < count && figure.tiles[index].colour;
     if (colour) {
       const band = { from: chart.start, to: chart.end, v, thickness: GUIDE.marginEm * em, layer: LAYER.background };
       chart.span({ ...band, key: `${key} colour`, style: { fill: periodColour(colour), opacity: 0.7, radius: 0 } });

@@ -3,9 +3,10 @@
 import { plain } from "../../../core/names.js";
 import { boundsOf, clamp, inflate, rectAround } from "../../geometry.js";
 import { LANE_ARROW, LANE_EVENT as EVENT } from "../../sizes/lanes.js";
-import { addArrows, pathsToAvoid } from "./arrows.js";
+import { addArrows, addStepLabel, pathsToAvoid } from "./arrows.js";
 import { addBarLabel, addBars, barThickness as usualThickness } from "./bars.js";
 import { addInterval, addRulers, arrangeClocks } from "./clocks.js";
+import { isBusy, recedes } from "./emphasis.js";
 import { addFaults, addLaneNames, addLoop, addTimes } from "./guides.js";
 import { partitionStep, stopAtPartition } from "./partition.js";
 import { addCone, addCut } from "./regions.js";
@@ -40,11 +41,13 @@ export function alongSteps(context) {
   const partitionStart = axis.us[partitionStep(context.diagram)] ?? chart.start;
   const routes = stopAtPartition(context, routeMessages(context, axis, siteOf), partitionStart);
   const cut = addCut(context, axis);
-  const avoid = [...pathsToAvoid(routes), cut];
+  const avoid = [...pathsToAvoid(routes.filter(({ message }) => !recedes(context, message))), cut];
   for (const bar of bars) addBarLabel(context, bar, avoid, bars);
   for (const { rect } of chart.isVertical ? [] : bars) scene.placer.reserve(rect, { yields: true });
+  addStepLabel(context, routes, avoid, cut);
   const diagonals = bars.map(({ rect }) => [rect, { x: rect.x + rect.w, y: rect.y + rect.h }]);
-  for (const [stamp, rect] of anchors)
+  const isRedundant = (/** @type {Stamp} */ it) => isBusy(context) && it.repeatsNote && it.step < now && !it.name;
+  for (const [stamp, rect] of [...anchors].filter(([it]) => !isRedundant(it)))
     addNote(context, stamp, rect, stamp.content.kind === "refusal" ? [...avoid, ...diagonals] : avoid);
   for (const { rect } of chart.isVertical ? bars : []) scene.placer.reserve(rect, { yields: true });
   if (cone) addCone(context, axis, cone);
@@ -78,7 +81,7 @@ function sitesOf({ chart, lane, diagram: { now } }, { us, rowHalves }, bars) {
     const found = bars.find(
       ({ bar, isAside }) => bar.node === endpoint && !isAside && bar.step <= step && end <= bar.until,
     );
-    const barThickness = found && (step <= now || found.bar.kind === "fault") ? chart.across(found.rect) : 0;
+    const barThickness = found && (step <= now || found.bar.kind === "fault") ? found.breadth : 0;
     site = { point: chart.point(us[step], lane(endpoint)), barThickness };
     sites[step].set(endpoint, site);
     return site;
@@ -113,9 +116,11 @@ function addStamps(context, axis, stamps, siteOf) {
     if (!rect || !isOnLane) continue;
     anchors.set(stamp, boundsOf([rect, chart.band(u, u, chart.v(site.point), site.barThickness)]));
     // A node records its state before it sends or receives the markers of that step.
-    if (stamp.content.kind === "recorded")
-      site.point = chart.point(u + chart.along(rect) / 2 + em, chart.v(site.point));
-    else site.box = boundsOf([rect, site.box ?? rect]);
+    if (stamp.content.kind === "recorded") {
+      const next = diagram.steps.findIndex(({ lane }, step) => step > stamp.step && lane === stamp.node);
+      const limit = Math.max(u, (axis.us[next] ?? Infinity) - EVENT.radius);
+      site.point = chart.point(Math.min(limit, u + chart.along(rect) / 2 + em), chart.v(site.point));
+    } else site.box = boundsOf([rect, site.box ?? rect]);
   }
   return anchors;
 }

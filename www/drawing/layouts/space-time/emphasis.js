@@ -1,0 +1,47 @@
+// Decides which messages of a diagram along steps stand out. In free play, a paused picture shows its caption: the
+// messages that the present step ended or sent are highlighted, and among many messages the others recede.
+
+import { clamp } from "../../geometry.js";
+import { isAboutStep } from "../../parts/focus.js";
+import { LANE_ARROW as ARROW } from "../../sizes/lanes.js";
+
+/**
+ * @import { Message } from "../../../../src/page/space-time.js"
+ * @import { Context } from "./space-time.js"
+ */
+
+/** True for a message that the caption names. @type {(context: Context, message: Message) => boolean} */
+export function isOfStep(context, { sent, ended }) {
+  const { now, phases } = context.diagram;
+  if (!context.isLive || phases || context.isPlaying) return false;
+  return ended === now || (sent === now && isAboutStep(context));
+}
+
+/** True if free play has too many messages to draw all of them in full. @param {Context} context */
+export const isBusy = ({ isLive, isNarrow, diagram: { messages, phases } }) =>
+  isLive && !phases && messages.length > ARROW.maxCalm[isNarrow ? "narrow" : "wide"];
+
+/** The more messages recede, the paler they are. @param {Context} context */
+export const recededOpacity = ({ diagram: { messages } }) =>
+  clamp(ARROW.receded.totalOpacity / messages.length, ARROW.receded.minOpacity, ARROW.receded.maxOpacity);
+
+/** @param {Context} context @returns {Partial<import("../../label-box.js").LabelStyle>} */
+export const recededLabel = ({ minFontSize }) => ({
+  fill: "bg",
+  stroke: "line",
+  colour: "soft",
+  weight: 400,
+  size: minFontSize,
+  paddingY: 1,
+});
+
+/** The roles that show a subject's idea, and therefore never recede. @type {Message["role"][]} */
+const LASTING_ROLES = ["refused", "inChannel", "orphan", "reordered"];
+
+/** True for a message that is drawn thin and pale. @type {(context: Context, message: Message) => boolean} */
+export const recedes = (context, message) =>
+  isBusy(context) &&
+  !isOfStep(context, message) &&
+  message.ended !== context.diagram.now &&
+  !message.isForged &&
+  !LASTING_ROLES.includes(message.role);
