@@ -115,9 +115,9 @@ outcome: string,
  */
 outcomes: Array<number>,
 /**
- * Among too many messages, the only node whose incoming arrows are drawn.
+ * True if there are so many messages that the columns sum up their stamps.
  */
-receiver: number | null,
+isMesh: boolean,
 };
 
 /**

@@ -16,7 +16,7 @@ export default {
   "lanes.violation": "violation",
   "lanes.lasted": "{what} for {ms} ms",
   "lanes.uneven": "not to scale",
-  "lanes.onlyTo": "past arrows: to {node}",
+  "lanes.missesTime": "misses the real time",
   "lanes.split": "split {counts}",
   "lanes.all": "all {value}",
   "lanes.ms": "{ms} ms",

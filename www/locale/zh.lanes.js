@@ -17,7 +17,7 @@ export default {
   "lanes.violation": "违反",
   "lanes.lasted": "{what} {ms} 毫秒",
   "lanes.uneven": "未按比例",
-  "lanes.onlyTo": "旧箭头：发往 {node} 的",
+  "lanes.missesTime": "不含真实时间",
   "lanes.split": "分成 {counts}",
   "lanes.all": "全是 {value}",
   "lanes.ms": "{ms} 毫秒",

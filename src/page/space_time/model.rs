@@ -222,8 +222,8 @@ for_the_page! {
         pub outcome: String,
         /// The indices of the stamps in that column.
         pub outcomes: Vec<usize>,
-        /// Among too many messages, the only node whose incoming arrows are drawn.
-        pub receiver: Option<u16>,
+        /// True if there are so many messages that the columns sum up their stamps.
+        pub is_mesh: bool,
     }
 
     pub(crate) struct Column {

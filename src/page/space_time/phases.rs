@@ -6,7 +6,7 @@ use super::{Log, intern};
 use crate::model::figure::Cell;
 use crate::model::lanes::LaneMarkKind as Kind;
 
-/// With more messages than this, only those to one node are drawn, unless the figure is about quorums.
+/// With more messages than this, columns sum up their stamps, unless the figure is about quorums.
 const MESH: usize = 40;
 
 /// `None` unless every message has a phase.
@@ -44,24 +44,24 @@ pub(super) fn arrange(log: &Log<'_>, diagram: &mut SpaceTime) -> Option<Phases> 
     if is_mesh {
         columns.iter_mut().for_each(|it| it.split = split(&it.stamps, stamps));
     }
+    let honest: Vec<_> = messages.iter().filter(|it| !it.is_forged).map(|it| it.wording).collect();
     for message in messages {
         let column = &columns[message.column];
         (message.role, message.is_implied) =
-            (role(log, message, column, stamps), !message.is_forged);
+            (role(log, message, column, stamps, &honest), !message.is_forged);
         let rest = message.texts[0].strip_prefix(&*column.name).and_then(|it| it.strip_prefix(' '));
         if let Some(rest) = rest {
             message.texts = vec![rest.to_owned()];
         }
     }
-    let receiver = is_mesh.then(|| log.focus.unwrap_or(u16::from(log.byzantine.len() > 1)));
-    Some(Phases { columns, outcome: outcome.cloned().unwrap_or_default(), outcomes, receiver })
+    Some(Phases { columns, outcome: outcome.cloned().unwrap_or_default(), outcomes, is_mesh })
 }
 
 /// Puts each message into the first column of its phase that does not precede its cause, and returns the
 /// phase of each column. The cause of an answer is the message that it answers; that of a timer's or a
-/// command's message is everything that its node has seen. A new column follows everything that its sender
-/// has seen. Beyond that, the numbers of the phases decide. Forged messages have no cause, and constrain
-/// nothing. A timer's retransmission shares the column of the original.
+/// command's message is everything that its node has seen. A new column follows its cause and the other
+/// messages of its step. Beyond that, the numbers of the phases decide. Forged messages have no cause, and
+/// constrain nothing. A retransmission shares the column of the original.
 fn assign_columns<'a>(
     steps: &[Step],
     messages: &mut [Message],
@@ -69,11 +69,11 @@ fn assign_columns<'a>(
 ) -> Vec<&'a Cell> {
     let mut columns: Vec<&Cell> = Vec::new();
     for (index, phase) in phases.iter().enumerate() {
-        let Message { from, to, sent, wording, is_forged, .. } = messages[index];
+        let Message { from, sent, wording, is_forged, .. } = messages[index];
         let earlier = &messages[..index];
-        let original = earlier.iter().rfind(|it| {
-            (it.from, it.to, it.wording, columns[it.column].at) == (from, to, wording, phase.at)
-        });
+        let original = earlier
+            .iter()
+            .rfind(|it| (it.from, it.wording, columns[it.column].at) == (from, wording, phase.at));
         let is_seen = |it: &&Message| {
             (it.from == from && it.sent <= sent)
                 || (it.to == from && it.ended <= sent && !it.is_lost)
@@ -84,9 +84,9 @@ fn assign_columns<'a>(
         let mut own = (0..columns.len()).filter(|it| columns[*it].at == phase.at);
         let existing = match answered {
             _ if is_forged || sent == 0 => own.next_back(),
+            _ if original.is_some() && !steps[sent].is_command => original.map(|it| it.column),
             Some(cause) if cause.is_forged => own.next_back(),
             Some(cause) => own.find(|it| *it >= cause.column),
-            None if original.is_some() && !steps[sent].is_command => original.map(|it| it.column),
             None => own.find(|it| Some(*it) >= seen),
         };
         messages[index].column = existing.unwrap_or_else(|| {
@@ -95,6 +95,10 @@ fn assign_columns<'a>(
                 // A timeout or a request also follows the columns that its sender has not seen.
                 None if !is_forged => {
                     earlier.iter().filter(|it| !it.is_forged).map(|it| it.column).max()
+                }
+                Some(cause) if !cause.is_forged => {
+                    let siblings = earlier.iter().filter(|it| it.sent == sent);
+                    siblings.chain([cause]).map(|it| it.column).max()
                 }
                 _ => seen,
             };
@@ -163,8 +167,11 @@ fn add_stamps(
             _ if !name.is_empty() => &mut outcomes,
             None => continue,
             Some(own) => {
+                let is_complete = |it: &Tally| it.node == node && !it.outcome.is_empty();
+                let has_quorum = own > 0 && columns[own - 1].tallies.iter().any(is_complete);
                 let column = &mut columns[own];
-                let follows = trigger(messages, step).is_some_and(|it| messages[it].column == own);
+                let follows = !has_quorum
+                    && trigger(messages, step).is_some_and(|it| messages[it].column == own);
                 if follows && !note.is_empty() && column.tallies.iter().any(|it| it.node == node) {
                     column.followers.push(node);
                 }
@@ -192,11 +199,23 @@ fn split(indices: &[usize], stamps: &[Stamp]) -> Vec<usize> {
     counts
 }
 
-fn role(log: &Log<'_>, message: &Message, column: &Column, stamps: &[Stamp]) -> Role {
+/// `honest` has the wordings of the messages that are not forged.
+fn role(
+    log: &Log<'_>,
+    message: &Message,
+    column: &Column,
+    stamps: &[Stamp],
+    honest: &[usize],
+) -> Role {
     let Message { from, to, ended, .. } = *message;
     let leaves_out = |it: &Tally| it.node == to && !it.voters.contains(&from.into());
     let is_later = |it: &usize| stamps[*it].node == to && ended <= stamps[*it].step;
-    if message.is_forged && column.tallies.iter().any(leaves_out) {
+    // A sole collector, such as a client, counts each value. So do nodes that show the values they send.
+    let expects_one_value = column.tallies.len() > 1 && column.stamps.is_empty();
+    if expects_one_value
+        && !honest.contains(&message.wording)
+        && column.tallies.iter().any(leaves_out)
+    {
         Role::Uncounted
     } else if column.followers.contains(&to) && column.stamps.iter().any(is_later) {
         Role::Enabling

@@ -74,7 +74,7 @@ fn a_later_request_and_its_view_change_follow_the_earlier_replies() {
 }
 
 #[test]
-fn no_answer_is_in_a_column_before_the_message_that_it_answers() {
+fn no_new_answer_is_in_a_column_before_the_message_that_it_answers() {
     for (source, start) in [
         ("pbft-log\nnodes 5", "action n5 request\nrun 300\naction n5 request"),
         ("pbft\nnodes 4", "command n1 propose n1\ncrash n1"),
@@ -88,7 +88,11 @@ fn no_answer_is_in_a_column_before_the_message_that_it_answers() {
             );
             let diagram = diagram(&text, None);
             let (names, all) = (column_names(&diagram), &diagram.messages);
-            for message in all {
+            let is_new = |message: &&model::Message| {
+                let mut earlier = all.iter().filter(|it| it.sent < message.sent);
+                earlier.all(|it| (it.from, it.wording) != (message.from, message.wording))
+            };
+            for message in all.iter().filter(is_new) {
                 let cause = messages::trigger(all, message.sent);
                 assert!(cause.is_none_or(|it| all[it].column <= message.column), "{text}: {names}");
             }

@@ -176,7 +176,9 @@ export const PHASE = {
   headingEm: 1.9,
   verticalHeadingEm: 1.5,
   ellipsisEm: 1.7,
-  legendEm: 3.35,
+  crowd: 12,
+  crowdOfValues: 8,
+  hairlineOpacity: 0.22,
   minArrowEm: 2.4,
   minVerticalArrowEm: 1.7,
   maxArrowEm: 27,
@@ -191,8 +193,9 @@ export const PHASE = {
 };
 
 export const CLOCK = {
-  horizontal: { rulersFromEm: 9, bracketsFromEm: 6, rulerEm: 1.8, bracketEm: 0.5 },
+  horizontal: { rulersFromEm: 9, bracketsFromEm: 2.6, rulerEm: 1.8, bracketEm: 0.5 },
   vertical: { rulersFromEm: 10, bracketsFromEm: 9, rulerEm: 2.6, bracketEm: 0.35 },
+  rowEm: 2.4,
   rulerOffsetEm: 3.4,
   wrapEm: 5.5,
 };

@@ -59,14 +59,14 @@ def vector_label(clock):
 
 # The figure.
 
-show(arrange = "lanes", vector = "short_clock", note = "topic", role = "no_role")
+show(arrange = "lanes", vector = "short_clock", note = "topic", role = "own_vector")
 show(span = "wait", stamp = "delivery")
 show(stamp = "release")
 show(stamp = "own")
 show(table = "progress", log = "lines", rows = 2)
 
-def no_role():
-    return ""
+def own_vector():
+    return vector_label(my.clock)
 
 def line_name(writer, number):
     """n1 writes a1, a2, …, and n2 writes b1, b2, …"""
@@ -120,7 +120,7 @@ def release(message):
     chat, freed = my.chat + [(message["sender"], message["clock"])], []
     for round in my.delay_queue:
         freed += [it for it in my.delay_queue if it not in freed and not first_missing(it, chat + freed)][:1]
-    return (names(freed), "then", "", colour_of(freed[0][0])) if freed else None
+    return (names(freed), "released", "", colour_of(freed[0][0])) if freed else None
 
 def progress():
     return {"clock": " ".join([str(count) for count in my.clock]), "held back": len(my.delay_queue)}
@@ -149,7 +149,7 @@ def sentence(event, before):
         return ("delivers line {} although {} is missing", names([line]), missing)
     if count > 1:
         return ("delivers the lines {}, in this order", names(my.chat[-count:]).split(" "))
-    return ("delivers line {}, as no earlier line is missing", names([line]))
+    return ("delivers line {}, as it has all that the writer had read", names([line]))
 
 def first_missing(line, chat):
     """The first line that the writer had read and the chat lacks."""

@@ -94,7 +94,7 @@ def phase_of(message):
     step = len(message["said"]) - 1
     if message["decided"] is not None:
         return (1000000, "decided")
-    remark = "propose" if step % 2 == 1 else ("report, a majority is {} of {}", majority(), node_count())
+    remark = "propose" if step % 2 == 1 else ("report, wait for {} of {}", majority(), node_count())
     return (step, ("round {}", step // 2 + 1), remark)
 
 def received():
@@ -122,7 +122,7 @@ def latest(nodes):
     if my.decided is not None:
         return (my.decided, "decided", "locked")
     if value is None:
-        return ("?", "no majority", "open")
+        return ("?", "reports differ", "open")
     is_tossed = step > 0 and rule("toss-a-coin") and all(a.said[step - 1:step] in [[], [None]] for a in nodes)
     if is_tossed:
         return (value, "coin toss", "now", value + 1)
@@ -140,34 +140,42 @@ def sentence(event, before):
         return ("adopts the decision {}", my.decided)
     if len(my.said) == step and kind != "Said":
         words = ("{node} times out and sends its latest value to all others, in case they lack it", me)
-        return {"routine": my.decided is not None or step > 1, "says": words}
+        return {"routine": my.decided is not None or step > 1, "says": words,
+                "quorum": majority() if my.decided is None else None}
     if before.decided is not None:
         return {"ignores": ("it has already decided {}", my.decided)}
     heard = [other[step - 1] for other in my.heard.values() if len(other) >= step]
     if len(my.said) == step and len(event["said"]) < step:
-        return {"ignores": "it has finished that phase"}
+        return {"ignores": "it needed only a majority, and has moved on"}
     if len(my.said) == step:
-        words = "has {} of {} reports for round {}" if step % 2 else "has {} of {} proposals for round {}"
-        does = ["finds the sender’s earlier values in it"] * (len(event["said"]) > step)
-        does.append((words, len(heard), majority(), my.round))
-        return {"does": does, "routine": my.heard == before.heard}
+        if my.heard == before.heard:
+            return {"ignores": "each node counts only once"}
+        words = "has {} of the {} reports it needs" if step % 2 else "has {} of the {} proposals it needs"
+        if len(event["said"]) > step:
+            return {"says": ("{node}’s message also repeats its earlier values, so {node} {} in round {}",
+                             event["sender"], me, (words, len(heard), majority()), my.round)}
+        return (words, len(heard), majority())
     value = my.said[-1]
     if step % 2 and len(heard) > majority():
         words = "{node} is catching up, one phase per message: it has {} reports by now, and proposes {}"
         return {"says": (words, me, len(heard), "“?”" if value is None else value)}
     if step % 2 and value is None:
-        return ("sees no value {} times", majority())
+        words = "{node} has the reports {}. They differ, so it proposes “?”: no value"
+        return {"says": (words, me, ", ".join([str(it) for it in sorted(heard)]))}
     if step % 2:
-        return ("sees a majority for {}", value)
+        return {"says": ("{node} has the report {} from a majority, so it proposes {}", me, value, value)}
+    votes = ("{node} has the proposal {} from {} of {} nodes", me, value, heard.count(value), node_count())
     if my.decided is not None:
-        return ("decides {} on the proposals of {} of {} nodes", value, heard.count(value), node_count())
+        return {"says": ("{}, so it decides {}", votes, value), "rule": "majority-decides"}
     if value in heard:
-        return ("adopts the proposed {} without deciding", value)
+        words = "{}: too few to decide, but it reports {} in the next round"
+        return {"says": (words, votes, value), "rule": "majority-decides"}
     choice = ("tosses a coin and reports {}" if rule("toss-a-coin") else "reports its {} again", value)
     if len(event.get("said", [])) > step:
         words = "{node}’s message repeats its “?” of round {}. {node} has only “?”, so it {}"
-        return {"says": (words, event["sender"], before.round, me, choice)}
-    return {"says": ("{node} has received only “?” in round {}, so it {}", me, before.round, choice)}
+        return {"says": (words, event["sender"], before.round, me, choice), "rule": "toss-a-coin"}
+    words = "{node} has received only “?” in round {}, so it {}"
+    return {"says": (words, me, before.round, choice), "rule": "toss-a-coin"}
 
 def why_one_decision(nodes):
     others = [a.id for a in nodes if a.decided == 1 - my.decided]

@@ -148,11 +148,18 @@ def sentence(event, before):
     if outcome == "lost":
         return ("stamps it {}, too low to win", stamp)
     if outcome == "write":
-        return ("stamps it {}", stamp)
+        return {"says": ("{node} stamps the write {} = {} with {} and sends it on: {}",
+                         me, event["key"], what, stamp, origin(pt))}
     clock = ("sets its clock to {} at physical time {}", stamp, pt)
     if my.store == before.store:
         return [clock, ("keeps {} = {}", event["key"], my.store[event["key"]][3])]
-    return ["stores it", clock]
+    return {"says": ("{node} stores {node}’s write and sets its clock to {}: {}",
+                     me, event["sender"], stamp, origin(pt))}
+
+def origin(pt):
+    if my.c > 0:
+        return ("its physical time {} is not beyond l, so c counts up", pt)
+    return "l takes its physical time, and c is reset" if my.l == pt else ("its physical time is {}", pt)
 
 def why_causal_timestamps():
     return ("an event for “{}” gets the timestamp {}, but an earlier one has {}",

@@ -116,7 +116,7 @@ def sentence(event, before):
     tied = [f"n{process + 1}" for Tm, process in my.queue if Tm == event["Tm"]]
     if my.queue != before.queue and len(tied) > 1:
         return [clock, ("orders the tie as {}", " ⇒ ".join(tied))]
-    return clock
+    return {"does": clock, "rule": "advance-on-receipt"}
 
 def why_clock_condition():
     kind, previous, Tm = my.event

@@ -365,7 +365,7 @@ def change_label(p):
 show(arrange = "lanes", order = "lanes", phase = "phase_of", quorums = "quorums", need = "needed")
 show(stamp = "outcome", name = "result")
 show(table = "progress", rows = 2)
-LAST = 9000
+SPAN = 10000  # The phases of one request have numbers within one span, so their columns stay together.
 
 def lanes():
     return [CLIENT] + REPLICAS
@@ -374,31 +374,32 @@ def needed():
     return F + 1 if me == CLIENT else QUORUM
 
 def column(v, n, place):
-    return 300 * v + 3 * n + place
+    return SPAN * n + 3 * v + place + 1
 
 def reply_column(t):
-    return LAST - 100 + t
+    return SPAN * (t + 1) - 2
 
 def phase_of(message):
     kind, v, n = message["kind"], message.get("v", 0), message.get("n", 0)
-    needs = ("seq {}, needs {} = {}", n, "2f + 1" if QUORUM == 2 * F + 1 else "N − f", QUORUM)
-    if kind == "PrePrepare":
-        return (column(v, n, 0), "pre-prepare", message["m"][0])
-    t = message["m"][1] if "m" in message else 0  # Each request has its own columns.
+    needs = ("seq {}, needs {} = {}", n, "2f + 1", QUORUM)
+    if QUORUM != 2 * F + 1:
+        needs = ("seq {}, needs {} of {} replicas", n, QUORUM, len(REPLICAS))
+    operation, t, client = message.get("m", NULL)
     return {
-        "ClientRequest": (column(0, 0, t % 3), "request"),
+        "ClientRequest": (SPAN * t, "request", operation),
+        "PrePrepare": (column(v, n, 0), "pre-prepare", operation),
         "ViewChange": (column(v, 0, 0), "view change", ("view {}", v)),
         "NewView": (column(v, 0, 1), "new view", ("view {}", v)),
         "Prepare": (column(v, n, 1), "prepare", needs),
         "Commit": (column(v, n, 2), "commit", needs),
-        "ClientReply": (reply_column(t), "reply", ("needs {} = {}", "f + 1", F + 1)),
-        "Checkpoint": (LAST + n, "checkpoint", ("seq {}", n)),
+        "ClientReply": (reply_column(t), "reply", ("{}, needs f + 1 = {}", operation, F + 1)),
+        "Checkpoint": (reply_column(n) + 1, "checkpoint", ("seq {}", n)),
     }[kind]
 
 def quorums():
     if me == CLIENT:
         found = [(reply_column(m[1]), voters(my.replies, (m, r)), "", f"#{r}") for m, r, i in my.replies]
-        return found or [(reply_column(t), [], "accepted", f"#{r}") for t, r in list(my.results.items())[-1:]]
+        return found + [(reply_column(t), [], "accepted", f"#{r}") for t, r in my.results.items()][-8:]
     v, found = my.view, []
     for n, m in assigned(v).items():
         is_prepared = my.prepared.get(n) == (v, m)
@@ -428,7 +429,7 @@ def progress():
 
 show(sentence = "sentence")
 
-def sentence(event, before):
+def sentence(event, before, sent):
     kind = event["kind"]
     if kind in ["crash", "start"]:
         return None
@@ -436,14 +437,37 @@ def sentence(event, before):
         return at_the_client(event, kind, before)
     if kind in ["action_request", "ClientReply"]:
         return {"refuses": "it is not the client"}
-    return changes(before)[-2:] or unchanged(event, kind, before)
+    if steps := changes(before)[-2:]:
+        words = {"does": steps}
+    elif kind == "ClientRequest":
+        words = unordered_request(event["m"], before, sent)
+    else:
+        words = unchanged(event, kind, before)
+    if kind in ["Prepare", "Commit"] or my.pre_prepares != before.pre_prepares and kind == "PrePrepare":
+        # The rule has the name of a state, so only a replica that reaches this state cites the rule.
+        has_committed = my.executed > before.executed or len(my.committed_local) > len(before.committed_local)
+        words["rule"] = "committed-local" if has_committed else None
+    return words
+
+def unordered_request(m, before, sent):
+    if any(it["kind"] != "ClientRequest" for it in sent):
+        words = "{node} is asked for “{}” again, suspects a loss and repeats its earlier messages"
+        return {"says": (words, me, m[0]), "routine": True, "rule": None}
+    if is_executed(m):
+        return {"ignores": "it has already executed it"}
+    if my.is_timing and not before.is_timing:
+        return {"does": "starts its view-change timer", "rule": None}
+    return {"does": "waits for its execution", "routine": m in before.waiting, "rule": None}
 
 def at_the_client(event, kind, before):
     if kind == "action_request" and my.sent == before.sent:
         return {"refuses": "all its requests are sent" if len(my.sent) >= requests
                 else "two requests still wait"}
+    if kind == "action_request":
+        return {"says": ("The client {node} sends the request “{}” to {node}, the primary of view {}",
+                         me, my.sent[-1][0], primary(my.view), my.view)}
     if kind == "timeout_retransmit":
-        return "still lacks a result"
+        return {"says": ("The client {node} has waited too long for a result, and now asks all replicas", me)}
     if kind != "ClientReply":
         return {"ignores": "it is not a replica"} if "sender" in event else []
     m, r = event["m"], event["r"]
@@ -451,7 +475,7 @@ def at_the_client(event, kind, before):
         return {"ignores": ("it has already accepted result #{}", my.results[m[1]])}
     if m[1] in my.results:
         senders = set(voters(before.replies, (m, r))) | {event["sender"]}
-        return ("accepts result #{}, reported by {node}", r, senders)
+        return {"does": ("accepts result #{}, reported by {node}", r, senders), "rule": "matching-replies"}
     return ("has {} of the {} matching replies that it needs", len(voters(my.replies, (m, r))), F + 1)
 
 def changes(before):
@@ -478,10 +502,6 @@ def changes(before):
 def unchanged(event, kind, before):
     """The words for a message that completes no phase."""
     v, n, d = event.get("v", my.view), event.get("n"), event.get("d")
-    if kind == "ClientRequest" and is_executed(event["m"]):
-        return {"does": "has already executed it", "routine": True}
-    if kind == "ClientRequest":
-        return {"does": "waits for its execution", "routine": event["m"] in before.waiting}
     if v < my.view:
         return {"ignores": ("it has left view {}", v)}
     if "View" in kind and obsolete_NewView(v, ()):
@@ -509,19 +529,19 @@ def unchanged(event, kind, before):
     if kind == "Commit" and n in my.committed_local:
         return {"ignores": ("it has already committed number {}", n)}
     if known is None:
-        return "keeps it until it has the pre-prepare"
+        return {"does": "keeps it until it has the pre-prepare"}
     if kind == "Prepare":
         # The pre-prepare is the primary's vote.
         vote = {(v, n, d, primary(v))}
         return counted(my.prepares | vote, before.prepares | vote, (v, n, d))
     if my.prepared.get(n) != (v, d):
-        return "keeps it until it is prepared"
+        return {"does": "keeps it until it is prepared"}
     return counted(my.commits, before.commits, (v, n, d))
 
 def counted(votes, earlier, subject):
     if votes == earlier:
         return {"ignores": "each node counts only once"}
-    return ("has {} of the {} votes that it needs", len(voters(votes, subject)), QUORUM)
+    return {"does": ("has {} of the {} votes that it needs", len(voters(votes, subject)), QUORUM)}
 
 def why_agreement():
     for n, m, i in ghost.order:

@@ -189,11 +189,14 @@ def sentence(event, before):
     if my.ready != before.ready and kind == "Ready":
         steps = [("joins f + 1 = {} ready nodes", liars() + 1)]
     elif my.ready != before.ready:
-        steps = [("has enough echoes for “{}”", my.ready)]
+        steps = [("becomes ready, with {} of {} echoes", enough(), node_count())]
     if my.delivered != before.delivered:
-        return (steps or ["counts enough ready nodes"]) + [("delivers “{}”", my.delivered)]
-    if steps or my.echoed != before.echoed:
-        return steps or ("gives its one echo to “{}”", my.echoed)
+        steps = (steps or ["counts enough ready nodes"]) + [("delivers “{}”", my.delivered)]
+    if steps:
+        has_quorum = kind != "Ready" or my.delivered is not None
+        return {"does": steps, "rule": "share-an-honest-node" if has_quorum else None}
+    if my.echoed != before.echoed:
+        return {"does": ("gives its one echo to “{}”", my.echoed), "rule": None}
     if kind == "command_say":
         return {"refuses": "it has already broadcast" if me == 0 else "only n1 is the sender"}
     if kind == "Initial":
@@ -205,8 +208,10 @@ def sentence(event, before):
     if (my.echoes, my.readies) == (before.echoes, before.readies):
         return {"ignores": "each node counts only once"}
     if kind == "Echo":
-        return ("has {} of the {} echoes that “{}” needs", count(my.echoes, value), enough(), value)
-    return ("counts {} of the {} ready nodes that “{}” needs", count(my.readies, value), enough(), value)
+        words = ("has {} of the {} echoes that “{}” needs", count(my.echoes, value), enough(), value)
+    else:
+        words = ("counts {} of the {} ready nodes that “{}” needs", count(my.readies, value), enough(), value)
+    return {"does": words, "rule": None}
 
 def why_one_value(nodes):
     other = [a for a in nodes if a.delivered not in [None, my.delivered]][0]

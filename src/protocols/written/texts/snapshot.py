@@ -84,7 +84,7 @@ def amounts():
 
 def lanes():
     """The last node starts the count of the built-in run, so it stands between the others."""
-    return sorted(range(node_count()), key = lambda node: node == 1)
+    return sorted(range(node_count()), key = lambda node: node == 1 and node_count() == 3)
 
 def held():
     """The bar names the held message, because other channels deliver meanwhile."""
@@ -103,14 +103,20 @@ def in_channel():
 def payment():
     """All that a node has sent but its markers."""
     coins = sum(my.sent.values()) - (0 if my.recorded is None else node_count() - 1)
-    return None if coins == 0 else ("", "pays 1" if coins == 1 else ("payment #{}", coins))
+    return None if coins == 0 else ("", "pays 1" if coins == 1 else ("pays 1, {} in all", coins))
 
 def heaps(nodes):
     is_open = any(a.recorded is None or a.recording != [] for a in nodes)
-    recorded = [("n%d" % (node + 1), a.recorded) for node, a in enumerate(nodes)]
+    recorded = [(heap_name(node, a), a.recorded) for node, a in enumerate(nodes)]
     ways = [(channel(nodes, node), a.channel_state) for node, a in enumerate(nodes) if a.channel_state > 0]
     state = "open" if is_open else ""
     return recorded + [(name, way, state, 1) for name, way in ways or [("in channels", 0)]]
+
+def heap_name(node, a):
+    name, count = f"n{node + 1}", len(a.recording)
+    if count == 0:
+        return name
+    return ("{} awaits 1 marker", name) if count == 1 else ("{} awaits {} markers", name, count)
 
 def channel(nodes, to):
     """A node keeps one sum for all its channels, so one is named only if no other has carried a coin."""
@@ -156,10 +162,15 @@ def sentence(event, before, sent, nodes):
         clauses.append("stops recording this channel")
         if all(a.recorded is not None and not a.recording for a in nodes):
             clauses[-1] = ("completes the snapshot, which has {} coins", counted(nodes))
-    blocked = sorted({who for who, place, paid in my.early})
-    if blocked and len(clauses) == 1:
-        clauses.append(("still holds back what came early from {node}", blocked))
-    return clauses or None
+        elif len(clauses) == 1 and my.recording:
+            clauses.append(("still awaits a marker from {node}", my.recording))
+        elif len(clauses) == 1:
+            clauses.append("has finished its part of the snapshot")
+    if my.channel_state > before.channel_state:
+        return {"does": clauses, "rule": "count-the-way"}
+    if kind == "Coin" and len(clauses) == 1 and my.recorded is not None and event["sender"] not in my.recording:
+        clauses.append("leaves the snapshot alone, as the marker came first")
+    return {"does": clauses, "rule": "in-order" if len(my.early) < len(before.early) else None}
 
 def counted(nodes):
     return sum(a.recorded + a.channel_state for a in nodes)

@@ -118,7 +118,7 @@ def value_label(value):
 
 def newest():
     if not my.versions:
-        return "no commits"
+        return "no commits" if my.s_max else "holds no data"
     (s, value), key = max((versions[-1], key) for key, versions in my.versions.items())
     return ("{} = {} @ {}", key, value, s)
 
@@ -149,10 +149,14 @@ def sentence(event, before, sent):
             return ("is not the leader of {}", event["key"])
         if my.sessions == before.sessions:
             return "recognises an old request"
+        if my.waiting and my.s_max == my.event[3]:
+            words = "{}, so it dates {}’s write s = {} and hides it until s is surely past"
+            return {"says": (words, clock_reading(), event["client"], my.s_max)}
         return [("picks timestamp {}", my.s_max),
                 "waits until that time is surely past" if my.waiting else "commits without waiting"]
     if kind == "client_get":
-        return ("picks timestamp {}", my.event[1])
+        return {"says": ("{}, so it asks {node} for {} as of time {}",
+                         clock_reading(), leader_of(event["key"]), event["key"], my.event[1])}
     if kind == "Read":
         if my.blocked != before.blocked:
             return ("holds it until the write at {} commits", my.waiting[0][0])
@@ -163,11 +167,17 @@ def sentence(event, before, sent):
     if kind == "Value" or not before.waiting:
         return None
     s, key, value, client = before.waiting[0]
+    if kind == "timeout_wait" and my.event is not None and my.event[:2] == ("commit", s):
+        words = "{}, wholly after s = {}. The wait is over: it commits {} = {} and answers"
+        return {"says": (words, clock_reading(), s, key, value), "rule": "commit-wait"}
     if my.waiting != before.waiting:
         return ("commits {} = {} with timestamp {}", key, value, s)
     if kind == "crash":
         return ("keeps the waiting write of {} on disk", key)
     return ("waits on, as {} may not be past yet", s)
+
+def clock_reading():
+    return ("{node} reads the time as [{}, {}]", me, my.event[2], my.event[3])
 
 def why_external_consistency():
     s, committed = ghost.started

@@ -6,7 +6,7 @@ import { CLOCK, LANES } from "../../sizes/lanes.js";
 import { stepAxis } from "./axis.js";
 import { barThickness } from "./bars.js";
 import { ruleExtent } from "./guides.js";
-import { stampKey } from "./stamps.js";
+import { TONES, stampKey } from "./stamps.js";
 
 /**
  * @import { Stamp } from "../../../../src/page/space-time.js"
@@ -28,17 +28,34 @@ function readingsAsNotes(stamps) {
       (it) => it.step === stamp.step && it.node === stamp.node && isReading(it) !== isReading(stamp),
     );
     if (other && isReading(stamp)) return [];
-    if (!other?.note) return stamp;
+    if (!other?.note || other.note === stamp.text) return stamp;
     const note = stamp.tone === "failure" && stamp.note ? `${other.note} · ${stamp.note}` : other.note;
     return { ...stamp, note, repeatsNote: false };
   });
 }
 
-/** A bracket may cover lanes without events. @param {Context} context @param {number} node @param {number} depth */
-function isIdleBelow({ chart, lane, diagram }, node, depth) {
-  const [top, bottom] = [lane(node), lane(node) + depth];
-  if (chart.isVertical || bottom > chart.maxV) return false;
-  return !diagram.steps.some((step) => step.lane !== null && lane(step.lane) > top && lane(step.lane) < bottom);
+/** The free distance beside a lane, up to the next lane with events. @param {Context} context @param {number} node */
+function roomBeside({ chart, lane, diagram }, node) {
+  const busy = diagram.steps.flatMap((step) => (step.lane === null ? [] : lane(step.lane)));
+  return Math.min(chart.maxV, ...busy.filter((v) => v > lane(node))) - lane(node);
+}
+
+/**
+ * The row of an interval's bracket. The newest bracket is next to its lane, and an older one that overlaps moves outwards.
+ * @param {Context} context
+ * @param {Stamp} stamp
+ */
+function rowOf({ diagram: { stamps, now } }, stamp) {
+  /** @type {number[][][]} */
+  const rows = [];
+  for (const other of stamps.filter((it) => it.node === stamp.node && it.step <= now).toReversed()) {
+    const [from, to] = endsOf(other);
+    let row = 0;
+    while (rows[row]?.some(([start, end]) => start < to && from < end)) row++;
+    if (other === stamp) return row;
+    (rows[row] ??= []).push([from, to]);
+  }
+  return 0;
 }
 
 /** Chooses the axis, and sorts the stamps into readings on rulers, brackets and boxes. @param {Context} context */
@@ -51,7 +68,7 @@ export function arrangeClocks(context) {
   const needed = limits.bracketsFromEm * em;
   if (
     intervals.length > 0 &&
-    (spacing >= needed || intervals.every(({ node }) => isIdleBelow(context, node, needed)))
+    (spacing >= needed || intervals.every(({ node }) => !chart.isVertical && roomBeside(context, node) >= needed))
   ) {
     const rest = stamps.filter((stamp) => !intervals.includes(stamp));
     const axis = stepAxis(context, rest, intervals.flatMap(endsOf));
@@ -91,15 +108,35 @@ export function addRulers(context, { us }, readings) {
   }
 }
 
+/** A line across the lanes at the timestamp that a node took from its interval. @param {Context} context @param {Stamp} stamp @param {number} u */
+function addTimestamp(context, stamp, u) {
+  const { chart, small } = context;
+  /** @type {import("../lanes/chart.js").Label} */
+  const label = { texts: [stamp.note], style: chart.pill({ fill: periodColour(stamp.colour), stroke: "client" }) };
+  const lane = chart.band(u, u, context.lane(stamp.node), barThickness(context) + small);
+  if (chart.isVertical) label.positions = (size) => [chart.inside(u, chart.maxV, size), ...chart.beside(lane, size)];
+  const style = /** @type {const} */ ({ stroke: "client", lineWidth: 2, dash: DASH.dashed });
+  chart.rule({ key: `${stampKey(context, stamp)} end`, u, extent: ruleExtent(context), style, label });
+  chart.placeLabels();
+}
+
 /** An interval's bracket, and a wedge from the event at which it was read. @param {Context} context @param {Axis} axis @param {Stamp} stamp */
 export function addInterval(context, { us, scale }, stamp) {
-  const { chart, scene, small } = context;
+  const { chart, scene, small, diagram, t } = context;
   const { point, isVertical } = chart;
+  // A later page repeats the last stamp of the page before, without the time of its event.
+  if (stamp.step === 0 && diagram.first > 0) return;
   const [key, lane, ends] = [stampKey(context, stamp), context.lane(stamp.node), endsOf(stamp)];
   const [from, to] = ends.map((ms) => scale?.u(ms) ?? 0);
+  const isPicked = stamp.tone === "highlighted";
+  if (isPicked) addTimestamp(context, stamp, to);
   const depth = (isVertical ? CLOCK.vertical : CLOCK.horizontal).bracketEm * small;
-  const v = lane + barThickness(context) / 2 + 2 * depth;
-  const colour = stamp.tone === "success" ? "ok" : "ink";
+  const [row, pitch] = [rowOf(context, stamp), CLOCK.rowEm * small];
+  const v = lane + barThickness(context) / 2 + 2 * depth + row * pitch;
+  if (row > 0 && (isVertical || v + pitch > lane + roomBeside(context, stamp.node))) return;
+  const { ms } = diagram.steps[stamp.step];
+  const isWrong = ms < ends[0] || ms > ends[1];
+  const colour = isWrong ? "bad" : TONES[stamp.tone].colour;
   const fill = stamp.colour ? periodColour(stamp.colour) : "t3";
   scene.group({ key, role: "interval", layer: LAYER.background, motion: "fade" }, () => {
     scene.path([point(us[stamp.step], lane), point(from, v), point(to, v)], { fill, opacity: 0.5 });
@@ -108,25 +145,24 @@ export function addInterval(context, { us, scale }, stamp) {
       lineWidth: 2,
     });
   });
-  const isPicked = stamp.tone === "highlighted";
-  if (isPicked) {
-    /** @type {import("../lanes/chart.js").Label} */
-    const label = { texts: [stamp.note], style: chart.pill({ fill, stroke: "client" }) };
-    if (isVertical) label.positions = (size) => chart.beside(chart.band(to, to, lane, 2 * (v - lane)), size);
-    const style = /** @type {const} */ ({ stroke: "client", lineWidth: 2, dash: DASH.dashed });
-    chart.rule({ key: `${key} end`, u: to, extent: ruleExtent(context), style, label });
-    chart.placeLabels();
-  }
-  const notes = isPicked || !stamp.note ? [] : [stamp.note];
+  const note = isWrong ? t("lanes.missesTime") : isPicked ? "" : stamp.note;
+  addIntervalLabel(context, { ...stamp, note }, chart.area(from, to, [v - depth, v]), colour);
+}
+
+/** @param {Context} context @param {Stamp} stamp @param {import("../../geometry.js").Rect} bracket @param {import("../../scene.js").Colour} colour */
+function addIntervalLabel(context, stamp, bracket, colour) {
+  const { chart, scene, small } = context;
+  const { isVertical } = chart;
+  const [key, ends, v] = [stampKey(context, stamp), endsOf(stamp), chart.v(bracket) + chart.across(bracket)];
+  const notes = stamp.note ? [stamp.note] : [];
   const bounds = isVertical ? ends.join("–") : `[${ends.join(", ")}]`;
   const named = [stamp.name, bounds].join(isVertical ? " " : " = ");
-  const bracket = chart.area(from, to, [v - depth, v]);
   const wrap = isVertical ? [Math.min(CLOCK.wrapEm * small, chart.maxV - v - LANES.labelGap)] : undefined;
   const texts = isVertical
     ? [named, bounds].map((title) => (notes.length > 0 ? { title, text: stamp.note } : title))
     : [named, bounds]
         .map((text) => [text, ...notes].join(" · "))
-        .filter((text) => scene.measurer.width(text, { size: small, weight: 700 }) < to - from);
+        .filter((text) => scene.measurer.width(text, { size: small, weight: 700 }) < bracket.w);
   chart.label({
     key: `${key} label`,
     texts: [...texts, ...notes.map((text) => ({ title: bounds, text })), bounds],

@@ -69,26 +69,25 @@ function fitColumns(context, { columns }, { indices, hasVoters }, [start, end]) 
 }
 
 /** The variants, best first: all columns with the voters' names, all with counts, and ever fewer columns around the present. @param {Context} context @param {Phases} phases */
-function* variants({ diagram: { messages, now } }, { columns, receiver }) {
+function* variants({ diagram: { messages, now } }, { columns, isMesh }) {
   const active = messages.filter(({ sent, ended }) => sent === now || ended === now);
   const sent = active.length > 0 ? active : messages.filter((it) => it.sent <= now);
   const present = Math.max(0, ...sent.map(({ column }) => column));
+  const earliest = Math.min(present, ...active.map(({ column }) => column));
   const latest = Math.max(0, ...messages.map((it) => (it.sent <= now ? it.column : 0)));
   yield { indices: range(columns.length), hasVoters: true };
   for (let count = columns.length; count > 0; count--) {
-    const first = Math.min(present, Math.max(0, latest + 1 - count));
-    yield { indices: range(count).map((index) => first + index), hasVoters: receiver !== null };
+    const first = Math.min(earliest, Math.max(0, latest + 1 - count));
+    yield { indices: range(count).map((index) => first + index), hasVoters: isMesh };
   }
 }
 
 /** Adds the columns that fit; a band with an ellipsis stands for the others. @param {Context} context @param {Phases} phases */
 export function addColumns(context, phases) {
-  const { chart, diagram, small } = context;
+  const { chart, small } = context;
   const [start, outcome] = [chart.start + 2 * LANES.labelGap, outcomeLength(context, phases)];
-  // Until a node has an outcome, further phases may follow.
-  const isOpenEnded = outcome > 0 && !diagram.stamps.some(({ name }) => name);
   const ellipsis = PHASE.ellipsisEm * small;
-  const gapAfter = (/** @type {number} */ index) => (isOpenEnded || index < phases.columns.length - 1 ? ellipsis : 0);
+  const gapAfter = (/** @type {number} */ index) => (index < phases.columns.length - 1 ? ellipsis : 0);
   const columns = /** @type {PlacedColumn[]} */ (
     firstFit(variants(context, phases), (variant) => {
       const [first, last] = [variant.indices[0], Math.max(...variant.indices)];

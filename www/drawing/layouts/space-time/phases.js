@@ -1,13 +1,12 @@
 // The diagram along phases, as in the papers on Byzantine agreement: a message crosses the column of its phase,
 // whenever it was sent, and a node's quorum is at the column's end.
 
-import { rectAround, sum } from "../../geometry.js";
+import { rectAround, slicePath, sum } from "../../geometry.js";
 import { LAYER } from "../../scene.js";
 import { DASH } from "../../sizes.js";
 import { LANES, LANE_ARROW, LANE_EVENT, PHASE } from "../../sizes/lanes.js";
-import { addArrows, pathsToAvoid } from "./arrows.js";
+import { addArrows, lostFraction, pathsToAvoid } from "./arrows.js";
 import { addColumns } from "./columns.js";
-import { addLegend } from "./guides.js";
 import { partitionStep, stopAtPartition } from "./partition.js";
 import { leave } from "./routes.js";
 import { addNote, addStamp, stampSize } from "./stamps.js";
@@ -23,7 +22,7 @@ import { hasValues } from "./votes.js";
 
 /** @param {Context} context @param {Phases} phases @returns {Drawn} */
 export function alongPhases(context, phases) {
-  const { chart, spacing, em, t, names, diagram } = context;
+  const { chart, spacing, em, diagram } = context;
   const { columns, outcomeAt, end } = addColumns(context, withRecentTallies(context, phases));
   for (const node of context.byzantine) {
     const band = {
@@ -46,25 +45,20 @@ export function alongPhases(context, phases) {
   const affected = columns.find(({ index }) => diagram.messages.some((it) => it.column === index && it.ended >= since));
   const partitionStart = affected?.from ?? columns[columns.length - 1].receiveAt;
   const routes = columns.flatMap((column) => stopAtPartition(context, addColumn(context, column), partitionStart));
-  const { receiver } = phases;
-  const drawn = routes.filter(
-    ({ message: it }) =>
-      receiver === null || it.to === receiver || it.isForged || it.isLost || it.ended === diagram.now,
-  );
+  const receded = routes.filter(({ message }) => message.role === "background" && message.ended < diagram.now);
+  for (const route of receded) addHairline(context, route);
+  const drawn = routes.filter((route) => !receded.includes(route));
   const arrived = drawn.filter(({ message }) => message.ended <= diagram.now).length;
   addArrows(context, drawn, {
     isCrowded: arrived > LANE_ARROW.crowd * (chart.isVertical || columns.length > PHASE.manyColumns ? 0.5 : 2),
     avoid: pathsToAvoid(drawn),
   });
-  const bottom = chart.isVertical ? chart.end : chart.minV + PHASE.legendEm * context.small;
-  if (receiver !== null)
-    addLegend(context, "receiver", t("lanes.onlyTo", { node: names[receiver] }), [Number(chart.isVertical)], bottom);
   return { routes, present: end, partitionStart };
 }
 
 /** Among too many messages, only the two latest columns keep their tallies, so that more rounds fit. @param {Context} context @param {Phases} phases */
 function withRecentTallies({ diagram: { messages, now } }, phases) {
-  if (phases.receiver === null || phases.columns.length <= PHASE.manyColumns / 2) return phases;
+  if (!phases.isMesh || phases.columns.length <= PHASE.manyColumns / 2) return phases;
   const latest = Math.max(0, ...messages.map((it) => (it.sent <= now ? it.column : 0)));
   const columns = phases.columns.map((it, index) =>
     [latest - 1, latest].includes(index) ? it : { ...it, need: 0, tallies: [], followers: [] },
@@ -72,17 +66,46 @@ function withRecentTallies({ diagram: { messages, now } }, phases) {
   return { ...phases, columns };
 }
 
+/** An earlier message that only hints at the pattern of its phase. @param {Context} context @param {Route} route */
+function addHairline(context, route) {
+  const { message, points, colour } = route;
+  context.chart.arrow({
+    key: `arrow ${message.id}`,
+    motion: "grow",
+    points: message.isLost ? slicePath(points, 0, lostFraction(context, route)) : points,
+    style: { stroke: colour, lineWidth: 1, opacity: PHASE.hairlineOpacity },
+    ending: message.isLost ? "cross" : "none",
+    crossSize: LANE_ARROW.cross.small,
+    crossColour: "soft",
+  });
+}
+
 /**
- * The caption's message has a label, and the other messages that a tally of values sums up recede.
+ * The caption's message has a label. In a crowded column, only the messages of the present step stand out, with the
+ * earlier arrivals at the same node or at the node that the reader points at.
  * @param {Context} context
  * @param {Route["message"]} message
- * @param {boolean} isSummedUp
+ * @param {boolean} isCrowded
  * @returns {Route["message"]}
  */
-function withEmphasis({ diagram }, message, isSummedUp) {
-  if (message.isForged || message.role === "enabling" || message.ended > diagram.now) return message;
-  if (message.ended === diagram.now) return { ...message, role: "main", isImplied: false };
-  return isSummedUp ? { ...message, role: message.isLost ? "futile" : "background" } : message;
+function withEmphasis({ diagram: { messages, now }, hover }, message, isCrowded) {
+  const { role, sent, ended, to, column, isLost } = message;
+  if (message.isForged || role === "enabling") return message;
+  if (ended === now) return { ...message, role: "main", isImplied: false };
+  if (sent === now) return { ...message, role: "usual" };
+  if (!isCrowded) return isLost && ended < now ? { ...message, role: "futile" } : message;
+  const isAtFocus =
+    hover?.type === "node"
+      ? hover.node === to
+      : messages.some((it) => it.ended === now && !it.isLost && it.to === to && it.column === column);
+  return isAtFocus && ended < now && !isLost ? message : { ...message, role: "background" };
+}
+
+/** Copies of a message share a path, so of the earlier copies only one is drawn: a delivered one, if any. @param {Route["message"][]} messages @param {number} now */
+function withoutRepeats(messages, now) {
+  const earlier = messages.filter((it) => it.ended < now).sort((a, b) => Number(b.isLost) - Number(a.isLost));
+  const kept = new Set(new Map(earlier.map((it) => [`${it.from} ${it.to} ${it.wording}`, it])).values());
+  return messages.filter((it) => it.ended >= now || kept.has(it));
 }
 
 /** Adds each node's outcome, or an empty box while that is to come. @param {Context} context @param {Phases} phases @param {number} u */
@@ -111,19 +134,20 @@ function addColumn(context, column) {
     sendAt + (followers.includes(node) ? PHASE.followerAt * (receiveAt - sendAt) : 0);
   const stamps = column.stamps.map((index) => diagram.stamps[index]);
   const boxes = new Map(stamps.map((stamp) => [stamp.node, addStamp(context, stamp, uOf(stamp.node))?.rect]));
-  const messages = diagram.messages.filter((it) => it.column === column.index && it.sent <= diagram.now);
+  const sent = diagram.messages.filter((it) => it.column === column.index && it.sent <= diagram.now);
+  const messages = withoutRepeats(sent, diagram.now);
   for (const [node, isForged] of new Map(messages.map((it) => [it.from, it.isForged]))) {
     const dot = { key: `${column.key} sender ${node}`, u: uOf(node), v: lane(node), radius: LANE_EVENT.radius };
     if (!boxes.get(node)) chart.event({ ...dot, style: { fill: isForged ? "bad" : colour } });
   }
-  const isSummedUp = hasValues(context) && messages.length > 2 * context.nodes.length;
+  const isCrowded = messages.length > (hasValues(context) ? PHASE.crowdOfValues : PHASE.crowd);
   const routes = messages.map((message) => {
     const isEnabling = message.role === "enabling";
     const from = chart.point(uOf(message.from), lane(message.from));
     const to = chart.point(isEnabling ? uOf(message.to) : receiveAt, lane(message.to));
     const end = leave(to, from, isEnabling ? boxes.get(message.to) : undefined);
     return {
-      message: withEmphasis(context, message, isSummedUp),
+      message: withEmphasis(context, message, isCrowded),
       colour,
       points: [leave(from, to, boxes.get(message.from)), end],
     };
@@ -142,9 +166,9 @@ function addSummary(context, { key, from, sendAt, stamps, split }) {
   const stamp = diagram.stamps[stamps[0]];
   const values =
     split.length > 1 ? t("lanes.split", { counts: split.join(" : ") }) : t("lanes.all", { value: stamp.text });
-  const text = sum(split) < nodes.length || stamp.tone === "tentative" ? "" : values;
+  const text = stamp.tone === "tentative" ? "" : values;
   // Below the last lane, a note would seem to describe that lane's node, which may have no stamp yet.
-  if (stamp.tone === "tentative" && sum(split) < nodes.length) return null;
+  if (sum(split) < nodes.length) return null;
   const top = Math.max(...nodes) + Math.max(...diagram.stamps.map((it) => stampSize(context, it).h)) / 2 + 1;
   return chart.label({
     key: `${key} summary`,
