@@ -1,9 +1,9 @@
-// The values of votes in diagrams along phases.
+// Diagrams along phases, and the clock intervals of diagrams along steps.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { periodColour } from "../../www/drawing/scene.js";
-import { openText } from "../../xtask/picture.mjs";
-import { LAPTOP, PHONE, at, draw, textsOf } from "./drawn.mjs";
+import { openPlayground, openText } from "../../xtask/picture.mjs";
+import { LAPTOP, PHONE, at, draw, textsOf, withRole } from "./drawn.mjs";
 
 const [RETREAT, ATTACK] = [1, 2].map(periodColour);
 
@@ -34,4 +34,67 @@ test("a tally names its value, and votes for another value are counted apart", (
 test("a tally of bits shows the bits", () => {
   const { scene } = at("written/coin-agreement-play", 17);
   assert.deepEqual(textsOf(groupOf(scene, "phase 0 tally 0")).sort(), ["0", "1", "1"]);
+});
+
+function atEnd(...lines) {
+  const playground = openText(`protocol written ${lines.join("\n")}`);
+  playground.seek(0, playground.cursor().length);
+  return playground;
+}
+
+const PBFT = "pbft-log\nnodes 5\nclients 0\naction n5 request";
+const columnsOf = (playground) => draw(playground, LAPTOP).context.diagram.phases.columns.map(({ name }) => name);
+
+test("PBFT's retransmissions open no columns, and concurrent requests keep theirs apart", () => {
+  const round = ["request", "pre-prepare", "prepare", "commit", "reply"];
+  assert.deepEqual(columnsOf(atEnd(PBFT, "crash n3", "crash n4", "run 450")), round.slice(0, 3));
+  assert.deepEqual(columnsOf(atEnd(PBFT, "step 3", "action n5 request", "run 250")), [...round, ...round, "checkpoint"]);
+});
+
+test("a forged reply, which the client counts, is not crossed out", () => {
+  const playground = atEnd(PBFT, "corrupt n4", "forge n4 n5 ClientReply(0, ('tea', 1, 'A'), 99)", "run 250");
+  const { scene, context } = draw(playground, LAPTOP);
+  const { id } = context.diagram.messages.find(({ isForged }) => isForged);
+  assert.ok(groupOf(scene, `arrow ${id}`) && !groupOf(scene, `arrow ${id} cross`));
+});
+
+test("only a replica that commits cites committed-local", () => {
+  const playground = atEnd(PBFT, "run 250");
+  const sentences = Array.from({ length: playground.cursor().index }, (_, step) => playground.sentence(step + 1));
+  const citing = sentences.filter(({ rules }) => rules.some(({ id }) => id === "committed-local"));
+  assert.equal(citing.length, 4);
+  for (const { text } of citing) assert.match(JSON.stringify(text), /executes/);
+});
+
+test("PBFT's timeout stops doubling at the longest timer", () => {
+  const timeouts = Array(70).fill("timeout n1 view_change");
+  const playground = atEnd(PBFT, "rule timer-after-quorum off", "step 1", ...timeouts);
+  assert.match(JSON.stringify(playground.sentence(playground.cursor().index).text), /calls for view.*"70"/);
+});
+
+test("free play says when the faults exceed the protocol's bound", () => {
+  for (const [id, tolerated] of [["pbft-log", [1]], ["reliable-broadcast", []]]) {
+    const playground = openPlayground(`written/${id}-play`);
+    playground.seek(0, playground.cursor().length);
+    for (const node of tolerated) playground.act({ type: "crash", node });
+    assert.equal(playground.play().setback, null);
+    playground.act({ type: "crash", node: 2 });
+    assert.match(playground.play().setback.en, /two faults/);
+  }
+});
+
+const TRUETIME = "truetime\nnodes 2\nclients 2\nnetwork delay 30..30\nset epsilon 50\nrun 50";
+
+test("overlapping intervals have brackets in different rows", () => {
+  const playground = atEnd(TRUETIME, "invoke A put x 1 to n1", "run 120", "invoke B put x 2 to n1", "run 40");
+  const [, commit, start] = withRole(draw(playground, LAPTOP).scene, "interval").map((it) => it.shapes[1].points);
+  assert.ok(start[1].x < commit[2].x && start[1].y < commit[0].y);
+});
+
+test("an interval says that it misses the real time only if its clock is beyond the bound", () => {
+  const misses = (ms) => {
+    const playground = atEnd(TRUETIME, `clock n1 ahead ${ms}`, "invoke A put x 1 to n1", "run 200");
+    return draw(playground, LAPTOP).texts.join(" ").includes("misses the real time");
+  };
+  assert.deepEqual([50, 51].map(misses), [false, true]);
 });

@@ -18,6 +18,7 @@ F = max(1, (CLIENT - 1) // 3) if CLIENT >= 3 else 0  # Three replicas try to sur
 QUORUM = len(REPLICAS) - F
 K = 2 * max(1, period)
 OPERATIONS = ["tea", "milk", "rice", "jam", "egg", "salt"]
+DAY = 86400000  # The longest timer, in milliseconds.
 NULL = ("null", 0, "")
 
 disk(role = "backup", view = 0, is_active = True, waiting = set(), view_changes = {}, patience = 500)
@@ -190,12 +191,12 @@ def watch():
     if not is_due:
         stop_timer("view_change")
     elif not my.is_timing:
-        set_timer("view_change", my.patience)
+        set_timer("view_change", min(my.patience, DAY))
     my.is_timing = is_due
 
 def timeout_view_change():
     """A request has waited too long: the replica asks for the next view."""
-    my.patience *= 2
+    my.patience = 2 * min(my.patience, DAY)
     leave_for(my.view + 1)
 
 def leave_for(v):

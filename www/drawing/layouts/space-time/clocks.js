@@ -157,7 +157,9 @@ function addIntervalLabel(context, stamp, bracket, colour) {
   const notes = stamp.note ? [stamp.note] : [];
   const bounds = isVertical ? ends.join("–") : `[${ends.join(", ")}]`;
   const named = [stamp.name, bounds].join(isVertical ? " " : " = ");
-  const wrap = isVertical ? [Math.min(CLOCK.wrapEm * small, chart.maxV - v - LANES.labelGap)] : undefined;
+  // Beside the last vertical lane there is no room, so the label stands above the bracket.
+  const isAtEdge = isVertical && chart.maxV - v < CLOCK.wrapEm * small;
+  const wrap = isVertical ? [CLOCK.wrapEm * small] : undefined;
   const texts = isVertical
     ? [named, bounds].map((title) => (notes.length > 0 ? { title, text: stamp.note } : title))
     : [named, bounds]
@@ -169,7 +171,10 @@ function addIntervalLabel(context, stamp, bracket, colour) {
     priority: "optional",
     motion: "fade",
     style: { colour, weight: isVertical && notes.length === 0 ? 400 : 700, fill: "bg", align: "left", wrap },
-    positions: (size) => chart.beside(bracket, size, 1).filter((it) => chart.v(it) > v),
+    positions: (size) => [
+      ...chart.beside(bracket, size, 1).filter((it) => chart.v(it) > v),
+      ...(isAtEdge ? [chart.inside(bracket.y - size.h / 2 - 1, v, size)] : []),
+    ],
   });
   if (!isVertical) scene.placer.reserve(bracket, { yields: true });
 }
