@@ -3,7 +3,7 @@
 
 use super::observation::Observed;
 use super::{Opaque, Protocol, Reply, Request, seen};
-use crate::model::ids::{ClientId, NodeId, RuleId, RuleSet, TimerId};
+use crate::model::ids::{ClientId, NodeId, NodeSet, RuleId, RuleSet, TimerId};
 use stdx::{Phrase, Say, phrase};
 
 /// The most members that a list names.
@@ -29,6 +29,8 @@ pub struct NodeStep<'a> {
     /// Messages with their receivers, including messages that wait for the disk.
     pub(crate) sent: Vec<(NodeId, &'a Opaque)>,
     pub(crate) replies: Vec<(ClientId, &'a Reply)>,
+    /// The time on the node's own clock.
+    pub(crate) clock_ms: u64,
     pub(crate) applied: RuleSet,
     pub(crate) missed: RuleSet,
 }
@@ -64,6 +66,10 @@ impl<'a> NodeStep<'a> {
         self.sent.iter().map(|(_, message)| seen(&***message))
     }
 
+    pub(crate) fn all_nodes(&self) -> NodeSet {
+        NodeSet::all(self.after.node_count())
+    }
+
     /// True if the node has sent nothing, neither to a node nor to a client.
     pub(crate) fn is_silent(&self) -> bool {
         self.sent.is_empty() && self.replies.is_empty()
@@ -85,8 +91,18 @@ pub struct Wording {
     pub(crate) form: Form,
     /// True for a step that a playing run need not report, such as a heartbeat.
     pub(crate) is_routine: bool,
-    /// False if the applied rules decided only something that the sentence leaves out.
-    pub(crate) cites_rules: bool,
+    /// The rules that the sentence explains. `None` cites every rule that changed the step's result.
+    pub(crate) rules: Option<RuleSet>,
+    /// The quorum that the node waits for. The sentence says so if too few members are reachable.
+    pub(crate) quorum: Option<Quorum>,
+    /// False to omit the role of a crashing node, or the argument of a command.
+    pub(crate) has_event_details: bool,
+}
+
+#[derive(Clone, Copy)]
+pub(crate) struct Quorum {
+    pub(crate) size: u32,
+    pub(crate) members: NodeSet,
 }
 
 pub(crate) enum Form {
@@ -104,7 +120,7 @@ pub(crate) enum Form {
 
 impl Wording {
     pub(crate) fn new(form: Form) -> Self {
-        Wording { form, is_routine: false, cites_rules: true }
+        Wording { form, is_routine: false, rules: None, quorum: None, has_event_details: true }
     }
 
     pub(crate) fn without_rules(self) -> Self {
@@ -112,7 +128,21 @@ impl Wording {
     }
 
     pub(crate) fn citing_rules_if(self, cites_rules: bool) -> Self {
-        Wording { cites_rules, ..self }
+        Wording { rules: (!cites_rules).then(RuleSet::default), ..self }
+    }
+
+    /// Cites this rule whenever it is on, and no rule that is not named in this way.
+    pub(crate) fn citing(mut self, rule: RuleId) -> Self {
+        self.rules.get_or_insert_default().insert(rule);
+        self
+    }
+
+    pub(crate) fn awaiting(self, size: u32, members: NodeSet) -> Self {
+        Wording { quorum: Some(Quorum { size, members }), ..self }
+    }
+
+    pub(crate) fn without_event_details(self) -> Self {
+        Wording { has_event_details: false, ..self }
     }
 
     pub(crate) fn routine(self) -> Self {

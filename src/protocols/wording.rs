@@ -31,6 +31,11 @@ pub(super) fn duplicate_answer() -> Wording {
     ignores(phrase!("it has already counted this answer"))
 }
 
+/// A crash or a restart that loses no data.
+pub(super) fn keeps_copies() -> Wording {
+    does(phrase!("keeps its copies on its disk"))
+}
+
 pub(super) fn local_read() -> Wording {
     does(phrase!("reads its own copy"))
 }

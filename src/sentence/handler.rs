@@ -2,40 +2,73 @@
 
 use super::{Sentence, Transition, effects, label, sends, series};
 use crate::model::command::Command;
-use crate::model::ids::NodeId;
+use crate::model::ids::{NodeId, NodeSet};
 use crate::model::view::Shape;
-use crate::protocol::wording::{Event, Form, NodeStep, listed};
-use crate::protocols;
-use crate::world::World;
+use crate::protocol::wording::{Event, Form, NodeStep, Quorum, Wording, listed};
+use crate::world::{Status, World};
 use stdx::{Phrase, Say, phrase};
 
-/// A longer sentence loses the labels of several messages, and then all but its main change.
+/// A longer sentence loses the receivers of several messages, and then all but its main change.
 const CHARS_MAX: usize = 130;
 /// The most choices of a step that are named.
 const CHOICES_MAX: usize = 3;
 
-pub(super) fn sentence(transition: Transition<'_>, step: &NodeStep<'_>) -> Sentence {
-    let form = protocols::wording(transition.after, step).map_or(Form::Generic, |it| it.form);
+pub(super) fn sentence(
+    transition: Transition<'_>,
+    step: &NodeStep<'_>,
+    wording: &Wording,
+) -> Sentence {
     let last = transition.after.last();
     let refusal = last.refusal.clone().or_else(|| last.refused.as_ref().map(Say::said));
-    match (form, refusal.filter(|_| matches!(step.event, Event::Command(..)))) {
-        (Form::Says(body), _) => body.into(),
-        (Form::Ignores(reason), _) => rejection(transition, step, reason, false),
-        (Form::Refuses(reason), _) | (_, Some(reason)) => rejection(transition, step, reason, true),
-        (Form::Does(clauses), _) => report(transition, step, clauses),
-        (Form::Generic, _) => {
-            let changes =
-                choice(transition.after).into_iter().chain(effects::clauses(transition, step));
-            report(transition, step, changes.collect())
+    let sentence =
+        match (&wording.form, &refusal.filter(|_| matches!(step.event, Event::Command(..)))) {
+            (Form::Says(body), _) => body.clone().into(),
+            (Form::Ignores(reason) | Form::Refuses(reason), _) | (_, Some(reason)) => {
+                rejection(transition, step, wording, reason.clone())
+            }
+            (Form::Does(clauses), _) => report(transition, step, wording, clauses),
+            (Form::Generic, _) => {
+                let changes =
+                    choice(transition.after).into_iter().chain(effects::clauses(transition, step));
+                report(transition, step, wording, &Vec::from_iter(changes))
+            }
+        };
+    // A rule that is off may let the node go on without its quorum.
+    let quorum = wording
+        .quorum
+        .filter(|_| step.missed.iter().all(|it| !transition.after.is_safety_rule(it)));
+    match quorum.and_then(|quorum| shortage(transition.after, step.node, quorum)) {
+        Some(shortage) => {
+            Sentence { body: phrase!("{0}; {1}", sentence.body, shortage), ..sentence }
         }
+        None => sentence,
     }
 }
 
-pub(super) fn is_significant(transition: Transition<'_>, step: &NodeStep<'_>) -> bool {
+/// The reason why a member of a quorum waits in vain; `None` if enough members can answer.
+fn shortage(world: &World, node: NodeId, Quorum { size, members }: Quorum) -> Option<Phrase> {
+    let is_cut = |from: NodeId, to| world.cuts()[from.index()].contains(to);
+    let can_answer = |other: &NodeId| {
+        *other != node
+            && world.status(*other) == Status::Up
+            && !is_cut(node, *other)
+            && !is_cut(*other, node)
+    };
+    let others = NodeSet::all(world.config().nodes).intersection(members).iter().filter(can_answer);
+    let reached = Vec::from_iter([phrase!("itself")].into_iter().chain(others.map(|it| it.said())));
+    (members.contains(node) && reached.len() < size as usize)
+        .then(|| phrase!("it needs {0} nodes but reaches only {1}", size, listed(reached)))
+}
+
+pub(super) fn is_significant(
+    transition: Transition<'_>,
+    step: &NodeStep<'_>,
+    wording: Option<&Wording>,
+) -> bool {
     if matches!(step.event, Event::Command(..) | Event::Restart | Event::Crash) {
         return true;
     }
-    match protocols::wording(transition.after, step) {
+    match wording {
         Some(wording) => !wording.is_routine,
         None => {
             // A heartbeat comes from a periodic timer, and is answered only to its sender.
@@ -52,8 +85,13 @@ pub(super) fn is_significant(transition: Transition<'_>, step: &NodeStep<'_>) ->
 }
 
 /// The event, the changes and the messages sent.
-fn report(transition: Transition<'_>, step: &NodeStep<'_>, changes: Vec<Phrase>) -> Sentence {
-    let opening = opening(transition, step);
+fn report(
+    transition: Transition<'_>,
+    step: &NodeStep<'_>,
+    wording: &Wording,
+    changes: &[Phrase],
+) -> Sentence {
+    let opening = opening(transition, step, wording.has_event_details);
     let compose = |changes: &[Phrase], is_brief| {
         let mut clauses = changes.to_vec();
         clauses.extend(sends::clauses(transition, step.node, is_brief));
@@ -73,8 +111,8 @@ fn report(transition: Transition<'_>, step: &NodeStep<'_>, changes: Vec<Phrase>)
         }
     };
     let main = &changes[changes.len().saturating_sub(1)..];
-    let mut body = compose(&changes, false);
-    for shown in [&changes[..], main] {
+    let mut body = compose(changes, false);
+    for shown in [changes, main] {
         if body.english().chars().count() >= CHARS_MAX {
             body = compose(shown, true);
         }
@@ -88,7 +126,11 @@ pub(super) fn choice(after: &World) -> Option<Phrase> {
     (1..=CHOICES_MAX).contains(&values.len()).then(|| phrase!("chooses {0}", listed(values)))
 }
 
-pub(super) fn opening(transition: Transition<'_>, step: &NodeStep<'_>) -> Phrase {
+pub(super) fn opening(
+    transition: Transition<'_>,
+    step: &NodeStep<'_>,
+    has_details: bool,
+) -> Phrase {
     let (before, node) = (transition.before, step.node);
     if let Some(message) = transition.action.message().and_then(|id| before.message(id)) {
         let label = label(before, message.id);
@@ -101,10 +143,11 @@ pub(super) fn opening(transition: Transition<'_>, step: &NodeStep<'_>) -> Phrase
         Event::Timer(timer) => {
             phrase!("{0}’s {1} timer fires", node, before.sheet().timers[usize::from(timer.0)].name)
         }
-        Event::Command(index, argument) => command_opening(before, node, index, argument),
+        Event::Command(index, argument) => {
+            command_opening(before, node, index, argument, has_details)
+        }
         Event::Crash => match before.node_view(node) {
-            // An activity such as "proposing" is no title.
-            view if view.shape == Shape::Double && !view.role.ends_with("ing") => {
+            view if view.shape == Shape::Double && has_details => {
                 phrase!("{0} ({1}) crashes", node, view.role)
             }
             _ => phrase!("{0} crashes", node),
@@ -113,20 +156,30 @@ pub(super) fn opening(transition: Transition<'_>, step: &NodeStep<'_>) -> Phrase
     }
 }
 
-pub(super) fn command_opening(world: &World, node: NodeId, index: u8, argument: NodeId) -> Phrase {
-    let name = command_name(world, node, index, argument);
+pub(super) fn command_opening(
+    world: &World,
+    node: NodeId,
+    index: u8,
+    argument: NodeId,
+    has_target: bool,
+) -> Phrase {
+    let name = command_name(world, node, index, argument, has_target);
     match Command::new(index, argument) {
         Command::Action(_) => phrase!("{0} takes the action {1}", node, name),
         _ => phrase!("{0} gets the command {1}", node, name),
     }
 }
 
-fn command_name(world: &World, node: NodeId, index: u8, argument: NodeId) -> Phrase {
+fn command_name(
+    world: &World,
+    node: NodeId,
+    index: u8,
+    argument: NodeId,
+    has_target: bool,
+) -> Phrase {
     let name = world.sheet().commands[usize::from(index)].name;
-    // In two-phase commit the argument only selects a transaction; nothing is done for that node.
-    let is_target = world.sheet().id != "two_phase_commit";
     match Command::new(index, argument) {
-        Command::About(_, other) if is_target && other != node => {
+        Command::About(_, other) if has_target && other != node => {
             phrase!("“{0}” for {1}", name, other)
         }
         _ => phrase!("“{0}”", name),
@@ -137,14 +190,14 @@ fn command_name(world: &World, node: NodeId, index: u8, argument: NodeId) -> Phr
 fn rejection(
     transition: Transition<'_>,
     step: &NodeStep<'_>,
+    wording: &Wording,
     reason: Phrase,
-    is_refusal: bool,
 ) -> Sentence {
     let (before, node) = (transition.before, step.node);
     let body = match (transition.action.message().and_then(|id| before.message(id)), &step.event) {
         (Some(message), _) => {
             let (label, from) = (label(before, message.id), message.from);
-            match is_refusal {
+            match matches!(wording.form, Form::Refuses(_)) {
                 true => phrase!("{0} refuses {1} from {2}: {3}", node, label, from, reason),
                 false => phrase!("{0} ignores {1} from {2}: {3}", node, label, from, reason),
             }
@@ -153,11 +206,11 @@ fn rejection(
             phrase!(
                 "{0} does not carry out {1}: {2}",
                 node,
-                command_name(before, node, index, argument),
+                command_name(before, node, index, argument, wording.has_event_details),
                 reason
             )
         }
-        _ => phrase!("{0}, but {1}", opening(transition, step), reason),
+        _ => phrase!("{0}, but {1}", opening(transition, step, wording.has_event_details), reason),
     };
     Sentence { body, marked: Some(reason) }
 }

@@ -12,9 +12,9 @@ mod sends;
 pub(crate) mod upcoming;
 
 use crate::model::action::ActionKind;
-use crate::model::ids::MessageId;
+use crate::model::ids::{MessageId, RuleSet};
 use crate::protocol::Answer;
-use crate::protocol::wording::quoted;
+use crate::protocol::wording::{Form, NodeStep, Wording, quoted};
 use crate::world::bounds::ACTION_WORK_MAX;
 use crate::world::{Payload, World};
 use stdx::meter::Meter;
@@ -41,19 +41,26 @@ impl From<Phrase> for Sentence {
     }
 }
 
-impl Transition<'_> {
-    pub fn sentence(self) -> Sentence {
+/// A transition with the protocol's wording, which may be costly to compute.
+pub(crate) struct WordedStep<'a> {
+    transition: Transition<'a>,
+    /// `None` if no handler ran.
+    step: Option<NodeStep<'a>>,
+    wording: Option<Wording>,
+}
+
+impl<'a> Transition<'a> {
+    pub fn worded(self) -> WordedStep<'a> {
         let _meter = Meter::start(ACTION_WORK_MAX);
-        match self.after.node_step(self.before, self.action) {
-            Some(step) => handler::sentence(self, &step),
-            None => clients::sentence(self).unwrap_or_else(|| environment::sentence(self).into()),
-        }
+        let step = self.after.node_step(self.before, self.action);
+        let wording = step.as_ref().and_then(|step| crate::protocols::wording(self.after, step));
+        WordedStep { transition: self, step, wording }
     }
 
     /// The event and the node's choices, without their effects.
     pub fn event(self) -> Phrase {
         let event = match self.after.node_step(self.before, self.action) {
-            Some(step) if self.action.message().is_some() => handler::opening(self, &step),
+            Some(step) if self.action.message().is_some() => handler::opening(self, &step, true),
             _ => upcoming::upcoming(self.before, self.action),
         };
         match handler::choice(self.after) {
@@ -61,24 +68,38 @@ impl Transition<'_> {
             None => event,
         }
     }
+}
 
-    /// False if the sentence does not explain the rules that were applied.
-    pub fn cites_rules(self) -> bool {
+impl WordedStep<'_> {
+    pub fn sentence(&self) -> Sentence {
         let _meter = Meter::start(ACTION_WORK_MAX);
-        let step = self.after.node_step(self.before, self.action);
-        step.and_then(|step| crate::protocols::wording(self.after, &step))
-            .is_none_or(|it| it.cites_rules)
+        let (transition, generic) = (self.transition, Wording::new(Form::Generic));
+        match &self.step {
+            Some(step) => {
+                handler::sentence(transition, step, self.wording.as_ref().unwrap_or(&generic))
+            }
+            None => clients::sentence(transition)
+                .unwrap_or_else(|| environment::sentence(transition).into()),
+        }
+    }
+
+    /// The rules that the wording names and the node follows; `None` if the wording makes no choice.
+    pub fn named_rules(&self) -> Option<RuleSet> {
+        let followed = self.transition.after.rules_of(self.step.as_ref()?.node);
+        Some(RuleSet(self.wording.as_ref()?.rules?.0 & followed.0))
     }
 
     /// False for a step that a playing run need not report. No figure is made, so this is cheap.
-    pub fn is_significant(self) -> bool {
-        let Transition { before, action, after } = self;
+    pub fn is_significant(&self) -> bool {
+        let Transition { before, action, after } = self.transition;
         let _meter = Meter::start(ACTION_WORK_MAX);
         if after.violations().len() > before.violations().len() {
             return true;
         }
-        match (after.node_step(before, action), action) {
-            (Some(step), _) => handler::is_significant(self, &step),
+        match (&self.step, action) {
+            (Some(step), _) => {
+                handler::is_significant(self.transition, step, self.wording.as_ref())
+            }
             (_, ActionKind::Wait) => false,
             // A crashed or isolated node loses every heartbeat.
             (_, ActionKind::Drop(id)) => {

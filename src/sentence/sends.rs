@@ -11,7 +11,7 @@ struct Group {
     receivers: Vec<Endpoint>,
 }
 
-/// With `is_brief`, messages with different labels are not quoted.
+/// With `is_brief`, the receivers of messages with different labels are not named.
 pub(super) fn clauses(transition: Transition<'_>, node: NodeId, is_brief: bool) -> Vec<Phrase> {
     let Transition { before, action, after } = transition;
     let is_reply =
@@ -34,7 +34,11 @@ pub(super) fn clauses(transition: Transition<'_>, node: NodeId, is_brief: bool) 
             let (first, second) = (to(&one.receivers), to(&other.receivers));
             Some(phrase!("sends {0} to {1}, {2} to {3}", one.label, first, other.label, second))
         }
-        several => Some(phrase!("sends messages to {0}", to(&all_receivers(several)))),
+        [one, other] => Some(phrase!("sends {0} and {1}", one.label, other.label)),
+        [one, other, last] if !is_brief => {
+            Some(phrase!("sends {0}, {1} and {2}", one.label, other.label, last.label))
+        }
+        [first, .., last] => Some(phrase!("sends {0}, {1} and more", first.label, last.label)),
     });
     clauses.extend(match &groups(transition, false)[..] {
         [] => None,

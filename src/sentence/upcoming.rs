@@ -28,7 +28,7 @@ pub(crate) fn upcoming(world: &World, action: &ActionKind) -> Phrase {
         ActionKind::Command { node, command, argument }
             if Command::new(*command, *argument).place().is_some() =>
         {
-            handler::command_opening(world, *node, *command, *argument)
+            handler::command_opening(world, *node, *command, *argument, true)
         }
         _ => environment::event(world, action),
     }

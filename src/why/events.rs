@@ -71,7 +71,7 @@ pub(super) fn events(timeline: &Timeline, length: u64, roots: Vec<u32>) -> Event
                 Some(Command::Loop) if u64::from(step) == length => {
                     "nothing can happen any more".to_owned()
                 }
-                _ if is_recent => transition.sentence().body.english(),
+                _ if is_recent => transition.worded().sentence().body.english(),
                 _ => transition.event().english(),
             },
             label: if is_recent { label(&world, kind, &after) } else { String::new() },

@@ -263,5 +263,5 @@ pub(super) fn sentence_of(timeline: &Timeline, branch: BranchId, step: u64) -> O
     let before = &timeline.world_at(branch, step - 1);
     let after = &timeline.world_from(before, branch, step);
     let _meter = Meter::start(ACTION_WORK_MAX);
-    Some(Transition { before, action, after }.sentence().body.english())
+    Some(Transition { before, action, after }.worded().sentence().body.english())
 }

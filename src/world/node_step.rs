@@ -46,7 +46,18 @@ impl World {
             }
         }
         let (applied, missed) = (self.last.applied, self.last.missed);
-        Some(NodeStep { node, event, before, after: self, sent, replies, applied, missed })
+        let (clock_ms, _) = self.clock(node);
+        Some(NodeStep {
+            node,
+            event,
+            before,
+            after: self,
+            sent,
+            replies,
+            clock_ms,
+            applied,
+            missed,
+        })
     }
 
     /// True if the step from `before` to this world has another effect with a rule switched the other way.

@@ -18,7 +18,7 @@ export function observe(playground) {
     return { id, from: name(from), to: name(to), label: `“${short}”`, fields, period };
   });
   const [last, cuts, { nowMs }] = [playground.last(), playground.cuts(), playground.cursor()];
-  return { picture, nodes, clients, messages, last, cuts, nowMs };
+  return { picture, nodes, clients, messages, last, cuts, nowMs, rules: playground.rules() };
 }
 
 /** The facts of a step. `old` and `now` are the acting node's views. */
@@ -62,6 +62,18 @@ function sends(step, labels, list) {
   const isToClient = /^[A-Z]/.test(list);
   const messages = step.sent.filter(({ label, to }) => labels.includes(label) && isToClient !== to.startsWith("n"));
   return areReceivers(step, list, messages);
+}
+
+const sentLabels = ({ sent }) => [...new Set(sent.filter(({ to }) => to.startsWith("n")).map(({ label }) => label))];
+
+/** The list is too short, and names only reachable nodes, among them every reachable receiver of this step. */
+function reachesOnly({ after: { nodes, cuts }, actor, sent }, needed, list) {
+  const [named, own] = [list.replace("itself", actor).split(/, | and /), actor.slice(1) - 1];
+  const reachable = nodes
+    .filter(({ status }, node) => status === "up" && !cuts[own].includes(node) && !cuts[node].includes(own))
+    .map(({ name }) => name);
+  const isOmitted = ({ to }) => reachable.includes(to) && !named.includes(to);
+  return named.length < needed && named.every((name) => reachable.includes(name)) && !sent.some(isOmitted);
 }
 
 function commits({ old, now }, entries) {
@@ -113,12 +125,11 @@ export const CLAIMS = {
   "replies {0}": (step, label) => sends(step, label, step.taken.from),
   "sends {0} to {1}": sends,
   "sends {0} to {1}, {2} to {3}": (step, one, to, ...other) => sends(step, one, to) && sends(step, ...other),
-  "sends messages to {0}": (step, list) =>
-    sends(
-      step,
-      step.sent.map(({ label }) => label),
-      list,
-    ),
+  "sends {0} and {1}": (step, ...labels) => same(sentLabels(step), labels),
+  "sends {0}, {1} and {2}": (step, ...labels) => same(sentLabels(step), labels),
+  "sends {0}, {1} and more": (step, ...labels) =>
+    sentLabels(step).length > 2 && labels.every((it) => sentLabels(step).includes(it)),
+  "it needs {0} nodes but reaches only {1}": reachesOnly,
   "answers {0} with {1}": (step, list, label) => sends(step, label, list),
   "{0}, so it redirects the client to {1}": ({ sent }, _, node) => sent.every(({ label }) => label === `“ask ${node}”`),
   "Client {0} sends {1} to {2}": (step, client, label, to) => step.sent[0].from === client && sends(step, label, to),
@@ -223,7 +234,7 @@ export function* faultsOf(sentence, before, after) {
   if (sentence.marked && !parts.some((part) => same(part, sentence.marked))) yield "marks no part of its text";
   const cited = (isMissed) => sentence.rules.filter((rule) => rule.isMissed === isMissed).map(({ id }) => id);
   if (
-    !cited(false).every((id) => after.last.applied.includes(id)) ||
+    !cited(false).every((id) => after.rules.some((rule) => rule.id === id && rule.on)) ||
     !cited(true).every((id) => after.last.missed.includes(id))
   )
     yield "cites other rules";

@@ -5,7 +5,7 @@ use serde::Serialize;
 use super::Session;
 use super::opening::SLICE_WORK;
 use crate::model::action::Action;
-use crate::model::ids::RuleId;
+use crate::model::ids::{RuleId, RuleSet};
 #[cfg(test)]
 use crate::model::phrase::declared;
 use crate::sentence::difference::{Difference, differences};
@@ -68,8 +68,9 @@ impl Session {
         let before = &self.world_after(index - 1, None);
         let after = &self.world_after(index, Some(before));
         let transition = Transition { before, action: &action.kind, after };
-        let rules = self.cited_rules(transition, action);
-        let (sentence, is_significant) = (transition.sentence(), transition.is_significant());
+        let worded = transition.worded();
+        let rules = self.cited_rules(transition, action, worded.named_rules());
+        let (sentence, is_significant) = (worded.sentence(), worded.is_significant());
         let changes =
             (index == cursor.index).then(|| self.cell_changes(before, sentence.marked.as_ref()));
         Some(StepSentence {
@@ -100,7 +101,7 @@ impl Session {
         worlds.windows(2).rev().find_map(|pair| {
             let (before, after) = (&pair[0], &pair[1]);
             let action = &self.timeline.action(branch, before.step())?.kind;
-            Transition { before, action, after }.is_significant().then_some(after.step())
+            Transition { before, action, after }.worded().is_significant().then_some(after.step())
         })
     }
 
@@ -119,27 +120,29 @@ impl Session {
         }
     }
 
-    /// The rules that made a difference to the step: a handler may consult others as well.
+    /// The missed rules, then the named ones, or else those that made a difference to the step.
     /// A scenario may leave out an optimisation to be simpler. Such a rule is not cited as missed.
-    fn cited_rules(&self, transition: Transition<'_>, action: &Action) -> Vec<CitedRule> {
+    fn cited_rules(
+        &self,
+        transition: Transition<'_>,
+        action: &Action,
+        named: Option<RuleSet>,
+    ) -> Vec<CitedRule> {
         let world = transition.after;
         let at_start = self.timeline.scenario().config.rules;
-        let cite = |rule: RuleId, is_missed| {
+        let cite = |rule: RuleId, is_missed: bool| {
             let id = world.sheet().rules.get(usize::from(rule.0))?.id;
-            world.depends_on(rule, transition.before, action).then_some(CitedRule { id, is_missed })
+            let is_named = named.is_some() && !is_missed;
+            (is_named || world.depends_on(rule, transition.before, action))
+                .then_some(CitedRule { id, is_missed })
         };
         let missed = world
             .last()
             .missed
             .iter()
             .filter(|it| at_start.contains(*it) || world.is_safety_rule(*it));
-        let is_explained = transition.cites_rules();
-        let applied = world
-            .last()
-            .applied
-            .iter()
-            .filter(|_| is_explained)
-            .filter_map(|rule| cite(rule, false));
+        let applied =
+            named.unwrap_or(world.last().applied).iter().filter_map(|rule| cite(rule, false));
         missed.filter_map(|rule| cite(rule, true)).chain(applied).collect()
     }
 

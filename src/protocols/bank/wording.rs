@@ -9,11 +9,14 @@ use crate::protocol::wording::{
 use crate::protocols::wording::*;
 use stdx::{Phrase, phrase};
 
-/// A crash or a restart; `None` for a node that has no transaction open.
+/// A crash or a restart; `None` for a node that has recorded no transaction.
 pub fn fault(step: &NodeStep<'_>, old: &Shard, new: &Shard) -> Option<Wording> {
-    let (tx, record) = old.undecided().next()?;
+    let latest = || old.records.iter().next_back().map(|(tx, record)| (*tx, record));
+    let (tx, record) = old.undecided().next().or_else(latest)?;
     Some(does(match new.state(tx) {
-        _ if matches!(step.event, Event::Restart) => phrase!("finds {0} undecided on its disk", tx),
+        _ if matches!(step.event, Event::Restart) && !record.state.is_decided() => {
+            phrase!("finds {0} undecided on its disk", tx)
+        }
         Some(state) if state == record.state => {
             phrase!("keeps {0} on its disk as “{1}”", tx, state.word())
         }
@@ -39,7 +42,7 @@ pub fn on_request(
             }
         });
     }
-    match redirection(step, phrase!("it is not the coordinator")) {
+    match redirection(step, phrase!("it cannot begin transactions")) {
         Some(redirected) => redirected,
         None if new.last != old.last => does(phrase!("begins transaction {0}", Tx(new.last))),
         None if step.is_silent() => request_in_progress(),

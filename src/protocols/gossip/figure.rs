@@ -73,10 +73,11 @@ pub fn figure(seen: &Seen<'_>) -> Picture {
     figure
 }
 
-/// The round of a step, counted from 1 by the run's clock. A manual run has none.
+/// The round of a step, counted from 1. A manual run has none.
 fn round(seen: &Seen<'_>) -> Option<u64> {
-    let length = seen.settings()[usize::from(rules::ROUND_MS)];
-    (!seen.is_manual()).then(|| seen.now_ms() / u64::from(length) + 1)
+    let length = u64::from(seen.settings()[usize::from(rules::ROUND_MS)]);
+    // A round begins with its earliest timer, and the first timers fire after half a period.
+    (!seen.is_manual()).then(|| ((seen.now_ms() + length / 2) / length).max(1))
 }
 
 /// How many nodes were up to date at the end of the last rounds, and are so in the present one.
@@ -95,7 +96,11 @@ fn spread(seen: &Seen<'_>, present: u64) -> Part {
             worded!("round {0}: {1} of {2}", number, up_to_date(&end).len(), seen.node_count());
         parts::step(&text, note, state)
     };
-    let first = present.saturating_sub(ROUNDS_SHOWN) + 1;
+    // Rounds before the latest write counted the holders of another version.
+    let key = stored_keys(seen).next();
+    let is_same = |past: &Seen<'_>| key.is_none_or(|key| newest(past, key) == newest(seen, key));
+    let written = seen.backwards().take_while(is_same).last().and_then(|past| round(&past));
+    let first = (present.saturating_sub(ROUNDS_SHOWN) + 1).max(written.unwrap_or(1));
     parts::track_of((first..first + ROUNDS_SHOWN).map(step).collect())
 }
 

@@ -137,7 +137,7 @@ fn short(items: &Items) -> String {
                 short.push('=');
                 short.push_str(value);
             }
-            None => short.push('†'),
+            None => short.push_str("=∅"),
         }
     }
     match items.len() {

@@ -1,14 +1,17 @@
 //! Gossip's words for a step.
 
 use super::state::{Items, Version};
-use super::{Gossip, Message, Node, RUMOR};
+use super::{Gossip, Message, Node, RUMOR, rules};
 use crate::model::operation::Text;
 use crate::protocol::wording::{Event, NodeStep, Wording, does, ignores, listed, quoted};
 use crate::protocols::wording::*;
 use stdx::{Phrase, phrase};
 
 pub fn wording(step: &NodeStep<'_>) -> Option<Wording> {
-    let (old, new) = step.states::<Gossip>()?;
+    let Some((old, new)) = step.states::<Gossip>() else {
+        let (was, is) = step.disks::<Gossip>();
+        return (was.items == is.items && !is.items.is_empty()).then(keeps_copies);
+    };
     let removed = old.disk.items.keys().find(|key| !new.disk.items.contains_key(*key));
     Some(match (step.event::<Gossip>(), removed) {
         (Event::Request(request), _) if request.operation.is_read() => local_read(),
@@ -16,8 +19,8 @@ pub fn wording(step: &NodeStep<'_>) -> Option<Wording> {
         (Event::Message(_, message), _) => on_message(step, old, new, message),
         (_, Some(key)) => does(phrase!("drops the expired death certificate of {0}", key)),
         _ if step.is_silent() => does(phrase!("has nothing to send")).routine().without_rules(),
-        (Event::Timer(RUMOR), _) => does(phrase!("spreads its rumor")).routine(),
-        _ => does(phrase!("begins an exchange")).routine(),
+        (Event::Timer(RUMOR), _) => does(phrase!("spreads its rumor")).routine().without_rules(),
+        _ => does(phrase!("gossips at random")).routine().without_rules(),
     })
 }
 
@@ -42,7 +45,16 @@ fn item(key: &Text, version: &Version) -> Phrase {
 fn on_message(step: &NodeStep<'_>, old: &Node, new: &Node, message: &Message) -> Wording {
     match message {
         Message::Items { items, .. } | Message::Rumor { items } => {
-            merged(&old.disk.items, &new.disk.items, items)
+            let wording = merged(&old.disk.items, &new.disk.items, items);
+            let differs =
+                |(key, own): (&Text, &Version)| items.get(key).is_some_and(|it| it != own);
+            match old.disk.items.iter().any(differs) {
+                true if step.applied(rules::TIE_BROKEN_BY_NODE) => {
+                    wording.citing(rules::TIE_BROKEN_BY_NODE)
+                }
+                true => wording.citing(rules::NEWER_VERSION_WINS),
+                false => wording.without_rules(),
+            }
         }
         Message::Pull { .. } if step.is_silent() => ignores(phrase!("it has nothing to send")),
         Message::Pull { .. } => uneventful(),

@@ -3,13 +3,19 @@
 use super::{Command, Message, MultiPaxos, Node, Role, rules};
 use crate::protocol::Request;
 use crate::protocol::wording::{
-    Event, NodeStep, Wording, does, does_all, ignores, listed, quoted, refuses,
+    Event, Form, NodeStep, Wording, does, does_all, ignores, listed, quoted, refuses,
 };
 use crate::protocols::wording::*;
 use stdx::{Phrase, phrase};
 
 pub fn wording(step: &NodeStep<'_>) -> Option<Wording> {
     let Some((old, new)) = step.states::<MultiPaxos>() else { return fault(step).map(does) };
+    if new.is_leader()
+        && !old.is_leader()
+        && let Some(wording) = takeover(step, new)
+    {
+        return Some(wording);
+    }
     let mut clauses = Vec::from_iter(role_change(old, new));
     clauses.extend(decisions(old, new));
     Some(match step.event::<MultiPaxos>() {
@@ -30,11 +36,55 @@ pub fn wording(step: &NodeStep<'_>) -> Option<Wording> {
                     phrase!("accepts {0} for slot {1}", quoted(&it.operation), slot)
                 }
             });
-            does_all(clauses)
+            does_all(clauses).without_rules()
         }
         Event::Message(_, message) if clauses.is_empty() => on_message(step, new, message)?,
+        Event::Message(_, Message::Accepted { .. }) if new.executed > old.executed => {
+            does_all(clauses).citing(rules::PHASE_2_NEEDS_MAJORITY)
+        }
+        Event::Timer(_) if new.own_ballot().is_some() => {
+            let size = if new.is_leader() { new.quorums.phase_2 } else { new.quorums.phase_1 };
+            changes_or_routine(clauses).awaiting(size, step.all_nodes())
+        }
         _ => changes_or_routine(clauses),
     })
+}
+
+/// The proposals with which a new leader completes the log; `None` if there are none.
+fn takeover(step: &NodeStep<'_>, leader: &Node) -> Option<Wording> {
+    let slots = |is_no_op: bool| {
+        let mut slots =
+            Vec::from_iter(step.sent::<MultiPaxos>().filter_map(|message| match message {
+                Message::Accept { slot, command, .. }
+                    if matches!(**command, Command::NoOp) == is_no_op =>
+                {
+                    Some(*slot)
+                }
+                _ => None,
+            }));
+        slots.dedup();
+        match slots[..] {
+            [] => None,
+            [only] => Some(phrase!("slot {0}", only)),
+            _ => Some(phrase!("slots {0}", listed(slots))),
+        }
+    };
+    let adopted =
+        slots(false).map(|slots| phrase!("proposes again what was accepted for {0}", slots));
+    let filled = slots(true).map(|slots| phrase!("proposes a no-op for {0}", slots));
+    let rule =
+        if filled.is_some() { rules::FILL_HOLES } else { rules::ADOPT_HIGHEST_ACCEPTED_VALUE };
+    let proposals = match (adopted, filled) {
+        (Some(adopted), Some(filled)) => phrase!("{0}, and {1}", adopted, filled),
+        (adopted, filled) => adopted.or(filled)?,
+    };
+    let body = phrase!(
+        "{0} has enough promises to lead ballot {1}: it {2}",
+        step.node,
+        leader.own_ballot()?,
+        proposals
+    );
+    Some(Wording::new(Form::Says(body)).citing(rule))
 }
 
 fn fault(step: &NodeStep<'_>) -> Option<Phrase> {
@@ -77,6 +127,9 @@ fn decisions(old: &Node, new: &Node) -> Option<Phrase> {
                 slot,
                 new.executed + 1
             )
+        }
+        [slot] if new.executed > slot => {
+            phrase!("can now execute slots {0}", range(old.executed + 1, new.executed))
         }
         [slot] => phrase!("executes the decided slot {0}", slot),
         [first, .., last] if last - first < slots.len() as u64 => {

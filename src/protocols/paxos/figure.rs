@@ -112,7 +112,7 @@ fn proposer(seen: &Seen<'_>, id: NodeId, sizes: Sizes) -> Tile {
     if ballot != Ballot::NONE {
         tile.set_chip(worded!("ballot {0}", ballot), ballot.number());
     }
-    if let Some(track) = lost_attempt(seen, id) {
+    if let Some(track) = lost_attempt(seen, id, sizes) {
         tile.parts[0] = track;
     }
     match node.map(|node| &node.attempt) {
@@ -124,9 +124,17 @@ fn proposer(seen: &Seen<'_>, id: NodeId, sizes: Sizes) -> Tile {
 }
 
 /// The phases that a crashed proposer had begun.
-fn lost_attempt(seen: &Seen<'_>, id: NodeId) -> Option<Part> {
+fn lost_attempt(seen: &Seen<'_>, id: NodeId, sizes: Sizes) -> Option<Part> {
+    // Phase 2 can succeed without its proposer.
+    let is_chosen = |proposal| {
+        let has_accepted = |id: &NodeId| {
+            seen.backwards().any(|past| past.disk(*id).accepted.as_ref() == Some(proposal))
+        };
+        seen.ids().filter(has_accepted).count() as u32 >= sizes.phase_2
+    };
     let [first, second] = match seen.latest(|past| Some(&past.node(id)?.attempt))? {
         (Attempt::Preparing { .. }, Some(_)) => [StepState::Lost, StepState::Pending],
+        (Attempt::Accepting { proposal }, Some(_)) if is_chosen(proposal) => [StepState::Done; 2],
         (Attempt::Accepting { .. }, Some(_)) => [StepState::Done, StepState::Lost],
         _ => return None,
     };

@@ -1,23 +1,38 @@
 //! Paxos's words for a step.
 
-use super::{Attempt, Ballot, Disk, Message, Node, Paxos, rules};
-use crate::protocol::wording::{Event, NodeStep, Wording, does, ignores, quoted, refuses};
+use super::{Attempt, Ballot, Disk, Message, Node, Paxos, Proposal, rules};
+use crate::model::ids::NodeSet;
+use crate::protocol::seen;
+use crate::protocol::wording::{Event, Form, NodeStep, Wording, does, ignores, quoted, refuses};
 use crate::protocols::wording::*;
 use stdx::{Phrase, phrase};
 
 pub fn wording(step: &NodeStep<'_>) -> Option<Wording> {
     let Some((old, new)) = step.states::<Paxos>() else {
-        return fault(step.disks::<Paxos>()).map(does);
+        // A role such as "proposing" is an activity, not a title.
+        let wording = fault(step.disks::<Paxos>()).map_or(Wording::new(Form::Generic), does);
+        return Some(wording.without_event_details());
     };
     if let Some(clause) = progress(step, old, new) {
-        // The proposer also counts its own acceptance, which the clause leaves out.
-        let is_explained = !step.applied(rules::LEARN_ONLY_WHEN_CHOSEN)
-            || step.applied(rules::ADOPT_HIGHEST_ACCEPTED_VALUE);
-        return Some(does(clause).citing_rules_if(is_explained));
+        return Some(match new.attempt {
+            _ if old.learned != new.learned => does(clause).citing(rules::LEARN_ONLY_WHEN_CHOSEN),
+            Attempt::Accepting { .. } if step.applied(rules::ADOPT_HIGHEST_ACCEPTED_VALUE) => {
+                does(clause).citing(rules::ADOPT_HIGHEST_ACCEPTED_VALUE)
+            }
+            Attempt::Preparing { .. } | Attempt::Accepting { .. } => {
+                does(clause).citing(rules::PHASE_1_NEEDS_QUORUM)
+            }
+            _ => does(clause),
+        });
     }
     Some(match (step.event::<Paxos>(), &new.learned) {
         (Event::Message(_, message), _) => on_message(step, old, new, message),
-        (Event::Timer(_), _) => retransmission(step),
+        (Event::Timer(_), _) if step.is_silent() => uneventful(),
+        (Event::Timer(_), _) => {
+            let is_phase_1 = matches!(new.attempt, Attempt::Preparing { .. });
+            let size = if is_phase_1 { new.sizes.phase_1 } else { new.sizes.phase_2 };
+            retransmission(step).awaiting(size, NodeSet::all(new.sizes.acceptors))
+        }
         (_, learned) => {
             redirection(step, phrase!("it is not a proposer")).unwrap_or_else(|| match learned {
                 Some(value) => does(phrase!("already knows that {0} is chosen", quoted(value))),
@@ -61,11 +76,23 @@ fn progress(step: &NodeStep<'_>, old: &Node, new: &Node) -> Option<Phrase> {
         Attempt::Accepting { proposal } => {
             phrase!("proposes {0} in ballot {1}", quoted(&proposal.value), proposal.ballot)
         }
+        Attempt::Waiting if old.ballot().is_some_and(|own| own < new.disk.promised) => {
+            phrase!(
+                "backs off, because its own acceptor has promised the higher ballot {0}",
+                new.disk.promised
+            )
+        }
         Attempt::Waiting => {
             phrase!("backs off, because ballot {0} is higher than its own", new.seen)
         }
         Attempt::Idle => phrase!("finds no accepted value in its quorum"),
     })
+}
+
+/// The number of acceptors that hold a proposal after the step.
+fn holders(step: &NodeStep<'_>, proposal: &Proposal) -> u32 {
+    let disks = step.all_nodes().iter().map(|id| seen::<Disk>(step.after.disk(id)));
+    disks.filter(|disk| disk.accepted.as_ref() == Some(proposal)).count() as u32
 }
 
 fn on_message(step: &NodeStep<'_>, old: &Node, new: &Node, message: &Message) -> Wording {
@@ -76,8 +103,16 @@ fn on_message(step: &NodeStep<'_>, old: &Node, new: &Node, message: &Message) ->
         (Message::Prepare { ballot }, _) => {
             does(phrase!("promises to accept no ballot below {0}", ballot))
         }
+        (Message::Accept { proposal }, _)
+            if old.disk.accepted != new.disk.accepted
+                && holders(step, proposal) == new.sizes.phase_2 =>
+        {
+            does(phrase!("accepts {0}, which a quorum has thereby chosen", quoted(&proposal.value)))
+                .without_rules()
+        }
         (Message::Accept { proposal }, _) => {
             does(phrase!("accepts {0} in ballot {1}", quoted(&proposal.value), proposal.ballot))
+                .without_rules()
         }
         (_, Some(value)) => ignores(phrase!("it already knows that {0} is chosen", quoted(value))),
         (Message::Accepted { proposal }, _) if old.heard != new.heard => {

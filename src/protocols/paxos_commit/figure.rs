@@ -154,7 +154,11 @@ fn successor(seen: &Seen<'_>, tx: Tx) -> Option<NodeId> {
         past.ids().skip(1).filter_map(ballot).max().map(|(_, id)| id)
     })?;
     let has_ended = |after: Seen<'_>| after.disk(id).shard.state(tx).is_some_and(State::is_decided);
-    after.is_none_or(has_ended).then_some(id)
+    let has_proposed = || {
+        seen.remembered(id, |past| past.node(id)?.leading.get(&tx).filter(|it| it.proposes))
+            .is_some()
+    };
+    after.is_none_or(|after| has_ended(after) && has_proposed()).then_some(id)
 }
 
 /// A tile that has only its role.
@@ -167,15 +171,11 @@ fn head(
 ) -> Tile {
     let (node, own) = (seen.node(id), node_picture(&seen.local(id)));
     let ballot = || Some(node?.leading.get(&tx?)?.ballot).filter(|it| *it != Ballot::ZERO);
-    let has_led = || {
-        seen.remembered(id, |past| past.node(id)?.leading.get(&tx?).filter(|it| it.proposes))
-            .is_some()
-    };
     let promised = tx.and_then(|tx| Some(seen.disk(id).acceptors.get(&tx)?.promised));
     // A running coordinator learns of a successor only from that node's ballot.
     let is_replaced =
-        promised.is_some_and(|it| it.leader() != id) || (node.is_none() && successor.is_some());
-    let leads = if id == COORDINATOR { !is_replaced } else { successor == Some(id) && has_led() };
+        successor.is_some() && (node.is_none() || promised.is_some_and(|it| it.leader() != id));
+    let leads = if id == COORDINATOR { !is_replaced } else { successor == Some(id) };
     let role = match (id == COORDINATOR, leads) {
         (true, true) => "leader",
         (true, false) => "old leader",

@@ -1,6 +1,8 @@
 //! Paxos Commit's words for a step.
 
+use super::state::acceptor_count;
 use super::{Message, Node, PaxosCommit, rules};
+use crate::model::ids::NodeSet;
 use crate::protocol::wording::{Event, NodeStep, Wording, does, ignores};
 use crate::protocols::bank::wording as bank;
 use crate::protocols::wording::*;
@@ -22,15 +24,13 @@ pub fn wording(step: &NodeStep<'_>) -> Option<Wording> {
         Event::Message(_, message) => transitions.or_else(|| on_message(step, old, new, message)),
         _ => transitions.or_else(|| {
             let (tx, _) = is.shard.undecided().next()?;
-            Some(
-                does(match new.leading.get(&tx) {
-                    Some(leading) => {
-                        phrase!("tries to finish {0} in ballot {1}", tx, leading.ballot)
-                    }
-                    None => bank::status(&is.shard, tx)?,
-                })
-                .without_rules(),
-            )
+            let acceptors = acceptor_count(step.after.settings());
+            Some(match new.leading.get(&tx) {
+                Some(_) => does(phrase!("tries to finish {0} as leader", tx))
+                    .citing(rules::MAJORITY_OF_ACCEPTORS)
+                    .awaiting(acceptors / 2 + 1, NodeSet::all(acceptors as u16)),
+                None => does(bank::status(&is.shard, tx)?).without_rules(),
+            })
         }),
     }
 }
@@ -76,6 +76,7 @@ fn on_message(step: &NodeStep<'_>, old: &Node, new: &Node, message: &Message) ->
                     instance
                 ),
             })
+            .citing(rules::MAJORITY_OF_ACCEPTORS)
         }
         _ => bank::too_late(step, &new.disk.shard, tx),
     })

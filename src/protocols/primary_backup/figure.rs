@@ -212,12 +212,14 @@ fn steps(seen: &Seen<'_>, node: Option<&Node>) -> Vec<Step> {
     } else {
         3
     };
+    // Detection takes no time, so a primary that stands before it waits for a request.
+    let is_idle = present == 1;
     for (index, step) in steps.iter_mut().enumerate() {
         if primary.waiting.is_empty() && backups.is_empty() && matches!(index, 0 | 3 | 4) {
             "no backup".clone_into(&mut step.note);
         } else if present > 2 && is_read && matches!(index, 2 | 3) {
             "not for a read".clone_into(&mut step.note);
-        } else if index <= present {
+        } else if index < present || (index == present && !is_idle) {
             step.state = if index == present { StepState::Current } else { StepState::Done };
         }
     }

@@ -124,8 +124,8 @@ impl Message {
                 }
                 let short = match (is_new.0, acknowledged) {
                     (true, _) => "new disk".to_owned(),
-                    (false, true) => worded!("ping {0} ✓", view),
-                    (false, false) => worded!("ping {0}", view),
+                    (false, true) => worded!("ping, view {0} ✓", view),
+                    (false, false) => "ping".to_owned(),
                 };
                 MessageLabel { short, fields }
             }

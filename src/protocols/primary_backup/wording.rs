@@ -11,7 +11,7 @@ use crate::protocols::wording::*;
 use stdx::{Phrase, phrase};
 
 pub fn wording(step: &NodeStep<'_>) -> Option<Wording> {
-    let (old, new) = step.states::<PrimaryBackup>()?;
+    let Some((old, new)) = step.states::<PrimaryBackup>() else { return fault(step).map(does) };
     if new.disk.serves_views && old.disk.view != new.disk.view {
         return new_view(old, new).map(does);
     }
@@ -34,10 +34,38 @@ pub fn wording(step: &NodeStep<'_>) -> Option<Wording> {
             "must keep view {0}, which the primary has not acknowledged",
             new.disk.view.number
         )),
-        _ if new.disk.serves_views && step.is_silent() => {
-            does(phrase!("leaves the view unchanged")).routine()
-        }
+        _ if new.disk.serves_views && step.is_silent() => silence(step, new)
+            .map_or_else(|| does(phrase!("leaves the view unchanged")).routine(), does),
         _ => uneventful(),
+    })
+}
+
+/// The state that a crash or a restart keeps.
+fn fault(step: &NodeStep<'_>) -> Option<Phrase> {
+    let (was, is) = step.disks::<PrimaryBackup>();
+    let last = is.history.last();
+    if is.serves_views && matches!(step.event, Event::Crash) {
+        return Some(phrase!("can replace no failed server until it restarts"));
+    }
+    (last > 0 && last == was.history.last())
+        .then(|| phrase!("still has {0} on its disk", updates(1, last)))
+}
+
+/// The member of the view whose ping is most overdue, while the view service still waits for it.
+fn silence(step: &NodeStep<'_>, node: &Node) -> Option<Phrase> {
+    let Role::Service(service) = &node.role else { return None };
+    let [ping_ms, dead_ms] = [rules::PING_MS, rules::DEAD_MS]
+        .map(|it| u64::from(step.after.settings()[usize::from(it)]));
+    let members = node.disk.view.backups.iter().chain(node.disk.view.primary);
+    let (heard_ms, server) = members.filter_map(|id| Some((*service.heard.get(&id)?, id))).min()?;
+    let silent_ms = step.clock_ms.saturating_sub(heard_ms);
+    (ping_ms + ping_ms / 2..=dead_ms).contains(&silent_ms).then(|| {
+        phrase!(
+            "has had no ping from {0} for {1} ms, and allows {2} ms",
+            server,
+            silent_ms,
+            dead_ms
+        )
     })
 }
 

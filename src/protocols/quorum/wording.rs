@@ -3,7 +3,7 @@
 use super::ring::Sizes;
 use super::state::{Operation, Phase};
 use super::version::{Version, has_all};
-use super::{HAND_OFF, Message, Node, Quorum, REAP};
+use super::{HAND_OFF, Message, Node, Quorum, REAP, rules};
 use crate::model::ids::NodeId;
 use crate::model::operation::Text;
 use crate::protocol::wording::{Event, NodeStep, Wording, does, listed, quoted};
@@ -11,7 +11,10 @@ use crate::protocols::wording::*;
 use stdx::{Phrase, phrase};
 
 pub fn wording(step: &NodeStep<'_>) -> Option<Wording> {
-    let (old, new) = step.states::<Quorum>()?;
+    let Some((old, new)) = step.states::<Quorum>() else {
+        let (was, is) = step.disks::<Quorum>();
+        return (was.data == is.data && !is.data.is_empty()).then(keeps_copies);
+    };
     Some(match step.event::<Quorum>() {
         Event::Request(_) if new.begun > old.begun => progress(step, None, new, new.begun),
         Event::Request(request) => {
@@ -36,10 +39,24 @@ pub fn wording(step: &NodeStep<'_>) -> Option<Wording> {
                 None if step.is_silent() && new.operations.len() < old.operations.len() => {
                     does(phrase!("stops waiting for the remaining replicas")).routine()
                 }
-                None => retransmission(step),
+                None => retry(step, new),
             }
         }
     })
+}
+
+/// A retransmission, with the quorum of the oldest operation unless stand-ins may complete it.
+fn retry(step: &NodeStep<'_>, node: &Node) -> Wording {
+    let (wording, settings) = (retransmission(step), step.after.settings());
+    let sizes = Sizes::of(step.after.node_count(), settings);
+    let is_strict = settings[usize::from(rules::QUORUM)] == 0;
+    let Some(operation) = node.operations.first().filter(|_| is_strict) else { return wording };
+    let replicas = sizes.homes(operation.request.operation.key()).into_iter().collect();
+    match operation.phase {
+        Phase::Reading(_) => wording.awaiting(sizes.r, replicas),
+        Phase::Writing { is_answered: false, .. } => wording.awaiting(sizes.w, replicas),
+        _ => wording,
+    }
 }
 
 fn on_message(
@@ -108,6 +125,9 @@ fn progress(step: &NodeStep<'_>, before: Option<&Operation>, node: &Node, number
     let phase = node.operations.iter().find(|it| it.number == number).map(|it| &it.phase);
     does(match (phase, node.answered.as_ref().filter(|_| !step.replies.is_empty())) {
         _ if repairs => phrase!("finds a stale replica"),
+        (_, Some(_)) if was_writing && !step.missed(rules::WAIT_FOR_W) => {
+            return does(phrase!("has its write quorum of {0}", sizes.w)).citing(rules::WAIT_FOR_W);
+        }
         (_, Some(answered)) => phrase!("completes {0}", quoted(&answered.request.operation)),
         (Some(Phase::Reading(_)), _) if before.is_none() => {
             phrase!("first reads from {0} of the replicas", sizes.r)

@@ -18,7 +18,22 @@ pub(crate) fn wording(step: &NodeStep<'_>) -> Wording {
         Event::Command(..) => on_command(old, new),
         _ => None,
     };
-    special.unwrap_or_else(|| changes(step, old, new))
+    let wording = special.unwrap_or_else(|| changes(step, old, new));
+    // A majority rule is cited when it is met, and not only while it makes the node wait.
+    match (old.is_leader(), new.is_leader()) {
+        (false, true) => wording.citing(rules::ELECTION_NEEDS_MAJORITY),
+        (true, true) if new.commit > old.commit => wording.citing(rules::COMMIT_NEEDS_MAJORITY),
+        _ => wording,
+    }
+}
+
+/// A candidate or leader needs a majority of the voters. The sentences of its timers say if there is none.
+fn awaiting_majority(wording: Wording, step: &NodeStep<'_>, node: &Node) -> Wording {
+    let voters = node.configuration_up_to(u64::MAX).1.voters;
+    match step.event {
+        Event::Timer(_) if !step.sent.is_empty() => wording.awaiting(voters.len() / 2 + 1, voters),
+        _ => wording,
+    }
 }
 
 /// A crash or a restart.
@@ -214,7 +229,8 @@ pub(crate) fn on_election_timer(step: &NodeStep<'_>, old: &Node, new: &Node) -> 
             }
         }
         (_, Role::PreCandidate { .. }) if !step.sent.is_empty() => {
-            does(phrase!("asks whether it could win term {0}", new.disk.term + 1))
+            let asks = does(phrase!("asks whether it could win term {0}", new.disk.term + 1));
+            awaiting_majority(asks, step, new)
         }
         (_, Role::Follower)
             if !new.configuration_up_to(u64::MAX).1.electorate().contains(new.id) =>
@@ -276,10 +292,11 @@ pub(crate) fn changes(step: &NodeStep<'_>, old: &Node, new: &Node) -> Wording {
             false => clauses.insert(0, phrase!("marks {0} as committed", committed)),
         }
     }
-    if clauses.is_empty() {
-        return progress(step, old, new);
-    }
-    does_all(clauses.split_off(clauses.len().saturating_sub(2))).routine_if(is_routine)
+    let wording = match clauses.len() {
+        0 => progress(step, old, new),
+        count => does_all(clauses.split_off(count.saturating_sub(2))).routine_if(is_routine),
+    };
+    awaiting_majority(wording, step, new)
 }
 
 /// A step that has changed neither role nor log.
@@ -288,8 +305,8 @@ fn progress(step: &NodeStep<'_>, old: &Node, new: &Node) -> Wording {
         _ if !step.replies.is_empty() => does(phrase!("may now serve the waiting read")),
         Event::Message(from, _) if matched(new, from) > matched(old, from) => {
             let index = matched(new, from);
-            does(phrase!("notes that {0} has its log up to entry {1}", from, index))
-                .routine_if(index <= new.commit)
+            let noted = || phrase!("notes that {0} has its log up to entry {1}", from, index);
+            does(missing_copies(new, index).unwrap_or_else(noted)).routine_if(index <= new.commit)
         }
         Event::Message(from, _) if new.leader == Some(from) => {
             does(phrase!("keeps following {0}", from)).routine()
@@ -299,6 +316,17 @@ fn progress(step: &NodeStep<'_>, old: &Node, new: &Node) -> Wording {
         }
         _ => uneventful(),
     }
+}
+
+/// The leader's count for an uncommitted entry; `None` if that count does not explain the wait.
+fn missing_copies(leader: &Node, index: u64) -> Option<Phrase> {
+    let configuration = leader.configuration_up_to(u64::MAX).1;
+    let has_entry = |id: &NodeId| *id == leader.id || matched(leader, *id) >= index;
+    let count = configuration.voters.iter().filter(has_entry).count() as u32;
+    let needed = configuration.voters.len() / 2 + 1;
+    (index > leader.commit && count < needed && !configuration.is_joint()).then(|| {
+        phrase!("knows of {0} of the {1} copies that entry {2} needs", count, needed, index)
+    })
 }
 
 fn matched(node: &Node, follower: NodeId) -> u64 {

@@ -151,11 +151,8 @@ impl fmt::Display for Access {
         match self {
             Access::Load(place) => f.write_str(&worded!("{0}?", place)),
             Access::Store(place, content) => f.write_str(&worded!("{0}={1}", place, content)),
-            Access::CompareAndSwap(expected, new) => f.write_str(&worded!(
-                "lock {0}→{1}",
-                Content::Owner(*expected),
-                Content::Owner(*new)
-            )),
+            Access::CompareAndSwap(_, Some(_)) => f.write_str("CAS: lock"),
+            Access::CompareAndSwap(_, None) => f.write_str("CAS: unlock"),
         }
     }
 }

@@ -13,7 +13,7 @@ pub fn wording(step: &NodeStep<'_>) -> Option<Wording> {
         if step.node == MEMORY && was.memory == is.memory {
             return Some(does(phrase!("keeps the memory’s contents")));
         }
-        let write = is.journal.as_ref()?;
+        let Some(write) = &is.journal else { return thread_crash(step) };
         return Some(does(phrase!("has not finished {0}", quoted(&write.request.operation))));
     };
     Some(match step.event::<SharedMemory>() {
@@ -46,6 +46,16 @@ pub fn wording(step: &NodeStep<'_>) -> Option<Wording> {
         Event::Timer(REISSUE) => retransmission(step),
         _ => does(next_access(new.task.as_ref()?)),
     })
+}
+
+/// The crash of a thread that has no write to finish.
+fn thread_crash(step: &NodeStep<'_>) -> Option<Wording> {
+    let thread = step.state_before::<SharedMemory>().filter(|_| step.node != MEMORY)?;
+    Some(does(match &thread.task {
+        Some(task) if task.holds => phrase!("stops inside the critical section"),
+        Some(_) => phrase!("abandons its operation"),
+        None => phrase!("leaves no operation unfinished"),
+    }))
 }
 
 fn on_access(memory: &Memory, access: &Access) -> Wording {
@@ -91,7 +101,7 @@ fn on_answer(old: &Node, new: &Node, content: &Content) -> Option<Phrase> {
 
 fn next_access(task: &Task) -> Phrase {
     match (task.step, &task.work) {
-        (Step::Acquire, _) => phrase!("tries to take the lock"),
+        (Step::Acquire, _) => phrase!("tries to take the lock by compare-and-swap"),
         (Step::Test, _) => phrase!("tests whether the lock is free"),
         (Step::Set, _) => phrase!("claims the lock in a separate step"),
         (Step::Spin, _) => phrase!("keeps waiting"),

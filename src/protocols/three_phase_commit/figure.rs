@@ -79,10 +79,22 @@ fn phases(seen: &Seen<'_>, tx: Option<Tx>) -> Part {
     } else {
         reached(tx.is_some(), has_ended || second.is_some())
     };
+    // A site that collects states before any side is taken has replaced the coordinator's count of votes.
+    let collects = |id| tx.zip(seen.node(id)).is_some_and(|(tx, it)| it.heard.contains_key(&tx));
+    let is_takeover = is_pre_abort || (second.is_none() && !has_ended && seen.ids().any(collects));
+    let first = match is_takeover {
+        true => parts::step("takeover", "a site collects the states", vote),
+        false => parts::step("vote", "as in 2PC", vote),
+    };
+    let result = match (seen.ids().any(|id| state(id) == Some(State::Committed)), is_aborted) {
+        (true, false) => "commit",
+        (false, true) => "abort",
+        _ => "outcome",
+    };
     let mut steps = vec![
-        parts::step("vote", "as in 2PC", vote),
+        first,
         parts::step(name, note, middle),
-        parts::step("outcome", "another site can take over", outcome),
+        parts::step(result, "another site can take over", outcome),
     ];
     // The track follows the oldest open transaction, while the coordinator's card may show a later one.
     let at_coordinator = bank::shown(&seen.disk(COORDINATOR).shard).map(|(tx, _)| tx);

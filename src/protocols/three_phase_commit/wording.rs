@@ -1,8 +1,9 @@
 //! Three-phase commit's words for a step.
 
-use super::{Message, Node, ThreePhaseCommit, VOTES, rules};
+use super::state::sites;
+use super::{Message, Node, Quorums, ThreePhaseCommit, VOTES, rules};
 use crate::model::ids::{NodeId, NodeSet};
-use crate::protocol::wording::{Event, NodeStep, Wording, does, does_all, refuses};
+use crate::protocol::wording::{Event, Form, NodeStep, Wording, does, does_all, refuses};
 use crate::protocols::bank::{State, Tx, wording as bank};
 use crate::protocols::wording::*;
 use stdx::phrase;
@@ -12,7 +13,7 @@ pub fn wording(step: &NodeStep<'_>) -> Option<Wording> {
     let Some((old, new)) = step.states::<ThreePhaseCommit>() else {
         return bank::fault(step, &was.shard, &is.shard);
     };
-    let transitions = bank::transitions(&was.shard, &is.shard);
+    let transitions = termination(step, old).or_else(|| bank::transitions(&was.shard, &is.shard));
     match step.event::<ThreePhaseCommit>() {
         Event::Request(request) => {
             Some(bank::on_request(step, request, &is.shard, [&was.register, &is.register]))
@@ -27,6 +28,13 @@ pub fn wording(step: &NodeStep<'_>) -> Option<Wording> {
         {
             Some(does_all(vec![phrase!("has a commit quorum"), phrase!("commits {0}", tx)]))
         }
+        Event::Message(_, Message::Acknowledge { tx, state: State::PreAborted, .. })
+            if was.shard.state(*tx) == Some(State::PreAborted)
+                && is.shard.state(*tx) == Some(State::Aborted)
+                && step.missed.0 == 0 =>
+        {
+            Some(does_all(vec![phrase!("has an abort quorum"), phrase!("aborts {0}", tx)]))
+        }
         Event::Message(from, message) => {
             transitions.or_else(|| on_message(step, new, from, message))
         }
@@ -35,19 +43,51 @@ pub fn wording(step: &NodeStep<'_>) -> Option<Wording> {
             aborted
                 .and_then(|tx| Some(bank::vote_timeout(*tx, missing_votes(old, *tx)?)))
                 .or(transitions)
-                .or(Some(uneventful()))
+                .or(Some(does(phrase!("misses no vote")).routine())
+                    .filter(|_| new.voting.is_empty()))
         }
         _ => {
             transitions.or_else(|| match step.sent::<ThreePhaseCommit>().next().map(Message::tx) {
                 None => Some(uneventful()),
                 Some(tx) if !new.heard.contains_key(&tx) => bank::status(&is.shard, tx).map(does),
                 Some(tx) if old.heard.contains_key(&tx) => {
-                    Some(does(phrase!("still has no quorum to decide {0}", tx)))
+                    let sites = sites(is.shard.records.get(&tx)?.participants);
+                    let Quorums { commit, abort, .. } = Quorums::of(sites.len());
+                    let wording = does(phrase!("still cannot decide {0}", tx));
+                    Some(
+                        wording
+                            .citing(rules::QUORUM_TERMINATION)
+                            .awaiting(commit.min(abort), sites),
+                    )
                 }
                 Some(tx) => Some(does(phrase!("tries to finish {0} itself", tx))),
             })
         }
     }
+}
+
+/// The side that a site chooses from the states that it has collected, with the reason.
+fn termination(step: &NodeStep<'_>, old: &Node) -> Option<Wording> {
+    let (node, first) = (step.node, step.sent::<ThreePhaseCommit>().next()?);
+    let (tx, (_, new)) = (first.tx(), step.states::<ThreePhaseCommit>()?);
+    let heard = new.heard.get(&tx).filter(|_| old.heard.contains_key(&tx) && step.missed.0 == 0)?;
+    let is_pre_committed = |state: &State| *state == State::PreCommitted;
+    let has_proof = heard.values().chain(&old.disk.shard.state(tx)).any(is_pre_committed);
+    let body = match first {
+        Message::PreCommit { .. } if has_proof => phrase!(
+            "{0} has found a pre-commit, which proves that all voted yes: it sends pre-commit for {1}",
+            node,
+            tx
+        ),
+        Message::PreAbort { .. } if !has_proof => phrase!(
+            "{0} finds no pre-commit at {1} sites, hence no proof that all voted yes: it pre-aborts {2}",
+            node,
+            heard.len() + 1,
+            tx
+        ),
+        _ => return None,
+    };
+    Some(Wording::new(Form::Says(body)).citing(rules::PRE_COMMIT_PROVES_THE_VOTES))
 }
 
 /// `None` unless the node waits for votes.

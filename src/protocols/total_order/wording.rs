@@ -8,11 +8,25 @@ use crate::protocols::wording::*;
 use stdx::{Phrase, phrase};
 
 pub fn wording(step: &NodeStep<'_>) -> Option<Wording> {
-    let (old, new) = step.states::<TotalOrder>()?;
+    let Some((old, new)) = step.states::<TotalOrder>() else {
+        let (was, is) = step.disks::<TotalOrder>();
+        let count = is.log.len();
+        return (count > 0 && count == was.log.len())
+            .then(|| does(phrase!("still has {0} on its disk", messages(1, count))));
+    };
+    let wording = on_event(step, old, new)?;
+    let (stable, collect) = rules::quorums(step.after.node_count(), step.after.settings());
+    Some(match (&step.event, &new.role) {
+        (Event::Timer(_), Role::Sequencer { .. }) => wording.awaiting(stable, step.all_nodes()),
+        (Event::Timer(_), Role::Collector(_)) => wording.awaiting(collect, step.all_nodes()),
+        _ => wording,
+    })
+}
+
+fn on_event(step: &NodeStep<'_>, old: &Node, new: &Node) -> Option<Wording> {
     let mut clauses = Vec::from_iter(change(old, new).into_iter().chain(deliveries(old, new)));
     if new.is_sequencer() && !old.is_sequencer() {
-        let cites_rules = !step.applied(rules::DELIVER_ONLY_STABLE);
-        return change(old, new).map(|it| does(it).citing_rules_if(cites_rules));
+        return change(old, new).map(|it| does(it).citing(rules::COLLECT_BEFORE_ORDERING));
     }
     let is_one_more = new.disk.log.len() == old.disk.log.len() + 1
         && (new.disk.epoch, new.disk.installed) == (old.disk.epoch, old.disk.installed);
@@ -24,7 +38,13 @@ pub fn wording(step: &NodeStep<'_>) -> Option<Wording> {
         clauses.push(phrase!("holds it back"));
     }
     if !clauses.is_empty() {
-        return Some(does_all(clauses));
+        let wording = does_all(clauses);
+        return Some(match is_one_more || deliveries(old, new).is_some() {
+            true if !step.applied(rules::FIX_OUTCOME_BEFORE_ORDERING) => {
+                wording.citing(rules::DELIVER_ONLY_STABLE)
+            }
+            _ => wording,
+        });
     }
     let wording = match step.event::<TotalOrder>() {
         Event::Message(from, message) => on_message(step, new, from, message),

@@ -162,15 +162,14 @@ fn outcome(record: Option<&Record>) -> NamedState {
     }
 }
 
-/// A participant's track where it is prepared between its vote and the outcome.
+/// A participant's track. It prepares before it votes yes, and then waits for the outcome.
 fn track(record: Option<&Record>, id: NodeId, nodes: u16, is_in_doubt: bool) -> Part {
     let (vote, outcome) = (vote(record, id, nodes), outcome(record));
-    let between = match (vote.1, outcome.1) {
-        (Done, Done | Failed) => ("prepared", Done),
-        (Done, _) if is_in_doubt => ("in doubt", Stuck),
-        (Done, _) => ("prepared", Current),
-        (_, Failed) => return parts::track(&[vote, outcome]),
-        _ => ("prepared", Pending),
-    };
-    parts::track(&[vote, between, outcome])
+    let prepared = ("prepared", vote.1);
+    match (vote.1, outcome.1) {
+        (Done, Pending) if is_in_doubt => parts::track(&[prepared, vote, ("in doubt", Stuck)]),
+        (Done, Pending) => parts::track(&[prepared, (vote.0, Current), outcome]),
+        (Failed, _) | (Pending, Failed) => parts::track(&[vote, outcome]),
+        _ => parts::track(&[prepared, vote, outcome]),
+    }
 }

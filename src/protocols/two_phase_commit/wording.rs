@@ -1,7 +1,7 @@
 //! Two-phase commit's words for a step.
 
-use super::{Message, Node, REPEAT, TwoPhaseCommit, VOTES};
-use crate::protocol::wording::{Event, NodeStep, Wording, does, ignores, listed};
+use super::{Message, Node, REPEAT, TwoPhaseCommit, VOTES, rules};
+use crate::protocol::wording::{Event, Form, NodeStep, Wording, does, ignores, listed};
 use crate::protocols::bank::wording as bank;
 use crate::protocols::wording::*;
 use stdx::phrase;
@@ -27,6 +27,12 @@ pub fn wording(step: &NodeStep<'_>) -> Option<Wording> {
                 None => uneventful(),
             })
         }
+        // The argument only selects a transaction; nothing is done for that node.
+        Event::Command(..) => Some(
+            bank::transitions(was, is)
+                .unwrap_or(Wording::new(Form::Generic))
+                .without_event_details(),
+        ),
         Event::Timer(REPEAT) => Some(retransmission(step)),
         _ => bank::transitions(was, is).or_else(|| {
             Some(does(phrase!(
@@ -64,9 +70,8 @@ fn on_message(step: &NodeStep<'_>, old: &Node, new: &Node, message: &Message) ->
             None if !old.voting.contains_key(&tx) => {
                 ignores(phrase!("it no longer collects votes on {0}", tx))
             }
-            // The rule of repetition only starts a timer here.
             None if vote.is_ok() => {
-                does(phrase!("decides to commit {0}", tx)).citing_rules_if(false)
+                does(phrase!("decides to commit {0}", tx)).citing(rules::COMMIT_NEEDS_EVERY_YES)
             }
             None => does(phrase!("decides to abort {0}", tx)),
         },

@@ -8,7 +8,7 @@ use super::super::{Written, code_of, request_arguments};
 use super::datum::Datum;
 use super::sources::{Seen, Sources};
 use crate::model::command::Command;
-use crate::model::ids::NodeId;
+use crate::model::ids::{NodeId, RuleId};
 use crate::protocol::observation::RecentSteps;
 use crate::protocol::wording::{Event, Form, NodeStep, Wording, does, ignores, listed};
 use crate::protocol::{Answer, Fault, seen};
@@ -53,7 +53,18 @@ pub fn wording(step: &NodeStep<'_>) -> Option<Wording> {
         .unwrap_or(Form::Generic);
     let is_routine = entry("routine")
         .map_or(matches!(form, Form::Ignores(_)), |it| it.value == Value::Bool(true));
-    Some(Wording::new(form).routine_if(is_routine))
+    let mut wording = Wording::new(form).routine_if(is_routine);
+    if let Some(named) = entry("rule") {
+        let rules = &code_of(step.disks::<Written>().1)?.program.rules;
+        wording = match rules.iter().position(|rule| named.value == Value::text(rule)) {
+            Some(index) => wording.citing(RuleId(index as u8)),
+            None => wording.without_rules(),
+        };
+    }
+    Some(match entry("quorum").and_then(|it| u32::try_from(it.number()?).ok()) {
+        Some(size) => wording.awaiting(size, step.all_nodes()),
+        None => wording,
+    })
 }
 
 /// The error of the sentence's function at this step. The step then has the generic sentence.

@@ -203,7 +203,7 @@ def replica(nodes):
 
 show(sentence="sentence")
 
-def sentence(event, before, sent):
+def sentence(event, before, sent, nodes):
     kind = event["kind"]
     if my.chain != before.chain and kind not in ["start", "crash"]:
         gone = set(before.chain) - set(my.chain)
@@ -214,6 +214,10 @@ def sentence(event, before, sent):
         if me == my.chain[0] != before.chain[0]:
             return "becomes the head"
         return ("learns of the removal of {node}", gone)
+    if kind == "crash" and me == MASTER:
+        return "can replace no failed server until it restarts"
+    if kind == "crash" and me in nodes[MASTER].chain and len(nodes[MASTER].chain) > 1:
+        return "breaks the chain until it restarts or the master removes it"
     if kind == "Heartbeat":
         does = "renews the lease of {node}" if event["sender"] in my.chain else "has already removed {node}"
         return {"routine": True, "does": (does, event["sender"])}
@@ -226,7 +230,7 @@ def sentence(event, before, sent):
     if kind == "client_get":
         if me not in my.chain or me != my.chain[-1] and rule("query-the-tail"):
             return {"refuses": ("only the tail {node} answers reads", my.chain[-1])}
-        return {"refuses": "its lease has run out"} if event.get("redirects") else None
+        return {"refuses": "its lease has run out"} if event.get("redirects") else "reads its own copy"
     if kind in ["client_put", "Update"] and my.sn > before.sn:
         verb = "commits {} = {}" if me == my.chain[-1] else "stores {} = {}"
         return (verb, event["key"], event["value"])
