@@ -9,6 +9,7 @@ use language::{Environment, Event, Graph, Handler, Program, Step, Surroundings};
 use super::cluster::ClusterState;
 use super::{Context, Opaque, Protocol};
 use crate::model::ids::NodeId;
+use crate::model::operation::Operation;
 use crate::model::schedule::Schedule;
 use crate::model::view::Field;
 use crate::protocol::tolerance::{FaultKind, Tolerance};
@@ -55,6 +56,8 @@ pub(crate) trait SourceCode: Send + Sync {
     fn schedule(&self, cluster: ClusterState<'_>) -> Option<Result<Schedule, &'static str>>;
     /// The error of the function that `show(sentence = …)` names, at a step.
     fn sentence_failure(&self, step: &super::wording::NodeStep<'_>) -> Option<super::Fault>;
+    /// The label that `show(request = …)` gives to a client's operation.
+    fn request_label(&self, operation: &Operation) -> Option<String>;
     /// The lines that a search can reach.
     fn handler_lines(&self) -> Vec<u32>;
     /// See [`Program::untested_asserts`].

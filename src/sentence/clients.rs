@@ -12,11 +12,12 @@ use stdx::{Phrase, phrase};
 /// `None` for a step elsewhere.
 pub(super) fn sentence(transition: Transition<'_>) -> Option<Sentence> {
     let Transition { before, action, after } = transition;
-    let open = |client: &ClientId| Some(quoted(before.client(*client)?.open?.1));
+    let request = |operation: &Operation| quoted(before.request_label(operation));
+    let open = |client: &ClientId| Some(request(&before.client(*client)?.open?.1));
     let contact = |client: &ClientId| Some(after.client(*client)?.contact);
     let body = match action {
         ActionKind::Invoke { client, operation, .. } => {
-            phrase!("Client {0} sends {1} to {2}", client, quoted(operation), contact(client)?)
+            phrase!("Client {0} sends {1} to {2}", client, request(operation), contact(client)?)
         }
         ActionKind::Retry(client) => {
             phrase!(
@@ -52,11 +53,12 @@ fn answer(Transition { before, after, .. }: Transition<'_>, id: MessageId) -> Op
     let (old, new) = (before.client(client)?, after.client(client)?);
     Some(match (&reply.answer, old.open, new.open) {
         (Answer::Done { outcome, .. }, Some((_, operation)), None) => {
-            let meaning = meaning(&operation, outcome);
+            let meaning = meaning(quoted(before.request_label(&operation)), outcome);
             Sentence { body: phrase!("{0}: {1}", opening, meaning), marked: Some(meaning) }
         }
         (Answer::Redirect(_), Some((_, operation)), _) if !after.last().sent.is_empty() => {
-            series(&[opening, phrase!("sends {0} to {1}", quoted(operation), new.contact)]).into()
+            let request = quoted(before.request_label(&operation));
+            series(&[opening, phrase!("sends {0} to {1}", request, new.contact)]).into()
         }
         (Answer::Redirect(_), Some(_), _) => series(&[opening, phrase!("keeps waiting")]).into(),
         _ => phrase!(
@@ -69,8 +71,7 @@ fn answer(Transition { before, after, .. }: Transition<'_>, id: MessageId) -> Op
     })
 }
 
-fn meaning(operation: &Operation, outcome: &Outcome) -> Phrase {
-    let request = quoted(operation);
+fn meaning(request: Phrase, outcome: &Outcome) -> Phrase {
     match outcome {
         Outcome::Done | Outcome::Swapped => phrase!("its {0} is acknowledged", request),
         Outcome::Found(value) => phrase!("its {0} returns {1}", request, quoted(value)),

@@ -18,7 +18,8 @@ pub(crate) fn upcoming(world: &World, action: &ActionKind) -> Phrase {
         ActionKind::Restart(node) => phrase!("{0} restarts", node),
         ActionKind::Invoke { client, node, operation } => {
             let to = node.or(world.client(*client).map(|client| client.contact));
-            phrase!("{0} sends {1} to {2}", client, quoted(operation), to.unwrap_or(NodeId(0)))
+            let request = quoted(world.request_label(operation));
+            phrase!("{0} sends {1} to {2}", client, request, to.unwrap_or(NodeId(0)))
         }
         ActionKind::Lie { node, to, claim } => {
             phrase!("{0} sends {1} to {2}", node, quoted(claim), to)

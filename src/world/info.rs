@@ -279,6 +279,12 @@ impl World {
         }
     }
 
+    /// A client's operation in the protocol's own terms, such as “add milk” for `put milk 1`.
+    pub(crate) fn request_label(&self, operation: &Operation) -> String {
+        let own = self.config().code().and_then(|code| code.request_label(operation));
+        own.unwrap_or_else(|| operation.to_string())
+    }
+
     /// A message in words.
     pub fn message_label(&self, id: MessageId) -> Option<MessageLabel> {
         let envelope = self.network.get(id)?;
@@ -291,7 +297,7 @@ impl World {
                     Field::new("number", request.sequence),
                 ];
                 fields.extend(context_field(&request.context));
-                MessageLabel { short: request.operation.to_string(), fields }
+                MessageLabel { short: self.request_label(&request.operation), fields }
             }
             Payload::Reply(reply) => {
                 let (short, meaning) = match &reply.answer {

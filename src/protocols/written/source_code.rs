@@ -8,6 +8,7 @@ use language::{Graph, Handler, Object, Program, Value, Verdict};
 use super::check::Checked;
 use super::state::{Code, Disk, Message, Node, Setup};
 use crate::model::ids::NodeId;
+use crate::model::operation::Operation;
 use crate::model::schedule::Schedule;
 use crate::model::view::Field;
 use crate::protocol::cluster::ClusterState;
@@ -93,6 +94,10 @@ impl SourceCode for Code {
 
     fn sentence_failure(&self, step: &NodeStep<'_>) -> Option<crate::protocol::Fault> {
         super::figure::sentence::failure(step)
+    }
+
+    fn request_label(&self, operation: &Operation) -> Option<String> {
+        super::figure::label::of_request(&self.program, operation)
     }
 
     fn handler_lines(&self) -> Vec<u32> {

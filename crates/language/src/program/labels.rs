@@ -1,4 +1,4 @@
-//! `show(message = …)`: the words and the colour that a text gives to a kind of message.
+//! `show(message = …)` and `show(request = …)`: the label and the colour of a kind of message.
 
 use std::sync::Arc;
 
@@ -12,6 +12,7 @@ use crate::value::{Graph, Value};
 use stdx::worded;
 
 const WORDS: [&str; 3] = ["message", "label", "colour"];
+const REQUEST_WORDS: [&str; 2] = ["request", "label"];
 
 impl Program {
     /// Checks the words of a `show(…)` that names a message.
@@ -43,6 +44,27 @@ impl Program {
             for (name, text) in &texts {
                 self.check_fields(kind, &name.text, text, name.spot)?;
             }
+        }
+        Ok(call)
+    }
+
+    /// Checks the words of a `show(…)` that names a client's operation.
+    pub(super) fn checked_request_label(&self, given: &[(Name, Expression)]) -> Checked<Call> {
+        let operations: Vec<&str> = self.operations.iter().map(|it| &*it.name).collect();
+        let mut call = Call::new();
+        for (name, value) in given {
+            let (word, spot) = (&*name.text, name.spot);
+            if !REQUEST_WORDS.contains(&word) {
+                return unknown(word, &REQUEST_WORDS, spot);
+            }
+            let Expression::Constant(value @ Value::Text(text)) = value else {
+                let text = worded!("expected a name in quotation marks for “{0}”", word);
+                return problem(spot, text);
+            };
+            if word == "request" && !operations.contains(&&**text) {
+                return unknown(text, &operations, spot);
+            }
+            call.push((Arc::clone(&name.text), value.clone()));
         }
         Ok(call)
     }

@@ -56,6 +56,11 @@ impl Program {
             self.show_calls.push(call);
             return Ok(());
         }
+        if has("request") {
+            let call = self.checked_request_label(&given)?;
+            self.show_calls.push(call);
+            return Ok(());
+        }
         let mut call = Call::new();
         for (name, value) in &given {
             let values = match value {
@@ -99,7 +104,7 @@ impl Program {
                 .chain(DRAWN)
                 .chain(ON_LANES)
                 .chain(OF_VERSIONS)
-                .chain(["message", "sentence"])
+                .chain(["message", "request", "sentence"])
         };
         if !words().any(|known| known == word) {
             return unknown(word, &words().collect::<Vec<_>>(), spot);
@@ -199,7 +204,7 @@ impl Program {
     /// True if `show(…)` or `tolerates(…)` takes a value from this name.
     pub(super) fn is_shown(&self, name: &str) -> bool {
         self.show_calls.iter().flatten().chain(&self.assumptions.tolerated).any(|(word, value)| {
-            !["arrange", "name", "during"].contains(&&**word)
+            !["arrange", "name", "during", "request"].contains(&&**word)
                 && matches!(value, Value::Text(text) if **text == *name)
         })
     }

@@ -84,7 +84,7 @@ pub fn marks(
     let length = |id| length(id).map_or(0, |log| log.len() as u64);
     let ids = seen.ids().filter(|id| leader.is_none_or(|leader| leader == *id));
     let now = ids.filter_map(|id| Some(sources.value(source, id)?.number()?.min(length(id))));
-    let now = now.max().unwrap_or(0);
+    let mut now = now.max().unwrap_or(0);
     let mut mark = Mark::new(worded!("{0} {1}", name, now), now, &[]);
     let mut former = 0;
     if let Some(place) = sources.field(source) {
@@ -94,6 +94,10 @@ pub fn marks(
                     former.max(field_at(&past, id, place).and_then(|it| it.number()).unwrap_or(0));
             }
         }
+    }
+    // A crash that loses the number undoes no commit, so the mark stays until a new leader has its own.
+    if leader.is_none() && former > now && seen.ids().any(|id| length(id) >= former) {
+        (mark, now) = (Mark::new(worded!("{0}: reached {1}", name, former), former, &[]), former);
     }
     if view::committed_field(sources.program) == Some(source) {
         let mut entries = figure.tiles.iter().flat_map(Tile::entries);
@@ -130,14 +134,14 @@ pub fn marks(
     }
     // A new leader that has the entries only lags in knowing: nothing was undone.
     let knows = |id: &NodeId| sources.value(source, *id).and_then(|it| it.number()) == Some(former);
-    let words =
-        match seen.ids().find(knows).filter(|id| mark.state != MarkState::Bad && *id != leader) {
-            Some(id) => {
-                mark.name = worded!("{0} {1} at {2}", name, now, leader);
-                worded!("{0} at {1}", former, id)
-            }
-            None => worded!("was {0}", former),
-        };
+    let is_lagging = mark.state != MarkState::Bad;
+    if is_lagging {
+        mark.name = worded!("{0} {1} at {2}", name, now, leader);
+    }
+    let words = match seen.ids().find(knows).filter(|id| is_lagging && *id != leader) {
+        Some(id) => worded!("{0} at {1}", former, id),
+        None => worded!("was {0}", former),
+    };
     let was = Mark { state: MarkState::Open, ..Mark::new(words, former, &[]) };
     figure.parts.extend([mark.into(), was.into()]);
 }

@@ -25,6 +25,7 @@ pub fn with_arrows(figure: Picture, seen: &Seen<'_>) -> Picture {
         }
         !has_arrived || !quiet.contains(&way)
     });
+    super::label_requests(&mut figure, seen);
     if figure.arrangement != Arrangement::Rows {
         return figure;
     }

@@ -9,7 +9,7 @@ use crate::protocol::Fault;
 use stdx::meter::Meter;
 
 /// The words whose texts name no function of a node's state alone.
-const PLAIN: [&str; 6] = ["sentence", "arrange", "name", "during", "message", "label"];
+const PLAIN: [&str; 7] = ["sentence", "arrange", "name", "during", "message", "request", "label"];
 /// The words whose functions are asked at a message's sender.
 const AT_SENDER: [&str; 2] = ["main", "phase"];
 

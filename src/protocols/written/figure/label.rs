@@ -2,11 +2,13 @@
 
 use std::sync::Arc;
 
-use language::{Graph, Problem, Value};
+use language::{Graph, Problem, Program, Value};
 
 use super::super::node_names::holds_nodes;
 use super::super::state::Message;
 use super::datum::Datum;
+use super::sources::Call;
+use crate::model::operation::Operation;
 use stdx::meter::Meter;
 use stdx::{worded, wording};
 
@@ -37,6 +39,19 @@ pub fn words(message: &Message) -> String {
         Some(_) => words.chars().take(CHARS_MAX - 1).chain(['…']).collect(),
         None => words,
     }
+}
+
+/// The label that `show(request = …)` gives to a client's operation. Operations are not translated.
+pub fn of_request(program: &Program, operation: &Operation) -> Option<String> {
+    let (kind, values) = (operation.kind(), operation.parts());
+    let call = program.show_calls().map(Call).find(|it| it.text("request") == Some(kind.name))?;
+    let template: String = call.text("label")?.chars().take(2 * CHARS_MAX).collect();
+    // Every second piece stands between braces.
+    let pieces = template.split(['{', '}']).enumerate().map(|(index, piece)| {
+        let part = kind.parts.iter().position(|name| index % 2 == 1 && *name == piece);
+        part.and_then(|part| values.get(part)).map_or(piece, String::as_str)
+    });
+    Some(pieces.collect::<String>()).filter(|label| !label.is_empty())
 }
 
 /// The colour that the text gives to a message.

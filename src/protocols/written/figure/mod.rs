@@ -125,6 +125,16 @@ fn arranged(sources: &Sources<'_>) -> Picture {
     figure
 }
 
+/// Names the clients' latest operations as `show(request = …)` asks.
+fn label_requests(figure: &mut Picture, seen: &Seen<'_>) {
+    let Some(code) = super::code_of(seen.disk(NodeId(0))) else { return };
+    for (_, record) in seen.history().latest_records() {
+        if let Some(text) = label::of_request(&code.program, &record.operation) {
+            figure.client(record.client.0).request = vec![text];
+        }
+    }
+}
+
 /// A node whose role stands alone among equals gets the middle lane, so that its messages cross fewer others.
 fn centre_hub(sources: &Sources<'_>, tiles: &mut [Tile]) {
     let (count, role) = (tiles.len(), |node| view::declared_role(sources.program, node));
