@@ -137,7 +137,7 @@ export const LANE_ARROW = {
   dotClearance: 6,
   thinHalo: 5,
   highlight: { lineWidth: 2.6, halo: 10 },
-  receded: { totalOpacity: 8, minOpacity: 0.18, maxOpacity: 0.55 },
+  receded: { totalOpacity: 11, minOpacity: 0.25, maxOpacity: 0.65 },
   noteClearanceEm: 3,
   archEm: 5,
   stubEm: 1.25,

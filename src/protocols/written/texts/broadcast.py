@@ -112,10 +112,16 @@ def sentence(event, before):
         return {"says": ("{node} broadcasts its message #{}", me, my.said)}
     if event["kind"] == "crash" and before.hold_back:
         return "loses all that it held back"
+    if event["kind"] == "crash" and my.said > 0:
+        return ("keeps its sequence number {} on disk", my.said)
+    if event["kind"] == "crash" and my.log:
+        return "remembers on disk what it has delivered"
     if event["kind"] == "Say":
         said, new = (event["sender"], event["number"]), my.log[len(before.log):]
+        if new == [said] and is_next(said):
+            return "delivers it" if said[1] == 1 else "delivers it, as no earlier one is missing"
         if new == [said]:
-            return "delivers it" if is_next(said) else ("delivers it before #{}", said[1] - 1)
+            return ("delivers it before #{}", said[1] - 1)
         if new:
             return ("can now deliver {}", ", ".join([f"#{it[1]}" for it in new]))
         if my.hold_back == before.hold_back:

@@ -142,6 +142,8 @@ def sentence(event, before, sent, nodes):
         return "keeps the file and its token counter on disk"
     if kind == "crash" and nodes[0].holder == me:
         return "cannot tell the server, so its lease runs on"
+    if kind == "crash" and nodes[0].last_token in nodes[0].file:
+        return "holds no lease"
 
 def why_in_turn(nodes):
     return ("the file accepts a write with token {} after one with token {}", my.file[-1], my.file[-2])

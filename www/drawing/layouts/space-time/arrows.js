@@ -4,7 +4,7 @@ import { centreOf, distanceToPath, lengthOf, pointAlong, range, rectAround, slic
 import { LAYER, periodColour } from "../../scene.js";
 import { DASH } from "../../sizes.js";
 import { LANE_ARROW as ARROW, STAMP } from "../../sizes/lanes.js";
-import { isBusy, isOfStep, recededLabel, recededOpacity, recedes } from "./emphasis.js";
+import { isBusy, isOfStep, recededLabel, recededLine, recedes } from "./emphasis.js";
 import { addCoin } from "./sum.js";
 
 /**
@@ -62,6 +62,12 @@ export function pathsToAvoid(routes) {
   return visible.length > ARROW.maxAvoided ? [] : visible.map(({ points }) => points);
 }
 
+/** The paths that labels keep off, without those that recede. @param {Context} context @param {Route[]} routes */
+export const prominentPaths = (context, routes) => [
+  ...routes.filter(({ message }) => isOfStep(context, message)).map(({ points }) => points),
+  ...pathsToAvoid(routes.filter(({ message }) => !recedes(context, message))),
+];
+
 /** In a crowd, only the latest message and those that leave a stamp on their receiver keep their full colour. @param {Context} context @param {Message} message */
 function crowdedStyle({ diagram: { phases, stamps, now } }, { isImplied, ended }) {
   if (ended === now) return { lineWidth: 3 };
@@ -76,7 +82,7 @@ function lineStyle(context, { message, colour }, isCrowded) {
   const isLatest = ended === context.diagram.now;
   if (isOfStep(context, message))
     return { stroke: isLost ? "bad" : stroke, dash, lineWidth: ARROW.highlight.lineWidth };
-  if (recedes(context, message)) return { stroke, dash, lineWidth: 1.2, opacity: recededOpacity(context) };
+  if (recedes(context, message)) return { ...recededLine(context, message, stroke), dash };
   if (opacity) return { stroke, lineWidth: 1, opacity: isLatest || (isLost && stroke === "bad") ? 1 : opacity };
   const extra = extraWidth ?? Number(isForged ? !context.isNarrow : isLatest && (isCrowded || !isImplied));
   if (isCrowded && extra === 0 && !isForged) return { stroke, dash, ...crowdedStyle(context, message) };

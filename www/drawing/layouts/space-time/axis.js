@@ -87,7 +87,9 @@ function gapsOf(context, { halves, rowHalves }) {
     add(sent, ended, isLost ? 0 : AXIS.minFlightEm * em, preferred);
   }
   for (const bar of bars) {
-    const length = barLength(context, bar);
+    // Between close lanes, the boxes at a bar's ends stand on the bar.
+    const isCovered = context.isLive && !chart.isVertical && context.spacing < STAMP.largeFromEm * em;
+    const length = barLength(context, bar) + (isCovered ? halves[bar.step] + halves[bar.until] : 0);
     add(bar.step, bar.until, length - em / 2 + rowHalves[bar.until], length + rowHalves[bar.until]);
   }
   // The dot of a recording step stands after its box, and the node's next event must follow that dot.

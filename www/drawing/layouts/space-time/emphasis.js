@@ -4,6 +4,7 @@
 import { clamp } from "../../geometry.js";
 import { isAboutStep } from "../../parts/focus.js";
 import { LANE_ARROW as ARROW } from "../../sizes/lanes.js";
+import { lineColour } from "./routes.js";
 
 /**
  * @import { Message } from "../../../../src/page/space-time.js"
@@ -21,9 +22,15 @@ export function isOfStep(context, { sent, ended }) {
 export const isBusy = ({ isLive, isNarrow, diagram: { messages, phases } }) =>
   isLive && !phases && messages.length > ARROW.maxCalm[isNarrow ? "narrow" : "wide"];
 
-/** The more messages recede, the paler they are. @param {Context} context */
-export const recededOpacity = ({ diagram: { messages } }) =>
-  clamp(ARROW.receded.totalOpacity / messages.length, ARROW.receded.minOpacity, ARROW.receded.maxOpacity);
+/**
+ * The more messages recede, the paler they are. Most have no label, so their lines take the label's colour.
+ * @type {(context: Context, message: Message, stroke: import("../../scene.js").Colour) => import("../../scene.js").Style}
+ */
+export function recededLine({ diagram: { messages } }, { colour }, stroke) {
+  const { totalOpacity, minOpacity, maxOpacity } = ARROW.receded;
+  const opacity = clamp(totalOpacity / messages.length, minOpacity, maxOpacity);
+  return { stroke: stroke === "ink" ? lineColour(colour) : stroke, lineWidth: 1.2, opacity };
+}
 
 /** @param {Context} context @returns {Partial<import("../../label-box.js").LabelStyle>} */
 export const recededLabel = ({ minFontSize }) => ({
@@ -38,10 +45,15 @@ export const recededLabel = ({ minFontSize }) => ({
 /** The roles that show a subject's idea, and therefore never recede. @type {Message["role"][]} */
 const LASTING_ROLES = ["refused", "inChannel", "orphan", "reordered"];
 
+/** A snapshot is about its coins, and about the markers that make a node record. @type {(context: Context, message: Message) => boolean} */
+const isOfSnapshot = ({ diagram: { sum, stamps } }, { role, ended }) =>
+  role === "marker" ? stamps.some(({ step, content }) => step === ended && content.kind === "recorded") : Boolean(sum);
+
 /** True for a message that is drawn thin and pale. @type {(context: Context, message: Message) => boolean} */
 export const recedes = (context, message) =>
   isBusy(context) &&
   !isOfStep(context, message) &&
   message.ended !== context.diagram.now &&
   !message.isForged &&
+  !isOfSnapshot(context, message) &&
   !LASTING_ROLES.includes(message.role);

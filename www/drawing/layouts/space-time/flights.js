@@ -9,8 +9,8 @@ import { fractionNear, positionsOnRoute } from "../../parts/route-labels.js";
 import { LAYER, periodColour } from "../../scene.js";
 import { DASH, MESSAGE_SIZE } from "../../sizes.js";
 import { LANE_ARROW as ARROW } from "../../sizes/lanes.js";
-import { HIGHLIGHT, ROLES, arrowWidth, lostFraction, pathsToAvoid } from "./arrows.js";
-import { isOfStep, recededLabel, recededOpacity, recedes } from "./emphasis.js";
+import { HIGHLIGHT, ROLES, arrowWidth, lostFraction, prominentPaths } from "./arrows.js";
+import { isOfStep, recededLabel, recededLine, recedes } from "./emphasis.js";
 
 /**
  * @import { Flight } from "../../flights.js"
@@ -84,7 +84,7 @@ export function addFlights(context, routes, present) {
     addPill(context, context.scene, hidden, look, { point: context.bounds, positions: () => [] });
   }
   // A moving label would jump across each arrow that it avoids.
-  const paths = context.isPlaying ? [] : pathsToAvoid(routes.filter(({ message }) => !recedes(context, message)));
+  const paths = context.isPlaying ? [] : prominentPaths(context, routes);
   /** @type {Record<number, Look>} */
   const looks = {};
   context.moving.push((scene, { flights }) => {
@@ -161,9 +161,9 @@ function addTrail(context, scene, { flight: { id }, route: { points, message }, 
   const { stroke, isInFocus } = look;
   const isNamed = isOfStep(context, message);
   const isQuiet = !isInFocus && !isNamed && (look.isFaint || ROLES[message.role].opacity);
-  const style = isQuiet
-    ? { stroke, opacity: recedes(context, message) ? recededOpacity(context) : FAINT_OPACITY, lineWidth: 1.3 }
-    : { stroke, lineWidth: arrowWidth(context) + Number(isInFocus || isNamed) };
+  const isPale = recedes(context, message) || (context.isLive && message.role === "background");
+  const quiet = isPale ? recededLine(context, message, stroke) : { stroke, opacity: FAINT_OPACITY, lineWidth: 1.3 };
+  const style = isQuiet ? quiet : { stroke, lineWidth: arrowWidth(context) + Number(isInFocus || isNamed) };
   const group = /** @type {const} */ ({ role: "route", layer: isNamed ? LAYER.marks : LAYER.paths, motion: "fade" });
   if (isNamed) {
     const halo = { stroke: HIGHLIGHT.halo, lineWidth: HIGHLIGHT.haloWidth };

@@ -12,6 +12,8 @@ import { fetchWords } from "../../../i18n/i18n.js";
 const PAGE = { figure: 64, crowded: 24, phone: 14, phases: 256, chosen: 512 };
 /** The page of free play grows with the cluster, whose broadcasts take a step for each node. */
 const LIVE_PAGE = { wide: { base: 20, perNode: 2 }, narrow: { base: 8, perNode: 2 } };
+/** Intervals of clocks need an axis to scale, on which old steps cannot close up. */
+const SCALED_PAGE = { wide: 12, narrow: 8 };
 /** A page with more stamps than this is crowded. */
 const STAMPS_MAX = 48;
 /** A phone shows a run of up to this many steps whole. */
@@ -19,8 +21,12 @@ const PHONE_WHOLE = 24;
 /** If the reader selects lanes, the first page of a long run has this many steps. */
 const FIRST_PAGE = 16;
 
-/** The core's last diagram for each playground. @type {WeakMap<object, {run: string, revision: number, diagram: SpaceTime, hasPhases: boolean, isCrowded: boolean}>} */
+/** The core's last diagram for each playground. @type {WeakMap<object, {run: string, revision: number, diagram: SpaceTime, hasPhases: boolean, isCrowded: boolean, hasIntervals: boolean}>} */
 const answers = new WeakMap();
+
+/** @type {(shape: "wide" | "narrow", count: number, hasIntervals?: boolean) => number} */
+const livePageSize = (shape, count, hasIntervals) =>
+  hasIntervals ? SCALED_PAGE[shape] : LIVE_PAGE[shape].base + LIVE_PAGE[shape].perNode * count;
 
 /** @param {Query} query */
 function pageSize({ playground, frame: { cursor, figure, nodes }, view, isNarrow }) {
@@ -31,8 +37,8 @@ function pageSize({ playground, frame: { cursor, figure, nodes }, view, isNarrow
   }
   const last = answers.get(playground);
   if (last?.hasPhases) return PAGE.phases;
-  const { base, perNode } = LIVE_PAGE[isNarrow ? "narrow" : "wide"];
-  if (Object(playground).hasPlay() && !last?.diagram.cycle) return base + perNode * nodes.length;
+  if (Object(playground).hasPlay() && !last?.diagram.cycle)
+    return livePageSize(isNarrow ? "narrow" : "wide", nodes.length, last?.hasIntervals);
   if (cursor.length <= PHONE_WHOLE || last?.diagram.cycle) return PAGE.figure;
   if (isNarrow) return PAGE.phone;
   return last?.isCrowded ? PAGE.crowded : PAGE.figure;
@@ -59,7 +65,15 @@ export function querySpaceTime(query) {
     diagram.messages = last.diagram.messages.slice(0, keptMessages).concat(diagram.messages);
   }
   const isCrowded = last?.isCrowded || (size === PAGE.figure && diagram.stamps.length > STAMPS_MAX);
-  answers.set(playground, { run, revision, diagram, isCrowded, hasPhases: Boolean(last?.hasPhases || diagram.phases) });
+  const hasIntervals = last?.hasIntervals || diagram.stamps.some(({ content }) => content.kind === "interval");
+  answers.set(playground, {
+    run,
+    revision,
+    diagram,
+    isCrowded,
+    hasIntervals,
+    hasPhases: Boolean(last?.hasPhases || diagram.phases),
+  });
   const isLive = Object(playground).hasPlay() && !diagram.cycle;
   return pageSize(query) === size ? { ...diagram, isLive } : querySpaceTime(query);
 }

@@ -29,6 +29,9 @@ import { stampSize } from "./stamps.js";
 /** The line colours that match the fills of periods. @type {Colour[]} */
 const ROUND_COLOURS = ["client", "append", "ok", "vote", "client", "append", "vote"];
 
+/** @param {number} period */
+export const lineColour = (period) => ROUND_COLOURS[(period - 1) % ROUND_COLOURS.length] ?? "ink";
+
 /** The point at which the line from `point` to `other` leaves a box, or else an event's dot. @param {Point} point @param {Point} other @param {Rect} [box] */
 export function leave(point, other, box = rectAround(point, ARROW.dotClearance)) {
   const [{ w, h }, centre] = [inflate(box, 2), centreOf(box)];
@@ -132,7 +135,12 @@ export function routeMessages(context, { us, offsets, rowHalves, tail }, siteOf)
   };
   const sent = messages.filter((it) => it.sent <= now);
   return sent.map((message) => {
-    const from = terminal(message.sent, message.from, 1);
+    // A message from an earlier page must not seem to leave a node that has crashed since.
+    const precedesFault =
+      message.sent === 0 && bars.some((it) => it.kind === "fault" && it.step === 0 && it.node === message.from);
+    const from = precedesFault
+      ? { point: chart.point(chart.start, lane(message.from)), barThickness: 0 }
+      : terminal(message.sent, message.from, 1);
     const to = message.ended < us.length ? terminal(message.ended, message.to, -1) : openEnd(message);
     if (stubs.includes(message)) {
       return { message, points: stubPath(context, message, from, stubs), colour: "ink", destination: to.point };
@@ -140,7 +148,7 @@ export function routeMessages(context, { us, offsets, rowHalves, tail }, siteOf)
     const bend = bendOf(context, [from.point, to.point], boxes);
     const [start, end] = [endAt(context, from, bend ?? to.point), endAt(context, to, bend ?? from.point)];
     const round = message.round === null ? 0 : bars[message.round].colour;
-    const colour = message.role === "marker" ? "vote" : (ROUND_COLOURS[(round - 1) % ROUND_COLOURS.length] ?? "ink");
+    const colour = message.role === "marker" ? "vote" : lineColour(round);
     return { message, points: bend ? curve(start, bend, end) : [start, end], colour };
   });
 }

@@ -3,10 +3,10 @@
 import { plain } from "../../../core/names.js";
 import { boundsOf, clamp, inflate, rectAround } from "../../geometry.js";
 import { LANE_ARROW, LANE_EVENT as EVENT } from "../../sizes/lanes.js";
-import { addArrows, addStepLabel, pathsToAvoid } from "./arrows.js";
+import { addArrows, addStepLabel, pathsToAvoid, prominentPaths } from "./arrows.js";
 import { addBarLabel, addBars, barThickness as usualThickness } from "./bars.js";
 import { addInterval, addRulers, arrangeClocks } from "./clocks.js";
-import { isBusy, recedes } from "./emphasis.js";
+import { isBusy } from "./emphasis.js";
 import { addFaults, addLaneNames, addLoop, addTimes } from "./guides.js";
 import { partitionStep, stopAtPartition } from "./partition.js";
 import { addCone, addCut } from "./regions.js";
@@ -41,12 +41,13 @@ export function alongSteps(context) {
   const partitionStart = axis.us[partitionStep(context.diagram)] ?? chart.start;
   const routes = stopAtPartition(context, routeMessages(context, axis, siteOf), partitionStart);
   const cut = addCut(context, axis);
-  const avoid = [...pathsToAvoid(routes.filter(({ message }) => !recedes(context, message))), cut];
+  const avoid = [...prominentPaths(context, routes), cut];
   for (const bar of bars) addBarLabel(context, bar, avoid, bars);
   for (const { rect } of chart.isVertical ? [] : bars) scene.placer.reserve(rect, { yields: true });
   addStepLabel(context, routes, avoid, cut);
   const diagonals = bars.map(({ rect }) => [rect, { x: rect.x + rect.w, y: rect.y + rect.h }]);
-  const isRedundant = (/** @type {Stamp} */ it) => isBusy(context) && it.repeatsNote && it.step < now && !it.name;
+  const isRedundant = (/** @type {Stamp} */ it) =>
+    isBusy(context) && it.repeatsNote && it.step < now && !it.name && it.content.kind === "value";
   for (const [stamp, rect] of [...anchors].filter(([it]) => !isRedundant(it)))
     addNote(context, stamp, rect, stamp.content.kind === "refusal" ? [...avoid, ...diagonals] : avoid);
   for (const { rect } of chart.isVertical ? bars : []) scene.placer.reserve(rect, { yields: true });
