@@ -106,6 +106,18 @@ impl Tracker {
         self.advance(timeline, u64::MAX)?;
         Ok(self.reached_at(timeline))
     }
+
+    /// The step at which the run of a stored solution meets the goal.
+    pub(super) fn solved_at(self, solution: &Timeline) -> Result<u64, String> {
+        self.finish(solution)?.ok_or_else(|| "the solution does not reach the goal".to_owned())
+    }
+}
+
+/// True if one of these actions of the present branch switches a rule.
+pub(super) fn switches_rule(timeline: &Timeline, actions: std::ops::Range<u64>) -> bool {
+    actions
+        .filter_map(|index| timeline.action(timeline.cursor().branch, index))
+        .any(|it| matches!(it.kind, ActionKind::SetRule { .. } | ActionKind::SetRuleAt { .. }))
 }
 
 /// The first moment from `from` to the present one, along the present branch, at which all goals hold; each
@@ -119,16 +131,8 @@ pub fn reached(timeline: &Timeline, goals: &str, from: u64) -> Result<Option<u64
         return Ok(None);
     };
     let branch = timeline.cursor().branch;
-    let is_rule = |place: u64| {
-        let action = timeline.action(branch, place);
-        matches!(
-            action.map(|action| &action.kind),
-            Some(ActionKind::SetRule { .. } | ActionKind::SetRuleAt { .. })
-        )
-    };
     let own = timeline.shared_until(branch).min(timeline.own_length());
-    let by_hand = (own..at).any(is_rule);
-    Ok((!by_hand).then_some(at))
+    Ok((!switches_rule(timeline, own..at)).then_some(at))
 }
 
 /// The lines of a request that looks for these goals.

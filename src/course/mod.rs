@@ -29,12 +29,10 @@ mod verify;
 pub use goal::reached;
 pub use hint::hint_request;
 pub use parse::parse;
-#[cfg(not(target_arch = "wasm32"))]
-pub use play::verify::{validate_blocks, verify_blocks};
 pub use quiz::{Quiz, QuizKind, quiz};
 pub use reasons::{StepReason, reasons};
 #[cfg(not(target_arch = "wasm32"))]
-pub use verify::{Complaint, verify};
+pub use verify::{Complaint, validate_blocks, verify, verify_blocks};
 
 use serde::Serialize;
 

@@ -12,8 +12,8 @@ use std::mem;
 use super::bounds::{CHAPTER_BYTES_MAX, CHOICES_MAX, ITEMS_MAX, STEPS_MAX};
 use super::{Challenge, Chapter, Choice, Exercise, Item, Lesson, Question, Step, Task, Words};
 use crate::scenario::TextError;
-use crate::scenario::bounds::{ACTIONS_MAX, WORDS_BYTES_MAX};
-use crate::scenario::line_reader::{Line, Parsed};
+use crate::scenario::bounds::ACTIONS_MAX;
+use crate::scenario::line_reader::{self, Line, Parsed};
 use stdx::text_file;
 
 const IN_CHAPTER: &str = "title, lesson, challenge or task";
@@ -54,7 +54,7 @@ pub fn parse(text: &str) -> Result<Chapter, TextError> {
     }
 }
 
-fn at_line(line: u32, message: &[&str]) -> TextError {
+pub(super) fn at_line(line: u32, message: &[&str]) -> TextError {
     TextError { line, column: 1, message: message.concat() }
 }
 
@@ -120,10 +120,7 @@ impl Reader {
 
     fn line(&mut self, line: &mut Line<'_>, number: u32) -> Parsed<()> {
         let keyword = line.word("a keyword")?;
-        let (plain, is_chinese) = match keyword.strip_suffix(".zh") {
-            Some(plain) => (plain, true),
-            None => (keyword, false),
-        };
+        let (plain, is_chinese) = split_language(keyword);
         if self.chapter.is_none() {
             if keyword != "chapter" {
                 return line.unexpected("`chapter` and its name");
@@ -346,19 +343,18 @@ fn name(line: &mut Line<'_>) -> Parsed<String> {
     Ok(word.to_owned())
 }
 
-fn words(line: &mut Line<'_>, words: &mut Words, is_chinese: bool) -> Parsed<()> {
+/// A keyword without the suffix `.zh`, and whether it had that suffix.
+pub(super) fn split_language(keyword: &str) -> (&str, bool) {
+    keyword.strip_suffix(".zh").map_or((keyword, false), |plain| (plain, true))
+}
+
+/// Reads the rest of a line as one language of a text.
+pub(super) fn words(line: &mut Line<'_>, words: &mut Words, is_chinese: bool) -> Parsed<()> {
     let slot = if is_chinese { &mut words.zh } else { &mut words.en };
     if !slot.is_empty() {
         return line.error("expected this once, found it again");
     }
-    let text = line.rest_of_text();
-    if text.is_empty() {
-        return line.error("expected some words after this");
-    }
-    if text.len() > WORDS_BYTES_MAX {
-        return line.error(format!("at most {WORDS_BYTES_MAX} bytes of words"));
-    }
-    text.clone_into(slot);
+    *slot = line_reader::words(line)?;
     Ok(())
 }
 

@@ -1,14 +1,18 @@
-//! Replays a chapter and holds it to what it says.
+//! Checks the claims of a chapter, and the challenges of a chapter or a scenario, by replaying them.
 
 use std::fmt;
 
-use super::{Challenge, Chapter, Exercise, Lesson, Question, Task, assignment, reached};
+use super::goal::{Tracker, switches_rule};
+use super::play::{Block, Play};
+use super::{Challenge, Chapter, Exercise, Lesson, Question, Task, assignment};
 use crate::explore::{Goal, goal_of};
-use crate::model::action::ActionKind;
 use crate::scenario::blocks::Blocks;
-use crate::scenario::{Scenario, Step, expect, presets, text};
+use crate::scenario::{Scenario, TextError, expect, presets, text};
 use crate::timeline::{BranchId, Timeline};
 use crate::world::World;
+
+/// The number of actions for which a scenario with challenges is left alone.
+const WAITING_ACTIONS: u32 = 1_000;
 
 /// Something that a chapter says and that is not so.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -125,24 +129,56 @@ fn of_challenge(challenge: &Challenge) -> Result<(), (u32, String)> {
     let in_block = |keyword: &u32, message| (*keyword, format!("in what follows, {message}"));
     let begun = open(start).map_err(|message| in_block(start_line, message))?;
     let first = begun.own_length();
-    super::validate_blocks(begun.scenario(), &Blocks::of_text(start))
+    validate_blocks(begun.scenario(), &Blocks::of_text(start))
         .map_err(|error| in_block(start_line, error.to_string()))?;
-    match reached(&begun, goal, first) {
-        Err(message) => return Err((*start_line, format!("goal: {message}"))),
-        Ok(Some(_)) => return Err((*start_line, "its goal is reached at the start".to_owned())),
-        Ok(None) => {}
-    }
+    let tracker = |run: &Timeline| {
+        Tracker::new(run.scenario(), goal, first)
+            .map_err(|message| (*start_line, format!("goal: {message}")))
+    };
+    // Waiting is allowed: a challenge of the course may only ask the student to deliver messages.
+    check_unmet(tracker(&begun)?, begun, 0).map_err(|message| (*start_line, message))?;
     let whole = format!("{start}{solution}");
     let solved = open(&whole).map_err(|message| in_block(solution_line, message))?;
-    let steps = &solved.scenario().steps[begun.scenario().steps.len()..];
-    if steps.iter().any(|step| {
-        matches!(step, Step::Act(ActionKind::SetRule { .. } | ActionKind::SetRuleAt { .. }))
-    }) {
+    if switches_rule(&solved, first..solved.own_length()) {
         return Err((*solution_line, "it switches a rule, which does not count".to_owned()));
     }
-    match reached(&solved, goal, first) {
-        Ok(Some(_)) => Ok(()),
-        Ok(None) => Err((*solution_line, "it does not reach the goal".to_owned())),
-        Err(message) => Err((*solution_line, message)),
+    tracker(&solved)?.solved_at(&solved).map(drop).map_err(|message| (*solution_line, message))
+}
+
+/// Checks the syntax of a scenario's blocks.
+///
+/// # Errors
+/// The first mistake.
+pub fn validate_blocks(scenario: &Scenario, blocks: &Blocks) -> Result<(), TextError> {
+    Play::read(scenario, blocks).map(drop)
+}
+
+/// A mistake in the blocks, or else the challenges whose goal is met at the start, is met by waiting, or is
+/// not reached by the solution.
+pub fn verify_blocks(scenario: &Scenario, blocks: &Blocks) -> Vec<Complaint> {
+    let complaint = |TextError { line, message, .. }| Complaint { line, message };
+    let play = match Play::read(scenario, blocks) {
+        Ok(play) => play,
+        Err(mistake) => return vec![complaint(mistake)],
+    };
+    let verify = |challenge: &Block| {
+        let start = play.started(challenge)?;
+        check_unmet(challenge.tracker(start.scenario())?, start, WAITING_ACTIONS)
+            .map_err(|why| challenge.error(why))?;
+        play.solution(challenge)
+    };
+    let errors = play.challenges.iter().filter_map(|challenge| verify(challenge).err());
+    errors.map(complaint).collect()
+}
+
+/// Checks that a goal is met neither up to the present step, nor by playing on for so many actions.
+fn check_unmet(goal: Tracker, mut timeline: Timeline, actions: u32) -> Result<(), String> {
+    let start = timeline.cursor().index;
+    timeline.set_continuing(true);
+    (0..actions).all(|_| timeline.forward());
+    match goal.finish(&timeline)? {
+        None => Ok(()),
+        Some(at) if at <= start => Err(format!("the goal is met at the start, in step {at}")),
+        Some(at) => Err(format!("the goal is met by just waiting, in step {at}")),
     }
 }

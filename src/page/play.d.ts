@@ -1,6 +1,6 @@
 // Written from the Rust types by their tests; do not edit.
 
-export type GoalView = { id: string, title: Words, hint: Words,
+export type GoalView = { id: string, title: Words, hint: Words, rulesOff: Array<string>,
 /**
  * The step that met the goal, unless that step is after the present one.
  */

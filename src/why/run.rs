@@ -139,17 +139,31 @@ impl Run {
     /// The answer: the missing rule with its step, or else the largest jump; and the violation.
     fn summary(&self, largest: Option<&Jump>, curve: &[Share]) -> String {
         let Futures { failure, length, .. } = &self.futures;
+        let world = self.timeline.world();
+        let others: Vec<String> = (world.violations().iter().filter(|it| it.step == *length))
+            .map(|it| world.sheet().invariants[usize::from(it.invariant)].id)
+            .filter(|id| *id != failure.id(world))
+            .map(|id| worded!("“{0}”", id))
+            .collect();
+        let with_others = |sentence: String| match others.is_empty() {
+            true => sentence,
+            false => worded!(
+                "{0} That step also violates {1}.",
+                sentence,
+                stdx::wording::listed(&others)
+            ),
+        };
         let what = match failure.is_liveness() {
             true => worded!("There is no progress after step {0}.", length),
             false => {
-                worded!("“{0}” is violated at step {1}.", failure.id(self.timeline.world()), length)
+                with_others(worded!("“{0}” is violated at step {1}.", failure.id(world), length))
             }
         };
         // The events of a long run have no whole sentences.
         let text =
             |step: u32| sentence_of(&self.timeline, BranchId(0), step.into()).unwrap_or_default();
         let result = |step: u32| match u64::from(step) == *length && !failure.is_liveness() {
-            true => worded!("This violates “{0}”.", failure.id(self.timeline.world())),
+            true => with_others(worded!("This violates “{0}”.", failure.id(world))),
             false => what.clone(),
         };
         if let Some(Remedy { rule, step, .. }) = &self.remedy {

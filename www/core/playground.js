@@ -10,6 +10,7 @@ import { fieldsOf } from "./fields.js";
  * @property {() => import("../../src/page/picture.js").Picture} picture
  * @property {(index: number) => import("../../src/page/sentence.js").StepSentence | null} sentence
  * @property {(from: number, to: number) => number | null} lastSignificant
+ * @property {(from: number, stepsMax: number) => [index: number, ms: number][]} outlook
  * @property {() => string} nextClause
  * @property {() => boolean} hasPlay
  * @property {() => import("../../src/page/play.js").PlayView} play

@@ -175,7 +175,12 @@ const PARTS: &[Part] = &[
     Part { id: "input", exports: &["fileKind", "repairedAddress", "routeOf"] },
     Part {
         id: "sentence",
-        exports: &["playground_lastSignificant", "playground_sentence", "playground_nextClause"],
+        exports: &[
+            "playground_lastSignificant",
+            "playground_sentence",
+            "playground_nextClause",
+            "playground_outlook",
+        ],
     },
     Part {
         id: "play",

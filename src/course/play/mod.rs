@@ -4,12 +4,11 @@
 
 mod moves;
 mod parse;
-#[cfg(not(target_arch = "wasm32"))]
-pub(super) mod verify;
 
 use super::Words;
 use super::condition::{Assignment, Evaluator};
 pub(crate) use super::goal::Tracker;
+use super::parse::at_line;
 use crate::scenario::run::Unfolding;
 use crate::scenario::{Scenario, TextError, text};
 use crate::timeline::{BranchId, Moment, Timeline};
@@ -46,10 +45,6 @@ pub(crate) struct Block {
     steps: Vec<(u32, String)>,
 }
 
-fn error_at(line: u32, message: impl ToString) -> TextError {
-    TextError { line, column: 1, message: message.to_string() }
-}
-
 impl Block {
     /// A tracker of a challenge's goal.
     ///
@@ -59,8 +54,18 @@ impl Block {
         Tracker::new(scenario, &self.conditions.join("\n"), 0).map_err(|why| self.error(why))
     }
 
+    /// The rules that a challenge's solution switches off.
+    #[cfg(any(test, target_arch = "wasm32"))]
+    pub fn rules_off(&self) -> Vec<String> {
+        let rule = |step: &str| match step.split_whitespace().collect::<Vec<_>>()[..] {
+            ["rule", id, "off", ..] => Some(id.to_owned()),
+            _ => None,
+        };
+        self.steps.iter().filter_map(|(_, step)| rule(step)).collect()
+    }
+
     pub fn error(&self, message: impl std::fmt::Display) -> TextError {
-        error_at(self.line, worded!("{0}: {1}", self.id, message))
+        at_line(self.line, &[&worded!("{0}: {1}", self.id, message)])
     }
 }
 
@@ -83,7 +88,7 @@ impl Play {
     }
 
     /// The run of the start, at its end.
-    fn started(&self, challenge: &Block) -> Result<Timeline, TextError> {
+    pub(super) fn started(&self, challenge: &Block) -> Result<Timeline, TextError> {
         let mut timeline =
             Timeline::begin(self.start.clone()).map_err(|why| challenge.error(why))?;
         if !timeline.unfold(SOLUTION_WORK_MAX).map_err(|why| challenge.error(why))? {
@@ -100,11 +105,12 @@ impl Play {
     pub fn solution(&self, challenge: &Block) -> Result<Scenario, TextError> {
         let mut timeline = self.started(challenge)?;
         for (line, step) in &challenge.steps {
-            self.carry_out(&mut timeline, step).map_err(|why| error_at(*line, why))?;
+            self.carry_out(&mut timeline, step).map_err(|why| at_line(*line, &[&why]))?;
         }
-        let reached = challenge.tracker(&self.start)?.finish(&timeline);
-        let index = (reached.map_err(|why| challenge.error(why))?)
-            .ok_or_else(|| challenge.error("the solution does not reach the goal"))?;
+        let index = challenge
+            .tracker(&self.start)?
+            .solved_at(&timeline)
+            .map_err(|why| challenge.error(why))?;
         let scenario = timeline.export(Moment { branch: BranchId(0), index });
         Ok(Scenario { open_at: timeline.own_length().min(index), ..scenario })
     }

@@ -1,11 +1,12 @@
 //! Reads a scenario's blocks.
 
 use super::moves::{EACH, with_turn};
-use super::{Assignment, Block, Play, Words, error_at};
+use super::{Assignment, Block, Play, Words};
 use crate::course::condition::validate;
 use crate::course::goal::THEN;
+use crate::course::parse::{at_line, split_language, words};
 use crate::scenario::blocks::{BlockLine, Blocks, with_lines};
-use crate::scenario::line_reader::{Line, Parsed, words};
+use crate::scenario::line_reader::{Line, Parsed};
 use crate::scenario::{Scenario, Step, text};
 use stdx::worded;
 
@@ -54,17 +55,13 @@ impl Play {
         let mut block = Block { id, line: heading.number_of_line(), ..Block::default() };
         let mut takes_steps = kind == "move";
         for mut line in body {
-            match (kind, line.word("a keyword")?) {
-                ("move" | "challenge", "title") | ("setback", "say") => {
-                    block.title.en = words(&mut line)?
-                }
-                ("move" | "challenge", "title.zh") | ("setback", "say.zh") => {
-                    block.title.zh = words(&mut line)?;
-                }
-                ("move", "note") => block.note.en = words(&mut line)?,
-                ("move", "note.zh") => block.note.zh = words(&mut line)?,
-                ("challenge", "hint") => block.hint.en = words(&mut line)?,
-                ("challenge", "hint.zh") => block.hint.zh = words(&mut line)?,
+            let keyword = line.word("a keyword")?;
+            let (plain, is_chinese) = split_language(keyword);
+            if let Some(slot) = block.words_for(kind, plain) {
+                words(&mut line, slot, is_chinese)?;
+                continue;
+            }
+            match (kind, keyword) {
                 ("challenge", "solution") => takes_steps = line.end().map(|()| true)?,
                 ("challenge", "goal") | ("move" | "setback", "if") => {
                     block.conditions.push(self.condition(&mut line, kind)?);
@@ -152,6 +149,18 @@ impl Play {
     }
 }
 
+impl Block {
+    /// The text that a keyword sets in a block of this kind.
+    fn words_for(&mut self, kind: &str, keyword: &str) -> Option<&mut Words> {
+        match (kind, keyword) {
+            ("move" | "challenge", "title") | ("setback", "say") => Some(&mut self.title),
+            ("move", "note") => Some(&mut self.note),
+            ("challenge", "hint") => Some(&mut self.hint),
+            _ => None,
+        }
+    }
+}
+
 fn fill_missing_language(words: &mut Words) {
     if words.en.is_empty() {
         words.en.clone_from(&words.zh);
@@ -171,6 +180,6 @@ fn read_start(
     text::parse(&with_lines(scenario, &lines.join("\n"))).map_err(|error| {
         // The `protocol` line comes before the body.
         let line = (error.line as usize).checked_sub(2).and_then(|index| body.get(index));
-        error_at(line.unwrap_or(&heading).number_of_line(), error.message)
+        at_line(line.unwrap_or(&heading).number_of_line(), &[&error.message])
     })
 }

@@ -27,6 +27,8 @@ pub(super) mod lasso;
 pub(super) mod leaders;
 mod opening;
 #[cfg(any(test, target_arch = "wasm32"))]
+mod outlook;
+#[cfg(any(test, target_arch = "wasm32"))]
 pub(super) mod play;
 mod prevention;
 #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]

@@ -40,6 +40,7 @@ pub(crate) struct GoalView {
     pub id: String,
     pub title: Words,
     pub hint: Words,
+    pub rules_off: Vec<String>,
     /// The step that met the goal, unless that step is after the present one.
     pub reached_at: Option<u64>,
 }
@@ -84,6 +85,7 @@ impl Session {
                     id: challenge.id.clone(),
                     title: challenge.title.clone(),
                     hint: challenge.hint.clone(),
+                    rules_off: challenge.rules_off(),
                     reached_at: tracker.reached_at(timeline),
                 });
             }

@@ -18,6 +18,12 @@ impl Playground {
         plain(&self.session.last_significant(count(from), count(to)))
     }
 
+    /// `[index, ms]` of the steps that lead to the outcome of the move since step `from`. For our page only.
+    #[wasm_bindgen(skip_typescript)]
+    pub fn outlook(&self, from: f64, steps_max: f64) -> Result<JsValue, JsValue> {
+        plain(&self.session.outlook(count(from), count(steps_max) as usize))
+    }
+
     /// The action that comes next, in a few words.
     #[wasm_bindgen(js_name = nextClause, skip_typescript)]
     pub fn next_clause(&self) -> String {

@@ -1,0 +1,108 @@
+//! Looks ahead from a move to its outcome, so that playback can get there while the user still waits for it.
+
+use super::Session;
+use crate::explore::leads;
+use crate::model::action::ActionKind;
+use crate::model::ids::ClientId;
+use crate::sentence::Transition;
+use crate::world::World;
+
+/// The bounds of looking ahead, which delays the response to a click.
+const STEPS_MAX: usize = 200;
+const WORK_MAX: u64 = 200_000;
+
+struct FutureStep {
+    action: ActionKind,
+    before: World,
+    after: World,
+}
+
+impl FutureStep {
+    /// The outcome of a request is its end, and the outcome of another move is a new leader.
+    /// A violation is the outcome of any move.
+    fn is_outcome(&self, requester: Option<ClientId>) -> bool {
+        let FutureStep { before, after, .. } = self;
+        after.violations().len() > before.violations().len()
+            || match requester {
+                Some(client) => after.client(client).is_some_and(|it| it.open.is_none()),
+                None => {
+                    after.last().touched.is_some_and(|it| leads(after, it) && !leads(before, it))
+                }
+            }
+    }
+
+    fn is_significant(&self) -> bool {
+        Transition { before: &self.before, action: &self.action, after: &self.after }
+            .is_significant()
+    }
+}
+
+/// The positions of the steps whose messages lead to the last step, the latest first.
+fn causal_chain(steps: &[FutureStep]) -> impl Iterator<Item = usize> {
+    std::iter::successors(steps.len().checked_sub(1), |at| match steps[*at].action {
+        ActionKind::Deliver(id) => {
+            steps[..*at].iter().rposition(|it| it.after.last().sent.contains(&id))
+        }
+        _ => None,
+    })
+}
+
+impl Session {
+    /// The index and time of at most `count` future steps that tell the outcome of the move made since step
+    /// `from`. The last step is the outcome. Empty if no outcome is near.
+    pub(crate) fn outlook(&self, from: u64, count: usize) -> Vec<(u64, u64)> {
+        let Some(steps) = self.steps_to_outcome(from) else { return Vec::new() };
+        let last = steps.len() - 1;
+        let causes: Vec<usize> =
+            causal_chain(&steps).skip(1).filter(|at| steps[*at].is_significant()).collect();
+        let others =
+            (0..last).rev().filter(|at| !causes.contains(at) && steps[*at].is_significant());
+        // A long chain keeps its first cause and its end.
+        let (later, first) = causes.split_at(causes.len().saturating_sub(1));
+        let chosen: Vec<usize> =
+            [&[last], first, later].concat().into_iter().chain(others).take(count).collect();
+        let worlds = (0..=last).filter(|at| chosen.contains(at)).map(|at| &steps[at].after);
+        worlds.map(|world| (world.step(), world.now_ms())).collect()
+    }
+
+    fn steps_to_outcome(&self, from: u64) -> Option<Vec<FutureStep>> {
+        let (timeline, cursor) = (&self.timeline, self.timeline.cursor());
+        let requester =
+            (from..cursor.index).find_map(|at| match timeline.action(cursor.branch, at)?.kind {
+                ActionKind::Invoke { client, .. } => Some(client),
+                _ => None,
+            });
+        let (mut steps, mut world) = (Vec::new(), self.world().clone());
+        while steps.len() < STEPS_MAX && world.work() < self.world().work() + WORK_MAX {
+            let recorded = timeline.action(cursor.branch, world.step()).cloned();
+            let action =
+                recorded.or_else(|| world.next_action(timeline.scenario().pace.schedule()))?;
+            let before = world.clone();
+            world.apply(&action).ok()?;
+            steps.push(FutureStep { action: action.kind, before, after: world.clone() });
+            if steps.last()?.is_outcome(requester) {
+                return Some(steps);
+            }
+        }
+        None
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::model::ids::NodeId;
+
+    #[test]
+    fn the_outcome_of_a_crash_is_the_next_leader_if_there_is_one() {
+        for (crashed, count) in [(1, 3), (0, 0)] {
+            let mut session =
+                Session::from_text("protocol raft\nnodes 3\ntimeout n2 election\nrun 120").unwrap();
+            let (branch, from) = (session.timeline.cursor().branch, session.timeline.own_length());
+            session.timeline.seek(branch, from);
+            session.timeline.act_now(ActionKind::Crash(NodeId(crashed))).unwrap();
+            assert_eq!(session.outlook(from, 3).len(), count);
+            assert_eq!(session.timeline.length(branch), from + 1);
+        }
+    }
+}
