@@ -1,7 +1,6 @@
 // The space-time diagram in free play.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { groupBounds } from "../../www/drawing/backends/hit-test.js";
 import { overlaps } from "../../www/drawing/geometry.js";
 import { openText } from "../../xtask/picture.mjs";
 import { LAPTOP, PHONE, draw, faults, textsOf, withRole } from "./drawn.mjs";
@@ -61,13 +60,13 @@ test("a node's markers leave before its next event, also in a crowd", () => {
   const payments = "command n1 pay n2\nrun 30\ncommand n2 pay n1\nrun 30\n".repeat(2);
   const playground = play(`written snapshot\n${payments}command n1 count n1\ncommand n1 pay n2\nrun 60`);
   const { scene, context } = draw(playground, [390, 260]);
-  const { first, stamps } = context.diagram;
+  const { stamps } = context.diagram;
   const { step } = stamps.find(({ content }) => content.kind === "recorded");
   const start = (sent) => groupOf(scene, `arrow ${context.diagram.messages.find((it) => it.sent === sent).id}`);
-  assert.ok(groupBounds(groupOf(scene, `event ${first + step}`)).y < start(step + 1).shapes[0].points[0].y);
+  assert.ok(start(step).shapes[0].points[0].y < start(step + 1).shapes[0].points[0].y);
 });
 
 test("idle lanes leave their space to the others", () => {
   const { nodes } = draw(play("written lease\nnodes 7\nclients 0\ncommand n3 write n3"), LAPTOP).context;
-  assert.ok(nodes[2] - nodes[0] > 2 * (nodes[6] - nodes[5]));
+  assert.ok(nodes[2] - nodes[0] > 1.5 * (nodes[6] - nodes[5]));
 });

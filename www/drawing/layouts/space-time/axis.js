@@ -66,6 +66,10 @@ function arrangeRows(context, stamps) {
   return { offsets, halves, rowHalves };
 }
 
+/** Between close lanes, the boxes at a bar's ends stand on the bar. @param {Context} context @param {{step: number, until: number}} bar @param {number[]} halves */
+const coveredLength = ({ isLive, chart, spacing, em }, { step, until }, halves) =>
+  isLive && !chart.isVertical && spacing < STAMP.largeFromEm * em ? halves[step] + halves[until] : 0;
+
 /** The gaps that each step needs for messages, bars and boxes. @param {Context} context @param {ReturnType<typeof arrangeRows>} rows */
 function gapsOf(context, { halves, rowHalves }) {
   const { chart, em } = context;
@@ -87,9 +91,7 @@ function gapsOf(context, { halves, rowHalves }) {
     add(sent, ended, isLost ? 0 : AXIS.minFlightEm * em, preferred);
   }
   for (const bar of bars) {
-    // Between close lanes, the boxes at a bar's ends stand on the bar.
-    const isCovered = context.isLive && !chart.isVertical && context.spacing < STAMP.largeFromEm * em;
-    const length = barLength(context, bar) + (isCovered ? halves[bar.step] + halves[bar.until] : 0);
+    const length = barLength(context, bar) + coveredLength(context, bar, halves);
     add(bar.step, bar.until, length - em / 2 + rowHalves[bar.until], length + rowHalves[bar.until]);
   }
   // The dot of a recording step stands after its box, and the node's next event must follow that dot.
@@ -197,13 +199,16 @@ function spreadSteps(context, { gaps, lead, tail }) {
 }
 
 /** The positions of the steps in free play. Older steps close up as far as their boxes and bars allow. @param {Context} context @param {Demands} demands */
-function favourRecent({ chart, diagram: { steps } }, { gaps, lead, tail }) {
+function favourRecent({ chart, diagram }, { gaps, lead, tail }) {
+  const { steps } = diagram;
+  // A snapshot's cut stays the subject of the diagram, however old.
+  const minWeight = diagram.sum ? 1 : LIVE.minWeight;
   const [last, length] = [steps.length - 1, Math.max(1, chart.end - chart.start - lead - tail)];
   const spanMs = Math.max(AXIS.minSpanMs, steps[last].ms - steps[0].ms);
   const spread = (/** @type {number} */ zoom) => {
     const us = [0];
     for (const step of range(steps.length).slice(1)) {
-      const weight = zoom * clamp(LIVE.decay ** (last - step - LIVE.recentSteps), LIVE.minWeight, 1);
+      const weight = zoom * clamp(LIVE.decay ** (last - step - LIVE.recentSteps), minWeight, 1);
       const pause = (AXIS.minTimeWeight * length * (steps[step].ms - steps[step - 1].ms)) / spanMs;
       const ends = gaps[step].map(({ from, min, preferred }) => us[from] + Math.max(min, weight * preferred));
       us[step] = Math.max(us[step - 1] + weight * pause, ...ends);

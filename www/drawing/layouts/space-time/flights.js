@@ -80,8 +80,8 @@ export function addFlights(context, routes, present) {
   const hidden = !open.has(nextId) && flightsAt(context.frame.messages, null).find(({ id }) => id === nextId);
   // The next message may belong to a phase that is not shown. Without positions, its label moves into the caption.
   if (hidden) {
-    const look = { ...describeMessage(context, hidden), isWanted: false };
-    addPill(context, context.scene, hidden, look, { point: context.bounds, positions: () => [] });
+    const offStage = { x: -context.width, y: -context.height };
+    addPill(context, context.scene, hidden, describeMessage(context, hidden), { point: offStage, positions: () => [] });
   }
   // A moving label would jump across each arrow that it avoids.
   const paths = context.isPlaying ? [] : prominentPaths(context, routes);

@@ -64,7 +64,10 @@ function horizontalLanes(space, variant, idle) {
   const { em } = variant;
   const [w, h] = [headWidth(space, em), cardHeight(null, variant)];
   const bounds = { x: HEAD.margin + w, y: HEAD.margin / 2, w: width - w - 2 * HEAD.margin, h: height - HEAD.margin };
-  const titles = clients.length > 0 ? HEAD.titlesEm.clients : HEAD.titlesEm[height < HEAD.lowBelow ? "low" : "usual"];
+  const titles =
+    clients.length > 0
+      ? HEAD.titlesEm.clients
+      : HEAD.titlesEm[height < HEAD.lowBelow || idle.count > 0 ? "low" : "usual"];
   const shares = count + HEAD.clientShare * clients.length;
   const even = (bounds.h - idle.count * idle.pitch - (titles + HEAD.timesEm) * em) / shares;
   // The outer lanes need less than half a spacing on their outer sides, and the lanes move apart to use the rest.

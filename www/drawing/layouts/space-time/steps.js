@@ -171,6 +171,7 @@ function needsCause({ chart, diagram: { steps, stamps, now, cycle, cone } }, ste
   const isExplained = steps[step].isCommand && isMinor !== undefined;
   const hasNote = !cycle && isMinor !== undefined && stamps.some((it) => it.step === step && it.note);
   if (box && (cone || isExplained || hasNote)) return false;
+  if (stamps.some((it) => it.step === step && it.content.kind === "interval")) return false;
   if (step === now) return true;
   if (isExplained || isMinor || steps.length > EVENT.maxNamed) return false;
   return Boolean(cycle) || (!chart.isVertical && barThickness === 0);
