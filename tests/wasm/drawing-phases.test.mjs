@@ -48,7 +48,11 @@ const columnsOf = (playground) => draw(playground, LAPTOP).context.diagram.phase
 test("PBFT's retransmissions open no columns, and concurrent requests keep theirs apart", () => {
   const round = ["request", "pre-prepare", "prepare", "commit", "reply"];
   assert.deepEqual(columnsOf(atEnd(PBFT, "crash n3", "crash n4", "run 450")), round.slice(0, 3));
-  assert.deepEqual(columnsOf(atEnd(PBFT, "step 3", "action n5 request", "run 250")), [...round, ...round, "checkpoint"]);
+  assert.deepEqual(columnsOf(atEnd(PBFT, "step 3", "action n5 request", "run 250")), [
+    ...round,
+    ...round,
+    "checkpoint",
+  ]);
 });
 
 test("a forged reply, which the client counts, is not crossed out", () => {
@@ -73,7 +77,10 @@ test("PBFT's timeout stops doubling at the longest timer", () => {
 });
 
 test("free play says when the faults exceed the protocol's bound", () => {
-  for (const [id, tolerated] of [["pbft-log", [1]], ["reliable-broadcast", []]]) {
+  for (const [id, tolerated] of [
+    ["pbft-log", [1]],
+    ["reliable-broadcast", []],
+  ]) {
     const playground = openPlayground(`written/${id}-play`);
     playground.seek(0, playground.cursor().length);
     for (const node of tolerated) playground.act({ type: "crash", node });

@@ -178,7 +178,8 @@ export const PHASE = {
   ellipsisEm: 1.7,
   crowd: 12,
   crowdOfValues: 8,
-  hairlineOpacity: 0.22,
+  /** The opacity of receded arrows: their share of `total`, within limits. */
+  hairlines: { total: 9, min: 0.2, max: 0.5 },
   minArrowEm: 2.4,
   minVerticalArrowEm: 1.7,
   maxArrowEm: 27,
@@ -196,6 +197,7 @@ export const CLOCK = {
   horizontal: { rulersFromEm: 9, bracketsFromEm: 2.6, rulerEm: 1.8, bracketEm: 0.5 },
   vertical: { rulersFromEm: 10, bracketsFromEm: 9, rulerEm: 2.6, bracketEm: 0.35 },
   rowEm: 2.4,
+  notesFromEm: 4.5,
   rulerOffsetEm: 3.4,
   wrapEm: 5.5,
 };

@@ -127,7 +127,9 @@ def timestamp():
         note = "time from clock"
     else:
         note = "behind: counter +1" if my.c > 0 else "behind: time +1"
-    return (stamp, note, "", write_colour(my.l))
+    # Many receivers with times of their own would share colours by chance.
+    is_plain = kind == "receive" and my.l == pt and node_count() > 3
+    return (stamp, note, "", 0 if is_plain else write_colour(my.l))
 
 # The captions of steps, and the reasons for violations.
 

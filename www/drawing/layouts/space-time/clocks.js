@@ -20,8 +20,13 @@ const isReading = ({ content }) => content.kind === "reading";
 /** @param {Stamp} stamp */
 const endsOf = ({ content }) => (content.kind === "interval" ? [content.from, content.to] : []);
 
-/** Without a ruler, a reading becomes the note of its event's box, if the event has another box. @param {Stamp[]} stamps */
-function readingsAsNotes(stamps) {
+/**
+ * Without a ruler, a reading joins the other box of its event: as its note, or inside it where lanes are so close that a
+ * note could belong to either neighbour.
+ * @param {Context} context
+ */
+function attachReadings({ chart, spacing, em, diagram: { stamps } }) {
+  const isTight = !chart.isVertical && spacing < CLOCK.notesFromEm * em;
   if (!stamps.some(isReading)) return stamps;
   return stamps.flatMap((stamp) => {
     const other = stamps.find(
@@ -29,6 +34,7 @@ function readingsAsNotes(stamps) {
     );
     if (other && isReading(stamp)) return [];
     if (!other?.note || other.note === stamp.text) return stamp;
+    if (isTight && stamp.tone === "plain") return { ...stamp, text: `${stamp.text} · ${other.note}`, note: "" };
     const note = stamp.tone === "failure" && stamp.note ? `${other.note} · ${stamp.note}` : other.note;
     return { ...stamp, note, repeatsNote: false };
   });
@@ -63,7 +69,7 @@ export function arrangeClocks(context) {
   const { chart, spacing, em, diagram } = context;
   const limits = chart.isVertical ? CLOCK.vertical : CLOCK.horizontal;
   const readings = spacing >= limits.rulersFromEm * em ? diagram.stamps.filter(isReading) : [];
-  const stamps = readings.length > 0 ? diagram.stamps.filter((it) => !isReading(it)) : readingsAsNotes(diagram.stamps);
+  const stamps = readings.length > 0 ? diagram.stamps.filter((it) => !isReading(it)) : attachReadings(context);
   const intervals = stamps.filter(({ content }) => content.kind === "interval");
   const needed = limits.bracketsFromEm * em;
   if (

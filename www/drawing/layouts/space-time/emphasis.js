@@ -14,8 +14,8 @@ import { lineColour } from "./routes.js";
 /** True for a message that the caption names. @type {(context: Context, message: Message) => boolean} */
 export function isOfStep(context, { sent, ended }) {
   const { now, phases } = context.diagram;
-  if (!context.isLive || phases || context.isPlaying) return false;
-  return ended === now || (sent === now && isAboutStep(context));
+  if (!context.isLive || context.isPlaying) return false;
+  return ended === now || (!phases && sent === now && isAboutStep(context));
 }
 
 /** True if free play has too many messages to draw all of them in full. @param {Context} context */

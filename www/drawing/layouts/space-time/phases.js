@@ -1,7 +1,7 @@
 // The diagram along phases, as in the papers on Byzantine agreement: a message crosses the column of its phase,
 // whenever it was sent, and a node's quorum is at the column's end.
 
-import { rectAround, slicePath, sum } from "../../geometry.js";
+import { clamp, rectAround, slicePath, sum } from "../../geometry.js";
 import { LAYER } from "../../scene.js";
 import { DASH } from "../../sizes.js";
 import { LANES, LANE_ARROW, LANE_EVENT, PHASE } from "../../sizes/lanes.js";
@@ -46,7 +46,8 @@ export function alongPhases(context, phases) {
   const partitionStart = affected?.from ?? columns[columns.length - 1].receiveAt;
   const routes = columns.flatMap((column) => stopAtPartition(context, addColumn(context, column), partitionStart));
   const receded = routes.filter(({ message }) => message.role === "background" && message.ended < diagram.now);
-  for (const route of receded) addHairline(context, route);
+  const opacity = clamp(PHASE.hairlines.total / receded.length, PHASE.hairlines.min, PHASE.hairlines.max);
+  for (const route of receded) addHairline(context, route, opacity);
   const drawn = routes.filter((route) => !receded.includes(route));
   const arrived = drawn.filter(({ message }) => message.ended <= diagram.now).length;
   addArrows(context, drawn, {
@@ -66,14 +67,14 @@ function withRecentTallies({ diagram: { messages, now } }, phases) {
   return { ...phases, columns };
 }
 
-/** An earlier message that only hints at the pattern of its phase. @param {Context} context @param {Route} route */
-function addHairline(context, route) {
+/** An earlier message that only hints at the pattern of its phase. @param {Context} context @param {Route} route @param {number} opacity */
+function addHairline(context, route, opacity) {
   const { message, points, colour } = route;
   context.chart.arrow({
     key: `arrow ${message.id}`,
     motion: "grow",
     points: message.isLost ? slicePath(points, 0, lostFraction(context, route)) : points,
-    style: { stroke: colour, lineWidth: 1, opacity: PHASE.hairlineOpacity },
+    style: { stroke: colour, lineWidth: 1, opacity },
     ending: message.isLost ? "cross" : "none",
     crossSize: LANE_ARROW.cross.small,
     crossColour: "soft",
