@@ -33,6 +33,7 @@ impl FutureStep {
 
     fn is_significant(&self) -> bool {
         Transition { before: &self.before, action: &self.action, after: &self.after }
+            .worded()
             .is_significant()
     }
 }

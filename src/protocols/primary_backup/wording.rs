@@ -13,7 +13,9 @@ use stdx::{Phrase, phrase};
 pub fn wording(step: &NodeStep<'_>) -> Option<Wording> {
     let Some((old, new)) = step.states::<PrimaryBackup>() else { return fault(step).map(does) };
     if new.disk.serves_views && old.disk.view != new.disk.view {
-        return new_view(old, new).map(does);
+        return Some(does_all(Vec::from_iter(
+            dead_members(step, old).into_iter().chain([new_view(old, new)?]),
+        )));
     }
     Some(match step.event::<PrimaryBackup>() {
         Event::Request(request) => on_request(step, old, new, request),
@@ -35,7 +37,7 @@ pub fn wording(step: &NodeStep<'_>) -> Option<Wording> {
             new.disk.view.number
         )),
         _ if new.disk.serves_views && step.is_silent() => silence(step, new)
-            .map_or_else(|| does(phrase!("leaves the view unchanged")).routine(), does),
+            .unwrap_or_else(|| does(phrase!("leaves the view unchanged")).routine()),
         _ => uneventful(),
     })
 }
@@ -51,21 +53,32 @@ fn fault(step: &NodeStep<'_>) -> Option<Phrase> {
         .then(|| phrase!("still has {0} on its disk", updates(1, last)))
 }
 
-/// The member of the view whose ping is most overdue, while the view service still waits for it.
-fn silence(step: &NodeStep<'_>, node: &Node) -> Option<Phrase> {
+/// The members of the view that have been silent for too long.
+fn dead_members(step: &NodeStep<'_>, node: &Node) -> Option<Phrase> {
+    let (Role::Service(service), Event::Timer(_)) = (&node.role, &step.event) else { return None };
+    let dead_ms = step.after.settings()[usize::from(rules::DEAD_MS)].into();
+    let members = node.disk.view.primary.into_iter().chain(node.disk.view.backups.iter());
+    let dead = Vec::from_iter(members.filter(|id| service.is_dead(*id, step.clock_ms, dead_ms)));
+    (!dead.is_empty()).then(|| phrase!("takes the silent {0} for dead", listed(dead)))
+}
+
+/// The longest silence of a member of the view, if the view service still allows it.
+fn silence(step: &NodeStep<'_>, node: &Node) -> Option<Wording> {
     let Role::Service(service) = &node.role else { return None };
     let [ping_ms, dead_ms] = [rules::PING_MS, rules::DEAD_MS]
         .map(|it| u64::from(step.after.settings()[usize::from(it)]));
     let members = node.disk.view.backups.iter().chain(node.disk.view.primary);
-    let (heard_ms, server) = members.filter_map(|id| Some((*service.heard.get(&id)?, id))).min()?;
+    let (heard_ms, server) =
+        members.map(|id| (*service.heard.get(&id).unwrap_or(&service.started_ms), id)).min()?;
     let silent_ms = step.clock_ms.saturating_sub(heard_ms);
-    (ping_ms + ping_ms / 2..=dead_ms).contains(&silent_ms).then(|| {
-        phrase!(
+    (silent_ms <= dead_ms).then(|| match silent_ms < ping_ms + ping_ms / 2 {
+        true => does(phrase!("finds no member silent for over {0} ms yet", dead_ms)).routine(),
+        false => does(phrase!(
             "has had no ping from {0} for {1} ms, and allows {2} ms",
             server,
             silent_ms,
             dead_ms
-        )
+        )),
     })
 }
 
@@ -172,7 +185,9 @@ fn on_acknowledge(step: &NodeStep<'_>, node: &Node, from: NodeId) -> Option<Word
     let Role::Primary(primary) = &node.role else { return Some(late_answer()) };
     let backups = node.disk.view.backups;
     Some(match primary.waiting.first() {
-        _ if !step.replies.is_empty() => does(phrase!("needs no further acknowledgement")),
+        _ if !step.replies.is_empty() => {
+            does(phrase!("needs no further acknowledgement")).citing(rules::AWAIT_ACKNOWLEDGEMENTS)
+        }
         Some(waiting) => {
             let needed = rules::needed(step.after.settings(), backups.len(), primary.is_alone.0);
             does(counted(

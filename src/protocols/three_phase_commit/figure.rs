@@ -168,6 +168,11 @@ fn heard(seen: &Seen<'_>, id: NodeId, tx: Tx, record: &Record) -> Option<Tally> 
         let node = past.node(id)?;
         Some((node.heard.get(&tx)?, node.disk.shard.state(tx)?))
     })?;
+    let last = after.and_then(|after| after.received(id));
+    // A site that was told the outcome has not decided by its own count.
+    if let Some((_, Message::Decision { .. })) = last {
+        return None;
+    }
     let quorums = Quorums::of(sites(record.participants).len());
     let (name, needed) = match own {
         State::PreCommitted => ("commit quorum", quorums.commit),
@@ -178,8 +183,7 @@ fn heard(seen: &Seen<'_>, id: NodeId, tx: Tx, record: &Record) -> Option<Tally> 
     let mut nodes: NodeSet =
         heard.iter().filter(|(_, state)| counts(**state)).map(|(id, _)| *id).collect();
     nodes.insert(id);
-    if let Some((from, Message::Acknowledge { state, .. })) =
-        after.and_then(|after| after.received(id))
+    if let Some((from, Message::Acknowledge { state, .. })) = last
         && counts(*state)
     {
         nodes.insert(from);

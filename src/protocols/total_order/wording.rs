@@ -35,7 +35,7 @@ fn on_event(step: &NodeStep<'_>, old: &Node, new: &Node) -> Option<Wording> {
         && deliveries(old, new).is_none()
         && step.applied(rules::DELIVER_ONLY_STABLE)
     {
-        clauses.push(phrase!("holds it back"));
+        clauses.push(phrase!("holds it back until it is stable"));
     }
     if !clauses.is_empty() {
         let wording = does_all(clauses);
