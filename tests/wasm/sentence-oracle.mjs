@@ -2,6 +2,7 @@
 // each template is a claim, which is verified from the messages in flight, the inspector's fields and the picture.
 import { CLIENT_BASE } from "../../www/core/types.js";
 import { flightsAt } from "../../www/drawing/flights.js";
+import { clauseFaults, factsOf } from "./written-oracle.mjs";
 
 export const english = (phrase) =>
   typeof phrase === "string" ? phrase : phrase.template.replace(/\{(\d)\}/g, (_, at) => english(phrase.values[at]));
@@ -46,7 +47,10 @@ const isNot = (role) => (step) => step.old.role !== role;
 const mentions = (view, text) => JSON.stringify(view).includes(text.replace(/[“”]/g, ""));
 const isAlreadyIn = ({ old, taken }, period) => old.period === Number(period) && taken.period <= old.period;
 const isOpen = ({ before, taken }, request) =>
-  `“${before.clients.find(({ name }) => name === taken.to).open.text}”` === request;
+  before.clients.some(
+    ({ name, open }, client) =>
+      name === taken.to && [open.text, before.picture.clients[client]?.request[0]].includes(request.slice(1, -1)),
+  );
 
 /** True if a list such as "n2 and itself" names exactly the receivers of these messages. */
 function areReceivers({ after, actor }, list, messages) {
@@ -220,6 +224,18 @@ export function holds({ template, values }, before, after) {
     if (error instanceof TypeError) return false;
     throw error;
   }
+}
+
+/** The clauses of a phrase that come from source code. They are plain texts of several words, outside quotation marks. */
+export function ownClauses(phrase) {
+  if (typeof phrase === "string") return /^(n\d+ )?[a-z]+ [^ ]/.test(phrase) ? [phrase] : [];
+  return phrase.values.flatMap((value, at) => (phrase.template.includes(`“{${at}}”`) ? [] : ownClauses(value)));
+}
+
+/** The checks that such a clause of a subject fails. */
+export function ownFaults(subject, clause, before, after) {
+  const step = stepOf(before, after);
+  return step.actor ? clauseFaults(subject, factsOf(step), clause) : [];
 }
 
 /** Everything that is wrong with a sentence. */

@@ -6,9 +6,10 @@ import { wordingOf } from "../../pkg/consensus_playground.js";
 import { flightsAt } from "../../www/drawing/flights.js";
 import { Translator, tableOf } from "../../www/i18n/messages.js";
 import { openText } from "../../xtask/picture.mjs";
-import { CLAIMS, english, faultsOf, holds, observe, partsOf } from "./sentence-oracle.mjs";
+import { CLAIMS, english, faultsOf, holds, observe, ownClauses, ownFaults, partsOf } from "./sentence-oracle.mjs";
 import { randomBelow, subjects } from "./subjects.mjs";
 import { IS_ALL } from "./tier.mjs";
+import { claimOf } from "./written-oracle.mjs";
 
 const SEED = Number(process.env.SENTENCE_SEED ?? 1);
 const [RUNS, STEPS] = IS_ALL ? [4, 200] : [1, 30];
@@ -77,13 +78,28 @@ function isRefutable({ template, values }, before, after) {
 }
 
 const refuted = new Set();
+/** The written subjects of which the oracle has rejected a clause with a changed number or node. */
+const refutedSubjects = new Set();
+
+/** The faults of a written subject's own clauses. A clause with an exact claim must be false with its last number raised. */
+function* faultsOfSource({ id }, sentence, before, after) {
+  for (const clause of ownClauses(sentence.text)) {
+    yield* ownFaults(id, clause, before, after).map((check) => `false by ${check}: ${clause.replace(/\d+/g, "#")}`);
+    const raised = (by) => clause.replace(/\d+(?=\D*$)/, (number) => Number(number) + by);
+    if (ownFaults(id, raised(91), before, after).length > 0) refutedSubjects.add(id);
+    else continue;
+    if (claimOf(id, clause)?.includes("#") && ownFaults(id, raised(1), before, after).length === 0)
+      yield `the oracle accepts “${raised(1)}” too`;
+  }
+}
 
 /** The faults of a random run's sentences, each with an example. */
-function faultsOfRun(text, seed, translator) {
-  const [playground, below, faults] = [openText(text), randomBelow(seed), new Map()];
+function faultsOfRun(subject, seed, translator) {
+  const [playground, below, faults] = [openText(playScenario(subject)), randomBelow(seed), new Map()];
   const sentences = [];
   for (const { sentence, before, after } of randomSteps(playground, below)) {
     const found = [...faultsOf(sentence, before, after)];
+    if (subject.protocol === "written") found.push(...faultsOfSource(subject, sentence, before, after));
     found.push(...untranslated(sentence.text, translator).map((template) => `no Chinese for “${template}”`));
     if (english(sentence.text).length > CHARS_MAX) found.push("too long");
     for (const fault of found) faults.set(fault, `seed ${seed}, step ${sentence.index}: ${english(sentence.text)}`);
@@ -112,7 +128,7 @@ for (const [index, subject] of subjects.entries()) {
   test(`the sentences of ${subject.id} are true`, async () => {
     const tables = [subject.protocol, "common", "sentence"].map((name) => tableOf(name, async (path) => read(path)));
     const translator = new Translator(wordingOf, ...(await Promise.all(tables)));
-    const run = (_, at) => faultsOfRun(playScenario(subject), 1000 * SEED + 10 * index + at, translator);
+    const run = (_, at) => faultsOfRun(subject, 1000 * SEED + 10 * index + at, translator);
     const faults = [...new Map(Array.from({ length: RUNS }, run).flat())].map((fault) => fault.join(" · "));
     assert.ok(faults.length === 0, `\n${faults.join("\n")}`);
   });
@@ -120,6 +136,7 @@ for (const [index, subject] of subjects.entries()) {
 
 test("the oracle rejects the claims of those runs when a value is changed", () => {
   assert.ok(refuted.size >= (IS_ALL ? 48 : 25), `only ${refuted.size} kinds of claim`);
+  assert.ok(refutedSubjects.size >= (IS_ALL ? 26 : 20), `only ${[...refutedSubjects]}`);
 });
 
 /** The sentence of a scenario's last step, and the views around it. */
@@ -146,6 +163,37 @@ test("a refused vote gives its reason, and the oracle rejects any other", () => 
   ]) {
     const changed = JSON.parse(JSON.stringify(sentence).replaceAll(right, wrong));
     assert.notDeepEqual([...faultsOf(changed, before, after)], [], wrong);
+  }
+});
+
+test("the oracle rejects a wrong clause of source code", () => {
+  for (const [id, steps, right, ...wrong] of [
+    [
+      "election",
+      "timeout n1 election; deliver n1->n2 RequestVote",
+      "gives n1 its vote for term 1",
+      ...["gives n3 its vote for term 1", "becomes the leader", "steps down", "has 1 of the 2 votes that it needs"],
+      ...["remembers term 2", "thanks n3", "counts 40 votes", "notes “tea”"],
+    ],
+    [
+      "vr",
+      "invoke A put x 1 to n1; deliver A->n1 Request",
+      "logs op 1",
+      ...["commits op 1", "logs op 2", "starts view 0 as its primary", "it is already in view 1"],
+    ],
+    [
+      "kafka",
+      "invoke A append log tea to n2; deliver A->n2 Request",
+      "appends “tea”",
+      ...["commits “tea”", "appends “milk”", "removes n3 from the ISR", "it is not the leader"],
+    ],
+  ]) {
+    const { sentence, before, after } = lastStep(
+      `protocol written ${id}; nodes 3; pace manual; ${steps}`.replaceAll("; ", "\n"),
+    );
+    assert.ok(ownClauses(sentence.text).includes(right), english(sentence.text));
+    assert.deepEqual(ownFaults(id, right, before, after), []);
+    for (const clause of wrong) assert.notDeepEqual(ownFaults(id, clause, before, after), [], clause);
   }
 });
 
