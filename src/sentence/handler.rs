@@ -22,6 +22,12 @@ pub(super) fn sentence(
     let refusal = last.refusal.clone().or_else(|| last.refused.as_ref().map(Say::said));
     let sentence =
         match (&wording.form, &refusal.filter(|_| matches!(step.event, Event::Command(..)))) {
+            // A protocol's whole sentence would report messages as sent that still wait for the disk.
+            (Form::Says(_), _)
+                if !transition.after.newly_withheld(transition.before, step.node).is_empty() =>
+            {
+                report(transition, step, wording, &effects::clauses(transition, step))
+            }
             (Form::Says(body), _) => body.clone().into(),
             (Form::Ignores(reason) | Form::Refuses(reason), _) | (_, Some(reason)) => {
                 rejection(transition, step, wording, reason.clone())

@@ -7,6 +7,7 @@ export default {
   "rows.fold": "Entries {range}",
   "rows.upTo": "to {index}",
   "rows.enlarged": "{node}, enlarged",
+  "rows.tally": "{node}: {name}",
   "rows.lags": "lags behind",
   "rows.conflict": "{range} in conflict with the leader",
 };

@@ -8,6 +8,7 @@ export default {
   "rows.fold": "条目 {range}",
   "rows.upTo": "到 {index}",
   "rows.enlarged": "{node}（放大）",
+  "rows.tally": "{node}：{name}",
   "rows.lags": "落后",
   "rows.conflict": "{range} 与领导者冲突",
 };

@@ -53,6 +53,8 @@ export const HASH_RING = {
 export const MATRIX = {
   column: { min: 36, word: 56, max: 140 },
   row: { min: 19, short: 21, narrow: 34, max: 100 },
+  /** On a phone, the cards and their messages keep this height while the matrix can shrink. */
+  narrowCardsHeight: 340,
   headingWidthEm: 5,
   headingHeightEm: 2,
   twoLinesEm: 2.3,

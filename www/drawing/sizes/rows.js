@@ -64,6 +64,8 @@ export const ROWS_ENTRY = {
   stackedFromEm: 3,
   arrowWidth: 24,
   arcsFromEm: 3.4,
+  /** The same where no detail view repeats the notes, which need a second line. */
+  arcsWithNotesFromEm: 4.4,
   arcsShare: 0.3,
 };
 
@@ -78,6 +80,8 @@ export const ROWS_RESULT = {
   noteFromEm: 3,
   fontsEm: [3.2, 2.2, 1.5, 1.2, 1],
 };
+
+export const ROWS_TALLY = { gap: 24, widthEm: 20, heightEm: 3.3, titleEm: 1.3 };
 
 export const ROWS_ROUTE = {
   inset: 4,

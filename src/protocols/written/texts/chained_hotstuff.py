@@ -7,6 +7,7 @@
 tolerates(clock_skew = True)
 settings(
     tenure = 2,  # Views in a row with one leader. A commit needs honest leaders in four views in a row.
+    resends = 1,  # If 0, only a view change makes up for a lost block or vote.
 )
 F = (node_count() - 1) // 3
 QUORUM = node_count() - F
@@ -116,7 +117,8 @@ def on_start():
 def wind_timer():
     if my.pending:
         set_timer("next_view", 300 + 50 * (my.view - height(my.b_exec)))
-        set_timer("resend", 80)
+        if resends:
+            set_timer("resend", 80)
     else:
         stop_timer("next_view")
         stop_timer("resend")
@@ -140,7 +142,8 @@ def onBeat():
 
 def timeout_next_view():
     """A command has waited too long: the replica asks for the next view."""
-    broadcast(ClientRequest(my.pending[0]))
+    if resends or my.new_views.get(me, 0) > my.view:
+        broadcast(ClientRequest(my.pending[0]))
     wind_timer()
     ask_for(max(my.view + 1, my.new_views.get(me, 0)))
 
@@ -237,6 +240,20 @@ def vote_label(b):
 
 show(arrange = "rows", log = "blocks", name = "view", first = 1, main = "is_main")
 show(arcs = "justified", name = "QC")
+show(role = "duty")
+show(tally = "callers", need = "QUORUM", name = "calls for a new view")
+show(tally = "voters", need = "QUORUM", name = "votes for the next QC")
+
+def duty():
+    return ("wants view {}", my.new_views[me]) if me in callers() else my.role
+
+def callers():
+    return [i for i, view in my.new_views.items() if view > my.view]
+
+def voters():
+    voted = [b for b, i in my.ballots if not obsolete_Vote(b) and height(b) + 1 >= my.view]
+    best = max(voted, key = lambda b: (height(b), voted.count(b)), default = None)
+    return [i for b, i in my.ballots if b == best]
 
 def is_main(message):
     return message["kind"] != "ClientRequest"
@@ -249,9 +266,9 @@ def blocks(nodes):
 
 def cell(b, nodes):
     """The second part of a note is for cells that are too narrow for the first."""
-    cmd = b[-1][0] or "–"
+    cmd = b[-1][0] or "no-op"
     if b[-1] == BLANK:
-        return ("blank", "", "missing")
+        return ("blank", "no QC", "missing")
     if extends(my.b_exec, b):
         is_forked = any(not extends(a.b_exec, b) and not extends(b, a.b_exec) for a in nodes)
         return (cmd, "committed · ✓", "bad" if is_forked else "", 3)
@@ -268,18 +285,20 @@ show(sentence = "sentence")
 def sentence(event, before):
     kind = event["kind"]
     if kind in ["crash", "start"]:
-        return None
+        return "keeps its blocks and its lock on its disk" if kind == "crash" else None
     if kind == "timeout_resend":
-        return {"routine": True}
+        return {"routine": True, "does": "has seen no newer block", "quorum": QUORUM}
+    if kind == "timeout_next_view" and (my.view, my.voted) == (before.view, before.voted):
+        words = "{node} has waited too long for “{}” to commit, and calls for view {}, with {node} to lead"
+        view = my.new_views[me]
+        return {"says": (words, me, my.pending[0], view, getLeader(view)), "quorum": QUORUM}
     if kind == "command_request" and my.requests == before.requests:
         return {"refuses": "it has taken its share of this run’s commands"}
     steps = changes(kind, before)[-2:]
     if steps:
-        return steps
-    if kind == "timeout_next_view":
-        return ("calls for view {}", my.new_views[me])
+        return {"does": steps, "rule": "three-chain" if my.b_exec != before.b_exec else None}
     if my.pending != before.pending:
-        return ("queues “{}”", my.pending[-1])
+        return ("queues “{}” for a later block", my.pending[-1])
     if kind in ["ClientRequest", "command_request"]:
         return {"ignores": "it already knows that command"}
     if kind == "NewView" and event["view"] <= my.view:
@@ -295,13 +314,14 @@ def changes(kind, before):
     if my.new_views.get(me) != before.new_views.get(me):
         steps.append(("calls for view {}", my.new_views[me]))
     if my.view > before.view and not has_voted:
-        steps.append(("enters view {}", my.view))
-    if my.genericQC != before.genericQC:
-        steps.append(("forms a QC for block {}" if kind == "Vote" else "has a QC for block {}",
-                      height(my.genericQC)))
+        steps.append(("enters view {} with {node} as its leader", my.view, getLeader(my.view)))
+    if my.genericQC != before.genericQC and kind == "Vote":
+        steps.append(("forms a QC for block {} from {} votes", height(my.genericQC), QUORUM))
+    elif my.genericQC != before.genericQC:
+        steps.append(("has a QC for block {}", height(my.genericQC)))
     if has_voted and kind != "Generic":
         cmd = my.voted[-1][-1][0]
-        steps.append(("proposes “{}”", cmd) if cmd else "proposes an empty block")
+        steps.append(("proposes “{}”", cmd) if cmd else "proposes a no-op")
     elif my.lockedQC != before.lockedQC:
         steps.append(("locks block {}", height(my.lockedQC)))
     elif has_voted:
@@ -310,7 +330,8 @@ def changes(kind, before):
         steps.append(("commits “{}”", ", ".join(my.executed[len(before.executed):])))
     elif my.b_exec != before.b_exec:
         steps.append(("commits block {}", height(my.b_exec)))
-    return steps
+    # A leader's proposal shows in the message that it sends, but its QC does not.
+    return steps[:1] + steps[-1:] if kind == "Vote" and has_voted and len(steps) > 2 else steps
 
 def vote_words(b, before):
     if getLeader(height(b) + 1) != me:
@@ -319,11 +340,12 @@ def vote_words(b, before):
         return {"ignores": ("it already has a QC for block {}", height(my.genericQC))}
     if my.ballots == before.ballots:
         return {"ignores": "each node counts only once"}
-    return ("has {} of the {} votes that it needs", len([i for block, i in my.ballots if block == b]), QUORUM)
+    votes = [i for block, i in my.ballots if block == b]
+    return ("has {} of the {} votes that a QC needs", len(votes), QUORUM)
 
 def refusal(b, sender):
     if b in my.voted:
-        return {"ignores": "it has already voted for that block"}
+        return {"ignores": "it has already voted for that block", "rule": None}
     if sender != getLeader(height(b)):
         return {"ignores": ("{node} does not lead view {}", sender, height(b))}
     if height(b) > max(my.view, my.new_views.get(me, 0)):

@@ -94,9 +94,14 @@ def sentence(event, before):
         return ("raises its own count to {}", my.own)
     if kind == "Count" and my.total > before.total:
         how = "keeps the maximum of each count" if rule("count-once") else "adds the sender’s count"
-        return [how, ("raises its total from {} to {}", before.total, my.total)]
+        does = [how, ("raises its total from {} to {}", before.total, my.total)]
+        return {"does": does, "rule": "count-once"}
     if kind == "Count":
-        return {"does": ("keeps its total of {}", my.total), "routine": True}
+        does = ["finds no greater count"] * rule("count-once") + [("keeps its total of {}", my.total)]
+        return {"does": does, "routine": True, "rule": "count-once"}
+    if kind == "timeout_tell" and node_count() > 1:
+        return {"says": ("{node} sends its counts again, in case a message was lost", me), "routine": True}
+    return "keeps its counts on its disk" if kind == "crash" else None
 
 def why_not_too_many(nodes):
     for a in nodes:

@@ -236,6 +236,10 @@ def sentence(event, before, sent):
     if kind == "Heartbeat":
         does = "renews the lease of {node}" if event["sender"] in my.chain else "has already removed {node}"
         return {"routine": True, "does": (does, event["sender"])}
+    if kind == "timeout_heartbeat" and sent:
+        return {"routine": True, "does": "asks for a new lease on reads"}
+    if kind == "crash" and me == MASTER:
+        return "leaves nobody to renew leases or repair the chain"
     if kind == "timeout_detect":
         return {"routine": True, "does": "leaves the chain as it is"}
     if kind == "Lease" and my.lease_until > before.lease_until:

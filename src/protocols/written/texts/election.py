@@ -82,7 +82,7 @@ show(message = "Vote", label = "vote_label")
 show(message = "Heartbeat", label = "heartbeat")
 
 def vote_label(granted):
-    return "vote yes" if granted else "vote no"
+    return "yes for T{term}" if granted else "no, in T{term}"
 
 # The figure.
 
@@ -108,7 +108,9 @@ def duty():
 def ballot():
     if my.voted_for == None:
         return [("has not voted", "", "missing")]
-    if my.votes:
+    if my.role == "candidate":
+        return [(("{} of {} needed votes", len(my.votes), majority()), "", "", me + 2)]
+    if my.role == "leader":
         return [(("{} of {} votes", len(my.votes), node_count()), "", "", me + 2)]
     return [(("voted for {}", "n%d" % (my.voted_for + 1)), "", "", my.voted_for + 2)]
 
@@ -119,14 +121,14 @@ show(sentence = "sentence")
 def sentence(event, before):
     kind, term = event["kind"], event.get("term")
     if kind in ["crash", "start"]:
-        return None
+        return "keeps its term and its vote on its disk" if kind == "crash" else "waits for a leader"
     if my.role == "leader" and before.role != "leader":
         return ("wins term {} with {} of {} votes", my.term, len(my.votes), node_count())
     if kind == "timeout_election":
         failed = [("has not won term {}", before.term)] * (before.role == "candidate")
-        return failed + [("becomes a candidate in term {}", my.term)]
+        return {"does": failed + [("becomes a candidate in term {}", my.term)], "quorum": majority()}
     if kind == "timeout_heartbeat":
-        return {"routine": True}
+        return {"does": ("still leads term {}", my.term), "routine": True}
     if term < my.term:
         return {"refuses" if kind == "RequestVote" else "ignores": ("it is already in term {}", my.term)}
     steps = ["steps down"] * (before.role == "leader" and my.role != "leader")
@@ -140,14 +142,14 @@ def sentence(event, before):
     if kind == "Heartbeat" and my.role == "leader":
         return {"ignores": ("it leads term {} too", term)}
     if kind == "Heartbeat" and (my.leader, term) == (before.leader, before.term):
-        return {"routine": True}
+        return {"does": [("keeps following {node}", my.leader), "puts off its own election"], "routine": True}
     if kind == "Heartbeat":
         return steps + [("follows {node} in term {}", my.leader, term)]
     if term > before.term:
         return steps + [("becomes a follower in term {}", term)]
     if my.role != "candidate":
         return {"ignores": "it has already won" if my.role == "leader" else "it is not a candidate"}
-    return ("has {} of {} votes, where {} would win", len(my.votes), node_count(), majority())
+    return ("has {} of the {} votes that it needs", len(my.votes), majority())
 
 def why_one_leader_a_term(nodes):
     leaders = [a.id for a in nodes if a.role == "leader" and a.term == my.term]

@@ -174,7 +174,7 @@ show(sentence = "sentence")
 def sentence(event, before, sent):
     kind, does = event["kind"], []
     if kind in ["start", "crash"]:
-        return ("begins incarnation {}", my.incarnation) if kind == "start" else None
+        return ("begins incarnation {}", my.incarnation) if kind == "start" else "answers no more pings"
     for state, text in [(ALIVE, "takes {node} for alive again"), (SUSPECT, "now suspects {node}"),
                         (CONFIRM, "declares {node} dead")]:
         changed = [node for node in who_is(state) if before.members[node][1] != state]
@@ -182,13 +182,19 @@ def sentence(event, before, sent):
             does.append((text, changed))
     if my.incarnation > before.incarnation:
         does.append(("refutes with incarnation {}", my.incarnation))
+    if does and kind == "timeout_judge":
+        dead = [node for node in my.dead if node not in before.dead]
+        return {"says": ("{node} declares {node} dead: no refutation has come in time", me, dead)}
+    if does and kind == "timeout_ask":
+        words = "{node} now suspects {node}, which has not answered in time. It pings {node} next"
+        return {"says": (words, me, before.round_robin[-1], my.round_robin[-1])}
     if does:
         return does[-3:]
     for node, (incarnation, state) in event.get("members", {}).items():
         if state == ALIVE and incarnation > my.members[node][0]:
             return ("disregards the refutation of {node}", node)
-    if kind == "timeout_detour" and my.awaits_ack:
-        return ("has no ack from {node}", my.round_robin[-1])
+    if kind.startswith("timeout") and my.round_robin:
+        return {"says": timer_words(kind, sent), "routine": kind != "timeout_detour" or not my.awaits_ack}
     if before.awaits_ack and not my.awaits_ack:
         return {"does": ("has reached {node}", my.round_robin[-1]), "routine": kind == "Ack"}
     if event.get("target") == me:
@@ -198,9 +204,21 @@ def sentence(event, before, sent):
     for node, (incarnation, state) in my.members.items():
         if incarnation > before.members[node][0]:
             return ("learns of incarnation {} of {node}", incarnation, node)
-    idle = {"timeout_ask": "starts a new period", "timeout_detour": "already has its ack",
-            "timeout_judge": "declares nobody dead"}
-    return {"does": idle.get(kind, "changes no opinion"), "routine": True}
+    return {"does": "shows that it is alive" if kind == "Ping" else "changes no opinion", "routine": True}
+
+def timer_words(kind, sent):
+    target, helpers = my.round_robin[-1], [message["receiver"] for message in sent]
+    if kind == "timeout_ask":
+        return ("{node} pings {node}, the next member in its turn", me, target)
+    if kind == "timeout_judge" and my.suspected:
+        return ("{node} gives {node} more time to refute the suspicion", me, my.suspected)
+    if kind == "timeout_judge":
+        return ("{node} checks for overdue suspects, and has none", me)
+    if not my.awaits_ack:
+        return ("{node} has its ack from {node} in time, so it needs no indirect ping", me, target)
+    if helpers:
+        return ("{node} has no ack from {node}, and asks {node} to try", me, target, helpers)
+    return ("{node} has no ack from {node}, and nobody to ask for help", me, target)
 
 def why_objections_count(nodes):
     for a in nodes:

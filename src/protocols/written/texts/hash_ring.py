@@ -7,12 +7,21 @@ letters = "abcdefghijklmnopqrstuvwxyz"
 
 disk(members = [1], ready = False, log = [])
 show(node = "members")
+settings(quiet = 0)  # If 1, the directory tells only members, and only a joining member keeps its timer.
 tolerates(clock_skew = True)
 
 def on_start():
     """The first node keeps no keys: it knows who belongs to the ring. The second begins alone."""
     my.ready = my.ready or me == 1
-    set_timer("again", 200)
+    wind_timer()
+
+def wind_timer():
+    if not quiet or (me in my.members and not my.ready):
+        set_timer("again", 200)
+    elif me == 0:
+        set_timer("again", 1000)
+    else:
+        stop_timer("again")
 
 def place(node):
     """The ring is the alphabet here, so that one sees where a key stands; a hash would scatter them."""
@@ -45,15 +54,19 @@ def command_join(node):
     """Lets a node join the ring. Only the first node does it."""
     if me == 0 and node not in [0] + my.members:
         my.members.append(node)
-        broadcast(Members(my.members))
+        announce()
+
+def announce():
+    for node in my.members if quiet else range(1, node_count()):
+        send(node, Members(my.members))
 
 def timeout_again():
     """Says again who belongs to the ring, or asks again for the keys that are to come."""
     if me == 0:
-        broadcast(Members(my.members))
+        announce()
     else:
         on_Members(me, my.members)
-    set_timer("again", 200)
+    wind_timer()
 
 def on_Members(sender, members):
     if len(members) > len(my.members):
@@ -62,6 +75,8 @@ def on_Members(sender, members):
         # A new node answers when it has been given its keys. Without it the keys seem to be lost.
         my.ready = not rule("keys-first")
         send(successor(place(me), my.members[:my.members.index(me)]), Want(my.members))
+        if quiet:
+            wind_timer()
 
 def on_Want(sender, members):
     on_Members(sender, members)
@@ -73,6 +88,8 @@ def on_Keys(sender, log):
     if not my.ready:
         my.log = log
         my.ready = True
+        if quiet:
+            wind_timer()
 
 def always_no_key_lost(nodes):
     """Whoever answers for a key has all that was written to it."""
@@ -84,6 +101,7 @@ def always_no_key_lost(nodes):
 
 # The labels of messages. Nothing from here on changes a run.
 
+show(request = "put", label = "put {key} = {value}")
 show(message = "Ask", label = "request_label")
 show(message = "Do", label = "request_label")
 show(message = "Members", label = "members_label")
@@ -91,10 +109,10 @@ show(message = "Want", label = "my keys?")
 show(message = "Keys", label = "keys_label")
 
 def request_label(value):
-    return "get {key}" if value is None else "put {key} {value}"
+    return "get {key}" if value is None else "put {key} = {value}"
 
 def members_label(members):
-    return ("{} members", len(members)) if len(members) > 1 else "1 member"
+    return ("ring with {}", "n%d" % (members[-1] + 1))
 
 def keys_label(log):
     keys = sorted({entry[0] for entry in log})
@@ -126,6 +144,9 @@ def duty(nodes):
         return "not told yet"
     return "member" if my.ready else "joining"
 
+def own_keys(nodes):
+    return [key for key in all_keys(nodes) if successor(key, my.members) == me]
+
 def held(nodes):
     values = {key: value for key, value, writer in my.log}
     rows, moved = [], {}
@@ -137,18 +158,25 @@ def held(nodes):
             moved[holder] = moved.get(holder, []) + [key]
         elif holder == me:
             rows.append((key, "not here" if my.ready else "not here yet", "missing"))
-    # The small cards of a large cluster count their hidden rows, so there each key has its own row.
-    gone = [(text, ("now {}’s", "n%d" % (to + 1)), "gone", colour(me)) for to, keys in moved.items()
-            for text in (keys if node_count() > 6 else [", ".join(keys)])]
+    gone = [(", ".join(keys), ("now {}’s", "n%d" % (to + 1)), "gone", colour(me))
+            for to, keys in moved.items()]
+    # The cards of a large cluster have one row. The ring shows the keys that have moved.
+    if node_count() > 6 and rows:
+        return [(", ".join(own_keys(nodes)),) + rows[0][1:]] if len({row[1:] for row in rows}) == 1 else rows
     return gone + rows if me != 0 else None
 
 # The sentences for steps and violations.
 
 show(sentence = "sentence")
 
-def sentence(event, before, sent):
+def sentence(event, before, sent, nodes):
     kind, key = event["kind"], event.get("key")
     new = my.members[len(before.members):]
+    keys = ", ".join(own_keys(nodes))
+    if kind == "crash" and me == 0:
+        return "leaves nobody to route requests"
+    if kind == "crash" and keys and duty(nodes) == "member":
+        return ("makes “{}” unavailable: no other node answers for its arc", keys)
     if kind == "command_join":
         if new:
             return ("puts {node} on the ring at “{}”", new, place(new[0]))
@@ -164,7 +192,7 @@ def sentence(event, before, sent):
             return ("looks up “{}”", key)
         return ("stores {} = {}", key, event["value"]) if my.log != before.log else "recognises a retry"
     if key and me == 0:
-        return ("finds {node} next on the ring", sent[0]["receiver"])
+        return ("finds {node} next on the ring after “{}”", sent[0]["receiver"], key[0])
     if kind == "Want":
         return ("looks up the keys in the arc of {node}", event["sender"])
     if kind == "Keys":
@@ -176,11 +204,19 @@ def sentence(event, before, sent):
             return "takes over its arc without the keys"
         if new:
             return "learns that it is on the ring" if me in new else ("adds {node} to its ring", new)
-        if sent and me != 0:
-            return "still waits for its keys"
         if kind == "timeout_again":
-            idle = "{node} checks that it awaits no keys" if me else "{node} repeats who is on the ring"
-            return {"says": (idle, me), "routine": True}
+            return {"says": timer_words(sent), "routine": me == 0 or not sent}
+        if keys and not sent:
+            return {"does": ("still answers for “{}”", keys), "routine": True}
+        return "still waits for its keys" if sent else {"ignores": "it already knows those members"}
+
+def timer_words(sent):
+    if me == 0:
+        return ("{node} repeats who is on the ring, in case a message was lost", me)
+    if sent:
+        return ("{node} asks {node} again for its keys, and answers no request until then",
+                me, sent[0]["receiver"])
+    return ("{node} checks that it awaits no keys", me)
 
 def why_no_key_lost(nodes):
     for a in nodes:

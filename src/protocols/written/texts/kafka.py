@@ -4,6 +4,8 @@
 
 assert node_count() >= 2, "Kafka needs a controller and at least one broker."
 settings(min_insync_replicas = 2)  # With fewer replicas in the ISR, nothing is committed.
+settings(heartbeat = 200)  # Milliseconds between two heartbeats.
+settings(fetch_wait = 200)  # The longest time for which the leader holds a fetch, in milliseconds.
 tolerates(disk_loss = "may_lose")
 
 CONTROLLER = 0
@@ -29,7 +31,7 @@ def on_start():
         timeout_heartbeat()
     else:
         take_role()
-        set_timer("heartbeat", 200)
+        set_timer("heartbeat", max(1, heartbeat))
 
 # Producers and consumers.
 
@@ -72,7 +74,7 @@ def serves(client):
 
 def timeout_fetch():
     """A follower fetches again. The leader answers the fetches that have waited in vain for records."""
-    set_timer("fetch", 200 if my.role == "leader" else 300)
+    set_timer("fetch", max(1, fetch_wait) if my.role == "leader" else fetch_wait + 100)
     if my.role == "leader":
         answer_fetches()
     elif my.leader is not None:
@@ -165,7 +167,7 @@ def timeout_heartbeat():
         send(CONTROLLER, BrokerRegistration(my.broker_epoch, my.clean))
     else:
         send(CONTROLLER, BrokerHeartbeat(my.partition_epoch))
-    set_timer("heartbeat", 200)
+    set_timer("heartbeat", max(1, heartbeat))
 
 def on_Metadata(sender, partition_epoch, epoch, leader, isr, broker_epochs):
     if partition_epoch > my.partition_epoch and my.broker_epoch == broker_epochs[me]:
@@ -287,6 +289,7 @@ def may_lose(nodes):
 show(node = "isr")
 show(node = "elr")
 show(node = "new_isr")
+show(request = "append", label = "append {value}")
 show(message = "Fetch", label = "fetch offset {fetch_offset}")
 show(message = "FetchResponse", label = "records_label")
 show(message = "DivergingEpoch", label = "epoch {known_epoch} ends at {end_offset}")
@@ -298,7 +301,7 @@ show(message = "Metadata", label = "metadata_label")
 def records_label(records, high_watermark):
     if len(records) > 1:
         return ("{} records, HW {}", len(records), high_watermark)
-    return ("{}, HW {}", records[0][2], high_watermark) if records else "HW {high_watermark}"
+    return ("{}, HW {}", records[0][2], high_watermark) if records else "no records, HW {high_watermark}"
 
 def registration_label(clean):
     return "registration" if clean else "registration, empty disk"
@@ -312,6 +315,20 @@ show(arrange = "rows", apart = 0, log = "log", name = "offset", first = 0)
 show(mark = "high_watermark", name = "high watermark")
 show(group = "isr", name = "ISR: in-sync replicas")
 show(table = "partition", rows = 3)
+show(role = "duty")
+
+def awaited():
+    """The members of the ISR that hold back the leader's high watermark."""
+    if my.role != "leader" or my.high_watermark >= len(my.log):
+        return []
+    return [broker for broker in my.isr - {me} if my.fetch_offsets.get(broker, 0) <= my.high_watermark]
+
+def duty():
+    if my.role == "leader" and len(my.isr) < MIN_ISR:
+        return "ISR too small"
+    if len(awaited()) > 2:
+        return ("awaits {} fetches", len(awaited()))
+    return ("awaits {}", names(awaited())) if awaited() else my.role
 
 def partition():
     if me == CONTROLLER:
@@ -325,14 +342,20 @@ def names(brokers):
 
 show(sentence = "sentence")
 
-def sentence(event, before, sent):
+def sentence(event, before, sent, nodes):
     kind, does = event["kind"], []
-    if kind in ["start", "crash"]:
-        return None
+    if kind == "crash" and me == CONTROLLER:
+        return "leaves nobody to change the ISR or elect a leader"
+    if kind == "crash":
+        return "stays in the ISR until its silence is noticed" if me in nodes[CONTROLLER].isr else None
+    if kind == "start":
+        return "must register again" if me != CONTROLLER else None
     if kind.startswith("client") and my.role != "leader":
         return {"refuses": "it is not the leader"}
     if before.isr - my.isr:
-        does.append(("removes {node} from the ISR", before.isr - my.isr))
+        is_fencing = kind == "timeout_session"
+        words = "removes the silent {node} from the ISR" if is_fencing else "removes {node} from the ISR"
+        does.append((words, before.isr - my.isr))
     if my.isr - before.isr:
         does.append(("adds {node} to the ISR", my.isr - before.isr))
     if my.epoch != before.epoch or my.role != before.role:
@@ -383,7 +406,8 @@ def without_change(kind, event, before, sent):
             if late and end > my.high_watermark and not sent:
                 return ("still needs {node} to confirm {}", late, record)
             return ("notes that {node} has {}", sender, record)
-        return {"routine": not sent, "does": "finds newer records" if sent else "waits for new records"}
+        does = "finds newer records" if sent else "holds the fetch for new records"
+        return {"routine": not sent, "does": does}
     if "position" in event and not sent:
         return {"ignores": "it answers an earlier fetch"}
     if kind == "AlterPartition" and event["partition_epoch"] < before.partition_epoch:
@@ -392,12 +416,30 @@ def without_change(kind, event, before, sent):
         return ("finds {node} lagging", my.isr - before.heard)
     if kind == "BrokerRegistration":
         return "accepts the registration"
-    is_leader = my.role == "leader"
-    idle = {"BrokerHeartbeat": ("renews the session of {node}", sender),
-            "timeout_lag": "finds that no ISR member has lagged for too long",
-            "timeout_session": "leaves the ISR as it is",
-            "timeout_fetch": "has no new records" if sent else "has no fetch to answer" if is_leader else None}
-    return {"routine": kind != "client_get", "does": idle.get(kind)}
+    if kind == "BrokerHeartbeat":
+        return {"routine": True, "does": ("renews the session of {node}", sender)}
+    return timer_words(kind, sent) if kind.startswith("timeout") else {"routine": kind != "client_get"}
+
+def timer_words(kind, sent):
+    if kind == "timeout_heartbeat" and my.role != "registering":
+        words = "{node} sends a heartbeat to the controller {node}, so as not to be taken for dead"
+        return {"routine": True, "says": (words, me, CONTROLLER)}
+    if kind == "timeout_session" and my.isr:
+        words = "{node} keeps the ISR: it has heard from each member since the last check"
+        return {"routine": True, "says": (words, me)}
+    if kind == "timeout_session":
+        does = "finds no eligible leader"
+    elif awaited():
+        does = ("still needs {node} to confirm {}", awaited(), quoted([my.log[my.high_watermark]]))
+    elif kind == "timeout_lag":
+        does = "finds that no ISR member has lagged for too long"
+    elif my.role == "leader":
+        does = "has no new records" if sent else "has no fetch to answer"
+    elif my.role == "follower":
+        does = ("has no answer from {node}", my.leader) if sent else "is left without a leader"
+    else:
+        does = "must register again"
+    return {"routine": True, "does": does}
 
 def quoted(records):
     return ("“{}”", records[0][2]) if len(records) == 1 else ("{} records", len(records))

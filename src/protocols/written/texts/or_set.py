@@ -95,6 +95,8 @@ def eventually_equal(nodes):
 
 # The labels of messages. Nothing from here on changes a run.
 
+show(request = "put", label = "add {key}")
+show(request = "delete", label = "remove {key}")
 show(message = "State", label = "state_label")
 
 def name_of(tag):
@@ -103,9 +105,7 @@ def name_of(tag):
 def state_label(elements, tombstones):
     names = [name_of(tag) if tag else item for item, tag in sorted(elements | tombstones)]
     if len(names) > 2 or (elements and tombstones) or len({it[0] for it in elements | tombstones}) > 1:
-        items = ["+" + item for item, tag in elements] + ["−" + item for item, tag in tombstones]
-        text = " ".join([it + f"×{items.count(it)}" * (items.count(it) > 1) for it in sorted(set(items))[:9]])
-        return text if len(text) <= 26 else ("{} live, {} removed", len(elements), len(tombstones))
+        return ("tags: {} live, {} removed", len(elements), len(tombstones))
     return ("added {}" if elements else "removed {}", " ".join(names)) if names else "empty state"
 
 # The figure.
@@ -135,7 +135,7 @@ def cells(nodes):
         else:
             was_here = tag and my.version and my.version[tag[0]] >= tag[1]
             note, state = "forgotten" if was_here else "not here yet", "missing"
-        found.append((item, f"{note} · {name_of(tag)}", state, tag[0] + 1 if tag else 4))
+        found.append((item, f"{name_of(tag)} · {note}", state, tag[0] + 1 if tag else 4))
     return found
 
 # The sentences for steps and violations.
@@ -155,21 +155,33 @@ def sentence(event, before, sent):
         if not removed:
             return ("has no {} to remove", key)
         if rule("tombstone-set"):
-            return ("leaves a tombstone for {}", key)
+            if len(removed) > 1:
+                return ("turns its {} tags of {} into tombstones", len(removed), key)
+            return ("leaves a tombstone for {}", tagged(removed))
         return ("removes {} without a tombstone", key)
     if kind == "State":
         old, new = set(before.cart), set(my.cart)
-        buried = {item for item, tag in my.tombstones - before.tombstones}
-        changes = [("gains a tag for {}", {item for item, tag in added} & old),
-                   ("stores a tombstone for {}", buried - old - new),
-                   ("takes {} out of its cart", old - new),
-                   ("puts {} in its cart", new - old),
-                   ("keeps {}, whose other tag the remove did not see", buried & old & new)]
-        does = [(text, sorted(items)) for text, items in changes if items]
-        stale = sorted({item for item, tag in event["elements"] & before.tombstones})
+        buried = my.tombstones - before.tombstones
+        changes = [("gains another add of {}", [pair for pair in added if pair[0] in old]),
+                   ("stores a tombstone for {}", [pair for pair in buried if pair[0] not in old | new]),
+                   ("takes {} out of its cart", [pair for pair in removed if pair[0] not in new]),
+                   ("puts {} in its cart", [pair for pair in added if pair[0] not in old]),
+                   ("keeps {}, whose add the remove did not see",
+                    [pair for pair in my.elements if pair[0] in old & {item for item, tag in buried}])]
+        does = [(text, tagged(pairs)) for text, pairs in changes if pairs]
+        stale = event["elements"] & before.tombstones
         if stale and not does:
-            return ("has a tombstone that cancels an old add of {}", stale)
-        return does[-3:] or {"does": "leaves its cart as it is", "routine": True}
+            return ("has a tombstone that cancels an old add of {}", tagged(stale))
+        return does[-3:] or {"does": "finds no new tag or tombstone", "routine": True}
+    if kind == "timeout_gossip" and sent:
+        words = "{node} sends all its tags and tombstones again, in case a message was lost"
+        return {"says": (words, me), "routine": True}
+    return "keeps its tags and tombstones on its disk" if kind == "crash" else None
+
+def tagged(pairs):
+    """One item with its tag, or several without."""
+    item, tag = min(pairs)
+    return f"{item} {name_of(tag)}" if len(pairs) == 1 and tag else sorted({pair[0] for pair in pairs})
 
 def why_add_wins(nodes):
     for a in nodes:

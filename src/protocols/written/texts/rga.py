@@ -144,19 +144,17 @@ def eventually_equal(nodes):
 
 # The labels of messages. Nothing from here on changes a run.
 
+show(request = "put", label = "type {value} at {key}")
+show(request = "delete", label = "delete at {key}")
 show(message = "Insert", label = "insert_label", colour = "site_colour")
 show(message = "Delete", label = "delete_label", colour = "site_colour")
 show(message = "Sync", label = "anything new?")
 show(message = "Resend", label = "missed operations")
 
-IS_CROWDED = node_count() > 5  # Many rows leave room for short labels only, and one line in a cell.
-
 def name_of(id):
     return f"({id[0]}, n{id[1] + 1})"
 
 def insert_label(left, character):
-    if IS_CROWDED:
-        return "+" + character
     return ("insert {} · after {}", character, name_of(left)) if left else ("insert {} first", character)
 
 def delete_label(target):
@@ -213,18 +211,15 @@ def cells(nodes):
         if id in my.visible:
             note, state = "", ""
         elif id not in applied:
-            note, state = ("held back · ", "open") if id in held else ("not here yet · ", "missing")
+            note, state = (" · held back", "open") if id in held else (" · not here yet", "missing")
         elif id in my.ids:
-            note, state = "tombstone · ", "gone"
+            note, state = " · tombstone", "gone"
         elif any(it[2:] == (id, None) for it in my.history):
-            note, state = "forgotten · ", "missing"
+            note, state = " · forgotten", "missing"
         else:
-            note, state = "lost · ", "bad"
+            note, state = " · lost", "bad"
         character = applied.get(id) or recent[id][3]
-        if IS_CROWDED and len(ids) <= 8:
-            found.append((f"{character} {name_of(id)}", note[:-3], state, id[1] + 1))
-        else:
-            found.append((character, note + name_of(id), state, id[1] + 1))
+        found.append((character, name_of(id) + note, state, id[1] + 1))
     return found
 
 def lefts(nodes):
@@ -239,19 +234,25 @@ show(sentence = "sentence")
 
 def sentence(event, before, sent):
     kind, applied = event["kind"], my.history[len(before.history):]
+    if kind == "timeout_sync" and sent:
+        return {"says": ("{node} asks for any edits that it has missed", me), "routine": True}
     if kind in ["start", "crash", "timeout_sync"]:
-        return None
+        return "keeps its text and its ids on its disk" if kind == "crash" else None
+    if kind == "Sync" and sent:
+        return ("finds edits that {node} lacked when it asked", event["sender"])
     if kind == "Sync":
-        return ("finds edits that {node} lacked when it asked", event["sender"]) if sent else None
+        return {"does": ("has applied no edit that {node} lacks", event["sender"]), "routine": True}
     if my.text != before.text:
         does = [("now reads “{}”", excerpt(my.text)) if my.text else "now has an empty text"]
         id, clock, target, character = applied[0]
         if len(my.queue) < len(before.queue):
             return ["applies edits that it held back"] + does
         if character is None and target in my.ids:
-            return ["leaves a tombstone"] + does
+            return {"does": ["leaves a tombstone"] + does, "rule": "leave-tombstone"}
         if id in my.ids and len(applied) == 1 and ([HEAD] + my.ids)[my.ids.index(id)] != target:
             return ["skips each greater id in its way"] + does
+        if kind == "client_put" and len(applied) == 1:
+            return {"does": [("gives it the id {}", name_of(id))] + does, "rule": "ids-follow-causality"}
         return does
     if len(applied) == 1:
         is_known = applied[0][2] in my.ids

@@ -104,10 +104,12 @@ show(sentence = "sentence")
 
 def sentence(event, before):
     kind, number = event["kind"], event.get("number")
+    if kind == "crash" and rule("whole-ring") and node_count() > 1:
+        return "breaks the ring: no id can pass it"
     if kind in ["crash", "start"]:
         return None
     if kind == "Ack":
-        return {"routine": True}
+        return {"does": ("knows that {node} has got its message", event["sender"]), "routine": True}
     if kind == "Elected" and event["leader"] == me:
         return "ends the announcement, which has gone round the ring"
     if kind == "Elected" and event["leader"] in my.skipped:

@@ -4,6 +4,7 @@
 
 promises = "linearizable"
 settings(checkpoint_every = 10)  # After so many operations a checkpoint replaces their log entries.
+settings(heartbeat = 150)  # Milliseconds between two heartbeats.
 tolerates(crash = "may_crash", disk_loss = True)
 
 memory(role = "backup", status = "recovering", view = 0, last_normal_view = 0)
@@ -36,7 +37,7 @@ def enter(view, status):
         my.last_normal_view = view
     if my.role == "primary":
         stop_timer("silence")
-        set_timer("idle", 150)
+        set_timer("idle", max(1, heartbeat))
     else:
         stop_timer("idle")
         set_timer("silence", 600, 900)
@@ -69,7 +70,7 @@ def timeout_idle():
         broadcast(Prepare(my.view, my.log[-1], my.op_number, my.commit_number))
     else:
         broadcast(Commit(my.view, my.commit_number))
-    set_timer("idle", 150)
+    set_timer("idle", max(1, heartbeat))
 
 def on_Prepare(sender, view, entry, op_number, commit_number):
     if catch_up(view, op_number - 1):
@@ -234,13 +235,19 @@ def install(state):
 
 def record(op_number, executed):
     if op_number > ghost.latest:
-        assert executed in ghost.requested, "Only a client's request is executed"
+        assert executed in ghost.requested, f"n{me + 1} executes {quoted(executed)}, which no client requested"
         ghost.requested.discard(executed)
         ghost.latest = op_number
         ghost.committed[op_number] = (my.view, executed)
         ghost.committed.pop(op_number - WINDOW, None)
     if op_number in ghost.committed:
-        assert executed == ghost.committed[op_number][1], "All replicas execute the same operations"
+        assert executed == ghost.committed[op_number][1], (
+            f"n{me + 1} executes {quoted(executed)} as op {op_number}, "
+            + f"but {quoted(ghost.committed[op_number][1])} was committed there")
+
+def quoted(executed):
+    client, operation, key, value = executed
+    return f"“{key} = {value}”" if operation == "put" else f"“get {key}”"
 
 def always_committed_operations_survive(nodes):
     """A primary has every operation that was committed up to its view, at the same op-number."""
@@ -257,7 +264,7 @@ def may_crash(nodes):
 show(message = "Prepare", label = "PREPARE {op_number}")
 show(message = "PrepareOk", label = "PREPAREOK {op_number}")
 show(message = "Commit", label = "COMMIT {commit_number}")
-show(message = "StartViewChange", label = "STARTVIEWCHANGE · view {view}")
+show(message = "StartViewChange", label = "STARTVIEWCHANGE {view}")
 show(message = "DoViewChange", label = "log_label")
 show(message = "StartView", label = "STARTVIEW {view}")
 show(message = "Recovery", label = "RECOVERY")
@@ -266,10 +273,8 @@ show(message = "GetState", label = "GETSTATE {op_number}")
 show(message = "NewState", label = "NEWSTATE")
 
 def log_label(state):
-    values = ", ".join(entry[4] or entry[2] for entry in state["log"])
-    if 0 < len(values) <= 10:
-        return ("DOVIEWCHANGE · {}", values)
-    return ("DOVIEWCHANGE · to op {}", state["op_number"])
+    count = state["op_number"]
+    return "DOVIEWCHANGE · 1 op" if count == 1 else ("DOVIEWCHANGE · {} ops", count)
 
 def response_label(state):
     return "view {view}" if state is None else "view {view}, with log"
@@ -279,10 +284,24 @@ def response_label(state):
 show(arrange = "rows", role = "duty", log = "cells", name = "op")
 show(mark = "commit_number", name = "commit number")
 show(track = "turns")
+show(tally = "holders", name = "copies for a commit")
+show(tally = "reporters", name = "logs collected")
+show(tally = "callers", name = "calls for a new view")
+show(tally = "responders", name = "answers")
+
+def holders():
+    return [replica for replica, op_number in my.prepared.items() if op_number > my.commit_number]
+
+def reporters():
+    return list(my.do_view_changes)
+
+def callers():
+    return [me] + list(my.quorum) if my.status == "view-change" else []
+
+def responders():
+    return list(my.quorum) if my.status == "recovering" else []
 
 def duty():
-    if my.status == "view-change" and primary(my.view) == me:
-        return ("logs: {} of {}", len(my.do_view_changes), majority())
     return my.role if my.status == "normal" else my.status.replace("-", " ")
 
 def cells(nodes):
@@ -316,21 +335,38 @@ def turns(nodes):
 
 show(sentence = "sentence")
 
-def sentence(event, before):
+def sentence(event, before, sent):
     kind = event["kind"]
     if kind == "crash":
-        return "loses its whole state"
+        return "loses its whole state, since it has no disk"
     if kind == "start":
         return "begins to recover" if my.status == "recovering" else "takes part at once, with an empty log"
-    if kind in ["timeout_idle", "timeout_recovery"]:
-        return {"routine": True}
+    if kind.startswith("timeout"):
+        return timer_words(kind, before)
     if my.status == "recovering" and kind != "RecoveryResponse":
         return {"ignores": "it is still recovering"}
     if kind == "RecoveryResponse":
         return recovery_words(event, before)
     if event.get("view", my.view) < my.view:
         return {"ignores": ("it is already in view {}", my.view)}
+    if any(message["kind"] == "DoViewChange" for message in sent):
+        text = "{node} hears {node} call for view {}. With a majority in favour, it sends its log to {node}"
+        return {"says": (text, me, event["sender"], my.view, primary(my.view))}
     return changes(before) or unchanged(event, kind)
+
+def timer_words(kind, before):
+    if kind == "timeout_recovery":
+        return {"does": "still has no log", "routine": True}
+    if kind == "timeout_silence":
+        text = ("{node} has waited in vain for view {}, and calls for view {}, with {node} to lead"
+                 if before.status == "view-change" else
+                 "{node} hears nothing from the primary of view {}, and calls for view {}, with {node} to lead")
+        return {"says": (text, me, before.view, my.view, primary(my.view)), "quorum": majority()}
+    if my.op_number > my.commit_number:
+        text = "{node} repeats “PREPARE {}”, which no majority has confirmed yet"
+        return {"says": (text, me, my.op_number), "routine": True, "quorum": majority()}
+    text = "{node} has nothing new, and sends “COMMIT {}” to show that it is alive"
+    return {"says": (text, me, my.commit_number), "routine": True} if node_count() > 1 else {"routine": True}
 
 def changes(before):
     steps = []
@@ -372,14 +408,18 @@ def unchanged(event, kind):
     if "View" in kind and my.status != "view-change":
         return {"ignores": ("view {} has already started", my.view)}
     if kind == "StartViewChange":
-        return ("has {} replicas in favour", len(my.quorum) + 1)
+        if len(callers()) >= majority():
+            return ("has a majority for view {}", my.view)
+        return ("has {} of the {} calls that this view needs", len(callers()), majority())
     if kind == "DoViewChange" and len(my.do_view_changes) >= majority():
         return "still needs a majority’s STARTVIEWCHANGE"
     if kind == "DoViewChange":
         return ("has {} of the {} logs that it needs", len(my.do_view_changes), majority())
     if kind in ["Prepare", "Commit"]:
         is_behind = my.status != "normal" or event.get("op_number", event["commit_number"]) > my.op_number
-        return "finds its log out of date" if is_behind else {"routine": True}
+        if is_behind:
+            return "finds its log out of date"
+        return {"does": ("keeps following {node}", primary(my.view)), "routine": True}
     if my.status != "normal":
         return {"ignores": ("it has not started view {} yet", my.view)}
     if "client" in event and my.role == "primary":
@@ -391,6 +431,8 @@ def unchanged(event, kind):
     if kind == "PrepareOk":
         copies = len([n for n in my.prepared.values() if n >= event["op_number"]])
         return ("knows of {} of the {} copies that a commit needs", copies, majority())
+    if kind == "Recovery":
+        return ("helps {node} to recover", event["sender"])
     return {"ignores": "it already has that state"} if kind == "NewState" else []
 
 def why_committed_operations_survive(nodes):

@@ -3,6 +3,7 @@
 # The phases and messages are those of Junqueira, Reed and Serafini, 2011.
 
 promises = "linearizable"
+settings(heartbeat = 150)  # Milliseconds between two heartbeats.
 
 # The paper's f.p, f.a and h; ZooKeeper calls `epoch` the current epoch.
 # A transaction is (epoch, counter, key, value, client); the first two are its zxid.
@@ -30,7 +31,7 @@ def enter(phase, leader):
         stop_timer("fsync")
     if leads("broadcast"):
         stop_timer("election")
-        set_timer("ping", 150)
+        set_timer("ping", max(1, heartbeat))
     else:
         stop_timer("ping")
         set_timer("election", 600, 1200)
@@ -59,7 +60,7 @@ def on_Nominate(sender):
 def timeout_ping():
     """The leader shows that it is alive. A follower that has missed something synchronises again."""
     broadcast(Ping(my.epoch, last_zxid(my.history), last_zxid(my.history[:my.committed])))
-    set_timer("ping", 150)
+    set_timer("ping", max(1, heartbeat))
 
 def on_Ping(sender, epoch, proposed, zxid):
     if follows(epoch) and last_zxid(my.history) >= proposed:
@@ -206,12 +207,19 @@ def answer(index):
 def record(index, transaction):
     epoch, counter = my.history[index - 1][:2] if index else (0, 0)
     is_next = transaction[:2] == (epoch, counter + 1) or transaction[0] > epoch and transaction[1] == 1
-    assert is_next, "Primary order: zxids rise, without a gap within an epoch"
-    assert transaction[2:4] in ghost.requested, "Integrity: only a client's request is delivered"
+    assert is_next, f"Primary order: n{me + 1} delivers {quoted(transaction)} right after {epoch}:{counter}"
+    assert transaction[2:4] in ghost.requested, (
+        f"Integrity: n{me + 1} delivers {quoted(transaction)}, which no client requested")
     if index == len(ghost.delivered):
         ghost.delivered.append(transaction)
         ghost.delivered_in[my.epoch] = index + 1
-    assert transaction == ghost.delivered[index], "Total order: all nodes deliver one sequence"
+    assert transaction == ghost.delivered[index], (
+        f"Total order: n{me + 1} delivers {quoted(transaction)} at index {index + 1}, "
+        + f"but {quoted(ghost.delivered[index])} was delivered there")
+
+def quoted(transaction):
+    epoch, counter, key, value, client = transaction
+    return (f"“get {key}”" if value is None else f"“{key} = {value}”") + f" (zxid {epoch}:{counter})"
 
 def always_committed_transactions_survive(nodes):
     """After discovery, a leader has every transaction that was delivered up to its epoch."""
@@ -254,6 +262,21 @@ show(log = "history")
 show(arrange = "rows", log = "cells", name = "index")
 show(mark = "committed", name = "delivered")
 show(track = "phases")
+show(role = "duty")
+show(tally = "holders", name = "acks for a commit")
+show(tally = "responders", name = "answers")
+
+def duty():
+    is_joining = my.role == "follower" and my.accepted_epoch > my.epoch
+    return ("joining epoch {}", my.accepted_epoch) if is_joining else my.role
+
+def holders():
+    delivered = last_zxid(my.history[:my.committed])
+    return [node for node, zxid in my.acked.items() if zxid > delivered and leads("broadcast")]
+
+def responders():
+    answers = {"election": my.cepochs, "discovery": my.histories, "synchronisation": my.acked}
+    return list(answers.get(my.phase, [])) if my.leader == me else []
 
 def cells():
     row = []
@@ -281,12 +304,18 @@ show(sentence = "sentence")
 def sentence(event, before):
     kind, epoch = event["kind"], event.get("epoch", 0)
     if kind in ["crash", "start"]:
-        return None
+        return "keeps its history on its disk" if kind == "crash" else "looks for a leader"
+    if kind == "timeout_election" and leads("election"):
+        text = "{node} has heard from no leader for too long, and asks the others to follow it"
+        return {"says": (text, me), "quorum": majority()}
+    if kind == "Nominate":
+        return "reports the last epoch that it accepted"
     steps = changes(kind, before)
-    if steps or kind == "Nominate":
+    if steps:
         return steps
     if kind == "timeout_ping":
-        return {"routine": True}
+        does = "still waits for a quorum of acks" if holders() else "shows that it is alive"
+        return {"does": does, "routine": True, "quorum": majority()}
     if "client" in event and my.role == "follower":
         return {"refuses": ("it follows {node}", my.leader)}
     if "client" in event:
@@ -299,7 +328,9 @@ def sentence(event, before):
         return count_words(event, kind)
     if kind == "Ping":
         is_level = follows(epoch) and last_zxid(my.history) >= event["proposed"]
-        return {"routine": True} if is_level else "asks to be synchronised"
+        if not is_level:
+            return "asks to be synchronised"
+        return {"does": ("keeps following {node}", my.leader), "routine": True}
     if epoch > my.accepted_epoch:
         return {"ignores": ("it has not accepted epoch {}", epoch)}
     if not follows(epoch):
@@ -351,11 +382,9 @@ def count_words(event, kind):
             return {"does": "has already committed that transaction", "routine": True}
         copies = len([zxid for zxid in my.acked.values() if zxid >= event["zxid"]])
         return ("knows of {} of the {} copies that a commit needs", copies, majority())
-    answers = {("CEpoch", "election"): my.cepochs, ("AckE", "discovery"): my.histories,
-               ("AckLd", "synchronisation"): my.acked}.get((kind, my.phase))
-    if answers is None:
+    if {"CEpoch": "election", "AckE": "discovery", "AckLd": "synchronisation"}.get(kind) != my.phase:
         return {"ignores": "it no longer collects these answers"}
-    return ("has {} of the {} answers that it needs", len(answers), majority())
+    return ("has {} of the {} answers that it needs", len(responders()), majority())
 
 def words(transaction):
     key, value = transaction[2:4]

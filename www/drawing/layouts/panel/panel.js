@@ -48,7 +48,7 @@ function layoutMatrix(space, matrix) {
   const w = isNarrow ? bounds.w : clamp(PANEL.widthShare * bounds.w, minWidth, column.max * columns);
   const maxHeight = bounds.h - (isNarrow && count > STAGE.slide.nodes ? PANEL.narrowCardsHeight : 0);
   // On a short phone the matrix yields, because the messages between the cards need the space.
-  const narrowHeight = clamp(bounds.h - PANEL.narrowCardsHeight, row.short * rows, row.narrow * rows);
+  const narrowHeight = clamp(bounds.h - MATRIX.narrowCardsHeight, row.short * rows, row.narrow * rows);
   const h = Math.min(maxHeight, isNarrow ? narrowHeight : row.max * (count + 1));
   const placement = w >= column.min * columns && h >= row.min * rows && besideCircle(space, { w, h });
   if (!placement) return null;

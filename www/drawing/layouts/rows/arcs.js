@@ -3,6 +3,7 @@
 import { boundsOf, centreOf, curve, inflate, range } from "../../geometry.js";
 import { LabelPlacer } from "../../labels.js";
 import { LEADER } from "../../parts/callouts.js";
+import { isAboutStep } from "../../parts/focus.js";
 import { CELL, TEXT } from "../../sizes.js";
 import { ROWS, ROWS_DETAIL } from "../../sizes/rows.js";
 import { addSingle } from "./cells.js";
@@ -69,13 +70,15 @@ function detailBox({ block, bounds, margin, em }) {
   return { x: block.x + block.w + gap, y: centreOf(bounds).y - h / 2, w: margin - gap, h };
 }
 
-/** Enlarges the log that a callout is about, or else the log in focus, or else the longest. @param {RowsContext} context @returns {Brace | undefined} */
+/** Enlarges the log that a callout is about, or else the log in focus, or else the longest of a running node. @param {RowsContext} context @returns {Brace | undefined} */
 export function addDetail(context) {
   const { scene, frame, rows, callouts, indexName, small: size, em, t } = context;
   const { entries: count, titleEm, arcsEm, entryEm, padding } = ROWS_DETAIL;
   const lengths = rows.map(({ entries }) => entries.at(-1)?.last ?? 0);
   const callout = callouts.find(({ node, index }) => index && index <= lengths[node]);
-  const node = callout?.node ?? pointedRow(context)?.node ?? lengths.lastIndexOf(Math.max(...lengths));
+  const running = lengths.map((length, row) => (frame.nodes[row].status === "down" ? 0 : length));
+  const actor = rows.find((row) => isAboutStep(context) && row.node === frame.last.touched && running[row.node] > 0);
+  const node = (callout ?? pointedRow(context) ?? actor)?.node ?? running.lastIndexOf(Math.max(...running));
   if (lengths[node] === 0) return undefined;
 
   const box = detailBox(context);

@@ -20,7 +20,8 @@ import { areasOf } from "./row.js";
 /** @param {RowsContext} context */
 export function addLogs(context) {
   const { scene, rows, columns, variant, em } = context;
-  const { paddingY, arcsFromEm, arcsShare } = ROWS_ENTRY;
+  const { paddingY, arcsShare } = ROWS_ENTRY;
+  const arcsFromEm = ROWS_ENTRY[context.hasResults ? "arcsWithNotesFromEm" : "arcsFromEm"];
   const withPeriods = hasOnlyNarrowNoOps(context) ? "periods" : "both";
   for (const row of rows) {
     const { node, arcs, log } = row;

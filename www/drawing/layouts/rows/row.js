@@ -41,7 +41,8 @@ export function areasOf({ tiles, headerWidth, resultWidth, instances, em }, { ti
 export function addRows(context) {
   const { scene, rows, tiles, frame } = context;
   // Straight partition lines do not show which rows belong together, so all but the largest side are dashed.
-  const [, ...cutOff] = classifyCuts(frame.cuts).sides.sort((a, b) => b.length - a.length);
+  const { sides } = classifyCuts(frame.cuts);
+  const cutOff = rows.length > 2 ? sides.sort((a, b) => b.length - a.length).slice(1) : [];
   for (const row of rows) {
     const { tile, node, result } = row;
     const { header, result: resultBox } = areasOf(context, row);

@@ -22,6 +22,7 @@ import { addRowCallouts, noteConstraints, partitionLines, partitionPlacement } f
 import { addPanel } from "./panel.js";
 import { facingRouter, gutterRouter } from "./routes.js";
 import { addRows } from "./row.js";
+import { addOpenTally } from "./tally.js";
 import { chooseGeometry } from "./variants.js";
 
 /**
@@ -48,6 +49,7 @@ function layout(space) {
   addLogs(context);
   addHeadings(context);
   const brace = variant === "detail" ? addDetail(context) : undefined;
+  addOpenTally(context);
   const router =
     variant === "panel" ? addPanel(context) : (variant === "facing" ? facingRouter : gutterRouter)(context);
   const network = createNetwork(context, router);

@@ -119,7 +119,9 @@ const VARIANTS = [
   {
     name: "bare",
     suits: () => true,
-    spacing: ({ bounds }) => ({ side: bounds.w >= ROWS.wideFrom ? ROWS.resultSide : 0 }),
+    spacing: ({ bounds, rows }) => ({
+      side: bounds.w >= ROWS.wideFrom ? ROWS.resultSide / (rows.length > STAGE.slide.nodes ? 2 : 1) : 0,
+    }),
   },
 ];
 
