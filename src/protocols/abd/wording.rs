@@ -8,10 +8,7 @@ use crate::protocols::wording::*;
 use stdx::{Phrase, phrase};
 
 pub fn wording(step: &NodeStep<'_>) -> Option<Wording> {
-    let Some((old, new)) = step.states::<Abd>() else {
-        let request = &step.state_before::<Abd>()?.operations.first()?.request;
-        return Some(does(phrase!("leaves {0} unfinished", quoted(&request.operation))));
-    };
+    let Some((old, new)) = step.states::<Abd>() else { return crash_or_restart(step) };
     Some(match step.event::<Abd>() {
         Event::Request(_) if new.begun > old.begun => does(progress(step, None, new, new.begun)),
         Event::Request(_) => redirection(step, phrase!("it is not the single writer"))
@@ -38,11 +35,36 @@ pub fn wording(step: &NodeStep<'_>) -> Option<Wording> {
                 Some(it) if it.heard.contains(from) && old.operations == new.operations => {
                     duplicate_answer()
                 }
-                Some(it) => does(progress(step, Some(it), new, it.number)),
+                Some(it) => answer(step, it, new),
             }
         }
-        _ => retransmission(step),
+        _ => match new.operations.first() {
+            Some(it) => retransmission(step).awaiting(needed(step, it), step.all_nodes()),
+            None => retransmission(step),
+        },
     })
+}
+
+fn crash_or_restart(step: &NodeStep<'_>) -> Option<Wording> {
+    if let Some(open) = step.state_before::<Abd>().and_then(|it| it.operations.first()) {
+        return Some(does(phrase!("leaves {0} unfinished", quoted(&open.request.operation))));
+    }
+    let (_, own) = step.disks::<Abd>().1.registers.iter().next()?;
+    Some(does(phrase!("still has {0} with tag {1} on disk", quoted(&own.value), own.tag)))
+}
+
+/// The size of the quorum of an operation's present phase.
+fn needed(step: &NodeStep<'_>, operation: &Operation) -> u32 {
+    let (query, store) = Quorum::of(step.after.node_count(), step.after.settings());
+    let quorum = if matches!(operation.phase, Phase::Query { .. }) { query } else { store };
+    quorum.size(step.after.rules(step.node))
+}
+
+/// An answer that counts. All answers that leave a phase open cite the same rule.
+fn answer(step: &NodeStep<'_>, before: &Operation, node: &Node) -> Wording {
+    let wording = does(progress(step, Some(before), node, before.number));
+    let is_open = node.operations.iter().any(|it| it.round == before.round);
+    if is_open { wording.citing(rules::MAJORITY_QUORUMS) } else { wording }
 }
 
 /// The state of the operation with this number after the step.
@@ -57,14 +79,11 @@ fn progress(step: &NodeStep<'_>, before: Option<&Operation>, node: &Node, number
             None => phrase!("drops a write that the client no longer waits for"),
         };
     };
-    let (query, store) = Quorum::of(step.after.node_count(), step.after.settings());
-    let count = |quorum: Quorum, noun| {
-        counted(operation.heard.len(), quorum.size(step.after.rules(step.node)), noun)
-    };
+    let count = |noun| counted(operation.heard.len(), needed(step, operation), noun);
     match (&operation.phase, before.is_some_and(|it| it.round == operation.round)) {
         (Phase::Query { .. }, false) => phrase!("first looks for the highest tag"),
-        (Phase::Query { .. }, true) => count(query, phrase!("answers")),
-        (Phase::Store { .. }, true) => count(store, phrase!("acknowledgements")),
+        (Phase::Query { .. }, true) => count(phrase!("answers")),
+        (Phase::Store { .. }, true) => count(phrase!("acknowledgements")),
         (Phase::Store { version, .. }, _) if operation.request.operation.is_read() => {
             phrase!("writes {0} back before answering", quoted(&version.value))
         }

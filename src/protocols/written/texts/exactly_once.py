@@ -256,6 +256,10 @@ def sentence(event, before):
         return "still has its charges on disk"
     if kind in ["crash", "start"] and my.pending:
         return ("still has the unconfirmed key {} on disk", my.pending)
+    if kind == "crash" and me == APP:
+        return "has no unconfirmed purchase"
+    if kind == "crash" and me == CACHE:
+        return "loses at most a cached copy"
     return {"Hit": "displays the number", "Miss": "turns to the database", "Select": "counts the orders",
             "Get": "looks in the cache", "Result": "tries to fill the cache"}.get(kind)
 

@@ -131,6 +131,8 @@ def sentence(event, before, sent, nodes):
             return {"refuses": ("the file has already seen token {}", my.file[-1])}
         if before.file and token < before.file[-1]:
             return ("overwrites the newer write of token {}", before.file[-1])
+        if token < before.last_token or before.holder is None:
+            return "accepts the late write, as the file has seen no newer token"
         return ["writes the file"] + (grants or (["frees the lock"] if my.holder != before.holder else []))
     if kind == "start" and my.holder is not None:
         return ("waits a full {} ms, as lease {} may still run", lease, my.last_token)

@@ -75,7 +75,12 @@ def progress(nodes):
     deferred = ["n%d" % (node + 1) for node, sequence in my.reply_deferred]
     return rows + [(("defers {}", deferred), "", "", 1) if deferred else ("defers nobody", "", "missing")]
 
+def awaited():
+    return [node for node in range(node_count()) if node != me and node not in my.replies]
+
 def status():
+    if my.role == "waiting" and len(awaited()) == 1:
+        return ("waits for {}", "n%d" % (awaited()[0] + 1))
     return ("{} of {} replies", len(my.replies), others()) if my.role == "waiting" else my.role
 
 def granted():
@@ -125,9 +130,8 @@ def sentence(event, before):
     if kind == "REPLY":
         if my.replies == before.replies:
             return {"ignores": "it is not waiting for this reply"}
-        missing = [node for node in range(node_count()) if node != me and node not in my.replies]
-        if len(missing) <= 2:
-            return ("still needs a reply from {node}", missing)
+        if len(awaited()) <= 2:
+            return ("still needs a reply from {node}", awaited())
         return ("has {} of {} replies", len(my.replies), others())
     if my.role == "outside":
         return "has no request of its own"

@@ -120,7 +120,7 @@ export function addArrows(context, routes, { isCrowded, avoid, cut = [] }) {
       ...haloOf(context, route.message, isCrowded || style.stroke === "bad"),
       isZigzag: isForged,
       ending: isLost || role === "uncounted" ? "cross" : ending,
-      ...crossStyle(context, route.message, isCrowded || isBusy(context)),
+      ...crossStyle(context, route.message, isCrowded || recedes(context, route.message)),
       isCircled: role === "uncounted" && !isLost,
     });
   }
@@ -229,6 +229,8 @@ function addLabel(context, route, constraints, cut) {
     motion: "fade",
     style: chart.pill({ ...labelStyle(route.message), indent: hasCoin ? STAMP.coinEm * small : 0 }),
     positions: (size) => [
+      // A label would hide the short way to a partition.
+      ...(route.isBlocked && chart.isVertical ? chart.beside(cross, size) : []),
       ...chart.onPath(points, size),
       ...(isLost ? [...chart.inLine(cross, size), ...chart.beside(cross, size)] : []),
     ],

@@ -27,12 +27,12 @@ const yieldsTo = (bar, other) =>
 
 /**
  * True if vertical bars are wide enough to hold their labels. That width is taken from the labels of messages, so bars
- * are wide only in a diagram about durations: one with a fault or a clock's interval.
+ * are wide only in a diagram about durations: one with a narrated fault or a clock's interval.
  * @param {Context} context
  */
-function hasWideBars({ diagram: { bars, stamps, cycle }, spacing, em }) {
+function hasWideBars({ diagram: { bars, stamps, cycle }, spacing, em, isLive }) {
   const isAboutDurations =
-    bars.some(({ kind }) => kind === "fault") || stamps.some(({ content }) => content.kind === "interval");
+    (!isLive && bars.some(({ kind }) => kind === "fault")) || stamps.some(({ content }) => content.kind === "interval");
   // Loops and rounds have many messages to label, and bars side by side would need twice the width.
   const isCrowded = cycle || bars.some((bar) => bar.kind === "round" || bars.some((other) => yieldsTo(bar, other)));
   const areOnOneLane = bars.length > 1 && bars.every(({ node }) => node === bars[0].node);
@@ -96,12 +96,16 @@ export function addBars(context, { us, rowHalves }) {
     // An open bar reaches past the present only if its label then fits inside.
     const needed = barLength(context, bar);
     const length = needed < LANE_BAR.maxLengthEm * em ? needed : em;
-    const to = until <= now ? end : Math.min(end, Math.max(present, us[step] + length));
+    // A state must not seem to end before a fault that it outlasts.
+    const faults = begun.filter((it) => context.isLive && it.kind === "fault" && it.until > now && yieldsTo(it, bar));
+    const reach = faults.map((it) => us[it.step] + barLength(context, it) + em);
+    const to = until <= now ? end : Math.min(end, Math.max(present, us[step] + length, ...reach));
     const row = rows.get(bar) ?? 0;
-    // Concurrent rounds are equals, and share their lane. So do bars that have no space beside their lane.
-    const mayShare = kind === "round" || context.spacing < LANE_BAR.asideFrom * usual;
-    const shares = mayShare && (row > 0 || bars.some((other) => yieldsTo(other, bar)));
-    const thickness = shares ? Math.min(usual, LANE_BAR.sharedEm * context.small) : usual;
+    const isStacked = row > 0 || bars.some((other) => yieldsTo(other, bar));
+    // Concurrent rounds are equals, and share their lane.
+    const shares = isStacked && kind === "round";
+    const isSlim = shares || (isStacked && context.spacing < LANE_BAR.asideFrom * usual);
+    const thickness = isSlim ? Math.min(usual, LANE_BAR.sharedEm * context.small) : usual;
     const v = context.lane(node) - (shares ? (row - 0.5) * thickness : row * (thickness + LANES.labelGap));
     const rect = chart.span({ key, from: us[step], to, v, thickness, motion: "fade", ...styleOf(bar) });
     return { bar, key, rect, isAside: row > 0 && !shares, breadth: shares ? 2 * thickness : thickness };

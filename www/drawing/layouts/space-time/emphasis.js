@@ -49,9 +49,16 @@ const LASTING_ROLES = ["refused", "inChannel", "orphan", "reordered"];
 const isOfSnapshot = ({ diagram: { sum, stamps } }, { role, ended }) =>
   role === "marker" ? stamps.some(({ step, content }) => step === ended && content.kind === "recorded") : Boolean(sum);
 
+/** True for a loss in free play that a retry has repeated since. @type {(context: Context, message: Message) => boolean} */
+const isRepeatedLoss = ({ isLive, diagram: { messages, phases, now } }, { isLost, wording, sent }) =>
+  isLive &&
+  !phases &&
+  isLost &&
+  messages.some((it) => it.isLost && it.wording === wording && it.sent > sent && it.ended <= now);
+
 /** True for a message that is drawn thin and pale. @type {(context: Context, message: Message) => boolean} */
 export const recedes = (context, message) =>
-  isBusy(context) &&
+  (isBusy(context) || isRepeatedLoss(context, message)) &&
   !isOfStep(context, message) &&
   message.ended !== context.diagram.now &&
   !message.isForged &&

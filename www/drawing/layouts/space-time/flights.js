@@ -133,6 +133,9 @@ function locate(context, flight, route, present) {
 function placePill(context, scene, { flight, route, look, point, positions }, paths) {
   const avoid = paths.filter((path) => path !== route.points);
   const sparing = (/** @type {Size} */ size) => {
+    // A label would hide the short way to a partition.
+    if (route.isBlocked && context.isNarrow && isOfStep(context, route.message))
+      return context.chart.beside(rectAround(pointAlong(route.points, 1), context.small), size);
     const free = scene.placer.first(size, positions(size), { avoid, gap: MESSAGE_SIZE.gap });
     return free ? [centreOf(free)] : positions(size);
   };
