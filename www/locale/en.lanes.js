@@ -13,6 +13,7 @@ export default {
   "lanes.starts": "starts, records",
   "lanes.records": "records",
   "lanes.partition": "partition",
+  "lanes.isolated": "only {node} is cut off",
   "lanes.violation": "violation",
   "lanes.lasted": "{what} for {ms} ms",
   "lanes.uneven": "not to scale",

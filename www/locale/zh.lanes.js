@@ -14,6 +14,7 @@ export default {
   "lanes.starts": "发起并记录",
   "lanes.records": "记录",
   "lanes.partition": "分区",
+  "lanes.isolated": "只有 {node} 被隔离",
   "lanes.violation": "违反",
   "lanes.lasted": "{what} {ms} 毫秒",
   "lanes.uneven": "未按比例",

@@ -8,7 +8,7 @@ import { curve } from "../../geometry.js";
 import { addCallouts } from "../../parts/callouts.js";
 import { addCard } from "../../parts/card.js";
 import { addClients } from "../../parts/clients.js";
-import { addCuts } from "../../parts/cuts.js";
+import { addCuts, classifyCuts } from "../../parts/cuts.js";
 import { aheadStyle } from "../../parts/message.js";
 import { LAYER, periodColour } from "../../scene.js";
 import { DASH } from "../../sizes.js";
@@ -134,7 +134,11 @@ function addNetworkCuts(context, start, busyPaths) {
     const bend = chart.point(chart.start + (GUIDE.linkBendEm * em * Math.abs(b - a)) / spacing, (a + b) / 2);
     return { points: curve(chart.point(chart.start, a), bend, chart.point(chart.start, b)) };
   };
-  addCuts(context, { routeOf, busyPaths }, { linesOf });
+  // The messages of the other nodes pass both lines around an inner lane, which needs an explanation.
+  const { sides } = classifyCuts(context.frame.cuts);
+  const lone = sides.length === 2 && linesOf(sides).length > 1 && sides.find((side) => side.length === 1);
+  const placementOf = () => (lone ? { texts: [context.t("lanes.isolated", { node: context.names[lone[0]] })] } : {});
+  addCuts(context, { routeOf, busyPaths }, { linesOf, placementOf });
 }
 
 export default { layout, query: querySpaceTime };
