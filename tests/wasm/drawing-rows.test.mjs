@@ -386,7 +386,7 @@ test("on a phone, a label that is wider than the gutter loses padding or wraps, 
       ["raft/log-replication", 7, ["pre-vote yes", "vote T1?"]],
       ["raft/partitioned-leader", 121, ["pre-vote T2?", "pre-vote yes", "vote T2?"]],
     ]) {
-      const drawn = at(id, index, PHONE, { measurer });
+      const drawn = at(id, index, PHONE, { measurer, input: { isPlaying: true } });
       assertShows({ texts: messagesOf(drawn).map((message) => textsOf(message).join(" ")) }, wanted);
       assert.deepEqual(faults(drawn, { mayTruncate: true }), [], `${id} @${index}, font × ${scale}`);
     }
