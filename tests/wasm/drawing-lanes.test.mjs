@@ -46,7 +46,7 @@ test("a chart places labels by priority in either orientation, and reports a req
 test("the figures in lanes have the words of their idea, and none of a later step", () => {
   for (const [id, index, words, later] of [
     ["past-and-future", 9, ["causal past", "concurrent", "causal future", "<", ">"], []],
-    ["past-and-future", 9, ["question a1", "answer b1", "b1 held back · needs a1"], ["write"]],
+    ["past-and-future", 9, ["question a1", "answer b1", "b1 held back", "needs a1"], ["write"]],
     ["pbft-three-phases", 18, ["n1 proposes “tea”", "needs 2f + 1 = 3"], []],
     ["pbft-three-phases", 1, ["pre-prepare"], ["n1 proposes “tea”"]],
     ["later-write-wins", 16, ["max(0, 61)", "61 + 1: writes “milk”", "x=tea, time 61"], ["put x tea"]],

@@ -33,7 +33,7 @@ test("a tally names its value, and votes for another value are counted apart", (
 
 test("a tally of bits shows the bits", () => {
   const { scene } = at("written/coin-agreement-play", 17);
-  assert.deepEqual(textsOf(groupOf(scene, "phase 0 tally 0")).sort(), ["0", "1", "1"]);
+  assert.deepEqual(textsOf(groupOf(scene, "phase 0 tally 0")).sort(), ["0", "0", "1"]);
 });
 
 function atEnd(...lines) {
@@ -55,6 +55,11 @@ test("PBFT's retransmissions open no columns, and concurrent requests keep their
   ]);
 });
 
+test("a forged proposal stands before the votes that it causes", () => {
+  const names = columnsOf(openPlayground("written/pbft-new-view"));
+  assert.deepEqual(names.slice(0, 4), ["request", "pre-prepare", "prepare", "commit"]);
+});
+
 test("a forged reply, which the client counts, is not crossed out", () => {
   const playground = atEnd(PBFT, "corrupt n4", "forge n4 n5 ClientReply(0, ('tea', 1, 'A'), 99)", "run 250");
   const { scene, context } = draw(playground, LAPTOP);
@@ -73,7 +78,7 @@ test("only a replica that commits cites committed-local", () => {
 test("PBFT's timeout stops doubling at the longest timer", () => {
   const timeouts = Array(70).fill("timeout n1 view_change");
   const playground = atEnd(PBFT, "rule timer-after-quorum off", "step 1", ...timeouts);
-  assert.match(JSON.stringify(playground.sentence(playground.cursor().index).text), /calls for view.*"70"/);
+  assert.match(JSON.stringify(playground.sentence(playground.cursor().index).text), /calls for view 70/);
 });
 
 test("free play says when the faults exceed the protocol's bound", () => {

@@ -96,11 +96,11 @@ fn assign_columns<'a>(
                 None if !is_forged => {
                     earlier.iter().filter(|it| !it.is_forged).map(|it| it.column).max()
                 }
-                Some(cause) if !cause.is_forged => {
+                Some(cause) => {
                     let siblings = earlier.iter().filter(|it| it.sent == sent);
                     siblings.chain([cause]).map(|it| it.column).max()
                 }
-                _ => seen,
+                None => columns.iter().rposition(|it| it.at < phase.at).or(seen),
             };
             let mut later = after.map_or(0, |it| it + 1)..columns.len();
             let column = later.find(|it| columns[*it].at > phase.at).unwrap_or(columns.len());

@@ -177,7 +177,7 @@ export const PHASE = {
   verticalHeadingEm: 1.5,
   ellipsisEm: 1.7,
   crowd: 12,
-  crowdOfValues: 8,
+  smallCrowd: 8,
   /** The opacity of receded arrows: their share of `total`, within limits. */
   hairlines: { total: 9, min: 0.2, max: 0.5 },
   minArrowEm: 2.4,

@@ -64,12 +64,20 @@ function rowOf({ diagram: { stamps, now } }, stamp) {
   return 0;
 }
 
+/** True for an interval that does not contain the time of its event. @param {Context} context @param {Stamp} stamp */
+function missesTime({ diagram }, stamp) {
+  const [[from, to], { ms }] = [endsOf(stamp), diagram.steps[stamp.step]];
+  return ms < from || ms > to;
+}
+
 /** Chooses the axis, and sorts the stamps into readings on rulers, brackets and boxes. @param {Context} context */
 export function arrangeClocks(context) {
   const { chart, spacing, em, diagram } = context;
   const limits = chart.isVertical ? CLOCK.vertical : CLOCK.horizontal;
   const readings = spacing >= limits.rulersFromEm * em ? diagram.stamps.filter(isReading) : [];
-  const stamps = readings.length > 0 ? diagram.stamps.filter((it) => !isReading(it)) : attachReadings(context);
+  const all = readings.length > 0 ? diagram.stamps.filter((it) => !isReading(it)) : attachReadings(context);
+  // A later page repeats the last interval of the page before, without the time of its event.
+  const stamps = all.filter(({ content, step }) => content.kind !== "interval" || step > 0 || diagram.first === 0);
   const intervals = stamps.filter(({ content }) => content.kind === "interval");
   const needed = limits.bracketsFromEm * em;
   if (
@@ -80,7 +88,9 @@ export function arrangeClocks(context) {
     const axis = stepAxis(context, rest, intervals.flatMap(endsOf));
     if (axis.scale) return { axis, stamps: rest, readings, intervals };
   }
-  return { axis: stepAxis(context, stamps), stamps, readings, intervals: [] };
+  const wrong = /** @type {const} */ ({ tone: "failure", note: context.t("lanes.missesTime") });
+  const boxes = stamps.map((it) => (missesTime(context, it) ? { ...it, ...wrong } : it));
+  return { axis: stepAxis(context, boxes), stamps: boxes, readings, intervals: [] };
 }
 
 /** @param {Context} context @param {Axis} axis @param {Stamp[]} readings including future ones */
@@ -128,10 +138,8 @@ function addTimestamp(context, stamp, u) {
 
 /** An interval's bracket, and a wedge from the event at which it was read. @param {Context} context @param {Axis} axis @param {Stamp} stamp */
 export function addInterval(context, { us, scale }, stamp) {
-  const { chart, scene, small, diagram, t } = context;
+  const { chart, scene, small, t } = context;
   const { point, isVertical } = chart;
-  // A later page repeats the last stamp of the page before, without the time of its event.
-  if (stamp.step === 0 && diagram.first > 0) return;
   const [key, lane, ends] = [stampKey(context, stamp), context.lane(stamp.node), endsOf(stamp)];
   const [from, to] = ends.map((ms) => scale?.u(ms) ?? 0);
   const isPicked = stamp.tone === "highlighted";
@@ -140,8 +148,7 @@ export function addInterval(context, { us, scale }, stamp) {
   const [row, pitch] = [rowOf(context, stamp), CLOCK.rowEm * small];
   const v = lane + barThickness(context) / 2 + 2 * depth + row * pitch;
   if (row > 0 && (isVertical || v + pitch > lane + roomBeside(context, stamp.node))) return;
-  const { ms } = diagram.steps[stamp.step];
-  const isWrong = ms < ends[0] || ms > ends[1];
+  const isWrong = missesTime(context, stamp);
   const colour = isWrong ? "bad" : TONES[stamp.tone].colour;
   const fill = stamp.colour ? periodColour(stamp.colour) : "t3";
   scene.group({ key, role: "interval", layer: LAYER.background, motion: "fade" }, () => {

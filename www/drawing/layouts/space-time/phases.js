@@ -57,12 +57,13 @@ export function alongPhases(context, phases) {
   return { routes, present: end, partitionStart };
 }
 
-/** Among too many messages, only the two latest columns keep their tallies, so that more rounds fit. @param {Context} context @param {Phases} phases */
+/** Among too many messages, only the present and the latest columns keep their tallies, so that more rounds fit. @param {Context} context @param {Phases} phases */
 function withRecentTallies({ diagram: { messages, now } }, phases) {
   if (!phases.isMesh || phases.columns.length <= PHASE.manyColumns / 2) return phases;
   const latest = Math.max(0, ...messages.map((it) => (it.sent <= now ? it.column : 0)));
+  const present = messages.find((it) => it.ended === now)?.column ?? latest;
   const columns = phases.columns.map((it, index) =>
-    [latest - 1, latest].includes(index) ? it : { ...it, need: 0, tallies: [], followers: [] },
+    [present - 1, present, latest - 1, latest].includes(index) ? it : { ...it, need: 0, tallies: [], followers: [] },
   );
   return { ...phases, columns };
 }
@@ -141,7 +142,8 @@ function addColumn(context, column) {
     const dot = { key: `${column.key} sender ${node}`, u: uOf(node), v: lane(node), radius: LANE_EVENT.radius };
     if (!boxes.get(node)) chart.event({ ...dot, style: { fill: isForged ? "bad" : colour } });
   }
-  const isCrowded = messages.length > (hasValues(context) ? PHASE.crowdOfValues : PHASE.crowd);
+  const limit = hasValues(context) || chart.isVertical ? PHASE.smallCrowd : PHASE.crowd;
+  const isCrowded = diagram.phases?.isMesh || messages.length > limit;
   const routes = messages.map((message) => {
     const isEnabling = message.role === "enabling";
     const from = chart.point(uOf(message.from), lane(message.from));

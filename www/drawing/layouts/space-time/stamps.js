@@ -38,10 +38,10 @@ export const stampKey = ({ diagram }, { content, step, node, slot }) =>
 /** @param {Context["diagram"]} diagram */
 export const hasManyStamps = ({ phases, stamps }) => !phases && stamps.length > STAMP.many;
 
-/** The font grows with the distance between lanes. A long text on a success stamp keeps the small font. @param {Context} context @param {Stamp} stamp */
+/** The font grows with the distance between lanes. A long text on a success or tentative stamp keeps the small font. @param {Context} context @param {Stamp} stamp */
 function fontOf({ chart, scene, spacing, em, small, diagram }, { tone, text }) {
   const font = { size: small, weight: 700 };
-  const isLong = tone === "success" && scene.measurer.width(text, font) > STAMP.longEm * em;
+  const isLong = ["success", "tentative"].includes(tone) && scene.measurer.width(text, font) > STAMP.longEm * em;
   if (chart.isVertical || isLong || hasManyStamps(diagram) || spacing < STAMP.mediumFromEm * em) return font;
   return { ...font, size: spacing < STAMP.largeFromEm * em ? em : STAMP.largeEm * em };
 }
