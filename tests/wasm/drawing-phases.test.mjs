@@ -68,11 +68,11 @@ test("a forged reply, which the client counts, is not crossed out", () => {
 });
 
 test("only a replica that commits cites committed-local", () => {
-  const playground = atEnd(PBFT, "run 250");
+  const playground = atEnd(PBFT, "step 6", "action n5 request", "run 250");
   const sentences = Array.from({ length: playground.cursor().index }, (_, step) => playground.sentence(step + 1));
   const citing = sentences.filter(({ rules }) => rules.some(({ id }) => id === "committed-local"));
-  assert.equal(citing.length, 4);
-  for (const { text } of citing) assert.match(JSON.stringify(text), /executes/);
+  assert.equal(citing.length, 8);
+  for (const { text } of citing) assert.match(JSON.stringify(text), /executes|commits number|checkpoint/);
 });
 
 test("PBFT's timeout stops doubling at the longest timer", () => {

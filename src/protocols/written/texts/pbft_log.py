@@ -444,21 +444,34 @@ def sentence(event, before, sent):
         words = unordered_request(event["m"], before, sent)
     else:
         words = unchanged(event, kind, before)
-    if kind in ["Prepare", "Commit"] or my.pre_prepares != before.pre_prepares and kind == "PrePrepare":
-        # The rule has the name of a state, so only a replica that reaches this state cites the rule.
-        has_committed = my.executed > before.executed or len(my.committed_local) > len(before.committed_local)
-        words["rule"] = "committed-local" if has_committed else None
+    words["rule"] = cited_rule(kind, words, before)
     return words
+
+def cited_rule(kind, words, before):
+    """committed-local is also the name of a state, so only a replica that reaches this state cites it."""
+    if "ignores" in words:
+        return None
+    if kind == "Checkpoint":
+        return "checkpoint-proof"
+    if "View" in kind and any(it[2] != NULL for it in my.pre_prepares - before.pre_prepares):
+        reported = [it for v, report in my.view_changes.values() for it in report[2]]
+        return "prepared-certificates" if kind == "NewView" or reported else None
+    if kind in ["ViewChange", "timeout_view_change"] and not my.is_active:
+        return "timer-after-quorum"
+    if kind == "PrePrepare" and "refuses" in words:
+        return "high-water-mark"
+    has_committed = my.executed > before.executed or len(my.committed_local) > len(before.committed_local)
+    return "committed-local" if has_committed and "View" not in kind else None
 
 def unordered_request(m, before, sent):
     if any(it["kind"] != "ClientRequest" for it in sent):
-        words = "{node} is asked for “{}” again, suspects a loss and repeats its earlier messages"
-        return {"says": (words, me, m[0]), "routine": True, "rule": None}
+        words = "{node} gets the client’s retry of “{}”, suspects a loss and repeats its earlier messages"
+        return {"says": (words, me, m[0]), "routine": True}
     if is_executed(m):
         return {"ignores": "it has already executed it"}
     if my.is_timing and not before.is_timing:
-        return {"does": "starts its view-change timer", "rule": None}
-    return {"does": "waits for its execution", "routine": m in before.waiting, "rule": None}
+        return {"does": "starts its view-change timer"}
+    return {"does": "waits for its execution", "routine": m in before.waiting}
 
 def at_the_client(event, kind, before):
     if kind == "action_request" and my.sent == before.sent:

@@ -189,7 +189,7 @@ def sentence(event, before):
     if my.ready != before.ready and kind == "Ready":
         steps = [("joins f + 1 = {} ready nodes", liars() + 1)]
     elif my.ready != before.ready:
-        steps = [("becomes ready, with {} of {} echoes", enough(), node_count())]
+        steps = [("becomes ready on {} of {} echoes", enough(), node_count())]
     if my.delivered != before.delivered:
         steps = (steps or ["counts enough ready nodes"]) + [("delivers “{}”", my.delivered)]
     if steps:
@@ -206,7 +206,7 @@ def sentence(event, before):
     if kind == "Echo" and my.ready is not None:
         return {"ignores": ("it is already ready for “{}”", my.ready)}
     if (my.echoes, my.readies) == (before.echoes, before.readies):
-        return {"ignores": "each node counts only once"}
+        return {"ignores": "each node counts only once", "rule": None}
     if kind == "Echo":
         words = ("has {} of the {} echoes that “{}” needs", count(my.echoes, value), enough(), value)
     else:

@@ -150,12 +150,12 @@ def sentence(event, before, sent):
         if my.sessions == before.sessions:
             return "recognises an old request"
         if my.waiting and my.s_max == my.event[3]:
-            words = "{}, so it dates {}’s write s = {} and hides it until s is surely past"
+            words = "{}, so it dates {}’s write s = {} and hides it until its whole interval is after s"
             return {"says": (words, clock_reading(), event["client"], my.s_max)}
         return [("picks timestamp {}", my.s_max),
                 "waits until that time is surely past" if my.waiting else "commits without waiting"]
     if kind == "client_get":
-        return {"says": ("{}, so it asks {node} for {} as of time {}",
+        return {"says": ("{}, so it will read {node}’s {} as of time {}",
                          clock_reading(), leader_of(event["key"]), event["key"], my.event[1])}
     if kind == "Read":
         if my.blocked != before.blocked:

@@ -5,7 +5,7 @@ import { clamp, rectAround, slicePath, sum } from "../../geometry.js";
 import { LAYER } from "../../scene.js";
 import { DASH } from "../../sizes.js";
 import { LANES, LANE_ARROW, LANE_EVENT, PHASE } from "../../sizes/lanes.js";
-import { addArrows, lostFraction, pathsToAvoid } from "./arrows.js";
+import { addArrows, addStepLabel, lostFraction, pathsToAvoid } from "./arrows.js";
 import { addColumns } from "./columns.js";
 import { partitionStep, stopAtPartition } from "./partition.js";
 import { leave } from "./routes.js";
@@ -50,6 +50,7 @@ export function alongPhases(context, phases) {
   for (const route of receded) addHairline(context, route, opacity);
   const drawn = routes.filter((route) => !receded.includes(route));
   const arrived = drawn.filter(({ message }) => message.ended <= diagram.now).length;
+  addStepLabel(context, drawn, pathsToAvoid(drawn), []);
   addArrows(context, drawn, {
     isCrowded: arrived > LANE_ARROW.crowd * (chart.isVertical || columns.length > PHASE.manyColumns ? 0.5 : 2),
     avoid: pathsToAvoid(drawn),

@@ -37,6 +37,8 @@ function pageSize({ playground, frame: { cursor, figure, nodes }, view, isNarrow
   }
   const last = answers.get(playground);
   if (last?.hasPhases) return PAGE.phases;
+  // A snapshot's cut stays in view while its markers arrive.
+  if (last?.diagram.sum) return isNarrow ? PHONE_WHOLE : PAGE.figure;
   if (Object(playground).hasPlay() && !last?.diagram.cycle)
     return livePageSize(isNarrow ? "narrow" : "wide", nodes.length, last?.hasIntervals);
   if (cursor.length <= PHONE_WHOLE || last?.diagram.cycle) return PAGE.figure;
