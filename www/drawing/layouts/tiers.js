@@ -1,7 +1,6 @@
 // Cards in tiers, one for each role. A node with two roles has a card in two tiers. Tiers are horizontal bands, or
 // columns if they illustrate a track of steps.
 
-import { CLIENT_BASE } from "../../core/types.js";
 import { centreOf, clamp, range, rectAround, sum } from "../geometry.js";
 import { cardHeight, linesNeeded } from "../parts/card-size.js";
 import { LAYER } from "../scene.js";
@@ -9,14 +8,13 @@ import { CARD, CLIENT, STAGE, TEXT } from "../sizes.js";
 import { TIERS } from "../sizes/tiers.js";
 import { firstFit } from "../variants.js";
 import { addCardFigure } from "./card-figure.js";
-import { discOf, seatClients } from "./clients.js";
+import { seatClients } from "./clients.js";
 import { createContext, partOf } from "./context.js";
-import { orthogonalRoute } from "./orthogonal-route.js";
-import { curvedRouter } from "./routes.js";
+import { tierRouter } from "./tier-routes.js";
 
 /**
  * @import { Tile } from "../../../src/page/picture.js"
- * @import { Point, Rect } from "../geometry.js"
+ * @import { Rect } from "../geometry.js"
  * @import { Context, Space, TileBox } from "./context.js"
  * @typedef {{name: string, tiles: Tile[]}} Tier
  * @typedef {{em: number, lines: number, tableLines: number, isTight: boolean, mayWrap: boolean}} Variant
@@ -59,19 +57,6 @@ function belowClients(space, tiers, variant) {
     bounds: { ...bounds, y, h: height - STAGE.narrowMargin - y },
   };
   return inBands({ ...space, ...moved }, tiers, variant);
-}
-
-/** @type {(context: Context, band: Band, from: number, to: number) => import("./routes.js").Route | null} */
-function routeFromAbove({ figure, tiles, clients, bounds, isNarrow, em }, band, from, to) {
-  const [tile, rank] = [Math.min(from, to), Math.max(from, to) - CLIENT_BASE];
-  const [card, client] = [tiles[tile], clients[rank]];
-  if (!isNarrow || !client || client.y >= bounds.y || band.rows > 1 || figure.tiles[tile]?.tier !== 0) return null;
-  const start = { x: discOf(client).x, y: discOf(client).y + client.radius + 2 };
-  // The right end of a card is clear of the band's name.
-  const end = { x: card.x + card.w - (clients.length - rank) * em, y: card.y - 3 };
-  const y = bounds.y - (0.6 + 0.4 * rank) * em;
-  const corners = [start, { x: start.x, y }, { x: end.x, y }, end];
-  return { points: orthogonalRoute(from > to ? corners : corners.reverse(), 1).points };
 }
 
 /** @type {(space: Space, tiers: Tier[], em: number) => Context | null} */
@@ -200,13 +185,7 @@ function inBands(space, tiers, variant) {
   const context = createContext(space, { ...placement, clients: seatClients(space, placement, { obstacles: names }) });
   bands.forEach((band, index) => addBand(context, band, index, names[index], grid));
 
-  const curved = curvedRouter(context, { isMirrored: !space.isNarrow });
-  const pair = bands[bands.length - 1].tiles.map((tile) => boxes[figure.tiles.indexOf(tile)]);
-  /** @type {import("./routes.js").Router} */
-  const router = (from, to) =>
-    (footer === "pair" && routeBelowPair(context, pair, from, to)) ||
-    routeFromAbove(context, bands[0], from, to) ||
-    curved(from, to);
+  const router = tierRouter(context, bands, footer === "pair");
   return addCardFigure(context, { router, groups: groupStyle(context, footer) });
 }
 
@@ -264,26 +243,6 @@ function groupStyle({ tiles, em }, footer) {
     rectAround({ x: centreOf(tiles[tile]).x, y: tiles[tile].y + tiles[tile].h + offsetEm * em });
   if (footer === "groups") return { isSpacious: true, nameAnchor: below(2.85), overlapAnchor: below(2.85) };
   return footer === "narrowGroups" ? { isStaggered: true, nameAnchor: below(6.1), overlapAnchor: below(1.5) } : {};
-}
-
-/**
- * No label fits between two cards that fill a phone, so their routes pass below them. Clients go around these routes.
- * @type {(context: Context, pair: Rect[], from: number, to: number) => import("./routes.js").Route | null}
- */
-function routeBelowPair({ tiles, clients, em }, pair, from, to) {
-  /** @type {(start: Point, y: number, end: Point) => Point[]} */
-  const via = (start, y, end) => [start, { x: start.x, y }, { x: end.x, y }, end];
-  /** @type {(card: Rect, offsetEm: number) => Point} */
-  const port = (card, offsetEm) => ({ x: centreOf(card).x + offsetEm * em, y: card.y + card.h + 3 });
-  const [a, b] = [tiles[from], tiles[to]];
-  if (a !== b && pair.includes(a) && pair.includes(b)) {
-    const y = Math.max(a.y + a.h, b.y + b.h) + (a.x < b.x ? 1.5 : FOOTER.pair) * em;
-    return orthogonalRoute(via(port(a, 0.7), y, port(b, -0.7)), 1);
-  }
-  const [card, client] = [a ?? b, clients[Math.max(from, to) - CLIENT_BASE]];
-  if (!client || !pair.includes(card) || client.x < centreOf(pair[0]).x || client.y > clients[0].y) return null;
-  const corners = via({ x: discOf(client).x, y: client.y }, client.y - 1.3 * em, port(card, card === pair[0] ? -3 : 3));
-  return a ? orthogonalRoute(corners.reverse(), 0) : orthogonalRoute(corners, 2);
 }
 
 export default { layout };

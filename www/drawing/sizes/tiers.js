@@ -9,5 +9,9 @@ export const TIERS = {
   footerEm: { groups: 3.6, narrowGroups: 6.6, pair: 3.6, minGap: 8 },
   /** From this many cards in a tier, unused roles give up their places. */
   parkedFrom: 7,
+  /** From this many cards in a band, their routes to each other are straight. */
+  longFrom: 5,
+  /** The distance between the ends of the bands and a route around them. */
+  edgeRoute: 5,
   padding: 8,
 };

@@ -1,0 +1,107 @@
+// The key steps of the built-in protocols give their reasons, and their figures agree with them.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { openText } from "../../xtask/picture.mjs";
+import { english } from "./sentence-oracle.mjs";
+
+/** The last step of a scenario whose lines are separated by semicolons. */
+function lastStep(lines, program = "") {
+  const playground = openText(`protocol ${lines.replace(/;\s*/g, "\n")}\n${program}`);
+  playground.seek(0, playground.cursor().length);
+  const { text, rules } = playground.sentence(playground.cursor().index);
+  return { playground, text: english(text), rules: rules.map(({ id }) => id), picture: playground.picture() };
+}
+
+const trackOf = ({ parts }) =>
+  parts.find(({ kind }) => kind === "track").steps.map(({ text, state }) => `${text}: ${state}`);
+const TRANSFER = `pace manual; disk n2 a=100; invoke A transfer a b 30 to n1; deliver A->n1;
+  deliver n1->n2 Prepare; deliver n1->n3 Prepare`;
+
+test("an election says when crashes, pauses or cuts leave no quorum", () => {
+  for (const protocol of ["raft", "multi_paxos"]) {
+    const after = (faults) =>
+      lastStep(`${protocol}; nodes 5; pace manual; crash n4 n5; ${faults}; timeout n1 election`).text;
+    for (const fault of ["crash n3", "pause n3", "cut n3->n1"])
+      assert.match(after(fault), /; it needs 3 nodes but reaches only itself and n2\.$/);
+    assert.doesNotMatch(after("cut n2->n3"), /reaches only/);
+  }
+});
+
+test("source code names its rule and its quorum", () => {
+  const step = (result, header = "") =>
+    lastStep(
+      `written; nodes 3; pace manual; ${header}; command n1 go`,
+      `program
+memory(total = 0)
+def command_go():
+    my.total += 1 if rule("cap") else 2
+    rule("idle")
+show(sentence = "f")
+def f(event):
+    return ${result}`,
+    );
+  assert.deepEqual(step("None").rules, ["cap"]);
+  assert.deepEqual(step('{"rule": "idle"}').rules, ["idle"]);
+  for (const none of ["None", '"unknown"', "7"]) assert.deepEqual(step(`{"rule": ${none}}`).rules, []);
+  assert.deepEqual(step('{"rule": "idle"}', "rule idle off").rules, []);
+  assert.match(step('{"quorum": 2}', "partition n1").text, /needs 2 nodes but reaches only itself\.$/);
+  assert.doesNotMatch(step('{"quorum": 2}', "partition n2").text, /needs/);
+});
+
+test("a new leader of Multi-Paxos says which slots it adopts and fills", () => {
+  const { text } = lastStep(`multi_paxos; nodes 3; clients 2; pace manual; timeout n1 election; settle;
+    invoke A put x 1 to n1; deliver A->n1; drop n1->* Accept; invoke B put x 2 to n1; deliver B->n1; crash n1; settle;
+    timeout n2 election; deliver n2->n3; deliver n3->n2`);
+  assert.match(text, /again what was accepted for slot 2, and proposes a no-op for slot 1/);
+});
+
+test("a crashed proposer's second phase is lost only until its value is chosen", () => {
+  const crashed = `paxos; nodes 3; pace manual; invoke A propose tea to n1; deliver A->n1; deliver n1->n2; deliver n2->n1; crash n1`;
+  assert.equal(trackOf(lastStep(crashed).picture.tiles[0])[1], "phase 2: lost");
+  const { text, picture } = lastStep(`${crashed}; deliver n1->n2 Accept`);
+  assert.equal(trackOf(picture.tiles[0])[1], "phase 2: done");
+  assert.match(text, /thereby chosen/);
+});
+
+test("a participant prepares before it votes", () => {
+  const { picture } = lastStep(`two_phase_commit; ${TRANSFER}`);
+  assert.deepEqual(trackOf(picture.tiles[1]), ["prepared: done", "voted yes: current", "outcome: pending"]);
+});
+
+test("three-phase commit shows its takeover, the reason for a pre-abort, and the outcome", () => {
+  const takeover = `three_phase_commit; ${TRANSFER}; crash n1; timeout n2 in-doubt; settle`;
+  assert.equal(trackOf(lastStep(takeover).picture)[0], "takeover: current");
+  assert.match(lastStep(`${takeover}; timeout n2 in-doubt`).text, /no pre-commit at 2 sites/);
+  assert.equal(trackOf(lastStep(`${takeover}; timeout n2 in-doubt; settle`).picture)[2], "abort: current");
+});
+
+test("a site that is told the outcome has not taken over", () => {
+  const { picture } = lastStep(
+    `three_phase_commit; ${TRANSFER}; cut n1->n3; settle; heal; timeout n3 in-doubt; settle`,
+  );
+  assert.equal(picture.tiles[2].status[0], "participant");
+});
+
+test("Paxos Commit has an old leader only beside a new one", () => {
+  const replaced = `paxos_commit; ${TRANSFER}; timeout n2 in-doubt; deliver n2->n1 Phase1a`;
+  assert.equal(lastStep(replaced).picture.tiles[0].status[0], "old leader");
+  assert.equal(lastStep(`${replaced}; crash n2`).picture.tiles[0].status[0], "leader");
+});
+
+test("a gossip message arrives in the round in which its sender's timer fired", () => {
+  const { playground } = lastStep(
+    "gossip; nodes 6; network delay 30..40; set mode push; invoke A put x 1 to n1; run 500",
+  );
+  const rounds = {};
+  for (playground.seek(0, 2); playground.cursor().index < playground.cursor().length;) {
+    playground.forward();
+    const [, action, node] = /^(timeout|deliver) (n\d)(?: round|->n)/.exec(playground.last().text) ?? [];
+    if (action === "timeout") rounds[node] = (rounds[node] ?? 0) + 1;
+    if (action)
+      assert.match(
+        trackOf(playground.picture()).find((step) => step.endsWith("current")),
+        new RegExp(`^round ${rounds[node]}:`),
+      );
+  }
+  assert.equal(rounds.n1, 5);
+});
