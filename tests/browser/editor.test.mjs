@@ -63,7 +63,7 @@ test("from the landing page to a changed rule, its broken promise and a link, an
   await page.getByRole("button", { name: "Play", exact: true }).click();
   await card.waitFor(PATIENCE);
   assert.match(await card.innerText(), /No two nodes lead in the same term.*have both won term 1/s);
-  assert.match(await card.innerText(), /the source code itself lets it happen/);
+  assert.match(await card.innerText(), /The protocol ran as written/);
   const broken = await state(page);
   assert.ok(broken.index <= 6, `${broken.index} steps`);
   await card.getByRole("button", { name: "Share this step" }).click();

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { idle } from "./idle.mjs";
-import { seekEnd } from "./internals.mjs";
+import { openScenario, seekEnd } from "./internals.mjs";
 import { STILL, browser, open, server, showPanel, useBrowser } from "./lib.mjs";
 
 useBrowser();
@@ -48,6 +48,9 @@ for (const [screen, viewport] of Object.entries(SCREENS)) {
     assert.equal(await panel.locator("code:visible").count(), 0);
     await question.click();
     await assertInView(panel.getByRole("heading", { name: /^Found/ }), panel);
+    await openScenario(page, "raft/play");
+    await showPanel(page, "explore");
+    assert.equal(await panel.getByRole("heading", { name: /^Found/ }).count(), 0, "the result is about Paxos");
     calm();
     await page.close();
   });
@@ -75,6 +78,17 @@ test("the caption's chip opens Rules on its rule", async () => {
     .click();
   const panel = page.locator("#panel-rules");
   await assertInView(panel.locator('[data-key="rule-commit-only-own-term"]:focus .rule-without'), panel);
+  calm();
+  await page.close();
+});
+
+test("Why names each invariant that its last step violates, and has no English in Chinese", async () => {
+  const query = "?lang=zh&scenario=raft/figure-8-without-the-rule&at=79&why";
+  const { page, calm } = await open(browser, server.address, query, STILL);
+  await page.locator('#why [data-do="replay"]').waitFor();
+  const headline = await page.locator("#why h2").innerText();
+  assert.match(headline, /^缺少规则“只直接提交本任期的条目”.*这一步还违反了“/);
+  assert.doesNotMatch(headline, /[a-z]{3}/);
   calm();
   await page.close();
 });

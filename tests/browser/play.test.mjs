@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { ELEMENT, opened, stateOf, useHost, visit } from "./host.mjs";
 import { idle } from "./idle.mjs";
-import { openScenario, openText, seek, state } from "./internals.mjs";
+import { openScenario, openText, seek, seekEnd, state } from "./internals.mjs";
 import {
   browser,
   fromRunMenu,
@@ -350,3 +350,65 @@ test("New run recognises a subject by its source code after a reload", async () 
   assert.ok(await page.getByRole("radio", { name: /^Kafka/ }).isChecked());
   calm();
 });
+
+test("a reload during Show me returns to the user's run, and so does the button after Why", async () => {
+  const { page, calm } = await open(browser, server.address, "?lang=en&scenario=raft/play", LAPTOP);
+  await button(page, "Crash the leader").click();
+  const own = await statuses(page);
+  for (const reloads of [true, false]) {
+    await idle(page);
+    await openHint(page, "lacks a committed entry");
+    await button(page, "Show me").click();
+    await button(page, "Back to my run").waitFor();
+    await seekEnd(page);
+    await idle(page, { timersUpToMs: 1500 });
+    if (reloads) await page.reload();
+    else {
+      await button(page.locator("#card"), "Why did it break?").click();
+      await page.getByRole("button", { name: /^Reduced/, pressed: true }).waitFor();
+      await button(page.locator("#why"), /^Close$/).click();
+      await button(page, "Back to my run").click();
+    }
+    await page.locator(".play-move").first().waitFor();
+    assert.equal(await statuses(page), own);
+  }
+  calm();
+  await page.close();
+});
+
+test("in an embed, a goal's hint switches off the rule that the goal needs", async () => {
+  const goal =
+    "challenge bare\n  title skip the pre-vote\n  goal missed pre-vote\n  solution\n    rule pre-vote off\n    run 500";
+  const { page, calm } = await visit("rule", `<${ELEMENT} scenario="${MOVES}${goal}" speed="8"></${ELEMENT}>`);
+  await opened(page);
+  await idle(page);
+  await openHint(page, "skip the pre-vote");
+  await button(page, "Switch off “pre vote”").click();
+  await button(page, "Crash n3").click();
+  await page.getByRole("status").getByText("Goal reached: skip").waitFor();
+  calm();
+  await page.close();
+});
+
+for (const [screen, options] of Object.entries({ laptop: LAPTOP, phone: PHONE })) {
+  test(`Undo and a violation's card cut no title, and the card quotes its invariant once, ${screen}`, async () => {
+    const { page, calm } = await open(browser, server.address, "?lang=en&scenario=written/bully-play", options);
+    const isCut = (selector) =>
+      page.locator(selector).evaluate((it) => it.scrollWidth > it.clientWidth || it.scrollHeight > it.clientHeight + 2);
+    await page.locator('.play-move[aria-disabled="false"]').first().click();
+    await button(page, "Undo").waitFor();
+    assert.equal(await isCut(".crumb-title"), false);
+    await page.screenshot({ path: `/tmp/pg-a-${screen}.png` });
+    await openHint(page, "two leaders");
+    await button(page, "Show me").click();
+    await button(page, "Back to my run").waitFor();
+    await seekEnd(page);
+    const invariant = await page.locator("#card .quote").textContent();
+    assert.equal((await page.locator("#card").textContent()).split(invariant).length, 2);
+    await page.locator(".goals-line").waitFor();
+    assert.equal(await isCut(".goals-line .goal-title > :last-child"), false);
+    await page.screenshot({ path: `/tmp/pg-b-${screen}.png` });
+    calm();
+    await page.close();
+  });
+}

@@ -1,10 +1,13 @@
 // The caption of a run, the pace at which a reader gets its sentences, and playback beyond a recording.
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { animate, files, newApp } from "./app.mjs";
 
+const { fetchPart } = await import("../../www/core/engine.js");
 const { fetchWords } = await import("../../www/i18n/i18n.js");
-const { phraseText, sentenceCaption } = await import("../../www/run/step-caption.js");
+const { phraseText } = await import("../../www/core/phrase.js");
+const { sentenceCaption } = await import("../../www/run/step-caption.js");
 
 const LANDING = "raft/who-leads";
 const MANUAL = "protocol raft\nnodes 3\npace manual\nwithout pre-vote\n\ntimeout n1 election\n";
@@ -79,13 +82,38 @@ test("a crash is described first, the election within ten seconds, and no senten
   parts.run.act(crash(0));
   const shown = watch(parts, 25_000).slice(0, -1);
   assert.match(shown[0].text, /^n1 .*crashes/);
-  assert.ok(shown.find(({ text }) => /starts an election/.test(text))?.atMs < 10_000, JSON.stringify(shown));
-  assert.ok(shown.some(({ text }) => text.includes("becomes the leader")));
+  assert.ok(shown.find(({ text }) => /becomes the leader/.test(text))?.atMs < 10_000, JSON.stringify(shown));
+  assert.ok(shown.some(({ text }) => text.includes("starts an election")));
   assert.ok(
     shown.every(({ ms }) => ms >= 1000),
     JSON.stringify(shown),
   );
 });
+
+for (const { id } of JSON.parse(readFileSync("pkg/scenarios.json", "utf8")).filter((it) => /[/-]play$/.test(it.id))) {
+  test(`${id}: the outcome of each move is told within ten seconds`, async () => {
+    await Promise.all(["play", "judge"].map(fetchPart));
+    for (const position of [0, 1, 2]) {
+      const parts = await opened(id);
+      const { run, playback } = parts;
+      const [move, from] = [run.playground.play().moves[position], run.frame.cursor.index];
+      if (move?.isPossible && !run.byHand) {
+        run.act({ type: "move", outcomes: [] }, () => run.playground.makeMove(move.id));
+        const [outcome] = run.playground.outlook(from, 1).flat();
+        const shown = watch(parts, 10_000);
+        const report = `${move.id}: ${JSON.stringify(shown)}`;
+        if (/^Write x/.test(move.title.en) && /^Client/.test(shown[0].text)) assert.ok(outcome, report);
+        if (outcome) assert.ok(run.frame.cursor.index >= outcome, report);
+        if (outcome)
+          assert.ok(
+            shown.some(({ text }) => text.startsWith(sentenceAt(run, outcome))),
+            report,
+          );
+      }
+      playback.pause();
+    }
+  });
+}
 
 test("a move of several steps describes each of them", async () => {
   const { run, caption } = await opened(LANDING, 40);

@@ -1,7 +1,7 @@
 // The highlight of the cell that a step has changed.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { inEnglish } from "../../www/run/step-caption.js";
+import { inEnglish } from "../../www/core/phrase.js";
 import { openPlayground } from "../../xtask/picture.mjs";
 import { draw, faults, ids, LAPTOP, PHONE, textsOf } from "./drawn.mjs";
 import { randomBelow } from "./subjects.mjs";

@@ -207,6 +207,7 @@ test("every sentence of every sheet stands in a table as a whole, and every id h
       }
       for (const { id } of [
         ...sheet.invariants,
+        ...sheet.rules,
         ...sheet.settings,
         ...sheet.commands.map(({ name }) => ({ id: name })),
       ]) {

@@ -17,6 +17,7 @@ import { addStrikethrough } from "./parts/symbols.js";
 const OUTLINE = /** @type {const} */ ({ stroke: "client", lineWidth: 2.2 });
 /** The groups whose first shape is the box of a cell. */
 const BOXED_ROLES = ["row", "entry", "belief", "chip", "stamp"];
+const VALUE_STAMPS = ["value", "token", "vector"];
 const GAP_EM = 0.35;
 /** A header's stopwatch is added in each animation frame, so the layout has no shape for it. */
 const STOPWATCH_EM = 1.8;
@@ -26,7 +27,7 @@ export function markChanges(context, changes) {
   if (changes.length === 0) return;
   const { groups } = context.scene.finish();
   for (const change of changes.filter((other) => other.old === changes[0].old && other.new === changes[0].new)) {
-    const group = groupOf(groups, change) ?? stampOf(context, groups, change);
+    const group = groupOf(context, groups, change) ?? (change === changes[0] ? stampOf(context, groups) : undefined);
     if (group?.role === "step") group.shapes.push({ ...group.shapes[0], ...OUTLINE, fill: undefined, dash: undefined });
     else if (group && BOXED_ROLES.includes(group.role ?? "")) markCell(context, group, change);
     else if (group) markLine(context, groups, group, change);
@@ -36,27 +37,24 @@ export function markChanges(context, changes) {
 /** @param {Group} group */
 const textsOf = ({ shapes }) => shapes.filter((shape) => shape.type === "text");
 
-/** The group that shows a change, if the layout has drawn it. @param {Group[]} groups @param {Change} change */
-function groupOf(groups, change) {
+/** The group that shows a change, if the layout has drawn it. @type {(context: Context, groups: Group[], change: Change) => Group | undefined} */
+function groupOf({ figure }, groups, change) {
   const id = change.id.replace(/\.chip$/, "");
   const inside = groups.filter(({ key }) => key.split(/[ /]/).includes(id));
-  const showsNew = (/** @type {Group} */ group) => textsOf(group).some(({ text }) => text === change.new);
-  if (inside[0]?.role === "step") return inside.find(showsNew);
+  const part = figure.tiles.flatMap(({ parts }) => parts).find((it) => it.id === id);
+  if (part?.kind === "track" && inside[0]?.role === "step")
+    return inside[part.steps.findIndex(({ state }) => state === "current")];
   if (!["card", "placeholder"].includes(inside[0]?.role ?? "")) return inside.at(0);
   return inside.find(({ role }) => role === (id === change.id ? "status" : "chip"));
 }
 
-/** In lanes, a new value is a stamp at the present step. @type {(context: Context, groups: Group[], change: Change) => Group | undefined} */
-function stampOf({ frame }, groups, change) {
-  const stamps = groups.filter(({ role, key }) => role === "stamp" && key.split(" ")[1] === String(frame.cursor.index));
-  const compact = (/** @type {string} */ text) => text.replace(/[^\p{L}\p{N}]/gu, "");
-  const textOf = (/** @type {Group} */ stamp) =>
-    compact(
-      textsOf(stamp)
-        .map(({ text }) => text)
-        .join(""),
-    );
-  return stamps.find((stamp) => change.new && textOf(stamp) === compact(change.new));
+/** Lanes have no cells. There a step shows its change as a stamp, unless it has several. @type {(context: Context, groups: Group[]) => Group | undefined} */
+function stampOf({ frame }, groups) {
+  const prefixes = VALUE_STAMPS.map((kind) => `${kind} ${frame.cursor.index} `);
+  const stamps = groups.filter(
+    ({ role, key }) => role === "stamp" && !key.includes("/") && prefixes.some((prefix) => key.startsWith(prefix)),
+  );
+  return stamps.length === 1 ? stamps[0] : undefined;
 }
 
 /** The border and a coloured fill show the cell's state and period, so both stay. @type {(context: Context, group: Group, change: Change) => void} */

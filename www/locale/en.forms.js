@@ -54,7 +54,7 @@ export default {
   "card.ruleOff": "The rule that was switched off",
   "card.noRule": "No rule was switched off",
   "card.allOn": "Every rule that protects this was on. The cause is outside the rules: a lost disk, a clock, or time.",
-  "card.allOnText": "Every rule that protects this was on: the source code itself lets it happen.",
+  "card.allOnText": "The protocol ran as written. It does not guarantee this under the faults and timing of this run.",
   "card.allOnModule": "The module’s own code lets it happen, given the events of this run.",
   "card.wouldApply": "It would have applied at step {index}.",
   "card.fromStart": "With this rule on from the start, the run keeps the invariant.",

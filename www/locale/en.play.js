@@ -11,6 +11,8 @@ export default {
   "play.state.earlier": "earlier run",
   "play.ticked": "Done:",
   "play.reached": "Goal reached: {titles} ({count}).",
+  "play.ruleOff": "Switch off “{name}”",
+  "play.ruleOn": "Switch “{name}” back on",
   "play.showMe": "Show me",
   "play.solving": "Watch how to {title}.",
   "play.solved": "That is how to {title}.",

@@ -55,7 +55,7 @@ export default {
   "card.ruleOff": "被关闭的规则",
   "card.noRule": "没有关闭任何规则",
   "card.allOn": "保护这个不变式的规则都开启着。原因在规则之外：丢失的磁盘、时钟，或者时间。",
-  "card.allOnText": "保护这个不变式的规则都开启着：是源代码本身让它发生的。",
+  "card.allOnText": "协议是按原样执行的。在本次运行的故障和时序下，它不能保证这一点。",
   "card.allOnModule": "在本次运行的这些事件下，是模块自身的代码导致了这个结果。",
   "card.wouldApply": "它本会在第 {index} 步起作用。",
   "card.fromStart": "若从一开始就打开这条规则，这次运行就不会违反该不变式。",

@@ -12,6 +12,8 @@ export default {
   "play.state.earlier": "此前的运行",
   "play.ticked": "已完成：",
   "play.reached": "目标达成：{titles}（{count}）。",
+  "play.ruleOff": "关闭规则“{name}”",
+  "play.ruleOn": "重新开启规则“{name}”",
   "play.showMe": "演示一下",
   "play.solving": "正在演示：{title}。",
   "play.solved": "演示完毕：{title}。",

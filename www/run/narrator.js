@@ -2,10 +2,12 @@
 //
 // A paused run shows the sentence of its present step. A playing run holds a significant sentence. Playback waits at
 // the first sentence of each pattern, such as the first vote of an election, and passes through the repetitions.
+// After a move whose outcome the core foresees, playback waits only at a few steps that lead there.
 
 import { clamp, range } from "../drawing/geometry.js";
 import { markChanges } from "../drawing/changes.js";
 import { authorText, readingMs } from "./notes.js";
+import { RATE } from "./playback.js";
 import { joinSentences, noteHeading, sentenceCaption } from "./step-caption.js";
 import "./sentences.js";
 
@@ -17,6 +19,8 @@ const WAIT_MS = { first: 1600, repeated: 1000 };
 const HOLD_MS = 3500;
 /** While no significant step happens, the speed-up grows by 1 every `rampMs`. */
 const HURRY = { rampMs: 500, usual: 2, afterMove: 10, afterMoveMs: 10_000 };
+/** The outcome of a move is shown within `ms`, as the last of at most `stopsMax` sentences. */
+const OUTCOME = { ms: 8400, stopsMax: 4 };
 /** Larger clusters have too many steps to examine each while playing. */
 const PACED_NODES_MAX = 9;
 const STEPS_PER_FRAME_MAX = 8;
@@ -36,6 +40,10 @@ export class Narrator {
   #patterns = new Set();
   /** The user's last move led from step `from` to step `to`. @type {{from: number, to: number, atMs: number} | null} */
   #move = null;
+  /** The steps that are still to be shown up to the move's outcome. @type {[index: number, ms: number][]} */
+  #stops = [];
+  /** The time on `#clockMs` at which playback should reach the next stop. */
+  #arrivalMs = 0;
   /** Sentences are costly, and the caption is read several times per frame. @type {Map<number, CaptionContent>} */
   #cache = new Map();
   /** False in an embed that can only be watched. */
@@ -71,7 +79,11 @@ export class Narrator {
   /** The speed-up during routine steps. The effect of a move may be many heartbeats away. */
   get hurry() {
     if (!this.isPacing) return 1;
-    const { run } = this.page;
+    const { run, playback } = this.page;
+    if (this.#stops.length > 0) {
+      const usualMs = ((this.#stops[0][1] - playback.simMs) / RATE) * 1000;
+      return Math.max(1, usualMs / Math.max(1, this.#arrivalMs - this.#clockMs));
+    }
     const followsMove = this.#move && this.#clockMs - this.#move.atMs < HURRY.afterMoveMs;
     const isNarrated = run.note && !this.#hasMoves;
     const limit = followsMove ? HURRY.afterMove : isNarrated ? 1 : HURRY.usual;
@@ -85,7 +97,7 @@ export class Narrator {
     while (count < STEPS_PER_FRAME_MAX && (playground.nextMs() ?? Infinity) <= ms && playground.forward()) {
       const index = frame.cursor.index + ++count;
       if (playground.note()?.index === index || playground.last().violated.length > 0) break;
-      if (playground.lastSignificant(index - 1, index)) break;
+      if (this.#stops.length > 0 ? index >= this.#stops[0][0] : playground.lastSignificant(index - 1, index)) break;
       this.#examined = index;
     }
     return count;
@@ -94,16 +106,43 @@ export class Narrator {
   /** Called after each animation frame of a playing run. @param {number} passedMs */
   tick(passedMs) {
     const { run, playback } = this.page;
+    if (this.#move?.atMs === this.#clockMs) this.#lookAhead(this.#move.from);
     this.#clockMs += passedMs;
     if (this.#isInLesson) return this.#holdPresent();
     if (playback.isWaiting) this.#significant.leftMs = this.#clockMs;
     if (run.note && run.note.index > this.#held.index && this.page.words(run.note)) this.#hold(run.note.index);
+    if (!this.isPacing) this.#stops = [];
+    if (this.#stops.length > 0) return this.#followStops();
     const isRead = this.#clockMs - this.#held.sinceMs >= HOLD_MS;
     if (isRead || this.isPacing) this.#examine();
     const { index } = this.#significant;
     if (!isRead || index <= this.#held.index) return;
     this.#hold(index, this.#sentence(index).changes?.[0]?.id);
     this.#wait(WAIT_MS.repeated);
+  }
+
+  /** Called in the first frame that plays after a move, so a paused run pays nothing. @param {number} from */
+  #lookAhead(from) {
+    const { byHand, playground } = this.page.run;
+    if (byHand || !this.isPacing) return;
+    this.#stops = playground.outlook(from, OUTCOME.stopsMax);
+    this.#planArrival();
+  }
+
+  #followStops() {
+    const { index } = this.page.run.frame.cursor;
+    if (index < this.#stops[0][0]) return;
+    this.#stops.shift();
+    this.#holdPresent();
+    this.#patterns.add(this.#sentence(index).pattern ?? "");
+    this.#wait(WAIT_MS.first);
+    this.#planArrival();
+  }
+
+  /** Divides the time that is left for the outcome among the stops. */
+  #planArrival() {
+    const leftMs = (this.#move?.atMs ?? 0) + OUTCOME.ms - this.#clockMs;
+    this.#arrivalMs = this.#clockMs + leftMs / Math.max(1, this.#stops.length);
   }
 
   /** Finds the latest significant step, and waits there if its pattern is new or it outdates the held sentence. */
@@ -130,6 +169,7 @@ export class Narrator {
     this.#patterns.clear();
     this.#holdPresent();
     this.#move = kind === "act" ? { from, to: this.#held.index, atMs: this.#clockMs } : null;
+    this.#stops = [];
     if (this.#move) this.#wait(WAIT_MS.first);
   }
 

@@ -12,8 +12,8 @@ import { keepTheme, startTheme } from "../lib/theme.js";
 /** @typedef {{words: string, run: () => void}} ToastButton */
 /**
  * @typedef {object} PageEvents
- * @property {{isSame?: boolean, replaces?: boolean}} open a run was opened: the same one rebuilt, or one that replaces
- *   the former in the browser's history
+ * @property {{isSame?: boolean, replaces?: boolean, isPreview?: boolean}} open a run was opened: the same one rebuilt, one
+ *   that replaces the former in the browser's history, or one that gets no address
  * @property {{source: object, kind: ChangeKind, former: import("../core/types.js").Frame | null}} refresh a run has a new frame
  * @property {void} change something visible changed; at most once per animation frame
  * @property {void} tick an animation frame, after `change`

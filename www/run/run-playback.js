@@ -30,6 +30,8 @@ export class RunPlayback extends Playback {
   #isInvited = false;
   /** The steps that play round and round. @type {import("../../src/page/types.js").Lasso | null} */
   loop = null;
+  /** True after Pause or a single step. A run also stands still at its end, at a violation, or after Undo. */
+  isPausedByUser = false;
   #beatMs = 0;
   #beatApplied = false;
   #readMs = 0;
@@ -43,6 +45,12 @@ export class RunPlayback extends Playback {
   #noteIndex = NOT_READ;
   /** After a step: the time that is drawn, on its way to the new one. @type {{from: number, to: number, passedMs: number} | null} */
   #glide = null;
+
+  /** @param {import("./run-page.js").RunPage} page */
+  constructor(page) {
+    super(page);
+    page.on("open", ({ isSame }) => (this.isPausedByUser &&= Boolean(isSame)));
+  }
 
   get viewMs() {
     const glide = this.#glide;
@@ -103,6 +111,7 @@ export class RunPlayback extends Playback {
 
   /** A user who presses Play has read the caption. */
   toggle() {
+    this.isPausedByUser = this.playing;
     super.toggle();
     this.wait(0);
   }
@@ -112,6 +121,7 @@ export class RunPlayback extends Playback {
     const { page } = this;
     const { run } = page;
     this.pause();
+    this.isPausedByUser = true;
     page.guard(() => {
       const { branch, index } = run.frame.cursor;
       if (direction < 0) {
@@ -217,7 +227,7 @@ export class RunPlayback extends Playback {
     const { run } = this.page;
     this.#goRound();
     this.#continuedFrom = run.isAtManualEnd ? run.frame.cursor.index : -1;
-    this.#isInvited = false;
+    this.#isInvited = this.isPausedByUser = false;
     this.#noticeNote(run.frame.cursor.index);
     return true;
   }

@@ -16,6 +16,7 @@ import { DONE, inSlices, replayed, reportCut } from "./slices.js";
  * @property {boolean} [isModified] whether it is the user's own work, to be saved
  * @property {string | null} [scenarioId] the built-in scenario that it comes from
  * @property {boolean} [replaces] whether it replaces the present run in the browser's history, too
+ * @property {boolean} [isPreview] whether the address keeps naming the present run, so that a reload returns to that run
  * @property {boolean} [plays] false if it must not start to play
  */
 
@@ -147,7 +148,7 @@ export class Run extends Simulation {
    * @param {OpenOptions & {text?: string}} options
    * @param {() => unknown} retry
    */
-  async #open(make, { scenarioId = null, isModified = false, replaces, text, plays = true }, retry) {
+  async #open(make, { scenarioId = null, isModified = false, replaces, isPreview, text, plays = true }, retry) {
     const { page } = this;
     const ticket = ++this.#ticket;
     let playground, cut;
@@ -169,7 +170,7 @@ export class Run extends Simulation {
     this.setOrigin({ scenarioId, isModified });
     this.scenarioText = text ?? this.scenarioText;
     this.isCut = cut !== null;
-    this.#show(playground, { replaces });
+    this.#show(playground, { replaces, isPreview });
     if (cut !== null) reportCut(page, cut);
     else if (plays) page.playback.autoplay();
     return true;

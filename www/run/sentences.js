@@ -4,8 +4,6 @@ import { fetchPart } from "../core/engine.js";
 import { addWords, fetchWords } from "../i18n/i18n.js";
 import { textOf } from "../lib/files.js";
 
-export { phraseText } from "./step-caption.js";
-
 addWords({}, async () => {
   const { addFallback, tableOf } = await import("../i18n/messages.js");
   addFallback(await tableOf("sentence", textOf));

@@ -9,11 +9,12 @@ export function setAside(page) {
   const [{ scenarioId, isModified }, drafts] = [run, savedRuns?.drafts];
   const [playground, restoreUndo] = [run.retain(), page.undo.clear()];
   return {
-    restore() {
+    /** @param {import("./page.js").PageEvents["open"]} [detail] */
+    restore(detail = {}) {
       page.emit("closing");
       playground.translator = run.playground.translator;
       run.setOrigin({ scenarioId, isModified });
-      run.resume(playground, true, {});
+      run.resume(playground, true, detail);
       restoreUndo();
       savedRuns?.setDraft("protocol", drafts?.protocol);
       savedRuns?.setDraft("scenario", drafts?.scenario);

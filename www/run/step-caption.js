@@ -1,5 +1,6 @@
 // The caption of one step, as a paused page and an exported picture show it.
 
+import { inEnglish, phraseText } from "../core/phrase.js";
 import { addWords } from "../i18n/i18n.js";
 import english from "../locale/en.caption.js";
 import { authorText } from "./notes.js";
@@ -13,15 +14,6 @@ import { authorText } from "./notes.js";
  */
 
 addWords(english, () => import("../locale/zh.caption.js"));
-
-/** @param {Phrase} phrase @returns {string} */
-export const inEnglish = (phrase) =>
-  typeof phrase === "string"
-    ? phrase
-    : phrase.template.replace(/\{(\d+)\}/g, (_, index) => inEnglish(phrase.values[index]));
-
-/** A phrase of the core in the page's language. @param {Playground} playground @param {Phrase} phrase */
-export const phraseText = ({ translator }, phrase) => translator?.phrase(phrase) ?? inEnglish(phrase);
 
 /** Chinese punctuation includes its own space. @param {(string | undefined)[]} sentences */
 export const joinSentences = (sentences) => sentences.filter(Boolean).join(" ").replaceAll("。 ", "。");

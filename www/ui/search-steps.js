@@ -2,7 +2,9 @@
 
 import { addWords } from "../i18n/i18n.js";
 import english from "../locale/en.steps.js";
-import { phraseText } from "../run/sentences.js";
+import { phraseText } from "../core/phrase.js";
+// Registers the Chinese of the steps' sentences.
+import "../run/sentences.js";
 
 /** @typedef {import("../run/run-page.js").RunPage} RunPage */
 /** @typedef {import("../core/search/search.js").Story} Story */

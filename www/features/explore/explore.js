@@ -27,8 +27,9 @@ const SHOW_EVERY_MS = 200;
 export function create(host, app) {
   /** It outlives the run that it was started from. @type {Search | null} */
   let search = null;
-  /** The source code that it searches, if any. @type {string | undefined} */
-  let source;
+  /** Identifies the open protocol, with its source code. */
+  const subject = () => [app.run.about.protocol, app.run.playground.program()?.trim()].join();
+  let searchedSubject = "";
   let announced = { state: "", atMs: 0 };
   const form = createForm(app, (request) => start(request, form.root));
   const known = createCounterexamples(app, {
@@ -57,7 +58,7 @@ export function create(host, app) {
     search?.stop();
     const own = (search = new Search(request, (view) => captionOf(app, request, view)));
     const { playground } = app.run;
-    source = playground.program()?.trim();
+    searchedSubject = subject();
     const { branch, index } = app.run.frame.cursor;
     own.onChange = () => {
       showSoon();
@@ -108,8 +109,8 @@ export function create(host, app) {
     status.textContent = statusWords(app, search);
   }
 
-  // A result would look like one about the edited code.
-  app.on("open", ({ isSame }) => isSame && app.run.playground.program()?.trim() !== source && clear());
+  // A result would look like one about the other protocol, or the edited code.
+  app.on("open", () => search && subject() !== searchedSubject && clear());
   app.on(["language", "open"], show);
   return {
     /** @param {import("../../run/panels.js").PanelRequest} [request] */

@@ -1,6 +1,7 @@
 // Questions in plain words, each of which starts a search.
 
 import { plain } from "../../core/names.js";
+import { rulesOff } from "../../run/rules-off.js";
 import { button, heading, icon } from "../../ui/components.js";
 import { html } from "../../ui/html.js";
 import { counterexampleName } from "./parts.js";
@@ -18,11 +19,8 @@ const CLIENT_PROPERTIES = /** @type {const} */ (["linearizable", "answered-unrep
  */
 export function questionsView(app, { withAllRules, searchKnown, searchFromStart }) {
   const { sheet, frame, about } = app.run;
-  const off = sheet.rules
-    .filter(({ id }) => frame.rules.some((rule) => rule.id === id && !rule.on))
-    .sort((one, other) => other.protects.length - one.protects.length);
   const rules = frame.notableRulesOff
-    ? off.slice(0, Math.min(RULES_MAX, frame.notableRulesOff))
+    ? rulesOff(app.run).slice(0, Math.min(RULES_MAX, frame.notableRulesOff))
     : sheet.rules.slice(0, 1);
   const properties = about.clients > 0 && sheet.operations.length > 0 ? CLIENT_PROPERTIES : [];
   /** @param {string} words @param {() => void} search */

@@ -7,6 +7,7 @@ import { button, details, heading, icon, joined, link, quiet } from "../../ui/co
 import { html, live, noChange, render, repeat } from "../../ui/html.js";
 import { plain } from "../../core/names.js";
 import { reasonOf } from "../../run/reason.js";
+import { rulesOff } from "../../run/rules-off.js";
 import { invariantsOf, runsModule } from "./violation.js";
 
 /** @typedef {import("../../core/types.js").Sheet["rules"][number]} Rule */
@@ -38,15 +39,13 @@ export function create(host, app) {
       notable > 0 && app.t("rules.off", { count: notable }),
       offCount > notable && app.t("rules.offUnneeded", { count: offCount - notable }),
     ].filter(Boolean);
-    const changed = frame.rules.filter(({ on, offAt }) => !on || offAt.length > 0).map(({ id }) => id);
+    const changed = rulesOff(app.run).map(({ id }) => id);
     const state = [sheet.id, changed, invariants.filter(({ violated }) => violated).map(({ id }) => id)].join(" ");
     const isNew = state !== lastState;
     lastState = state;
     if (!leading) host.scrollTop = 0;
     const first = (leading ??= changed);
-    const offRules = sheet.rules
-      .filter(({ id }) => first.includes(id))
-      .sort((one, other) => other.protects.length - one.protects.length);
+    const offRules = first.flatMap((id) => sheet.rules.filter((rule) => rule.id === id));
     /** @type {Missed[]} */
     const missed = playground.missed();
     // A rule is listed under the first invariant that it protects.
@@ -141,6 +140,7 @@ export function create(host, app) {
         </button>
         <div class="rule-body">
           <b class="rule-name">${namesOf([id])}</b>
+          ${app.run.sheet.names?.[id] && html`<code class="soft">${id}</code>`}
           ${isApplied && tag("lit", app.t("rules.applied"))}
           ${isMissed && tag("missed", app.t("rules.missed"))}
           ${!on && tag("off", app.t("rules.isOff"))}

@@ -20,6 +20,10 @@ const CLOSED_PANELS = ["inspector", "settings", "scenario"];
 /** The card quotes the last results of at most this many clients. */
 const CLIENTS_MAX = 2;
 
+/** A reason from source code begins with its invariant, which the card quotes already. @param {Pick<Violation, "why" | "invariant">} violation */
+const withoutInvariant = ({ why, invariant }) =>
+  (why.startsWith(invariant) && why.slice(invariant.length).replace(/^[.。]?\s*/, "")) || why;
+
 /** @param {HTMLElement} host @param {import("../../run/app.js").App} app */
 export function createCard(host, app) {
   /** The step at which the card was dismissed. */
@@ -78,16 +82,14 @@ export function createCard(host, app) {
       )
       .slice(0, CLIENTS_MAX)
       .join(" ");
-    // A reason that was made from source code begins with the invariant, which stands above; that of a module knows
-    // nothing of its code. A note says more.
+    // The author's note says more than a list of variables, or than the reason of a module.
     const { note } = app.run.frame;
     const noted =
       (state || runsModule(app)) &&
       note?.index === app.run.frame.cursor.index &&
       !app.run.isModified &&
       app.words(note);
-    const happened =
-      noted || (state && why.startsWith(invariant) && why.slice(invariant.length).replace(/^[.。]?\s*/, "")) || why;
+    const happened = noted || withoutInvariant(violation);
     const when =
       prevention &&
       (prevention.at === null
@@ -145,7 +147,7 @@ export function createCard(host, app) {
       ${app.lesson.id && html`<p><b>${app.t("card.kept")}</b></p>`}
       <dl>
         <dt>${app.t("card.invariant")}</dt><dd class="quote">${icon("check", 18)}${invariant}</dd>
-        <dt>${app.t("card.before")}</dt><dd>${why}</dd>
+        <dt>${app.t("card.before")}</dt><dd>${withoutInvariant({ why, invariant })}</dd>
         <dt>${app.t("card.ruleOn", { index: (prevention?.from ?? 0) + 1 })}</dt>
         <dd class="card-rule"><span class="card-switch on" aria-hidden="true"></span><div>${rule?.text}</div></dd>
       </dl>

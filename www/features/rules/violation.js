@@ -3,6 +3,7 @@
 
 import { isMoreThere } from "../../core/engine.js";
 import { reasonOf } from "../../run/reason.js";
+import { rulesOff } from "../../run/rules-off.js";
 
 /** @typedef {import("../../run/app.js").App} App */
 /** @typedef {import("../../core/types.js").Sheet} Sheet */
@@ -42,7 +43,7 @@ export function lastViolation(app) {
   const { why, state } = reasonOf(app, violated);
   /** @type {Prevention | undefined} */
   const prevention = isMoreThere() ? playground.preventions(id)[0] : undefined;
-  const off = frame.rules.filter(({ on, offAt }) => !on || offAt.length > 0).map((rule) => rule.id);
+  const off = rulesOff(app.run).map((rule) => rule.id);
   const rule = sheet.rules.find((one) =>
     prevention ? one.id === prevention.rule : off.includes(one.id) && one.protects.includes(id),
   );

@@ -2,6 +2,7 @@
 // escapes or reads code, and ends when another run is opened.
 
 import { fetchMore } from "../../core/engine.js";
+import { phraseText } from "../../core/phrase.js";
 import { canvasText } from "../../drawing/backends/canvas.js";
 import { axisLength, whyLayout } from "../../drawing/layouts/why/why.js";
 import { h } from "../../lib/dom.js";
@@ -10,7 +11,7 @@ import { fileName, saveFile } from "../../lib/save.js";
 import { prefersReducedMotion } from "../../lib/theme.js";
 import { throttle } from "../../lib/throttle.js";
 import { addStyles } from "../../lib/workers.js";
-import { loadSentences, phraseText } from "../../run/sentences.js";
+import { loadSentences } from "../../run/sentences.js";
 import { html, render } from "../../ui/html.js";
 import { Analysis } from "./analysis.js";
 import { headlineView, outcomeView } from "./answer.js";

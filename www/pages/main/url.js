@@ -91,13 +91,14 @@ export function followAddress(app, overlays, onError) {
   let timer = 0;
   /** True if the present entry names the original of a reduced run. It stays in the history when Why is left. */
   let isOriginal = false;
+  let showsPreview = false;
 
   const write = (isNew = false) => {
     clearTimeout(timer);
     // The former run must not replace an address whose replay takes a while.
     timer = navigations ? window.setTimeout(write, FOLLOWS_MS) : 0;
     // The last action has no link yet; `saved` follows when it has.
-    if (timer || !run.frame || run.isDirty) return;
+    if (timer || !run.frame || run.isDirty || showsPreview) return;
     const named = panels.why?.original ?? { ...run, work: app.savedRuns.name };
     /** @type {State} */
     const state = { work: named.isModified ? named.work : "", plays: playback.playing };
@@ -111,8 +112,12 @@ export function followAddress(app, overlays, onError) {
   };
   // The run that is left keeps its last step.
   app.on("closing", () => navigations || write());
-  // An address that was navigated to is right already.
-  app.on("open", ({ isSame, replaces }) => navigations || write(!isSame && !replaces && !panels.why?.isSwitching));
+  app.on("open", ({ isSame, replaces, isPreview = false }) => {
+    const isOther = !isSame && !panels.why?.isSwitching;
+    if (isOther) showsPreview = isPreview;
+    // An address that was navigated to is right already.
+    if (!navigations) write(isOther && !replaces);
+  });
   // A reload must find this tab's entry, also right after it has parted from another tab's.
   app.on("saved", () => app.savedRuns.name && app.savedRuns.name !== history.state?.work && write());
   app.on(["change", "play", "saved"], () => {

@@ -1,5 +1,6 @@
 // The “Can you…?” card: a list of goals, or one line where the list has no room. A click opens hints and “Show me”.
 
+import { plain } from "../../core/names.js";
 import { fill, h, icon } from "../../lib/dom.js";
 import { closing, openPanel, popTitle, standBelow } from "../../ui/popover.js";
 import { setText } from "./text.js";
@@ -100,13 +101,28 @@ export class GoalCard {
     return [this.#title(goal), goal.state !== "earned" && h("small", null, this.app.t(`play.state.${goal.state}`))];
   }
 
+  /** An embed has no Rules panel, so a goal brings the switches that it needs. @param {string} rule */
+  #ruleButton(rule) {
+    const { app } = this;
+    const on = app.run.frame.rules.some((other) => other.id === rule && !other.on);
+    const onclick = closing(() => app.run.act({ type: "rule", rule, on }));
+    const label = app.t(on ? "play.ruleOn" : "play.ruleOff", { name: plain(rule, app.run.sheet) });
+    return h("button", { type: "button", class: "edge", onclick }, label);
+  }
+
   /** Of several goals, each hint stays folded until it is asked for. @param {TickedGoal[]} goals @param {HTMLElement} opener */
   #openHints(goals, opener) {
     const { app } = this;
     const help = (/** @type {Goal} */ goal) => {
       const onclick = closing(() => this.showSolution(goal));
       const button = h("button", { type: "button", class: "edge", onclick }, app.t("play.showMe"));
-      return h("div", { class: "goal-help" }, h("p", null, app.words(goal.hint)), button);
+      return h(
+        "div",
+        { class: "goal-help" },
+        h("p", null, app.words(goal.hint)),
+        goal.rulesOff.map((id) => this.#ruleButton(id)),
+        button,
+      );
     };
     const folded = (/** @type {TickedGoal} */ goal) =>
       h("details", { name: "goal" }, h("summary", { class: "goal", "data-first": true }, this.#row(goal)), help(goal));

@@ -15,7 +15,6 @@ import { setText } from "./text.js";
  */
 export function createMoves(app, host) {
   const { run, playback } = app;
-  const isPausedByUser = watchPauses(app);
   const label = h("span", { class: "play-label", "aria-hidden": "true" });
   const more = h("button", { type: "button", class: "play-more", "aria-expanded": "false" });
   more.addEventListener("click", () => (more.ariaExpanded = String(host.classList.toggle("shows-actions"))));
@@ -28,7 +27,8 @@ export function createMoves(app, host) {
     // With `outcomes`, the choices of a design are left to chance.
     if (ariaDisabled === "true" || !run.act({ type: "move", outcomes: [] }, () => run.playground.makeMove(move)))
       return;
-    const staysPaused = run.byHand || isPausedByUser() || prefersReducedMotion() || run.frame.last.violated.length > 0;
+    const staysPaused =
+      run.byHand || playback.isPausedByUser || prefersReducedMotion() || run.frame.last.violated.length > 0;
     // In a challenge of the course, the student decides when time passes.
     if (!staysPaused && !app.lesson.id && run.frame.next) playback.play();
   }
@@ -57,26 +57,4 @@ export function createMoves(app, host) {
   }
 
   return { element, update };
-}
-
-/**
- * Tells a pause or a step of the user from the other reasons for which a run stands still: the run has just opened,
- * has no event left, has violated an invariant, or was rewound by Undo.
- * @param {RunPage} app
- */
-function watchPauses(app) {
-  const { run, playback, undo } = app;
-  let [isPaused, wasPausedAtAction, wasPlaying, undoCount] = [false, false, playback.playing, undo.count];
-  app.on("play", () => {
-    if (playback.playing === wasPlaying) return;
-    wasPlaying = playback.playing;
-    isPaused = !playback.playing && Boolean(run.frame.next) && run.frame.last.violated.length === 0;
-  });
-  app.on("refresh", ({ kind }) => (isPaused ||= kind === "step"));
-  app.on("open", ({ isSame }) => isSame || ([isPaused, undoCount] = [false, 0]));
-  app.on("undo", () => {
-    if (undo.count < undoCount) isPaused = wasPausedAtAction;
-    [wasPausedAtAction, undoCount] = [isPaused, undo.count];
-  });
-  return () => isPaused;
 }

@@ -40,7 +40,7 @@ export function addPlay(controls) {
 
   /** @param {PlayView} view @param {string} [problem] */
   function show(view, problem = "") {
-    row.hidden = view.moves.length + view.goals.length === 0 && !view.setback && !problem;
+    row.hidden = view.moves.length + view.goals.length === 0 && !view.setback && !problem && !solution.isOpen;
     setText(mistake, problem);
     setText(setback, solution.isOpen ? "" : app.words(view.setback));
     moves.update(view.moves, solution.isOpen);

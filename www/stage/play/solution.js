@@ -21,7 +21,12 @@ export class Solution {
   constructor(app, onLeave) {
     this.app = app;
     this.onLeave = onLeave;
-    app.on("closing", () => (this.#isOpening ? (this.#own ??= setAside(app)) : this.#discard()));
+    app.on("closing", () => this.#isOpening && (this.#own ??= setAside(app)));
+    app.on("open", ({ isSame, isPreview }) => {
+      // Why opens a reduced form of the solution, whose steps have other numbers.
+      if (this.#shown && app.panels?.why?.isSwitching) this.#shown.end = 0;
+      else if (!isSame && !isPreview) this.#discard();
+    });
     // A run that was set aside does not survive a panic of the core. The main page has saved that run.
     app.on("failure", () => this.#discard());
     app.on("refresh", ({ kind, former }) => kind === "play" && former && this.#stopAtGoal(former.cursor.index));
@@ -39,8 +44,7 @@ export class Solution {
     this.#isOpening = true;
     try {
       const text = await callCoreAsync(() => run.playground.solution(goal.id));
-      if (!(await run.openText(text, { isModified: false, plays: false, replaces: this.isOpen })))
-        return this.#discard();
+      if (!(await run.openText(text, { isModified: false, plays: false, isPreview: true }))) return this.#discard();
       this.#shown = { goal, end: run.frame.cursor.length };
       this.#update();
       this.#back.focus({ preventScroll: true });
@@ -77,7 +81,7 @@ export class Solution {
     const own = this.#own;
     this.#own = this.#shown = null;
     this.onLeave();
-    this.app.guard(() => own?.restore());
+    this.app.guard(() => own?.restore({ replaces: true }));
   }
 
   #discard() {
