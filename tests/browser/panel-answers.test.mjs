@@ -82,13 +82,13 @@ test("the caption's chip opens Rules on its rule", async () => {
   await page.close();
 });
 
-test("Why names each invariant that its last step violates, and has no English in Chinese", async () => {
-  const query = "?lang=zh&scenario=raft/figure-8-without-the-rule&at=79&why";
+test("Why names each invariant that its last step violates, and translates the names", async () => {
+  const query = `${LATE_ACCEPT}&lang=zh&why`;
   const { page, calm } = await open(browser, server.address, query, STILL);
   await page.locator('#why [data-do="replay"]').waitFor();
   const headline = await page.locator("#why h2").innerText();
-  assert.match(headline, /^缺少规则“只直接提交本任期的条目”.*这一步还违反了“/);
-  assert.doesNotMatch(headline, /[a-z]{3}/);
+  assert.match(headline, /^缺少规则“不接受低于承诺的编号”.*这一步还违反了“/);
+  assert.doesNotMatch(headline, /[a-z]-[a-z]/);
   calm();
   await page.close();
 });

@@ -102,7 +102,7 @@ for (const { id } of JSON.parse(readFileSync("pkg/scenarios.json", "utf8")).filt
         const [outcome] = run.playground.outlook(from, 1).flat();
         const shown = watch(parts, 10_000);
         const report = `${move.id}: ${JSON.stringify(shown)}`;
-        if (/^Write x/.test(move.title.en) && /^Client/.test(shown[0].text)) assert.ok(outcome, report);
+        if (move.title.en.startsWith("Write x") && shown[0].text.startsWith("Client")) assert.ok(outcome, report);
         if (outcome) assert.ok(run.frame.cursor.index >= outcome, report);
         if (outcome)
           assert.ok(
