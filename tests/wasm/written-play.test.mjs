@@ -83,3 +83,60 @@ test("losing a reply in Ricart–Agrawala drops one message, however many are in
   playground.makeMove("lose");
   assert.equal(playground.cursor().index, index + 1);
 });
+
+test("the commit mark stays when the only replica that knew its index crashes", () => {
+  assert.match(drawn(after("vr", "settle", "crash n1")), /commit number: reached 2/);
+});
+
+test("seven replicas show their tags and ids, and a hash ring hides no key", () => {
+  for (const subject of ["or-set", "rga"])
+    assert.equal(
+      draw(withNodes(subject, 7), LAPTOP).texts.filter((text) => text === "(n1, 1)" || text === "(1, n1)").length,
+      7,
+    );
+  assert.doesNotMatch(drawn(withNodes("hash-ring", 7)), /\+\d/);
+});
+
+test("a leader shows what it waits for", () => {
+  assert.match(drawn(after("chained-hotstuff", "step 2")), /n2: votes for the next QC .*2 of 3/);
+  assert.match(drawn(after("zab")), /n1: acks for a commit n1 1 of 2/);
+  assert.match(drawn(after("kafka")), /awaits n3 n4/);
+});
+
+test("source code names a client's request in the figure and in the sentence", () => {
+  const playground = after("or-set", "invoke A put jam 1 to n1");
+  for (const text of [drawn(playground), JSON.stringify(lastSentence(playground).text)]) {
+    assert.match(text, /add jam/);
+    assert.doesNotMatch(text, /put jam/);
+  }
+  const source = "protocol written\nprogram\nmemory(a = 0)\ndef client_get(client, key):\n    pass\n";
+  assert.throws(() => openText(`${source}show(request = "put", label = "x")`), { message: /expected one of: get/ });
+});
+
+test("a message that waits for the disk is not reported as sent", () => {
+  const { text } = lastSentence(after("counter", "hold-disk n1", "command n1 add n1", "timeout n1 tell"));
+  assert.match(JSON.stringify(text), /waits for its disk/);
+});
+
+test("HotStuff cites the three-chain rule exactly at its commits", () => {
+  const playground = after("chained-hotstuff", "run 300");
+  for (let index = 1; index <= playground.cursor().length; index++) {
+    const { text, rules } = playground.sentence(index);
+    assert.equal(
+      rules.some(({ id }) => id === "three-chain"),
+      JSON.stringify(text).includes("commits"),
+      `step ${index}`,
+    );
+  }
+});
+
+test("a failed assertion of VR or Zab names the node and both values", () => {
+  for (const [subject, rule, timer] of [
+    ["vr", "most-recent-log", "silence"],
+    ["zab", "initial-history", "election"],
+  ]) {
+    const steps = [`rule ${rule} off`, "drop n1->n2", "settle", "crash n1", `timeout n2 ${timer}`, "settle"];
+    const playground = after(subject, ...steps, "run 200", "invoke B put x 9 to n2", "run 200");
+    assert.match(JSON.stringify(playground.checks()), /n2 (executes|delivers) “x = 9”.*but “x = 2”/);
+  }
+});

@@ -222,7 +222,7 @@ def replica(nodes):
 
 show(sentence="sentence")
 
-def sentence(event, before, sent):
+def sentence(event, before, sent, nodes):
     kind, key = event["kind"], event.get("key")
     if my.chain != before.chain and kind not in ["start", "crash"]:
         gone = set(before.chain) - set(my.chain)
@@ -240,6 +240,8 @@ def sentence(event, before, sent):
         return {"routine": True, "does": "asks for a new lease on reads"}
     if kind == "crash" and me == MASTER:
         return "leaves nobody to renew leases or repair the chain"
+    if kind == "crash" and me in nodes[MASTER].chain:
+        return "stays in the chain at least until its lease has run out"
     if kind == "timeout_detect":
         return {"routine": True, "does": "leaves the chain as it is"}
     if kind == "Lease" and my.lease_until > before.lease_until:

@@ -349,7 +349,7 @@ def sentence(event, before, sent, nodes):
     if kind == "crash":
         return "stays in the ISR until its silence is noticed" if me in nodes[CONTROLLER].isr else None
     if kind == "start":
-        return "must register again" if me != CONTROLLER else None
+        return "needs a new registration" if me != CONTROLLER else None
     if kind.startswith("client") and my.role != "leader":
         return {"refuses": "it is not the leader"}
     if before.isr - my.isr:
@@ -429,6 +429,8 @@ def timer_words(kind, sent):
         return {"routine": True, "says": (words, me)}
     if kind == "timeout_session":
         does = "finds no eligible leader"
+    elif kind == "timeout_lag" and sent:
+        does = ("has no answer from {node}", CONTROLLER)
     elif awaited():
         does = ("still needs {node} to confirm {}", awaited(), quoted([my.log[my.high_watermark]]))
     elif kind == "timeout_lag":
@@ -438,7 +440,7 @@ def timer_words(kind, sent):
     elif my.role == "follower":
         does = ("has no answer from {node}", my.leader) if sent else "is left without a leader"
     else:
-        does = "must register again"
+        does = "needs a new registration"
     return {"routine": True, "does": does}
 
 def quoted(records):

@@ -105,6 +105,9 @@ def name_of(tag):
 def state_label(elements, tombstones):
     names = [name_of(tag) if tag else item for item, tag in sorted(elements | tombstones)]
     if len(names) > 2 or (elements and tombstones) or len({it[0] for it in elements | tombstones}) > 1:
+        items = ["+" + item for item, tag in elements] + ["−" + item for item, tag in tombstones]
+        if len({it[1:] for it in items}) == len(items) <= 3 and len(" ".join(items)) <= 26:
+            return " ".join(items)
         return ("tags: {} live, {} removed", len(elements), len(tombstones))
     return ("added {}" if elements else "removed {}", " ".join(names)) if names else "empty state"
 

@@ -72,6 +72,11 @@ def colour(number):
 # The figure.
 
 show(arrange = "ring", table = ["came_round", "goes_on", "stops"], rows = 2, main = "is_main")
+show(role = "duty")
+
+def duty():
+    is_beaten = my.role == "candidate" and my.passed > me and rule("smaller-stops")
+    return "beaten" if is_beaten else my.role
 
 def is_main(message):
     return message["kind"] != "Ack"
@@ -117,7 +122,8 @@ def sentence(event, before):
     if kind == "Elected":
         return ("accepts {node} as the leader", my.leader)
     if kind == "timeout_silence" and my.skipped == before.skipped:
-        return ("has no ack from {node}, but may not skip it", next_node()) if next_node() != me else None
+        text = "has no ack from {node}, but may not skip it or send the id again"
+        return (text, next_node()) if next_node() != me else None
     if next_node() == me:
         return "leads a ring with no other node" if my.role == "leader" else None
     if kind == "timeout_silence":

@@ -235,7 +235,8 @@ def install(state):
 
 def record(op_number, executed):
     if op_number > ghost.latest:
-        assert executed in ghost.requested, f"n{me + 1} executes {quoted(executed)}, which no client requested"
+        assert executed in ghost.requested, (
+            f"n{me + 1} executes {quoted(executed)}, which no client requested")
         ghost.requested.discard(executed)
         ghost.latest = op_number
         ghost.committed[op_number] = (my.view, executed)
@@ -287,7 +288,7 @@ show(track = "turns")
 show(tally = "holders", name = "copies for a commit")
 show(tally = "reporters", name = "logs collected")
 show(tally = "callers", name = "calls for a new view")
-show(tally = "responders", name = "answers")
+show(tally = "responders", name = "answers for its recovery")
 
 def holders():
     return [replica for replica, op_number in my.prepared.items() if op_number > my.commit_number]
@@ -358,9 +359,9 @@ def timer_words(kind, before):
     if kind == "timeout_recovery":
         return {"does": "still has no log", "routine": True}
     if kind == "timeout_silence":
-        text = ("{node} has waited in vain for view {}, and calls for view {}, with {node} to lead"
-                 if before.status == "view-change" else
-                 "{node} hears nothing from the primary of view {}, and calls for view {}, with {node} to lead")
+        text = "{node} hears nothing from the primary of view {}, and calls for view {}, with {node} to lead"
+        if before.status == "view-change":
+            text = "{node} has waited in vain for view {}, and calls for view {}, with {node} to lead"
         return {"says": (text, me, before.view, my.view, primary(my.view)), "quorum": majority()}
     if my.op_number > my.commit_number:
         text = "{node} repeats “PREPARE {}”, which no majority has confirmed yet"

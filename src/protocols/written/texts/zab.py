@@ -264,7 +264,7 @@ show(mark = "committed", name = "delivered")
 show(track = "phases")
 show(role = "duty")
 show(tally = "holders", name = "acks for a commit")
-show(tally = "responders", name = "answers")
+show(tally = "responders", name = "answers in this phase")
 
 def duty():
     is_joining = my.role == "follower" and my.accepted_epoch > my.epoch
