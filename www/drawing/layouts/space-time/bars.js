@@ -134,10 +134,18 @@ function horizontalLabels({ chart, small, minFontSize, diagram }, { bar, rect })
 }
 
 /** A label stands inside its vertical bar, or in a pill across the bar. Only a failure may take the space between lanes. @type {typeof horizontalLabels} */
-function verticalLabels({ chart, spacing, small }, { bar, rect }) {
+function verticalLabels({ chart, spacing, small, isLive, diagram }, { bar, rect }) {
   const style = labelStyle(bar);
-  const across = (/** @type {Size} */ { w }) =>
-    w <= LANE_BAR.maxPillLanes * spacing ? chart.within(rect, { w, h: small / 2 }) : [];
+  // A pill before the start leaves the bar's messages visible, but must not stand on an earlier bar.
+  const follows = diagram.bars.some((it) => it !== bar && it.node === bar.node && it.step <= bar.step);
+  const mayPrecede = isLive && bar.kind === "state" && !follows;
+  const across = (/** @type {Size} */ size) => {
+    if (size.w > LANE_BAR.maxPillLanes * spacing) return [];
+    return [
+      ...chart.within(rect, { w: size.w, h: small / 2 }),
+      ...(mayPrecede ? chart.inLine(rect, size).slice(1) : []),
+    ];
+  };
   const outside = (/** @type {Size} */ size) =>
     bar.tone === "failure" ? [...chart.beside(rect, size), ...chart.inLine(rect, size).slice(0, 1)] : [];
   return [
