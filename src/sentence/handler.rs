@@ -39,11 +39,7 @@ pub(super) fn sentence(
                 report(transition, step, wording, &Vec::from_iter(changes))
             }
         };
-    // A rule that is off may let the node go on without its quorum.
-    let quorum = wording
-        .quorum
-        .filter(|_| step.missed.iter().all(|it| !transition.after.is_safety_rule(it)));
-    match quorum.and_then(|quorum| shortage(transition.after, step.node, quorum)) {
+    match shortage(transition.after, step, wording) {
         Some(shortage) => {
             Sentence { body: phrase!("{0}; {1}", sentence.body, shortage), ..sentence }
         }
@@ -52,7 +48,12 @@ pub(super) fn sentence(
 }
 
 /// The reason why a member of a quorum waits in vain; `None` if enough members can answer.
-fn shortage(world: &World, node: NodeId, Quorum { size, members }: Quorum) -> Option<Phrase> {
+fn shortage(world: &World, step: &NodeStep<'_>, wording: &Wording) -> Option<Phrase> {
+    let (node, Quorum { size, members }) = (step.node, wording.quorum?);
+    // A rule that is off may let the node go on without its quorum.
+    if step.missed.iter().any(|rule| world.is_safety_rule(rule)) {
+        return None;
+    }
     let is_cut = |from: NodeId, to| world.cuts()[from.index()].contains(to);
     let can_answer = |other: &NodeId| {
         *other != node
@@ -118,8 +119,9 @@ fn report(
     };
     let main = &changes[changes.len().saturating_sub(1)..];
     let mut body = compose(changes, false);
+    let reserved = shortage(transition.after, step, wording).map_or(0, |it| it.english().len());
     for shown in [changes, main] {
-        if body.english().chars().count() >= CHARS_MAX {
+        if body.english().chars().count() + reserved >= CHARS_MAX {
             body = compose(shown, true);
         }
     }

@@ -60,7 +60,7 @@ test("a crashed proposer's second phase is lost only until its value is chosen",
   assert.equal(trackOf(lastStep(crashed).picture.tiles[0])[1], "phase 2: lost");
   const { text, picture } = lastStep(`${crashed}; deliver n1->n2 Accept`);
   assert.equal(trackOf(picture.tiles[0])[1], "phase 2: done");
-  assert.match(text, /thereby chosen/);
+  assert.match(text, /quorum that chooses “tea”/);
 });
 
 test("a participant prepares before it votes", () => {
@@ -72,6 +72,8 @@ test("three-phase commit shows its takeover, the reason for a pre-abort, and the
   const takeover = `three_phase_commit; ${TRANSFER}; crash n1; timeout n2 in-doubt; settle`;
   assert.equal(trackOf(lastStep(takeover).picture)[0], "takeover: current");
   assert.match(lastStep(`${takeover}; timeout n2 in-doubt`).text, /no pre-commit at 2 sites/);
+  const repeated = lastStep(`${takeover}; crash n3; timeout n2 in-doubt; timeout n2 in-doubt`);
+  assert.match(repeated.text, /still cannot decide T1.*reaches only itself/);
   assert.equal(trackOf(lastStep(`${takeover}; timeout n2 in-doubt; settle`).picture)[2], "abort: current");
 });
 
@@ -86,6 +88,12 @@ test("Paxos Commit has an old leader only beside a new one", () => {
   const replaced = `paxos_commit; ${TRANSFER}; timeout n2 in-doubt; deliver n2->n1 Phase1a`;
   assert.equal(lastStep(replaced).picture.tiles[0].status[0], "old leader");
   assert.equal(lastStep(`${replaced}; crash n2`).picture.tiles[0].status[0], "leader");
+});
+
+test("a failover is stuck without the view service", () => {
+  const crashed = "primary_backup; nodes 3; pace manual; timeout n2 ping; settle; timeout n1 check; settle; crash n2";
+  assert.equal(trackOf(lastStep(crashed).picture)[1], "new view: current");
+  assert.equal(trackOf(lastStep(`${crashed}; crash n1`).picture)[1], "new view: stuck");
 });
 
 test("a gossip message arrives in the round in which its sender's timer fired", () => {

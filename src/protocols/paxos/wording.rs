@@ -107,7 +107,7 @@ fn on_message(step: &NodeStep<'_>, old: &Node, new: &Node, message: &Message) ->
             if old.disk.accepted != new.disk.accepted
                 && holders(step, proposal) == new.sizes.phase_2 =>
         {
-            does(phrase!("accepts {0}, which a quorum has thereby chosen", quoted(&proposal.value)))
+            does(phrase!("completes the quorum that chooses {0}", quoted(&proposal.value)))
                 .without_rules()
         }
         (Message::Accept { proposal }, _) => {

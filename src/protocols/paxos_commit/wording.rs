@@ -4,7 +4,7 @@ use super::state::acceptor_count;
 use super::{Message, Node, PaxosCommit, rules};
 use crate::model::ids::NodeSet;
 use crate::protocol::wording::{Event, NodeStep, Wording, does, ignores};
-use crate::protocols::bank::wording as bank;
+use crate::protocols::bank::{State, wording as bank};
 use crate::protocols::wording::*;
 use stdx::phrase;
 
@@ -20,6 +20,16 @@ pub fn wording(step: &NodeStep<'_>) -> Option<Wording> {
         }
         Event::Message(_, Message::Prepare { tx, request, .. }) => {
             bank::on_prepare(&was.shard, &is.shard, *tx, request)
+        }
+        Event::Message(_, Message::Phase2a { tx, .. } | Message::Phase2b { tx, .. })
+            if transitions.is_some()
+                && is.shard.state(*tx) == Some(State::Committed)
+                && step.missed.0 == 0 =>
+        {
+            Some(
+                does(phrase!("commits {0} because every yes is chosen", tx))
+                    .citing(rules::COMMIT_NEEDS_EVERY_PREPARED),
+            )
         }
         Event::Message(_, message) => transitions.or_else(|| on_message(step, old, new, message)),
         _ => transitions.or_else(|| {

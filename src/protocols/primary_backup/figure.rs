@@ -70,7 +70,8 @@ pub fn figure(seen: &Seen<'_>) -> Picture {
         let is_taken = number > 0 && steps[usize::from(number) - 1].state != StepState::Pending;
         figure.kinds.push(KindStyle { step: is_taken.then_some(number), ..KindStyle::default() });
     }
-    figure.parts.push(parts::track_of(steps));
+    let crashed = latest.filter(|id| seen.node(*id).is_none());
+    figure.parts.push(parts::track_of(crashed.map_or(steps, |primary| failover(seen, primary))));
     for id in seen.ids() {
         for waiting in seen.node(id).and_then(primary_of).map_or(&[][..], |it| &it.waiting) {
             let (request, text) = (&waiting.request, waiting.request.operation.to_string());
@@ -163,6 +164,8 @@ fn updates(seen: &Seen<'_>, id: NodeId, entries: &[Entry], latest: Option<NodeId
         } else {
             (None, "", CellState::Settled)
         };
+        // A failover has no numbered steps.
+        let step = step.filter(|_| latest.is_none_or(|it| seen.node(it).is_some()));
         Row { version, step, ..row(&update.text, note, update.colour, state) }
     };
     (last.saturating_sub(UPDATES) + 1..=last).map(cell).collect()
@@ -181,6 +184,21 @@ fn acks(node: &Node, settings: &[u32]) -> Option<Tally> {
         ..Tally::new("acks", needed, holders)
     };
     (needed > 0 && primary.detected.is_some()).then_some(tally)
+}
+
+/// The replacement of a crashed primary, until its successor knows of the new view.
+fn failover(seen: &Seen<'_>, crashed: NodeId) -> Vec<Step> {
+    let [first, second] = match seen.disk(VIEW_SERVICE).view.primary.filter(|it| *it != crashed) {
+        None if seen.node(VIEW_SERVICE).is_none() => [StepState::Stuck, StepState::Pending],
+        None => [StepState::Current, StepState::Pending],
+        Some(successor) if seen.node(successor).is_none() => [StepState::Done, StepState::Stuck],
+        Some(_) => [StepState::Done, StepState::Current],
+    };
+    vec![
+        parts::step("primary down", "its pings stop", StepState::Failed),
+        parts::step("new view", "the view service must name a successor", first),
+        parts::step("takeover", "the successor must learn of that view", second),
+    ]
 }
 
 /// The step that the latest primary is at.

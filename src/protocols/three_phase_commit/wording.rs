@@ -71,8 +71,11 @@ fn termination(step: &NodeStep<'_>, old: &Node) -> Option<Wording> {
     let (node, first) = (step.node, step.sent::<ThreePhaseCommit>().next()?);
     let (tx, (_, new)) = (first.tx(), step.states::<ThreePhaseCommit>()?);
     let heard = new.heard.get(&tx).filter(|_| old.heard.contains_key(&tx) && step.missed.0 == 0)?;
+    if old.disk.shard.state(tx) == new.disk.shard.state(tx) {
+        return None;
+    }
     let is_pre_committed = |state: &State| *state == State::PreCommitted;
-    let has_proof = heard.values().chain(&old.disk.shard.state(tx)).any(is_pre_committed);
+    let has_proof = heard.values().any(is_pre_committed);
     let body = match first {
         Message::PreCommit { .. } if has_proof => phrase!(
             "{0} has found a pre-commit, which proves that all voted yes: it sends pre-commit for {1}",

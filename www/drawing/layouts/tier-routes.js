@@ -36,12 +36,12 @@ export function tierRouter(context, bands, hasPairFooter) {
 }
 
 /**
- * Curves between the cards of a long band are too flat to tell apart, so each direction gets a line above the band.
+ * Curves between the cards of a long or narrow band are hard to follow, so each direction gets a line above the band.
  * @type {(context: Context, peers: Rect[], from: number, to: number) => Route | null}
  */
-function routeAbovePeers({ tiles, em }, peers, from, to) {
+function routeAbovePeers({ tiles, isNarrow, em }, peers, from, to) {
   const [a, b] = [tiles[from], tiles[to]];
-  if (peers.length < TIERS.longFrom || a === b || !peers.includes(a) || !peers.includes(b)) return null;
+  if ((!isNarrow && peers.length < TIERS.longFrom) || a === b || !peers.includes(a) || !peers.includes(b)) return null;
   const top = Math.min(...peers.map(({ y }) => y));
   if (peers.some(({ y }) => y > top + a.h)) return null;
   const gap = top - Math.max(0, ...tiles.map(({ y, h }) => y + h).filter((bottom) => bottom < top));
