@@ -144,7 +144,7 @@ def eventually_equal(nodes):
 
 # The labels of messages. Nothing from here on changes a run.
 
-show(request = "put", label = "type {value} at {key}")
+show(request = "put", label = "type ‘{value}’ at {key}")
 show(request = "delete", label = "delete at {key}")
 show(message = "Insert", label = "insert_label", colour = "site_colour")
 show(message = "Delete", label = "delete_label", colour = "site_colour")

@@ -265,7 +265,7 @@ def may_crash(nodes):
 show(message = "Prepare", label = "PREPARE {op_number}")
 show(message = "PrepareOk", label = "PREPAREOK {op_number}")
 show(message = "Commit", label = "COMMIT {commit_number}")
-show(message = "StartViewChange", label = "STARTVIEWCHANGE {view}")
+show(message = "StartViewChange", label = "STARTVIEWCHANGE · view {view}")
 show(message = "DoViewChange", label = "log_label")
 show(message = "StartView", label = "STARTVIEW {view}")
 show(message = "Recovery", label = "RECOVERY")
