@@ -398,16 +398,14 @@ for (const [screen, options] of Object.entries({ laptop: LAPTOP, phone: PHONE })
     await page.locator('.play-move[aria-disabled="false"]').first().click();
     await button(page, "Undo").waitFor();
     assert.equal(await isCut(".crumb-title"), false);
-    await page.screenshot({ path: `/tmp/pg-a-${screen}.png` });
     await openHint(page, "two leaders");
     await button(page, "Show me").click();
     await button(page, "Back to my run").waitFor();
     await seekEnd(page);
     const invariant = await page.locator("#card .quote").textContent();
     assert.equal((await page.locator("#card").textContent()).split(invariant).length, 2);
-    await page.locator(".goals-line").waitFor();
+    await idle(page);
     assert.equal(await isCut(".goals-line .goal-title > :last-child"), false);
-    await page.screenshot({ path: `/tmp/pg-b-${screen}.png` });
     calm();
     await page.close();
   });

@@ -19,8 +19,8 @@ const WAIT_MS = { first: 1600, repeated: 1000 };
 const HOLD_MS = 3500;
 /** While no significant step happens, the speed-up grows by 1 every `rampMs`. */
 const HURRY = { rampMs: 500, usual: 2, afterMove: 10, afterMoveMs: 10_000 };
-/** The outcome of a move is shown within `ms`, as the last of at most `stopsMax` sentences. */
-const OUTCOME = { ms: 8400, stopsMax: 4 };
+/** The outcome of a move is shown within `ms`. Each sentence on the way takes at least `stopMs`. */
+const OUTCOME = { ms: 8400, stopMs: 2100 };
 /** Larger clusters have too many steps to examine each while playing. */
 const PACED_NODES_MAX = 9;
 const STEPS_PER_FRAME_MAX = 8;
@@ -125,7 +125,7 @@ export class Narrator {
   #lookAhead(from) {
     const { byHand, playground } = this.page.run;
     if (byHand || !this.isPacing) return;
-    this.#stops = playground.outlook(from, OUTCOME.stopsMax);
+    this.#stops = playground.outlook(from, Math.ceil((OUTCOME.ms - this.page.playback.waitMs) / OUTCOME.stopMs));
     this.#planArrival();
   }
 

@@ -61,6 +61,11 @@ export class RunPlayback extends Playback {
     return this.#quietFrame === this.page.run.frame;
   }
 
+  /** The time for which the next step is still delayed. */
+  get waitMs() {
+    return Math.max(0, this.#readMs);
+  }
+
   get isWaiting() {
     return this.#readMs > 0;
   }
@@ -203,9 +208,10 @@ export class RunPlayback extends Playback {
 
   /** After an action of the user: this clock and the core's agree up to the fraction. */
   settle() {
-    const { nowMs } = this.page.run.frame.cursor;
+    const { nowMs, index } = this.page.run.frame.cursor;
     if (nowMs > this.simMs || this.simMs - nowMs >= 1) this.simMs = nowMs;
     this.#dropBeat();
+    this.#noticeNote(index);
     if (this.#awaitsAction) this.play();
     this.#pauseAtViolation();
   }
