@@ -115,6 +115,16 @@ for (const { id } of JSON.parse(readFileSync("pkg/scenarios.json", "utf8")).filt
   });
 }
 
+test("without an answer or a new leader, the outcome is the state in which the nodes settle", async () => {
+  const parts = await opened("paxos_commit/play");
+  parts.run.act(crash(0));
+  const shown = watch(parts, 10_000);
+  assert.ok(
+    shown.some(({ text }) => text.includes("commits T1")),
+    JSON.stringify(shown),
+  );
+});
+
 test("a move of several steps describes each of them", async () => {
   const { run, caption } = await opened(LANDING, 40);
   run.act({ type: "move" }, () => [1, 2].forEach((node) => run.playground.act(crash(node))));

@@ -11,6 +11,9 @@ use crate::world::World;
 const STEPS_MAX: usize = 200;
 const WORK_MAX: u64 = 200_000;
 
+/// Playback tells fewer changes than these in time without skipping any.
+const LONG_SETTLING_CHANGES: usize = 7;
+
 struct FutureStep {
     action: ActionKind,
     before: World,
@@ -31,6 +34,12 @@ impl FutureStep {
             }
     }
 
+    fn changes_a_node(&self) -> bool {
+        let FutureStep { before, after, .. } = self;
+        after.last().touched.is_some_and(|node| before.fields_hash(node) != after.fields_hash(node))
+            && self.is_significant()
+    }
+
     fn is_significant(&self) -> bool {
         Transition { before: &self.before, action: &self.action, after: &self.after }
             .worded()
@@ -46,6 +55,18 @@ fn causal_chain(steps: &[FutureStep]) -> impl Iterator<Item = usize> {
         }
         _ => None,
     })
+}
+
+/// Without another outcome, a move ends with the last change before the nodes settle. Unless the run has
+/// ended, they count as settled if the second half of the steps changes nothing.
+fn until_settled(mut steps: Vec<FutureStep>, has_ended: bool) -> Option<Vec<FutureStep>> {
+    let last = steps.iter().rposition(FutureStep::changes_a_node)?;
+    if !has_ended && last > steps.len() / 2 {
+        return None;
+    }
+    steps.truncate(last + 1);
+    steps.iter().filter(|it| it.changes_a_node()).nth(LONG_SETTLING_CHANGES - 1)?;
+    Some(steps)
 }
 
 impl Session {
@@ -77,7 +98,8 @@ impl Session {
         while steps.len() < STEPS_MAX && world.work() < self.world().work() + WORK_MAX {
             let recorded = timeline.action(cursor.branch, world.step()).cloned();
             let action =
-                recorded.or_else(|| world.next_action(timeline.scenario().pace.schedule()))?;
+                recorded.or_else(|| world.next_action(timeline.scenario().pace.schedule()));
+            let Some(action) = action else { return until_settled(steps, true) };
             let before = world.clone();
             world.apply(&action).ok()?;
             steps.push(FutureStep { action: action.kind, before, after: world.clone() });
@@ -85,7 +107,7 @@ impl Session {
                 return Some(steps);
             }
         }
-        None
+        until_settled(steps, false)
     }
 }
 
