@@ -245,7 +245,10 @@ show(tally = "callers", need = "QUORUM", name = "calls for a new view")
 show(tally = "voters", need = "QUORUM", name = "votes for the next QC")
 
 def duty():
-    return ("wants view {}", my.new_views[me]) if me in callers() else my.role
+    if me in callers():
+        return ("wants view {}", my.new_views[me])
+    queued = [cmd for cmd in my.pending if cmd not in [old for old, qc in my.b_leaf]]
+    return ("queued: {}", queued) if queued and my.role != "leader" else my.role
 
 def callers():
     return [i for i, view in my.new_views.items() if view > my.view]

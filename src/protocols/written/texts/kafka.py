@@ -301,7 +301,7 @@ show(message = "Metadata", label = "metadata_label")
 def records_label(records, high_watermark):
     if len(records) > 1:
         return ("{} records, HW {}", len(records), high_watermark)
-    return ("{}, HW {}", records[0][2], high_watermark) if records else "no records, HW {high_watermark}"
+    return ("{}, HW {}", records[0][2], high_watermark) if records else "no records · HW {high_watermark}"
 
 def registration_label(clean):
     return "registration" if clean else "registration, empty disk"
