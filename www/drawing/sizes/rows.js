@@ -20,7 +20,7 @@ export const ROWS = {
   markLineEm: 2.6,
   markOverhangEm: 5,
   facing: { maxWidthEm: 66, gapEm: 8, gapShare: 0.23 },
-  controller: { minStageHeight: 440, widthEm: 10, maxWidthEm: 14, marginEm: 8.8, gap: 14 },
+  controller: { minStageHeight: 440, widthEm: 10, maxWidthEm: 14, marginEm: 10.6, gap: 14 },
   clients: { inCorner: { radius: 13, h: 32 }, stacked: { radius: 19, h: 80 }, gap: 4, belowCard: 64 },
   bandPadding: 8,
   brace: 7,
