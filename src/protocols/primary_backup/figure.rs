@@ -196,7 +196,7 @@ fn failover(seen: &Seen<'_>, crashed: NodeId) -> Vec<Step> {
     };
     vec![
         parts::step("primary down", "its pings stop", StepState::Failed),
-        parts::step("new view", "the view service must name a successor", first),
+        parts::step("detection", "the view service must name a successor", first),
         parts::step("takeover", "the successor must learn of that view", second),
     ]
 }

@@ -210,7 +210,7 @@ fn paxos_shows_two_quorums_that_share_an_acceptor() {
         "paxos/chosen-but-nobody-knows",
         11,
         &[
-            "n1 | ballot 11 | crashed | [phase 1, phase 2 (Gone)]",
+            "n1 | ballot 11 | crashed | [phase 1, phase 2]",
             "n2 |  (Now)[promised 13, accepted 11: tea (Open)]",
             "ballot 11 chose “tea” quorum of phase 2[n1, n2]",
             "promised ballot 13 quorum of phase 1[n2, n3]",
@@ -232,7 +232,7 @@ fn a_crashed_coordinator_shows_its_logged_decision() {
         &[
             "n1 | T1 | transfer 30 from a to b | yes votes[n2, n3] of 2 | [prepare, commit logged (Now), \
              acks (Missing)]",
-            "n2 | T1 | a read is blocked | [voted yes, in doubt (Bad), outcome (Missing)] | [a = \
+            "n2 | T1 | a read is blocked | [prepared, voted yes, in doubt (Bad)] | [a = \
              100 locked by T1 (Locked)]",
         ],
     );
@@ -272,7 +272,7 @@ fn a_site_that_takes_over_goes_through_the_pre_commit() {
         &[
             "n3 | T1 | took over |  (Now)[state committed] | [b = 80 free] | heard from[n2, n3] of 2",
             "[vote as in 2PC, pre-commit spreads that all voted yes, \
-             outcome another site can take over (Now)]",
+             commit another site can take over (Now)]",
         ],
     );
 }
