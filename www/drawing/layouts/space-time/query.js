@@ -28,13 +28,17 @@ const answers = new WeakMap();
 const livePageSize = (shape, count, hasIntervals) =>
   hasIntervals ? SCALED_PAGE[shape] : LIVE_PAGE[shape].base + LIVE_PAGE[shape].perNode * count;
 
+/** The page if the reader selects lanes. @param {Query["frame"]} frame */
+function chosenPageSize({ cursor, figure }) {
+  if (figure?.arrangement === "lanes" || cursor.length <= 2 * FIRST_PAGE) return PAGE.chosen;
+  // The page doubles as the run goes on, so that future steps do not squeeze the beginning into a corner.
+  return Math.min(PAGE.chosen, 2 ** Math.ceil(Math.log2(Math.max(FIRST_PAGE, cursor.index))));
+}
+
 /** @param {Query} query */
-function pageSize({ playground, frame: { cursor, figure, nodes }, view, isNarrow }) {
-  if (view === "lanes") {
-    if (figure?.arrangement === "lanes" || cursor.length <= 2 * FIRST_PAGE) return PAGE.chosen;
-    // The page doubles as the run goes on, so that future steps do not squeeze the beginning into a corner.
-    return Math.min(PAGE.chosen, 2 ** Math.ceil(Math.log2(Math.max(FIRST_PAGE, cursor.index))));
-  }
+function pageSize({ playground, frame, view, isNarrow }) {
+  if (view === "lanes") return chosenPageSize(frame);
+  const { cursor, nodes } = frame;
   const last = answers.get(playground);
   if (last?.hasPhases) return PAGE.phases;
   // A snapshot's cut stays in view while its markers arrive.
