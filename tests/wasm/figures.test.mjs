@@ -82,7 +82,7 @@ test("a figure shows what a node keeps or releases, and names a shared epoch onc
     at(`written/${id}`, index, LAPTOP, known).texts.filter((it) => it === word).length;
   assert.equal(count("a-node-joins-the-ring", 21, "bread = 1"), 1);
   assert.deepEqual(
-    [4, 5].map((index) => count("question-and-answer", index, "then")),
+    [4, 5].map((index) => count("question-and-answer", index, "released")),
     [0, 1],
   );
   assert.equal(count("question-and-answer", 5, "node", { view: "circle" }), 0);
