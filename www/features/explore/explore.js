@@ -109,8 +109,9 @@ export function create(host, app) {
     status.textContent = statusWords(app, search);
   }
 
-  // A result would look like one about the other protocol, or the edited code.
-  app.on("open", () => search && subject() !== searchedSubject && clear());
+  // A result would look like one about the edited code, or the other protocol. A search that is under way
+  // continues beside another run, and names its origin.
+  app.on("open", ({ isSame }) => search && (isSame || !search.isOpen) && subject() !== searchedSubject && clear());
   app.on(["language", "open"], show);
   return {
     /** @param {import("../../run/panels.js").PanelRequest} [request] */
