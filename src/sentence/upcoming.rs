@@ -29,7 +29,8 @@ pub(crate) fn upcoming(world: &World, action: &ActionKind) -> Phrase {
         ActionKind::Command { node, command, argument }
             if Command::new(*command, *argument).place().is_some() =>
         {
-            handler::command_opening(world, *node, *command, *argument, true)
+            // Only the wording of the finished step knows whether the argument is the command's target.
+            handler::command_opening(world, *node, *command, *argument, false)
         }
         _ => environment::event(world, action),
     }

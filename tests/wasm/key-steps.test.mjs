@@ -55,11 +55,11 @@ test("a new leader of Multi-Paxos says which slots it adopts and fills", () => {
   assert.match(text, /again what was accepted for slot 2, and proposes a no-op for slot 1/);
 });
 
-test("a crashed proposer's second phase is lost only until its value is chosen", () => {
+test("a crashed proposer's second phase is not struck out, because its value can still be chosen", () => {
   const crashed = `paxos; nodes 3; pace manual; invoke A propose tea to n1; deliver A->n1; deliver n1->n2; deliver n2->n1; crash n1`;
-  assert.equal(trackOf(lastStep(crashed).picture.tiles[0])[1], "phase 2: lost");
+  assert.equal(trackOf(lastStep(crashed).picture.tiles[0])[0], "stopped in phase 2: pending");
   const { text, picture } = lastStep(`${crashed}; deliver n1->n2 Accept`);
-  assert.equal(trackOf(picture.tiles[0])[1], "phase 2: done");
+  assert.equal(trackOf(picture.tiles[0])[0], "stopped in phase 2: pending");
   assert.match(text, /quorum that chooses “tea”/);
 });
 

@@ -112,7 +112,7 @@ fn proposer(seen: &Seen<'_>, id: NodeId, sizes: Sizes) -> Tile {
     if ballot != Ballot::NONE {
         tile.set_chip(worded!("ballot {0}", ballot), ballot.number());
     }
-    if let Some(track) = lost_attempt(seen, id, sizes) {
+    if let Some(track) = lost_attempt(seen, id) {
         tile.parts[0] = track;
     }
     match node.map(|node| &node.attempt) {
@@ -123,22 +123,14 @@ fn proposer(seen: &Seen<'_>, id: NodeId, sizes: Sizes) -> Tile {
     tile
 }
 
-/// The phases that a crashed proposer had begun.
-fn lost_attempt(seen: &Seen<'_>, id: NodeId, sizes: Sizes) -> Option<Part> {
-    // Phase 2 can succeed without its proposer.
-    let is_chosen = |proposal| {
-        let has_accepted = |id: &NodeId| {
-            seen.backwards().any(|past| past.disk(*id).accepted.as_ref() == Some(proposal))
-        };
-        seen.ids().filter(has_accepted).count() as u32 >= sizes.phase_2
-    };
-    let [first, second] = match seen.latest(|past| Some(&past.node(id)?.attempt))? {
-        (Attempt::Preparing { .. }, Some(_)) => [StepState::Lost, StepState::Pending],
-        (Attempt::Accepting { proposal }, Some(_)) if is_chosen(proposal) => [StepState::Done; 2],
-        (Attempt::Accepting { .. }, Some(_)) => [StepState::Done, StepState::Lost],
+/// A crashed proposer has lost only its counts: phase 2 can still succeed without the proposer.
+fn lost_attempt(seen: &Seen<'_>, id: NodeId) -> Option<Part> {
+    let text = match seen.latest(|past| Some(&past.node(id)?.attempt))? {
+        (Attempt::Preparing { .. }, Some(_)) => "stopped in phase 1",
+        (Attempt::Accepting { .. }, Some(_)) => "stopped in phase 2",
         _ => return None,
     };
-    Some(parts::track(&[("phase 1", first), ("phase 2", second)]))
+    Some(parts::track(&[(text, StepState::Pending)]))
 }
 
 /// A proposer's counts of both phases. They are lost in a crash.

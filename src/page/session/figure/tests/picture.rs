@@ -183,6 +183,7 @@ fn a_step_of_one_node_settles_nothing_on_the_card_of_another() {
     let mut faults = Vec::new();
     for preset in presets::all() {
         let mut session = Session::from_text(preset.text).unwrap();
+        session.timeline.seek(BranchId(0), 0);
         let mut before = session.described_picture();
         for step in 1..=session.timeline.own_length().min(60) {
             session.timeline.seek(BranchId(0), step);
