@@ -40,3 +40,11 @@ test("a highlight adds no fault to a scene, in any kind of cell", () => {
   }
   for (const role of ["row", "entry", "tally", "status", "stamp"]) assert.ok(roles.has(role), role);
 });
+
+test("a count in a leader's header stays legible on its highlight", () => {
+  const playground = openPlayground("written/chained-hotstuff-play");
+  const counts = Array.from({ length: playground.cursor().length }, (_, at) => compare(playground, at + 1, LAPTOP))
+    .flatMap(({ groups }) => groups.flatMap(({ shapes }) => shapes))
+    .filter(({ text }) => /\d\/\d/.test(text));
+  assert.deepEqual([...new Set(counts.map(({ fill }) => fill))], ["ink"]);
+});

@@ -77,9 +77,12 @@ function markLine(context, groups, group, change) {
     const shapes = groups.filter(({ target }) => target?.node === group.target?.node).flatMap((it) => it.shapes);
     insertOld(context, group, change, { ...before, w: right - before.x }, shapes);
   }
-  // A leader's header has light text.
-  if (isStatus) for (const text of textsOf(group)) if (text.fill === "bg") text.fill = "ink";
+  // A leader's header has light text. Only the names on a tally's discs have a background of their own.
+  const hasDiscs = !isStatus && textsOf(group).length < group.shapes.length;
+  if (!hasDiscs) for (const text of textsOf(group)) if (text.fill === "bg") text.fill = "ink";
   const box = inflate(groupBounds(group), 3, 2);
+  // An input field may cover a result, up to the end of the card.
+  if (card && group.role === "result") box.w = Math.max(box.w, card.x + card.w - 2 - box.x);
   group.shapes.unshift({ type: "rect", ...box, radius: CELL.radius, fill: "mark", ...OUTLINE, lineWidth: 1.4 });
 }
 

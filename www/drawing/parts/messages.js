@@ -30,10 +30,12 @@ import { extentOnRoute, fractionNear, positionsOnRoute, travelRange } from "./ro
  * @import { Route } from "../layouts/routes.js"
  * @import { SceneBuilder } from "../scene.js"
  * @import { Appearance } from "./message.js"
+ * @import { Link, Network } from "./network.js"
  *
- * @typedef {Appearance & {route: Route, stop: number, barred: Route[], ranges: Map<number, [number, number]>}}
- *   RoutedMessage `stop` is the fraction of the route at which the message ends; on a `barred` route the label would
- *   seem to belong to the present step; `ranges` has the travel range for each width of label
+ * @typedef {Appearance & {route: Route, stop: number, barred: Route[], avoid: Point[][],
+ *   ranges: Map<number, [number, number]>}} RoutedMessage `stop` is the fraction of the route at which the message ends;
+ *   on a `barred` route the label would seem to belong to the present step; the label keeps off the paths of `avoid`
+ *   if it can; `ranges` has the travel range for each width of label
  *
  * @typedef {object} Traveller a message in one animation frame
  * @property {Flight} flight
@@ -53,16 +55,17 @@ import { extentOnRoute, fractionNear, positionsOnRoute, travelRange } from "./ro
  */
 
 /** Limits on the number of messages, above which routes, labels and colours would only be noise. */
-const MAX = { routes: 60, labels: 90, colours: 300 };
+const MAX = { avoided: 8, routes: 60, labels: 90, colours: 300 };
 const LABELLED_NODES_MAX = 9;
 
-/** @type {(context: Context, network: Pick<import("./network.js").Network, "routeOf">, options?: MessageOptions) => void} */
+/** @type {(context: Context, network: Network, options?: MessageOptions) => void} */
 export function addMessages(context, network, options = {}) {
   const { barriers = [], routeOf = network.routeOf, isCrowded = context.count > LABELLED_NODES_MAX } = options;
   /** @type {Map<number, RoutedMessage>} */
   const messages = new Map();
   const emphasis = emphasisOf(context);
-  const stepRoutes = linksOfStep(context).flatMap((link) => network.routeOf(link) ?? []);
+  const stepLinks = linksOfStep(context);
+  const stepRoutes = stepLinks.flatMap((link) => network.routeOf(link) ?? []);
   const messageOf = (/** @type {Flight} */ flight) => {
     const route = messages.has(flight.id) ? null : routeOf(flight);
     if (route) {
@@ -72,7 +75,17 @@ export function addMessages(context, network, options = {}) {
       const isFaint = look.isFaint || Boolean(!look.isWanted && !look.isJustSent && options.isFaint?.(flight));
       const stop = barrierStop(context, flight, route.points, barriers) ?? 1;
       const barred = look.recedes ? stepRoutes : [];
-      messages.set(flight.id, { ...look, ...options.adapt?.(look), isFaint, route, stop, barred, ranges: new Map() });
+      const avoid = route.avoid ?? rivalPaths(context, network, stepLinks, flight);
+      messages.set(flight.id, {
+        ...look,
+        ...options.adapt?.(look),
+        isFaint,
+        route,
+        stop,
+        barred,
+        avoid,
+        ranges: new Map(),
+      });
     }
     return messages.get(flight.id);
   };
@@ -107,6 +120,17 @@ export function addMessages(context, network, options = {}) {
       if (!flight.exit && (flights.length <= MAX.routes || message.isHighlighted)) addRoute(context, scene, traveller);
     }
   });
+}
+
+/**
+ * The bold routes of other kinds of message in a paused timed run. A label on two such routes could belong to either.
+ * @type {(context: Context, network: Network, stepLinks: Link[], flight: Flight) => Point[][]}
+ */
+function rivalPaths({ isPlaying, isManual }, { active, routeOf }, stepLinks, flight) {
+  const links = stepLinks.length > 0 ? stepLinks : active;
+  if (isPlaying || isManual || links.length > MAX.avoided) return [];
+  const routes = links.filter(({ kind }) => kind !== flight.kind).map(routeOf);
+  return routes.flatMap((route) => (route && route !== routeOf(flight) ? [route.points] : []));
 }
 
 /** @param {Traveller[]} travellers */
@@ -170,7 +194,7 @@ function placePill(context, scene, traveller, spills) {
     if (barred.length === 0) return all;
     return [...all].filter((at) => !barred.some(({ points }) => crossesRect(points, rectAround(at, size.w, size.h))));
   };
-  const pill = addPill(context, scene, flight, message, { point, positions, avoid: route.avoid });
+  const pill = addPill(context, scene, flight, message, { point, positions, avoid: message.avoid });
   if (!pill) return;
   traveller.pill = pill;
   traveller.fraction = fractionNear(route, centreOf(pill));
@@ -208,10 +232,12 @@ function placeDot(context, scene, traveller, avoidsLabels) {
 function addRoute(context, scene, { flight, message, pill, fraction = 0 }) {
   const { route, isHighlighted } = message;
   const isFaint = (message.isFaint || flight.lost) && !isHighlighted && !message.isJustSent;
-  if (route.isDrawn || (isFaint && !pill && flight.progress < 0.1)) return;
+  if (route.isDrawn || (isFaint && !pill && !message.recedes && flight.progress < 0.1)) return;
   const { stroke } = bodyStyle(flight, message);
-  scene.group({ key: `route ${flight.id}`, role: "route", layer: LAYER.paths, motion: "none" }, () => {
-    if (isFaint) return scene.path(route.points, { stroke: "soft", lineWidth: 0.4 });
+  const layer = isFaint ? LAYER.background : LAYER.paths;
+  scene.group({ key: `route ${flight.id}`, role: "route", layer, motion: "none" }, () => {
+    // An opaque pale line stays pale where many routes share a segment.
+    if (isFaint) return scene.path(route.points, { stroke: "line", lineWidth: 1.3 });
     const style = message.recedes
       ? { stroke, lineWidth: 1, opacity: 0.6 }
       : { stroke, lineWidth: isHighlighted ? 3 : 2 };
