@@ -15,7 +15,7 @@ pub(super) fn sentence(transition: Transition<'_>) -> Phrase {
         ActionKind::Wait => return phrase!("{0} ms pass", after.now_ms() - before.now_ms()),
         ActionKind::Drop(id) => before.message(*id).and_then(|it| reason_for_loss(before, &it)),
         ActionKind::Pause(_) => {
-            Some(phrase!("it keeps its memory, but its messages and timers wait"))
+            Some(phrase!("it keeps its memory, but incoming messages and timers wait"))
         }
         ActionKind::HoldDisk(_) => {
             Some(phrase!("a crash would lose whatever it writes from now on"))

@@ -92,8 +92,8 @@ test("Paxos Commit has an old leader only beside a new one", () => {
 
 test("a failover is stuck without the view service", () => {
   const crashed = "primary_backup; nodes 3; pace manual; timeout n2 ping; settle; timeout n1 check; settle; crash n2";
-  assert.equal(trackOf(lastStep(crashed).picture)[1], "detection: current");
-  assert.equal(trackOf(lastStep(`${crashed}; crash n1`).picture)[1], "detection: stuck");
+  assert.equal(trackOf(lastStep(crashed).picture)[1], "new view: current");
+  assert.equal(trackOf(lastStep(`${crashed}; crash n1`).picture)[1], "new view: stuck");
 });
 
 test("a gossip message arrives in the round in which its sender's timer fired", () => {

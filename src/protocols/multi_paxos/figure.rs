@@ -53,8 +53,15 @@ pub fn figure(seen: &Seen<'_>) -> Picture {
     }
     let running = || seen.ids().filter_map(|id| Some((id, seen.node(id)?)));
     let executed = running().map(|(_, node)| node.executed).max().unwrap_or(0);
-    let mark = worded!("executed up to slot {0}", executed);
-    figure.parts.push(Mark::new(mark, executed, &["dashed: not known to be chosen"]).into());
+    // A slot stays decided when all nodes that knew so have crashed.
+    let decided = (executed + 1..).take_while(|slot| seen.ghost().is_decided(*slot)).last();
+    let mark = match decided {
+        Some(slot) => worded!("decided up to slot {0}", slot),
+        None => worded!("executed up to slot {0}", executed),
+    };
+    figure.parts.push(
+        Mark::new(mark, decided.unwrap_or(executed), &["dashed: not learned by this node"]).into(),
+    );
     let highest = running()
         .filter_map(|(id, node)| Some((id, node, node.own_ballot()?)))
         .max_by_key(|it| it.2);
@@ -119,16 +126,27 @@ fn compared(seen: &Seen<'_>, id: NodeId, entry: Entry) -> Entry {
     }
 }
 
-/// The nodes that have accepted a leader's first open proposal.
+/// The nodes that have accepted a leader's first open proposal, or that chose it in another ballot.
 fn acceptors(seen: &Seen<'_>, node: &Node) -> Option<Part> {
     let Role::Leader(leader) = &node.role else { return None };
     let (slot, proposal) = leader.proposals.first_key_value()?;
+    if let Some((ballot, nodes)) = seen.ghost().choice(*slot, &proposal.command)
+        && ballot != leader.ballot
+    {
+        let group = Group::new(&worded!("chosen in ballot {0}", ballot), nodes);
+        let note = worded!("ballot {0} proposes it too", leader.ballot);
+        return Some(Group { index: Some(*slot), note, ..group }.into());
+    }
     let has = |id: &NodeId| {
         let own = seen.disk(*id).accepted.get(*slot);
         own.is_some_and(|own| own.ballot == leader.ballot && own.command == proposal.command)
     };
     let nodes: NodeSet = seen.ids().filter(has).collect();
-    let name = worded!("accepted by {0} of {1}", nodes.len(), seen.node_count());
+    let has_other = |id| !nodes.contains(id) && seen.disk(id).accepted.get(*slot).is_some();
+    let name = match seen.ids().any(has_other) {
+        true => worded!("{0} of {1} in ballot {2}", nodes.len(), seen.node_count(), leader.ballot),
+        false => worded!("accepted by {0} of {1}", nodes.len(), seen.node_count()),
+    };
     let group = parts::quorum(&name, nodes, node.quorums.phase_2, "a quorum: chosen");
     (!nodes.is_empty()).then(|| Group { index: Some(*slot), ..group }.into())
 }

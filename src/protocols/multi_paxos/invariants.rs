@@ -120,6 +120,21 @@ impl Hash for Ghost {
     }
 }
 
+impl Ghost {
+    /// True if any node has ever known the decision of this slot.
+    pub(super) fn is_decided(&self, slot: u64) -> bool {
+        self.decided.contains_key(&slot)
+    }
+
+    /// The first ballot in which a quorum accepted this command for this slot, with its acceptors.
+    pub(super) fn choice(&self, slot: u64, command: &Command) -> Option<(Ballot, NodeSet)> {
+        self.votes.iter().find_map(|((at, ballot), vote)| {
+            (*at == slot && *vote.command == *command && vote.voters.len() >= self.quorum)
+                .then_some((*ballot, vote.voters))
+        })
+    }
+}
+
 type Report<'a> = &'a mut dyn FnMut(u8, Phrase);
 
 /// Looks at the cluster after `touched` changed.

@@ -96,6 +96,9 @@ fn fault(step: &NodeStep<'_>) -> Option<Phrase> {
         }
         _ if old.accepted.digest() != new.accepted.digest() => phrase!("loses accepted values"),
         _ if new.promised.round == 0 => return None,
+        _ if new.accepted.last() > 0 => {
+            phrase!("keeps its promise and its accepted values on its disk")
+        }
         _ => phrase!("keeps its promise of ballot {0} on its disk", new.promised),
     })
 }

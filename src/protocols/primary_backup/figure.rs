@@ -159,7 +159,7 @@ fn updates(seen: &Seen<'_>, id: NodeId, entries: &[Entry], latest: Option<NodeId
             (None, "", CellState::Open)
         } else if is_backup && !is_of_view {
             (Some(1), "copied", CellState::Settled)
-        } else if is_backup && place == history.last() && is_recent() {
+        } else if is_backup && place == last && is_recent() {
             (Some(4), "applied", CellState::Settled)
         } else {
             (None, "", CellState::Settled)
@@ -196,7 +196,7 @@ fn failover(seen: &Seen<'_>, crashed: NodeId) -> Vec<Step> {
     };
     vec![
         parts::step("primary down", "its pings stop", StepState::Failed),
-        parts::step("detection", "the view service must name a successor", first),
+        parts::step("new view", "the view service must name a successor", first),
         parts::step("takeover", "the successor must learn of that view", second),
     ]
 }

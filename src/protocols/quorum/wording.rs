@@ -129,6 +129,11 @@ fn progress(step: &NodeStep<'_>, before: Option<&Operation>, node: &Node, number
             return does(phrase!("has its write quorum of {0}", sizes.w)).citing(rules::WAIT_FOR_W);
         }
         (_, Some(answered)) => phrase!("completes {0}", quoted(&answered.request.operation)),
+        (Some(Phase::Reading(_)), _)
+            if before.is_none() && step.applied(rules::PUT_READS_FIRST) =>
+        {
+            phrase!("must first learn which versions to replace")
+        }
         (Some(Phase::Reading(_)), _) if before.is_none() => {
             phrase!("first reads from {0} of the replicas", sizes.r)
         }

@@ -4,7 +4,7 @@
 use super::log::Command;
 use super::race::race;
 use super::state::Role;
-use super::{Node, Raft};
+use super::{Ghost, Node, Raft};
 use crate::model::ids::{NodeId, NodeSet};
 use crate::model::picture::{
     Arrangement, CellState, Entry, Group, LinkLabel, Log, Mark, NodePicture, Part, Picture, Tally,
@@ -93,11 +93,14 @@ fn cell_of(index: u64, entry: &super::Entry, state: CellState) -> Entry {
     }
 }
 
-pub fn figure(seen: &Seen<'_>) -> Picture {
+/// The history variables are passed separately, because a module keeps them among its own.
+pub fn figure(seen: &Seen<'_>, ghost: &Ghost) -> Picture {
     let (leading, mut commit) = (leading(seen), 0);
     let leader = leading.map(|node| node.id);
     for id in seen.ids() {
         commit = commit.max(seen.node(id).map_or(0, |node| node.commit));
+        // An entry stays committed when all nodes that knew so have crashed.
+        commit = commit.max(ghost.committed_in(&seen.disk(leader.unwrap_or(id)).log));
     }
     let mut figure = Picture { summary: summary(seen, leader), ..Picture::default() };
     if seen.is_large() {

@@ -128,6 +128,12 @@ impl Hash for Ghost {
 }
 
 impl Ghost {
+    /// The highest index that any node has ever committed; 0 if `log` lacks that entry.
+    pub(super) fn committed_in(&self, log: &super::log::Log) -> u64 {
+        let index = self.committed.len() as u64;
+        if log.chain_at(index) == self.committed.last().map(|it| it.chain) { index } else { 0 }
+    }
+
     /// Returns the variables under other names.
     pub(super) fn renamed(&self, names: &Renaming) -> Ghost {
         let mut renamed = self.clone();

@@ -35,7 +35,7 @@
 
 mod configuration;
 mod election;
-mod figure;
+pub(crate) mod figure;
 mod initial;
 mod invariants;
 mod log;
@@ -340,7 +340,7 @@ impl Protocol for Raft {
     }
 
     fn figure(&self, seen: &Observation<'_, Self>) -> Picture {
-        figure::figure(seen)
+        figure::figure(seen, seen.ghost())
     }
 
     fn is_safety_rule(&self, rule: RuleId, settings: &[u32]) -> Option<bool> {

@@ -47,6 +47,9 @@ pub(crate) fn fault(step: &NodeStep<'_>, (old, new): (&Disk, &Disk)) -> Wording 
             phrase!("forgets its vote in term {0}", old.term)
         }
         _ if old.term != new.term => phrase!("forgets term {0}", old.term),
+        _ if new.voted_for.is_some() => {
+            phrase!("keeps term {0}, its vote and its log on its disk", new.term)
+        }
         _ => phrase!("keeps term {0} and its log on its disk", new.term),
     })
 }

@@ -82,10 +82,14 @@ pub fn figure(seen: &Seen<'_>) -> Picture {
         let tier = u16::from(seen.is_manual() && !(1..=seen.node_count() / 2).contains(&id.0));
         figure.tiles.push(Tile { tier, activity, ..Tile::of(id, vec![tally.into(), log.into()]) });
     }
-    let stable = running().map(|(_, node)| node.stable).max().unwrap_or(0);
+    let stable = running()
+        .map(|(_, node)| node.stable)
+        .chain(once_stable(seen, stable_quorum))
+        .max()
+        .unwrap_or(0);
     if stable > 0 {
         let mark = worded!("known stable up to {0}", stable);
-        figure.parts.push(Mark::new(mark, stable, &[]).into());
+        figure.parts.push(Mark::new(mark, stable, &["stable: received by a quorum"]).into());
     }
     let Some((id, node)) = sequencer else {
         figure.summary.push_str("No node is the sequencer.");
@@ -100,6 +104,16 @@ pub fn figure(seen: &Seen<'_>) -> Picture {
         figure.parts.push(Group { index: Some(next.number), ..group }.into());
     }
     figure
+}
+
+/// The last message that was delivered as stable, even if the nodes that delivered it have crashed.
+fn once_stable(seen: &Seen<'_>, quorum: u32) -> Option<u64> {
+    let last = seen.ghost().order.last()?;
+    let holders = seen.ids().filter(|id| {
+        seen.local(*id).rules.contains(rules::DELIVER_ONLY_STABLE)
+            && seen.disk(*id).log.get(last.number).is_some_and(|own| own.cast == last.cast)
+    });
+    (holders.count() >= quorum as usize).then_some(last.number)
 }
 
 /// The order in which the numbers of a short sequence have reached a replica, if each came in its own step.

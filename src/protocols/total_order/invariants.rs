@@ -80,7 +80,7 @@ pub const INVARIANTS: &[Invariant] = &[
 #[derive(Clone, Debug, Default)]
 pub struct Ghost {
     /// The longest sequence that anybody has delivered.
-    order: Log,
+    pub(super) order: Log,
     /// For each epoch, how many messages were delivered when one was last delivered in it first.
     delivered_in: SortedMap<u64, u64>,
     /// The state that each delivered sequence, by its hash, led to, and who was first there.

@@ -48,15 +48,21 @@ fn on_event(step: &NodeStep<'_>, old: &Node, new: &Node) -> Option<Wording> {
     }
     let wording = match step.event::<TotalOrder>() {
         Event::Message(from, message) => on_message(step, new, from, message),
-        Event::Request(_) => {
+        Event::Request(request) => {
             redirection(step, unavailable(new)).unwrap_or_else(|| match step.replies.is_empty() {
                 true if new.casts == old.casts => request_in_progress(),
+                true if new.disk.log.iter().any(|it| it.cast.request == *request) => {
+                    does(phrase!("cannot answer before it has delivered this request"))
+                }
                 true => does(phrase!("needs a number from the sequencer")),
                 false if step.missed(rules::ORDER_READS) => local_read(),
                 false => repeated_request(),
             })
         }
         Event::Timer(HEARTBEAT) => uneventful(),
+        _ if step.is_silent() && matches!(new.role, Role::Collector(_)) => {
+            does(phrase!("is still collecting logs")).routine()
+        }
         _ => retransmission(step),
     };
     // This rule is consulted at every step for as long as any message is held back.
@@ -78,7 +84,7 @@ fn change(old: &Node, new: &Node) -> Option<Phrase> {
         }
         Role::Sequencer { .. } if has > had => phrase!("gives it number {0}", has),
         Role::Collector(_) if epoch != old.disk.epoch => {
-            phrase!("tries to become the sequencer of epoch {0}", epoch)
+            phrase!("tries to become the sequencer of epoch {0} (its next turn)", epoch)
         }
         _ if new.disk.installed != old.disk.installed => {
             phrase!("adopts the history of epoch {0}", new.disk.installed)

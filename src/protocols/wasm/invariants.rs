@@ -24,7 +24,7 @@ const NO_TRAP: Invariant = Invariant {
 /// History variables.
 #[derive(Clone, Debug, Default, Hash)]
 pub(crate) struct Ghost {
-    raft: raft::Ghost,
+    pub(super) raft: raft::Ghost,
     /// The first leader of each epoch.
     leaders: SortedMap<u64, NodeId>,
     /// The first value of each index.

@@ -183,7 +183,8 @@ pub fn figure(seen: &Observation<'_, Wasm>) -> Picture {
     let steps: Vec<MappedStep<'_>> = seen.recent.steps.iter().map(step).collect();
     let steps: Vec<&dyn Observed> = steps.iter().map(|step| step as &dyn Observed).collect();
     let mapped = Observation::new(RecentSteps { steps: &steps, ..seen.recent });
-    let mut figure = mapped.map(|it| Raft.figure(&it)).unwrap_or_default();
+    let mut figure =
+        mapped.map(|it| raft::figure::figure(&it, &seen.ghost().raft)).unwrap_or_default();
     let kinds = (0..=u8::MAX).zip(seen.disk(NodeId(0)).module().sheet.messages);
     let of_tone = |tone| kinds.clone().filter(move |(_, kind)| kind.tone == tone);
     if std::mem::take(&mut figure.kinds).iter().any(|kind| kind.is_background) {
@@ -216,7 +217,7 @@ impl Observed for MappedStep<'_> {
     }
 
     fn ghost(&self) -> &Opaque {
-        unreachable!("Raft's figure reads no history variable")
+        unreachable!("Raft's figure is given its history variables")
     }
 
     fn settings(&self) -> &[u32] {

@@ -391,7 +391,7 @@ fn a_slot_is_chosen_before_its_leader_knows() {
         &[
             "n1 | leader, in phase 2 | slot[x=1, x=2 (Open)]",
             "accepted by 2 of 3 a quorum: chosen[n1, n2]",
-            "executed up to slot 1[dashed: not known to be chosen (Open)]",
+            "executed up to slot 1[dashed: not learned by this node (Open)]",
         ],
     );
 }
