@@ -39,11 +39,15 @@ fn record_fields(shard: &Shard) -> Vec<Field> {
 }
 
 /// The state of a transaction here, by its name, however old it is. `last-change` is the newest transaction
-/// whose change of an account this shard has voted for, such as `T2 aborted`.
+/// whose change of an account this shard has voted for, such as `T2 aborted`. `last-state` is the state of
+/// the newest transaction, even if that changes no account here.
 pub fn fact(shard: &Shard, name: &str) -> Option<String> {
     if name == "last-change" {
         let (tx, record) = shard.records.iter().rfind(|(_, it)| !it.writes.is_empty())?;
         return Some(format!("{tx} {}", record.state.word()));
+    }
+    if name == "last-state" {
+        return shard.records.values().next_back().map(|record| record.state.word().to_owned());
     }
     let number = name.strip_prefix('T')?.parse().ok()?;
     shard.records.get(&Tx(number)).map(|record| record.state.word().to_owned())

@@ -27,7 +27,7 @@ pub fn node_picture(local: &LocalState<'_, Gossip>) -> NodePicture {
     for (index, (key, version)) in (1..).zip(&local.disk.items) {
         let (text, note) = match version.value() {
             Some(value) => (&**value, worded!("version {0}", version.stamp)),
-            None => ("∅", "deleted".to_owned()),
+            None => ("∅", worded!("deleted: {0}", version.stamp)),
         };
         picture
             .values
@@ -173,11 +173,11 @@ fn copy(seen: &Seen<'_>, id: NodeId, own: &NodePicture, key: &Text) -> Row {
     let is_stale = !has_newest(seen, id, key);
     let Some(value) = own.value(key) else { return copies::no_copy(key, is_stale) };
     let mut row = copies::copy(value, is_stale);
-    // Only the timestamps explain why one of two equal values, or of two deletions, is stale.
+    // Only the timestamps explain why one of two equal values, two deletions or two tied writes is stale.
     if let Some((held, newest)) = seen.disk(id).items.get(key).zip(newest(seen, key))
         && is_stale
     {
-        row.note = if held.value() == newest.value() {
+        row.note = if held.value() == newest.value() || held.stamp.time == newest.stamp.time {
             format!("{} < {}", held.stamp, newest.stamp)
         } else {
             worded!("stale: {0}", held.stamp)

@@ -340,6 +340,17 @@ impl Protocol for Gossip {
         Ok(disk)
     }
 
+    /// `time-of-x` and `writer-of-x` are the two halves of the timestamp of x, or of its deletion.
+    fn fact(&self, disk: &Disk, name: &str) -> Option<String> {
+        let (half, key) = name.split_once("-of-")?;
+        let stamp = disk.items.get(&Text::from(key))?.stamp;
+        match half {
+            "time" => Some(stamp.time.to_string()),
+            "writer" => Some(stamp.node.to_string()),
+            _ => None,
+        }
+    }
+
     fn remembers(&self, disk: &Disk, _: &Owner<'_>) -> Option<Vec<Remembered>> {
         let items = disk.items.iter().map(|(key, version)| {
             let stamp = (version.stamp.time, version.stamp.node.0.into());

@@ -81,7 +81,18 @@ fn merged(old: &Items, new: &Items, received: &Items) -> Wording {
         new.iter().filter(|(key, version)| old.get(*key) != Some(*version)).collect();
     let newer =
         new.iter().find(|(key, own)| received.get(*key).is_some_and(|it| it.stamp < own.stamp));
+    let wins_tie = |key: &Text, winner: &Version, losers: &Items| {
+        losers
+            .get(key)
+            .is_some_and(|it| it.stamp.time == winner.stamp.time && it.stamp < winner.stamp)
+    };
     match (&news[..], newer) {
+        ([], Some((key, own))) if wins_tie(key, own, received) => {
+            does(phrase!("keeps {0}, whose writer’s higher id breaks the tie", item(key, own)))
+        }
+        ([(key, version)], _) if wins_tie(key, version, old) => {
+            does(phrase!("adopts {0}, whose writer’s higher id breaks the tie", item(key, version)))
+        }
         ([], Some((key, own))) => {
             does(phrase!("keeps {0}, which has the higher timestamp", item(key, own)))
         }

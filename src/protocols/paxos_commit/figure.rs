@@ -138,7 +138,7 @@ fn verdict(instances: &[Instance], acceptors: NodeSet, is_committed: bool) -> Op
     } else if any(&|it| it.chosen.is_none()) {
         ("each vote needs a majority", MarkState::Open)
     } else if !is_committed {
-        ("all chosen; no node knows yet", MarkState::Settled)
+        ("all chosen; no decision yet", MarkState::Settled)
     } else {
         ("every yes is chosen: commit", MarkState::Settled)
     };
@@ -171,10 +171,11 @@ fn head(
 ) -> Tile {
     let (node, own) = (seen.node(id), node_picture(&seen.local(id)));
     let ballot = || Some(node?.leading.get(&tx?)?.ballot).filter(|it| *it != Ballot::ZERO);
-    let promised = tx.and_then(|tx| Some(seen.disk(id).acceptors.get(&tx)?.promised));
+    let promised = |acceptor| Some(seen.disk(acceptor).acceptors.get(&tx?)?.promised);
+    let follows_another = |acceptor| promised(acceptor).is_some_and(|it| it.leader() != id);
     // A running coordinator learns of a successor only from that node's ballot.
-    let is_replaced =
-        successor.is_some() && (node.is_none() || promised.is_some_and(|it| it.leader() != id));
+    let is_replaced = follows_another(id)
+        || (node.is_none() && (successor.is_some() || seen.ids().any(follows_another)));
     let leads = if id == COORDINATOR { !is_replaced } else { successor == Some(id) };
     let role = match (id == COORDINATOR, leads) {
         (true, true) => "leader",

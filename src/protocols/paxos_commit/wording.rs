@@ -3,7 +3,7 @@
 use super::state::acceptor_count;
 use super::{Message, Node, PaxosCommit, rules};
 use crate::model::ids::NodeSet;
-use crate::protocol::wording::{Event, NodeStep, Wording, does, ignores};
+use crate::protocol::wording::{Event, NodeStep, Wording, does, ignores, listed};
 use crate::protocols::bank::{State, wording as bank};
 use crate::protocols::wording::*;
 use stdx::phrase;
@@ -30,6 +30,11 @@ pub fn wording(step: &NodeStep<'_>) -> Option<Wording> {
                 does(phrase!("commits {0} because every yes is chosen", tx))
                     .citing(rules::COMMIT_NEEDS_EVERY_PREPARED),
             )
+        }
+        Event::Message(_, Message::Phase2b { tx, vote: Err(_), .. })
+            if transitions.is_some() && step.missed.0 == 0 =>
+        {
+            Some(does(phrase!("aborts {0} because a no is chosen", tx)))
         }
         Event::Message(_, message) => transitions.or_else(|| on_message(step, old, new, message)),
         _ => transitions.or_else(|| {
@@ -71,8 +76,12 @@ fn on_message(step: &NodeStep<'_>, old: &Node, new: &Node, message: &Message) ->
             ignores(phrase!("it counts only answers to ballot {0}", leading.ballot))
         }
         (Message::Phase1b { .. }, Some(leading)) if !old.leading.get(&tx)?.proposes => {
+            let found: NodeSet = leading.found.keys().copied().collect();
+            let unknown = new.disk.shard.records.get(&tx)?.participants.without(found);
             does(match leading.proposes {
-                true => phrase!("proposes a vote for each participant"),
+                true if step.missed.0 != 0 => phrase!("proposes a vote for each participant"),
+                true if unknown.is_empty() => phrase!("must propose the votes already accepted"),
+                true => phrase!("proposes no for lack of a vote from {0}", listed(unknown.iter())),
                 false => counted(leading.promised.len(), majority, phrase!("promises")),
             })
         }

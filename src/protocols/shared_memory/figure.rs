@@ -228,9 +228,10 @@ fn value(node: &Node, words: u64) -> Option<Row> {
         if task.loaded.is_empty() {
             return Some(row(&format!("{key} = ?"), "not loaded", 0, Missing));
         }
-        let rest = if (task.loaded.len() as u64) < words { "|…" } else { "" };
+        let (rest, note) =
+            if (task.loaded.len() as u64) < words { ("|…", "loading") } else { ("", "loaded") };
         let (text, found) = (joined(&task.loaded) + rest, super::Seen::of(&task.loaded));
-        return Some(cell(key, &text, &found, "loaded", Open));
+        return Some(cell(key, &text, &found, note, Open));
     }
     let answered = node.answered.as_ref()?;
     let operation = &answered.requests.last()?.operation;

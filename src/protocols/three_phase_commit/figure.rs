@@ -36,6 +36,9 @@ pub fn figure(seen: &Seen<'_>) -> Picture {
     let shards: Vec<&Shard> = seen.ids().map(|id| &seen.disk(id).shard).collect();
     let focus = bank::focus(&shards, &|id| seen.node(id).is_some());
     figure.tiles.extend(seen.ids().map(|id| site(seen, id, focus, &shards)));
+    if figure.tiles.iter().any(|tile| tile.leads == Some(true)) {
+        figure.tiles[0].leads = Some(false);
+    }
     for (id, node) in seen.ids().filter_map(|id| Some((id, seen.node(id)?))) {
         figure.traces.extend(bank::blocked(seen.history(), id, &node.reads));
     }
@@ -66,6 +69,7 @@ fn phases(seen: &Seen<'_>, tx: Option<Tx>) -> Part {
     };
     let (name, note) = sides[second.unwrap_or(0)];
     let is_aborted = seen.ids().any(|id| state(id) == Some(State::Aborted));
+    let note = if is_aborted && second.is_none() { "never sent" } else { note };
     let outcome =
         if is_over && is_aborted { StepState::Failed } else { reached(has_ended, is_over) };
     let is_pre_abort = second == Some(1);
@@ -91,11 +95,9 @@ fn phases(seen: &Seen<'_>, tx: Option<Tx>) -> Part {
         (false, true) => "abort",
         _ => "outcome",
     };
-    let mut steps = vec![
-        first,
-        parts::step(name, note, middle),
-        parts::step(result, "another site can take over", outcome),
-    ];
+    let result_note = if has_ended { "a decision is final" } else { "another site can take over" };
+    let mut steps =
+        vec![first, parts::step(name, note, middle), parts::step(result, result_note, outcome)];
     // The track follows the oldest open transaction, while the coordinator's card may show a later one.
     let at_coordinator = bank::shown(&seen.disk(COORDINATOR).shard).map(|(tx, _)| tx);
     if let Some(tx) = tx.filter(|_| tx != at_coordinator) {
@@ -130,9 +132,17 @@ fn site(seen: &Seen<'_>, id: NodeId, focus: Option<Tx>, shards: &[&Shard]) -> Ti
         (false, true) => "took over",
         (false, false) => &status,
     };
-    let leads = (takes_over || has_counted) && seen.node(COORDINATOR).is_none();
+    let leads = (takes_over || has_counted) && !is_coordinating(seen);
     let parts = vec![own, bank::accounts(shard, seen.keys()), heard.into()];
     Tile { leads: leads.then_some(true), ..bank::tile(id, tx, status, parts) }
+}
+
+/// False if n1 is down, or has counted neither votes nor states since its restart.
+fn is_coordinating(seen: &Seen<'_>) -> bool {
+    let counted = seen.remembered(COORDINATOR, |past| {
+        past.node(COORDINATOR).filter(|node| !node.voting.is_empty() || !node.heard.is_empty())
+    });
+    seen.node(COORDINATOR).is_some() && counted.is_some()
 }
 
 /// A site's state, in the paper's words. The track above the tiers has the order of the states.

@@ -3,7 +3,7 @@
 use super::state::sites;
 use super::{Message, Node, Quorums, ThreePhaseCommit, VOTES, rules};
 use crate::model::ids::{NodeId, NodeSet};
-use crate::protocol::wording::{Event, Form, NodeStep, Wording, does, does_all, refuses};
+use crate::protocol::wording::{Event, Form, NodeStep, Wording, does, does_all, listed, refuses};
 use crate::protocols::bank::{State, Tx, wording as bank};
 use crate::protocols::wording::*;
 use stdx::phrase;
@@ -112,7 +112,14 @@ fn on_message(
             bank::waits_for(missing_votes(node, tx)?)
         }
         Message::Acknowledge { .. } if node.heard.contains_key(&tx) => {
-            does(phrase!("notes that {0} is “{1}”", from, node.heard.get(&tx)?.get(&from)?.word()))
+            let (heard, record) = (node.heard.get(&tx)?, shard.records.get(&tx)?);
+            let answered: NodeSet = heard.keys().copied().chain([step.node]).collect();
+            let silent = sites(record.participants).without(answered);
+            let has_no_side = matches!(record.state, State::Begun | State::Prepared);
+            does(match has_no_side && !silent.is_empty() && step.is_silent() {
+                true => phrase!("waits for {0}, or for its own timeout", listed(silent.iter())),
+                false => phrase!("notes that {0} is “{1}”", from, heard.get(&from)?.word()),
+            })
         }
         _ if step.applied(rules::NEVER_BOTH_SIDES) => refuses(phrase!(
             "it is already “{0}” and may not change sides",

@@ -128,12 +128,12 @@ fn participant(seen: &Seen<'_>, id: NodeId, focus: Option<Tx>, shards: &[&Shard]
     let before = seen.before().map(|past| &past.disk(id).shard);
     let (tx, record) = bank::shown_during(focus, &disk.shard, before, shards).unzip();
     let other = bank::other_transaction(tx, focus);
-    let is_in_doubt = node.zip(tx).is_some_and(|(node, tx)| node.in_doubt.contains_key(&tx));
+    let is_in_doubt = tx.is_some_and(|tx| has_shown_doubt(seen, id, tx));
     let status = match tx.and_then(|tx| disk.by_hand.0.get(&tx)) {
         Some(_) => "ended by an operator",
         None => other.as_ref().unwrap_or(&own.status),
     };
-    let track = track(record, id, seen.node_count(), is_in_doubt);
+    let track = track(record, id, seen.node_count(), is_in_doubt, tx.filter(|_| other.is_some()));
     let mut tile =
         bank::tile(id, tx, status, vec![track, bank::accounts(&disk.shard, seen.keys())]);
     // A crash takes the place of the status.
@@ -141,6 +141,15 @@ fn participant(seen: &Seen<'_>, id: NodeId, focus: Option<Tx>, shards: &[&Shard]
         tile.chip = Chip::Text { texts: vec![other, tx.to_string()], colour: tile.colour };
     }
     tile
+}
+
+/// True if an undecided participant has asked for the decision, or has been asked in vain.
+fn has_shown_doubt(seen: &Seen<'_>, id: NodeId, tx: Tx) -> bool {
+    let is_prepared = |past: &Seen<'_>| past.disk(id).shard.state(tx) == Some(State::Prepared);
+    seen.backwards().take_while(is_prepared).any(|past| {
+        past.node(id).is_some_and(|node| node.in_doubt.contains_key(&tx))
+            || matches!(past.received(id), Some((_, Message::Inquiry { tx: asked })) if *asked == tx)
+    })
 }
 
 /// A step of a track.
@@ -163,8 +172,17 @@ fn outcome(record: Option<&Record>) -> NamedState {
 }
 
 /// A participant's track. It prepares before it votes yes, and then waits for the outcome.
-fn track(record: Option<&Record>, id: NodeId, nodes: u16, is_in_doubt: bool) -> Part {
+/// `other` is its transaction, if the coordinator shows a different one.
+fn track(
+    record: Option<&Record>,
+    id: NodeId,
+    nodes: u16,
+    is_in_doubt: bool,
+    other: Option<Tx>,
+) -> Part {
     let (vote, outcome) = (vote(record, id, nodes), outcome(record));
+    let named = other.filter(|_| vote.1 == Done).map(|tx| worded!("yes to {0}", tx));
+    let vote = (named.as_deref().unwrap_or(vote.0), vote.1);
     let prepared = ("prepared", vote.1);
     match (vote.1, outcome.1) {
         (Done, Pending) if is_in_doubt => parts::track(&[prepared, vote, ("in doubt", Stuck)]),

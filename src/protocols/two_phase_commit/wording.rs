@@ -2,7 +2,7 @@
 
 use super::{Message, Node, REPEAT, TwoPhaseCommit, VOTES, rules};
 use crate::protocol::wording::{Event, Form, NodeStep, Wording, does, ignores, listed};
-use crate::protocols::bank::wording as bank;
+use crate::protocols::bank::{COORDINATOR, wording as bank};
 use crate::protocols::wording::*;
 use stdx::phrase;
 
@@ -46,6 +46,9 @@ pub fn wording(step: &NodeStep<'_>) -> Option<Wording> {
 fn fault(step: &NodeStep<'_>) -> Option<Wording> {
     let (old, new) = step.disks::<TwoPhaseCommit>();
     let Some(tx) = old.commits.keys().next() else {
+        if step.node == COORDINATOR && matches!(step.event, Event::Restart) {
+            return Some(does(phrase!("finds no commit record on its disk")));
+        }
         let undecided = step
             .state_before::<TwoPhaseCommit>()
             .filter(|it| !it.voting.is_empty())

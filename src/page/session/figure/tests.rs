@@ -272,7 +272,7 @@ fn a_site_that_takes_over_goes_through_the_pre_commit() {
         &[
             "n3 | T1 | took over |  (Now)[state committed] | [b = 80 free] | heard from[n2, n3] of 2",
             "[vote as in 2PC, pre-commit spreads that all voted yes, \
-             commit another site can take over (Now)]",
+             commit a decision is final (Now)]",
         ],
     );
 }
@@ -379,7 +379,10 @@ fn gossip_shows_who_told_whom() {
     shows(
         "gossip/death-certificate",
         9,
-        &["n2 | got x’s deletion | [x = ∅ deleted]", "n3 | got x’s deletion | [x = ∅ deleted]"],
+        &[
+            "n2 | got x’s deletion | [x = ∅ deleted: 2.n1]",
+            "n3 | got x’s deletion | [x = ∅ deleted: 2.n1]",
+        ],
     );
 }
 
