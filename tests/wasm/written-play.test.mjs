@@ -38,9 +38,9 @@ test("a read at the chain's tail goes to the last server at every node count", (
 test("a run that only resembles a goal does not reach it", () => {
   for (const [subject, goal, ...steps] of [
     ["counter", "relay", "partition n1", "run 600"],
-    ["failure-detector", "detect", "pause n3", "run 1500", "crash n2"],
-    ["failure-detector", "false-positive", "crash n3", "run 1500", "restart n3"],
-    ["failure-detector", "refute", "crash n3", "run 600", "restart n3", "run 1500"],
+    ["failure-detector", "detect", "pause n3", "run 2500", "crash n2"],
+    ["failure-detector", "false-positive", "crash n3", "run 2500", "restart n3"],
+    ["failure-detector", "refute", "crash n3", "run 800", "restart n3", "run 3500"],
     ["ring-election", "stall", "rule whole-ring off", "crash n5", "run 1500"],
   ])
     assert.ok(!reached(after(subject, ...steps)).includes(goal), goal);
@@ -74,6 +74,39 @@ test("a crashed member of a hash ring gives nothing away", () => {
 test("an id keeps its trail when a node that it has passed crashes", () => {
   const hops = ["n4->n5", "n5->n1", "n1->n2"].map((link) => `deliver ${link} Election`);
   assert.match(drawn(after("ring-election", ...hops, "crash n1")), /id n5 passed/);
+  const won = drawn(after("ring-election", "settle", "crash n1", "crash n5", "restart n5"));
+  assert.match(won, /id n5 came round/);
+  assert.match(won, /n4 < n5/);
+});
+
+test("a ring shows where an id was lost, until a new election", () => {
+  const playground = after("ring-election", "crash n1", "run 600");
+  assert.match(drawn(playground), /lost before n1/);
+  playground.makeMove("elect");
+  assert.doesNotMatch(drawn(playground), /lost before|n4 < n5/);
+});
+
+test("a leader is elected while a node is down only if the crash comes first", () => {
+  const hops = ["n4->n5", "n5->n1"].map((link) => `deliver ${link} Election`);
+  assert.ok(reached(after("ring-election", ...hops, "crash n1", "run 600")).includes("skip"));
+  assert.ok(!reached(after("ring-election", "settle", "crash n1", "run 600")).includes("skip"));
+});
+
+test("the voters of a leader that is cut off are not called a majority", () => {
+  const texts = drawn(after("election", "run 70", "partition n2"));
+  assert.match(texts, /elected the leader/);
+  assert.doesNotMatch(texts, /majority/);
+});
+
+test("a paused node is suspected within a few steps", () => {
+  for (const nodes of [4, 7])
+    for (const wait of [0, 10, 20, 30, 40]) {
+      const playground = withNodes("failure-detector", nodes);
+      for (let step = 0; step < wait; step++) playground.forward();
+      playground.makeMove("pause");
+      const next = () => playground.forward() && lastSentence(playground).text;
+      assert.match(JSON.stringify(Array.from({ length: 14 }, next)), /now suspects/, `${nodes} nodes, step ${wait}`);
+    }
 });
 
 test("losing a reply in Ricart–Agrawala drops one message, however many are in flight", () => {
@@ -99,7 +132,7 @@ test("seven replicas show their tags and ids, and a hash ring hides no key", () 
 
 test("a leader shows what it waits for", () => {
   assert.match(drawn(after("chained-hotstuff", "step 2")), /n2: votes for the next QC .*2 of 3/);
-  assert.match(drawn(after("zab")), /n1: acks for a commit n1 1 of 2/);
+  assert.match(drawn(after("zab")), /n1: acks for the next commit n1 1 of 2/);
   assert.match(drawn(after("kafka")), /awaits n3 n4/);
 });
 

@@ -3,7 +3,7 @@
 use language::Value;
 
 use super::datum::Datum;
-use super::sources::{Call, Sources, field_at};
+use super::sources::{Call, Seen, Sources, field_at};
 use crate::model::ids::NodeId;
 use crate::model::picture::{
     CellState, Chip, FormerOwner, Journey, Key, Link, Matrix, MatrixCell, MatrixRow, NodeRing,
@@ -157,6 +157,7 @@ fn arc(Ring { ticks, members, .. }: &Ring, known: &[u16], node: u16) -> Option<(
 /// by. The row is open if the token has skipped nodes, and bad if the token was stopped.
 pub fn node_ring(sources: &Sources<'_>, tiles: &[Tile]) -> NodeRing {
     let count = tiles.len() as u64;
+    let losses = lost_tokens(sources);
     let journey = |from: NodeId| {
         let node_at = |hops: u64| NodeId(((u64::from(from.0) + hops) % count) as u16);
         let mut journey =
@@ -164,16 +165,35 @@ pub fn node_ring(sources: &Sources<'_>, tiles: &[Tile]) -> NodeRing {
         for hops in 1..=count {
             let rows = tiles[node_at(hops).index()].rows();
             let Some(row) = rows.iter().find(|row| row.colour == journey.colour) else { continue };
-            // A path through a crashed node would look like a sign of life.
-            let has_gap = row.state == CellState::Open
-                || (journey.hops + 1..hops).any(|hop| sources.seen.node(node_at(hop)).is_none());
+            let has_gap = row.state == CellState::Open;
             journey.gaps.extend(has_gap.then_some(Link { from: journey.hops, to: hops }));
             (journey.hops, journey.is_stopped) = (hops, row.state == CellState::Bad);
             (journey.text, journey.note) = (row.text.clone(), row.note.clone());
         }
+        let is_under_way = !journey.is_stopped && journey.hops < count;
+        if is_under_way && losses.contains(&(journey.colour, node_at(journey.hops + 1))) {
+            journey.note = worded!("lost before {0}", node_at(journey.hops + 1));
+            if journey.hops == 0 {
+                (journey.hops, journey.is_stopped) = (1, true);
+                journey.text = worded!("id {0}", from);
+            }
+        }
         (journey.hops > 0).then_some(journey)
     };
     NodeRing { journeys: sources.seen.ids().filter_map(journey).collect(), ..NodeRing::default() }
+}
+
+/// The colour of each token that was lost, and the node that it did not reach.
+fn lost_tokens(sources: &Sources<'_>) -> Vec<(u64, NodeId)> {
+    let lost = |step: Seen<'_>| {
+        let (from, to, message, false) = step.departed()? else { return None };
+        let (call, _) = sources.calls("table").next()?;
+        let mut names = call.texts("table").filter(|name| sources.program.takes_message(name));
+        let (_, row) =
+            names.find_map(|it| sources.value_for(it, to, Some((from, &message.held)))?.pair(0))?;
+        Some((row.pair(3)?.1.number()?, to))
+    };
+    sources.since_all_down().filter_map(lost).collect()
 }
 
 fn matrix_cell(texts: &[&str], notes: &[&str], state: CellState) -> MatrixCell {

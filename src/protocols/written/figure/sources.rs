@@ -115,18 +115,27 @@ impl<'a> Sources<'a> {
     }
 
     /// The same; of a function that asks for a message, what it said of the last one that the node handled
-    /// since it started, leaving out those of which it says `None`.
+    /// since it started, leaving out those of which it says `None`. In a ring of nodes the result is part of
+    /// a token's path, and so outlasts the node's crash.
     pub fn last_value(&self, name: &str, id: NodeId) -> Option<Datum> {
         if !self.program.takes_message(name) {
             return self.value(name, id);
         }
-        let handled =
-            self.seen.since_start(id).filter_map(|step| Some((step.received(id)?, step.before()?)));
+        let is_node_ring = self
+            .calls("arrange")
+            .any(|(call, word)| word == "ring" && call.text("ticks").is_none());
+        let steps = self.since_all_down().take_while(|it| is_node_ring || it.node(id).is_some());
+        let handled = steps.filter_map(|step| Some((step.received(id)?, step.before()?)));
         handled.take(HANDLED_MAX).find_map(|((from, message), before)| {
             let then = Sources::new(&before, self.program);
             then.value_for(name, id, Some((from, &message.held)))
                 .filter(|it| it.value != Value::None)
         })
+    }
+
+    /// The steps since all nodes were last down at once, the latest first.
+    pub fn since_all_down(&self) -> impl Iterator<Item = Seen<'a>> + use<'a> {
+        self.seen.backwards().take_while(|step| step.ids().any(|id| step.node(id).is_some()))
     }
 
     /// False for a message that the text calls beside the point.

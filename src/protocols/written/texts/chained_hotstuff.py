@@ -294,7 +294,8 @@ def sentence(event, before):
     if kind == "timeout_next_view" and (my.view, my.voted) == (before.view, before.voted):
         words = "{node} has waited too long for “{}” to commit, and calls for view {}, with {node} to lead"
         view = my.new_views[me]
-        return {"says": (words, me, my.pending[0], view, getLeader(view)), "quorum": QUORUM}
+        oldest = [cmd for cmd, qc in my.b_leaf if cmd in my.pending] + my.pending
+        return {"says": (words, me, oldest[0], view, getLeader(view)), "quorum": QUORUM}
     if kind == "command_request" and my.requests == before.requests:
         return {"refuses": "it has taken its share of this run’s commands"}
     steps = changes(kind, before)[-2:]
@@ -315,7 +316,8 @@ def sentence(event, before):
 def changes(kind, before):
     steps, has_voted = [], my.voted != before.voted
     if my.new_views.get(me) != before.new_views.get(me):
-        steps.append(("calls for view {}", my.new_views[me]))
+        words = "joins the calls for view {}" if kind == "NewView" else "calls for view {}"
+        steps.append((words, my.new_views[me]))
     if my.view > before.view and not has_voted:
         steps.append(("enters view {} with {node} as its leader", my.view, getLeader(my.view)))
     if my.genericQC != before.genericQC and kind == "Vote":
@@ -329,6 +331,10 @@ def changes(kind, before):
         steps.append(("locks block {}", height(my.lockedQC)))
     elif has_voted:
         steps.append(("votes for block {}", height(my.voted[-1])))
+    dropped = [view + 1 for view, block in enumerate(before.b_leaf)
+               if block != BLANK and my.b_leaf[view:view + 1] == (BLANK,)]
+    if dropped:
+        steps.append(("abandons block {}", dropped[0]))
     if my.executed != before.executed:
         steps.append(("commits “{}”", ", ".join(my.executed[len(before.executed):])))
     elif my.b_exec != before.b_exec:

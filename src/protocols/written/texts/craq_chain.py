@@ -245,7 +245,7 @@ def sentence(event, before, sent, nodes):
     if kind == "timeout_detect":
         return {"routine": True, "does": "leaves the chain as it is"}
     if kind == "Lease" and my.lease_until > before.lease_until:
-        return {"routine": True, "does": "extends its lease"}
+        return {"routine": True, "does": ("may answer reads until {} ms", my.lease_until)}
     if kind == "client_put" and me != my.chain[0]:
         return {"refuses": ("writes enter at the head {node}", my.chain[0])}
     if kind == "client_get" and me not in my.chain:

@@ -87,7 +87,7 @@ def vote_label(granted):
 # The figure.
 
 show(role = "duty", table = "ballot", rows = 1, main = "is_ballot")
-show(group = "voters", name = "majority")
+show(group = "voters", name = "elected the leader")
 show(span = "office")
 
 def is_ballot(message):
@@ -100,7 +100,10 @@ def office():
 def voters(nodes):
     latest = max([a.term for a in nodes])
     leaders = [a for a in nodes if a.role == "leader" and a.term == latest]
-    return leaders[0].votes if len(leaders) == 1 else []
+    votes = leaders[0].votes if len(leaders) == 1 else []
+    # In a large circle, an outline around scattered voters would cover other nodes too.
+    gaps = [node for node in votes if (node + 1) % node_count() not in votes]
+    return votes if len(gaps) <= 1 or node_count() <= 5 else []
 
 def duty():
     return ("follows {}", "n%d" % (my.leader + 1)) if my.leader not in [None, me] else my.role
@@ -111,7 +114,7 @@ def ballot():
     if my.role == "candidate":
         return [(("{} of {} needed votes", len(my.votes), majority()), "", "", me + 2)]
     if my.role == "leader":
-        return [(("{} of {} votes", len(my.votes), node_count()), "", "", me + 2)]
+        return [(("won with {} votes", len(my.votes)) if node_count() > 1 else "won alone", "", "", me + 2)]
     return [(("voted for {}", "n%d" % (my.voted_for + 1)), "", "", my.voted_for + 2)]
 
 # The sentences of steps and violations.

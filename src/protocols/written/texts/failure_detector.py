@@ -4,8 +4,10 @@
 
 ALIVE, SUSPECT, CONFIRM = "alive", "suspected", "dead"
 K = 2  # So many members get a ping-req.
+TURN = 400  # The time between the probes of two members that take turns, in milliseconds.
 
 settings(patience = 1000)  # The least time from Suspect to Confirm, in milliseconds.
+settings(quiet = 0)  # If 1, the members take turns to probe, and no timer runs without a purpose.
 
 disk(incarnation = 0)
 memory(suspected = [], dead = [], members = {}, newest = {})  # A member has (incarnation, state).
@@ -21,8 +23,11 @@ def on_start():
     my.incarnation += 1
     my.members = {node: (my.incarnation if node == me else 1, ALIVE) for node in range(node_count())}
     my.round_robin = [(me + distance) % node_count() for distance in range(1, node_count())]
-    set_timer("ask", 200, 250)
-    set_timer("judge", max(1, patience))
+    if quiet:
+        set_timer("ask", TURN * (me or node_count()))
+    else:
+        set_timer("ask", 200, 250)
+        set_timer("judge", max(1, patience))
 
 def timeout_ask():
     """A protocol period ends: suspects its target if no ack has come, and pings the next member."""
@@ -51,15 +56,19 @@ def on_IndirectAck(sender, asker, target):
     if me != asker:
         send(asker, IndirectAck(asker, target))
     elif target == my.round_robin[-1]:
-        my.awaits_ack = False
+        end_probe()
 
 def timeout_judge():
     """Confirms the failure of each suspect that has not refuted in time."""
     for node, incarnation in my.accused.items():
         if my.members[node] == (incarnation, SUSPECT):
             learn(node, incarnation, CONFIRM)
+    accuse()
+
+def accuse():
     my.accused = {node: my.members[node][0] for node in who_is(SUSPECT)}
-    set_timer("judge", max(1, patience))
+    if my.accused or not quiet:
+        set_timer("judge", max(1, patience))
 
 def on_Ping(sender, members):
     learn_all(members)
@@ -68,7 +77,13 @@ def on_Ping(sender, members):
 def on_Ack(sender, members):
     learn_all(members)
     if sender == my.round_robin[-1]:
-        my.awaits_ack = False
+        end_probe()
+
+def end_probe():
+    if quiet and my.awaits_ack:
+        stop_timer("detour")
+        set_timer("ask", TURN * node_count())
+    my.awaits_ack = False
 
 def learn_all(members):
     for node, (incarnation, state) in members.items():
@@ -91,6 +106,8 @@ def learn(node, incarnation, state):
         my.members[node] = (incarnation, state)
     my.suspected = who_is(SUSPECT)
     my.dead = who_is(CONFIRM)
+    if quiet and not my.accused:
+        accuse()
 
 def who_is(wanted):
     return [node for node, (incarnation, state) in my.members.items() if state == wanted]
@@ -162,6 +179,8 @@ def opinion(nodes):
     beliefs = [a.members[me] for a in nodes if me in a.members]
     if me in my.newest and any(state != ALIVE and number < my.incarnation for number, state in beliefs):
         return "refutes"
+    if my.awaits_ack and not my.suspected + my.dead:
+        return ("awaits {}", "n%d" % (my.round_robin[-1] + 1))
     names = ["n%d" % (node + 1) for node in my.suspected or my.dead]
     if len(names) > 2:
         return ("suspects {} nodes" if my.suspected else "takes {} nodes for dead", len(names))
@@ -189,7 +208,9 @@ def sentence(event, before, sent):
         words = "{node} now suspects {node}, which has not answered in time. It pings {node} next"
         return {"says": (words, me, before.round_robin[-1], my.round_robin[-1])}
     if does:
-        return does[-3:]
+        labelled = latest(event.get("members", {}))
+        is_elsewhere = labelled is not None and my.members[labelled[3]][1] == before.members[labelled[3]][1]
+        return (["finds more news in it"] * (is_elsewhere and labelled[3] != me) + does)[-3:]
     for node, (incarnation, state) in event.get("members", {}).items():
         if state == ALIVE and incarnation > my.members[node][0]:
             return ("disregards the refutation of {node}", node)

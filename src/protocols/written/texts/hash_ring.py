@@ -177,6 +177,8 @@ def sentence(event, before, sent, nodes):
         return "leaves nobody to route requests"
     if kind == "crash" and keys and duty(nodes) == "member":
         return ("makes “{}” unavailable: no other node answers for its arc", keys)
+    if kind == "crash" and me not in nodes[0].members:
+        return "affects no key, since it is not on the ring"
     if kind == "command_join":
         if new:
             return ("puts {node} on the ring at “{}”", new, place(new[0]))
@@ -214,7 +216,7 @@ def timer_words(sent):
     if me == 0:
         return ("{node} repeats who is on the ring, in case a message was lost", me)
     if sent:
-        return ("{node} asks {node} again for its keys, and answers no request until then",
+        return ("{node} asks {node} again for its keys, and answers no request without them",
                 me, sent[0]["receiver"])
     return ("{node} checks that it awaits no keys", me)
 

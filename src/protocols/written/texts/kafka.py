@@ -347,7 +347,8 @@ def sentence(event, before, sent, nodes):
     if kind == "crash" and me == CONTROLLER:
         return "leaves nobody to change the ISR or elect a leader"
     if kind == "crash":
-        return "stays in the ISR until its silence is noticed" if me in nodes[CONTROLLER].isr else None
+        is_member = me in nodes[CONTROLLER].isr
+        return "stays in the ISR until its silence is noticed" if is_member else "keeps its log on its disk"
     if kind == "start":
         return "needs a new registration" if me != CONTROLLER else None
     if kind.startswith("client") and my.role != "leader":
@@ -355,6 +356,8 @@ def sentence(event, before, sent, nodes):
     if before.isr - my.isr:
         is_fencing = kind == "timeout_session"
         words = "removes the silent {node} from the ISR" if is_fencing else "removes {node} from the ISR"
+        if me == CONTROLLER and before.isr - my.isr <= my.elr and rule("eligible-leader-replicas"):
+            words = "moves {node} from the ISR to the reserve"
         does.append((words, before.isr - my.isr))
     if my.isr - before.isr:
         does.append(("adds {node} to the ISR", my.isr - before.isr))
@@ -414,6 +417,8 @@ def without_change(kind, event, before, sent):
         return {"ignores": "the metadata has changed since"}
     if kind == "timeout_lag" and my.isr - before.heard:
         return ("finds {node} lagging", my.isr - before.heard)
+    if kind == "Metadata":
+        return {"routine": True, "does": "learns of no new leader or ISR"}
     if kind == "BrokerRegistration":
         return "accepts the registration"
     if kind == "BrokerHeartbeat":

@@ -132,7 +132,7 @@ def cells(nodes):
     pairs = {pair for a in nodes for pair in a.elements | a.tombstones}
     for item, tag in sorted(pairs, key = lambda pair: (pair[1][::-1], pair[0])):
         if (item, tag) in my.elements:
-            note, state = "new tag" if any(item == old[0] for old in my.tombstones) else "added", ""
+            note, state = "added again" if any(item == old[0] for old in my.tombstones) else "added", ""
         elif (item, tag) in my.tombstones:
             note, state = "tombstone", "gone"
         else:
@@ -175,6 +175,9 @@ def sentence(event, before, sent):
         stale = event["elements"] & before.tombstones
         if stale and not does:
             return ("has a tombstone that cancels an old add of {}", tagged(stale))
+        kept = [pair for pair in my.elements if pair[0] in {item for item, tag in event["tombstones"]}]
+        if kept and not does:
+            return {"does": ("keeps {}, whose add the remove did not see", tagged(kept)), "routine": True}
         return does[-3:] or {"does": "finds no new tag or tombstone", "routine": True}
     if kind == "timeout_gossip" and sent:
         words = "{node} sends all its tags and tombstones again, in case a message was lost"

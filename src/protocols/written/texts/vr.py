@@ -364,7 +364,7 @@ def timer_words(kind, before):
             text = "{node} has waited in vain for view {}, and calls for view {}, with {node} to lead"
         return {"says": (text, me, before.view, my.view, primary(my.view)), "quorum": majority()}
     if my.op_number > my.commit_number:
-        text = "{node} repeats “PREPARE {}”, which no majority has confirmed yet"
+        text = "{node} repeats “PREPARE {}”, which no majority has confirmed in this view"
         return {"says": (text, me, my.op_number), "routine": True, "quorum": majority()}
     text = "{node} has nothing new, and sends “COMMIT {}” to show that it is alive"
     return {"says": (text, me, my.commit_number), "routine": True} if node_count() > 1 else {"routine": True}

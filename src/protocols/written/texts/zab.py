@@ -263,7 +263,7 @@ show(arrange = "rows", log = "cells", name = "index")
 show(mark = "committed", name = "delivered")
 show(track = "phases")
 show(role = "duty")
-show(tally = "holders", name = "acks for a commit")
+show(tally = "holders", name = "acks for the next commit")
 show(tally = "responders", name = "answers in this phase")
 
 def duty():
@@ -307,6 +307,8 @@ def sentence(event, before):
         return "keeps its history on its disk" if kind == "crash" else "looks for a leader"
     if kind == "timeout_election" and leads("election"):
         text = "{node} has heard from no leader for too long, and asks the others to follow it"
+        if before.leader == me and before.phase != "broadcast":
+            text = "{node} has had too few answers, and asks the others again to follow it"
         return {"says": (text, me), "quorum": majority()}
     if kind == "Nominate":
         return "reports the last epoch that it accepted"
@@ -379,7 +381,7 @@ def count_words(event, kind):
         return ("has synchronised {node}", event["sender"])
     if leads("broadcast") and kind == "Ack":
         if event["zxid"] <= last_zxid(my.history[:my.committed]):
-            return {"does": "has already committed that transaction", "routine": True}
+            return {"does": ("has already committed zxid {}", written_zxid(event["zxid"])), "routine": True}
         copies = len([zxid for zxid in my.acked.values() if zxid >= event["zxid"]])
         return ("knows of {} of the {} copies that a commit needs", copies, majority())
     if {"CEpoch": "election", "AckE": "discovery", "AckLd": "synchronisation"}.get(kind) != my.phase:

@@ -78,7 +78,9 @@ export function addDetail(context) {
   const callout = callouts.find(({ node, index }) => index && index <= lengths[node]);
   const running = lengths.map((length, row) => (frame.nodes[row].status === "down" ? 0 : length));
   const actor = rows.find((row) => isAboutStep(context) && row.node === frame.last.touched && running[row.node] > 0);
-  const node = (callout ?? pointedRow(context) ?? actor)?.node ?? running.lastIndexOf(Math.max(...running));
+  // A node stays selected after the reader has crashed it, but its log no longer follows the run.
+  const pointed = [pointedRow(context)].find((row) => row && running[row.node] > 0);
+  const node = (callout ?? pointed ?? actor)?.node ?? running.lastIndexOf(Math.max(...running));
   if (lengths[node] === 0) return undefined;
 
   const box = detailBox(context);
