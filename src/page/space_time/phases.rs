@@ -18,7 +18,10 @@ pub(super) fn arrange(log: &Log<'_>, diagram: &mut SpaceTime) -> Option<Phases> 
         arrows.skip(forgotten).map(|it| it.phase.as_ref()).collect::<Option<_>>()?;
     phases.first()?;
     let (mut names, mut columns) = (Vec::new(), Vec::new());
-    for (index, phase) in assign_columns(steps, messages, &phases).into_iter().enumerate() {
+    let mut headings: Vec<_> =
+        assign_columns(steps, messages, &phases).iter().map(|it| (it.at, &*it.text)).collect();
+    add_awaited(log, messages, &mut headings);
+    for (index, &(_, name)) in headings.iter().enumerate() {
         let mut notes = Vec::new();
         for (message, phase) in messages.iter().zip(&phases) {
             if message.column == index && message.sent <= log.now && !phase.note.is_empty() {
@@ -29,10 +32,10 @@ pub(super) fn arrange(log: &Log<'_>, diagram: &mut SpaceTime) -> Option<Phases> 
             [note] => alternatives(note, ", "),
             _ => vec![notes.join(" · ")],
         };
-        let group = intern(&mut names, &*phase.text);
-        columns.push(Column { name: phase.text.clone(), group, remarks, ..Column::default() });
+        let group = intern(&mut names, name);
+        columns.push(Column { name: name.to_owned(), group, remarks, ..Column::default() });
     }
-    add_tallies(log, messages, &phases, &mut columns);
+    add_tallies(log, messages, &headings, &mut columns);
     if stamps.iter().all(|it| !it.name.is_empty()) {
         omit_sole_value(&mut columns);
     }
@@ -118,15 +121,34 @@ fn assign_columns<'a>(
     columns
 }
 
-fn add_tallies(log: &Log<'_>, messages: &[Message], phases: &[&Cell], columns: &mut [Column]) {
+/// The number and the name of a column's phase.
+type Heading<'a> = (u64, &'a str);
+
+/// A phase that a tally names has a column before its first message, after the phase of the previous number.
+fn add_awaited<'a>(log: &'a Log<'_>, messages: &mut [Message], headings: &mut Vec<Heading<'a>>) {
+    for mark in log.of_kind(Kind::Tally).map(|it| it.mark).filter(|it| !it.name.is_empty()) {
+        let previous = headings.iter().rposition(|it| Some(it.0) == mark.slot.checked_sub(1));
+        if let Some(previous) = previous.filter(|_| headings.iter().all(|it| it.0 != mark.slot)) {
+            headings.insert(previous + 1, (mark.slot, &mark.name));
+            messages.iter_mut().filter(|it| it.column > previous).for_each(|it| it.column += 1);
+        }
+    }
+}
+
+fn add_tallies(
+    log: &Log<'_>,
+    messages: &[Message],
+    headings: &[Heading<'_>],
+    columns: &mut [Column],
+) {
     for lasting in log.of_kind(Kind::Tally) {
         let (node, cell) = (lasting.mark.node, &lasting.mark.cell);
-        let votes = || {
-            messages.iter().zip(phases).filter(|(_, it)| it.at == lasting.mark.slot).map(|it| it.0)
-        };
+        let is_own = |heading: &Heading<'_>| heading.0 == lasting.mark.slot;
+        let votes = || messages.iter().filter(|it| is_own(&headings[it.column]));
         let received = votes().filter(|it| it.to == node && it.ended <= lasting.step);
         let latest = received.map(|it| it.column).max();
-        let Some(index) = latest.or_else(|| Some(votes().next()?.column)) else { continue };
+        let used = latest.or_else(|| Some(votes().next()?.column));
+        let Some(index) = used.or_else(|| headings.iter().position(is_own)) else { continue };
         let column = &mut columns[index];
         column.need = column.need.max(cell.to);
         if lasting.step <= log.now {

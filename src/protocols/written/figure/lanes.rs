@@ -31,6 +31,8 @@ pub fn additions(seen: &Seen<'_>, sent: &[(NodeId, &Message)]) -> Option<LaneAdd
     for mark in present.iter().filter(|mark| shown(&present, mark) == Some(mark)) {
         let former = shown(&earlier, mark);
         let is_new = match (mark.kind, former) {
+            // The column of a named stamp or tally stands before any node has a value for it.
+            (Kind::Stamp | Kind::Tally, None) if !mark.name.is_empty() => true,
             // A node forgets its votes once it has enough; the diagram keeps them.
             (Kind::Tally, Some(former)) if !mark.cell.text.is_empty() => {
                 former.cell.text.is_empty()
@@ -38,8 +40,6 @@ pub fn additions(seen: &Seen<'_>, sent: &[(NodeId, &Message)]) -> Option<LaneAdd
             (Kind::Tally, _) if mark.numbers.is_empty() && mark.cell.text.is_empty() => {
                 former.is_some_and(|it| it.cell.note != mark.cell.note && !it.numbers.is_empty())
             }
-            // The column of a named stamp stands before any node has a value for it.
-            (Kind::Stamp, None) if !mark.name.is_empty() => true,
             (Kind::Stamp | Kind::Span | Kind::Cut, None) => mark.cell.state != CellState::Missing,
             (Kind::Stamp, _) if mark.cell.state == CellState::Missing => false,
             (Kind::Vector, Some(former)) => former.numbers != mark.numbers,
@@ -193,13 +193,15 @@ fn needed(sources: &Sources<'_>, call: Call<'_>, id: NodeId) -> Option<u64> {
     call.number("need").or_else(|| sources.value(call.text("need")?, id)?.number())
 }
 
-/// From `(phase, nodes, outcome, value)`.
+/// From `(phase, nodes, outcome, value, name of the phase)`.
 fn quorum(sources: &Sources<'_>, id: NodeId, row: &Datum, need: u64) -> Option<LaneMark> {
-    let parts = row.first(4);
-    let [text, note] = [2, 3].map(|at| parts.get(at).map(|it| it.words(false)).unwrap_or_default());
+    let parts = row.first(5);
+    let [text, note, name] =
+        [2, 3, 4].map(|at| parts.get(at).map(|it| it.words(false)).unwrap_or_default());
     let cell = Cell { to: need.min(sources.count() as u64), text, note, ..Cell::default() };
     let numbers = parts.get(1)?.nodes(sources.count()).iter().map(|id| id.0.into()).collect();
-    Some(LaneMark { numbers, ..LaneMark::new(Kind::Tally, id.0, parts.first()?.number()?, cell) })
+    let phase = parts.first()?.number()?;
+    Some(LaneMark { numbers, name, ..LaneMark::new(Kind::Tally, id.0, phase, cell) })
 }
 
 /// The heaps, each from `(name, amount, state, colour)`, and their sum. That is compared with the expected

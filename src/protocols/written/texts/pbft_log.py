@@ -407,7 +407,7 @@ def quorums():
         prepares = [primary(v)] + voters(my.prepares, (v, n, m))
         found.append((column(v, n, 1), prepares, "prepared" if is_prepared else "", m[0]))
         state = "" if n not in my.committed_local else "committed" if is_prepared else "decided earlier"
-        found.append((column(v, n, 2), voters(my.commits, (v, n, m)), state, m[0]))
+        found.append((column(v, n, 2), voters(my.commits, (v, n, m)), state, m[0], "commit"))
     for place, votes in [(1, my.prepares), (2, my.commits)]:
         early = {it[:3] for it in votes if it[1] not in assigned(it[0])}
         found += [(column(it[0], it[1], place), voters(votes, it), "", it[2][0]) for it in early]

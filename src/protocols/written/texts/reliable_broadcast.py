@@ -154,6 +154,8 @@ def quorums():
     others = [sender for heard, sender in my.readies if heard == my.ready and sender != me]
     by_echoes = my.ready is not None and my.delivered is None and len(others) <= liars()
     found = tallies(1, my.echoes) + tallies(2, my.readies)
+    if my.echoed is not None or my.echoes:
+        found.append((2, [], "", "", "ready"))
     return found + [(1, [], "ready", my.ready)] * by_echoes + [(2, [], "delivered", my.delivered)] * (my.delivered is not None)
 
 def tallies(phase, said):
