@@ -28,7 +28,7 @@ test("each vote has the colour of its value", () => {
 test("a tally names its value, and votes for another value are counted apart", () => {
   const scene = afterLies("reliable-broadcast", "Initial", LAPTOP);
   const texts = ["label", "rivals"].flatMap((part) => textsOf(groupOf(scene, `phase 1 tally 3 ${part}`)));
-  assert.deepEqual(texts, ["attack: 2 of 3", "retreat: 1"]);
+  assert.deepEqual(texts, ["attack: 2 of 3", "+1 retreat"]);
 });
 
 test("a tally of bits shows the bits", () => {
@@ -47,7 +47,7 @@ const columnsOf = (playground) => draw(playground, LAPTOP).context.diagram.phase
 
 test("PBFT's retransmissions open no columns, and concurrent requests keep theirs apart", () => {
   const round = ["request", "pre-prepare", "prepare", "commit", "reply"];
-  assert.deepEqual(columnsOf(atEnd(PBFT, "crash n3", "crash n4", "run 450")), round.slice(0, 3));
+  assert.deepEqual(columnsOf(atEnd(PBFT, "crash n3", "crash n4", "run 450")), round.slice(0, 4));
   assert.deepEqual(columnsOf(atEnd(PBFT, "step 3", "action n5 request", "run 250")), [
     ...round,
     ...round,
@@ -103,10 +103,50 @@ test("overlapping intervals have brackets in different rows", () => {
   assert.ok(start[1].x < commit[2].x && start[1].y < commit[0].y);
 });
 
-test("an interval says that it misses the real time only if its clock is beyond the bound", () => {
+test("a clock is called too far ahead only beyond the bound", () => {
   const misses = (ms) => {
     const playground = atEnd(TRUETIME, `clock n1 ahead ${ms}`, "invoke A put x 1 to n1", "run 200");
-    return draw(playground, LAPTOP).texts.join(" ").includes("misses the real time");
+    return draw(playground, LAPTOP).texts.join(" ").includes("clock too far ahead");
   };
   assert.deepEqual([50, 51].map(misses), [false, true]);
+});
+
+function inFreePlay(subject) {
+  const playground = openPlayground(`written/${subject}-play`);
+  playground.seek(0, playground.cursor().length);
+  return playground;
+}
+
+test("a stale read reaches its goal, and shows its cause but no bracket of the earlier write", () => {
+  const playground = inFreePlay("truetime");
+  for (const move of ["clock", "read"]) {
+    playground.makeMove(move);
+    while (playground.forward());
+  }
+  assert.notEqual(playground.play().goals.find(({ id }) => id === "stale").reachedAt, null);
+  for (const size of [LAPTOP, PHONE]) {
+    const text = draw(playground, size).texts.join(" ");
+    assert.match(text, /clock too far ahead s = 560/);
+    assert.doesNotMatch(text, /460/);
+  }
+});
+
+test("the second vote has its column before its first message", () => {
+  assert.deepEqual(columnsOf(inFreePlay("reliable-broadcast")), ["initial", "echo", "ready"]);
+  assert.deepEqual(columnsOf(inFreePlay("pbft-log")).slice(2), ["prepare", "commit"]);
+});
+
+test("a primary that calls for a new view alone is no backup, and starts no timer", () => {
+  const playground = atEnd(PBFT, "step 1", "timeout n1 view_change");
+  assert.ok(draw(playground, LAPTOP).texts.includes("wants view 1"));
+  assert.deepEqual(playground.sentence(playground.cursor().index).rules, []);
+});
+
+test("a partition begins after the messages that crossed before the cut", () => {
+  const { scene, context } = draw(atEnd(PBFT, "step 8", "partition n1"), LAPTOP);
+  const [start] = groupOf(scene, "partition").shapes[0].points;
+  const { messages, now } = context.diagram;
+  const crossed = messages.filter(({ from, to, ended }) => ended <= now && (from === 0 || to === 0));
+  assert.ok(crossed.some(({ column }) => column === 2));
+  for (const { id } of crossed) assert.ok(groupOf(scene, `arrow ${id}`).shapes[0].points.at(-1).x <= start.x);
 });

@@ -200,6 +200,7 @@ export const CLOCK = {
   notesFromEm: 4.5,
   rulerOffsetEm: 3.4,
   wrapEm: 5.5,
+  faultWrapEm: 7,
 };
 
 export const GUIDE = {

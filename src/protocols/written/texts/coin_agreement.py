@@ -105,7 +105,7 @@ def received():
         if step >= present:
             rows.append((step, senders, ""))
         elif len(senders) >= majority() and explains(step, [my.heard[node][step] for node in senders]):
-            rows.append((step, senders, "heard enough"))
+            rows.append((step, senders, "quorum"))
     return rows
 
 def explains(step, values):
@@ -134,8 +134,10 @@ show(sentence = "sentence")
 
 def sentence(event, before):
     kind, step = event["kind"], len(before.said)
-    if kind in ["crash", "start"]:
-        return "must collect the others’ values again" if kind == "start" and my.decided is None else None
+    if kind == "crash":
+        return "keeps its own values, but forgets those of the others"
+    if kind == "start":
+        return "must collect the others’ values again" if my.decided is None else None
     if len(my.said) == step and my.decided != before.decided:
         return ("adopts the decision {}", my.decided)
     if len(my.said) == step and kind != "Said":
@@ -168,7 +170,7 @@ def sentence(event, before):
     if my.decided is not None:
         return {"says": ("{}, so it decides {}", votes, value), "rule": "majority-decides"}
     if value in heard:
-        words = "{}: too few to decide, but it reports {} in the next round"
+        words = "{}. This variant decides only on a majority, so it reports {} next"
         return {"says": (words, votes, value), "rule": "majority-decides"}
     choice = ("tosses a coin and reports {}" if rule("toss-a-coin") else "reports its {} again", value)
     if len(event.get("said", [])) > step:

@@ -365,11 +365,15 @@ def change_label(p):
 
 show(arrange = "lanes", order = "lanes", phase = "phase_of", quorums = "quorums", need = "needed")
 show(stamp = "outcome", name = "result")
+show(role = "position")
 show(table = "progress", rows = 2)
 SPAN = 10000  # The phases of one request have numbers within one span, so their columns stay together.
 
 def lanes():
     return [CLIENT] + REPLICAS
+
+def position():
+    return my.role if my.is_active else ("wants view {}", my.view)
 
 def needed():
     return F + 1 if me == CLIENT else QUORUM
@@ -456,7 +460,7 @@ def cited_rule(kind, words, before):
     if "View" in kind and any(it[2] != NULL for it in my.pre_prepares - before.pre_prepares):
         reported = [it for v, report in my.view_changes.values() for it in report[2]]
         return "prepared-certificates" if kind == "NewView" or reported else None
-    if kind in ["ViewChange", "timeout_view_change"] and not my.is_active:
+    if kind in ["ViewChange", "timeout_view_change"] and not my.is_active and my.is_timing:
         return "timer-after-quorum"
     if kind == "PrePrepare" and "refuses" in words:
         return "high-water-mark"
@@ -523,9 +527,13 @@ def unchanged(event, kind, before):
     if kind == "NewView":
         return {"refuses": "it lacks the proof of a quorum"}
     if kind == "ViewChange":
-        callers = {i for i, it in my.view_changes.items() if it[0] >= v}
-        return {"does": ("knows that {node} left view {}", callers, v - 1),
-                "routine": my.view_changes == before.view_changes}
+        callers = {i for i, it in my.view_changes.items() if it[0] == v}
+        words = ("has {} of the {} calls that view {} needs", len(callers), QUORUM, v)
+        if v > my.view:
+            words = ("does not join yet, as that takes f + 1 = {} calls", F + 1)
+        elif len(callers) >= QUORUM:
+            words = ("waits for {node} to start view {}", primary(v), v)
+        return {"does": words, "routine": my.view_changes == before.view_changes}
     if n <= my.h:
         return {"ignores": ("checkpoint {} is already stable", my.h)}
     if kind == "Checkpoint":
@@ -549,7 +557,7 @@ def unchanged(event, kind, before):
         vote = {(v, n, d, primary(v))}
         return counted(my.prepares | vote, before.prepares | vote, (v, n, d))
     if my.prepared.get(n) != (v, d):
-        return {"does": "keeps it until it is prepared"}
+        return {"does": "counts it, but cannot commit before it is prepared"}
     return counted(my.commits, before.commits, (v, n, d))
 
 def counted(votes, earlier, subject):

@@ -184,9 +184,7 @@ def sentence(event, before):
     if kind in ["crash", "start"]:
         return None
     if kind == "timeout_again":
-        is_silent = my.echoed is None and my.ready is None
-        words = "{node} has no message to repeat" if is_silent else "{node} repeats its messages, in case one was lost"
-        return {"routine": True, "says": (words, me)}
+        return {"routine": True, "says": waiting()}
     steps = []
     if my.ready != before.ready and kind == "Ready":
         steps = [("joins f + 1 = {} ready nodes", liars() + 1)]
@@ -214,6 +212,17 @@ def sentence(event, before):
     else:
         words = ("counts {} of the {} ready nodes that “{}” needs", count(my.readies, value), enough(), value)
     return {"does": words, "rule": None}
+
+def waiting():
+    if my.delivered is not None:
+        return ("{node} repeats its messages, in case one was lost", me)
+    if my.ready is not None:
+        words = "{node} repeats its messages. It knows of {} ready for “{}”, and needs {} to deliver"
+        return (words, me, count(my.readies, my.ready), my.ready, enough())
+    if my.echoed is None:
+        return ("{node} has no value from the sender n1, so it has nothing to echo", me)
+    most = max([0] + [count(my.echoes, value) for value, sender in my.echoes])
+    return ("{node} repeats its echo. It has {} of the {} matching echoes that make it ready", me, most, enough())
 
 def why_one_value(nodes):
     other = [a for a in nodes if a.delivered not in [None, my.delivered]][0]

@@ -163,8 +163,18 @@ def sentence(event, before, sent):
         if not sent:
             return {"ignores": "that version has been garbage collected", "routine": False}
         s = version_at(my.versions, event["key"], event["s_read"])[0]
+        latest = my.versions.get(event["key"], [(-1, None)])[-1]
+        if latest[0] > s:
+            words = "{node} answers the read as of {}, so it leaves out {} = {}, which is dated {}"
+            return {"says": (words, me, event["s_read"], event["key"], latest[1], latest[0])}
         return "finds no version up to that time" if s < 0 else ("finds the version at {}", s)
-    if kind == "Value" or not before.waiting:
+    if kind == "Value":
+        return ("now knows {} as of time {}", event["key"], event["s_read"])
+    if kind == "crash" and not before.waiting:
+        if my.versions:
+            return "keeps its committed writes and their timestamps on disk"
+        return {"says": ("{node} crashes. It stores no committed write, so none is lost", me)}
+    if not before.waiting:
         return None
     s, key, value, client = before.waiting[0]
     if kind == "timeout_wait" and my.event is not None and my.event[:2] == ("commit", s):

@@ -126,9 +126,9 @@ export function addArrows(context, routes, { isCrowded, avoid, cut = [] }) {
   }
   const candidates = ended.filter(({ message }, index) => {
     if (isOfStep(context, message)) return false;
-    if (message.isForged) return !(hasReceivedValues ? isOneOfMany : isMuted)(message);
     const isOld = isCrowded && index < ended.length - (isDense ? 1 : ARROW.labelsInCrowd);
     const isFirst = !isDense && ended.findIndex((it) => it.message.wording === message.wording) === index;
+    if (message.isForged) return !(hasReceivedValues && !isFirst ? isOneOfMany : isMuted)(message);
     if (isCrowded && recedes(context, message) && !isFirst) return false;
     if (message.isImplied || (isOld && !isFirst)) return false;
     return !ROLES[message.role].opacity || (message.role === "minor" && message.ended === diagram.now);

@@ -70,6 +70,39 @@ function missesTime({ diagram }, stamp) {
   return ms < from || ms > to;
 }
 
+/**
+ * A wrong interval lies among later events and would seem to be theirs, so free play drops its bracket once a later
+ * timestamp is picked.
+ * @param {Context} context
+ * @param {Stamp} stamp
+ */
+function hasBracket(context, stamp) {
+  const { stamps, now } = context.diagram;
+  const isSuperseded = stamps.some(({ step, tone }) => tone === "highlighted" && step > stamp.step && step <= now);
+  return !(context.isLive && isSuperseded && missesTime(context, stamp));
+}
+
+/** @param {Context} context @param {Stamp} stamp */
+const clockFault = ({ diagram, t }, stamp) =>
+  t(diagram.steps[stamp.step].ms < endsOf(stamp)[0] ? "lanes.clockAhead" : "lanes.clockBehind");
+
+/** In free play, the box of a clock's jump gives way to the note on the next wrong interval. @param {Context} context @param {Stamp} stamp */
+function isExplainedJump(context, { node, step, tone, name }) {
+  const { stamps, now } = context.diagram;
+  const later = stamps.filter((it) => it.node === node && it.step > step && it.step <= now);
+  return context.isLive && tone === "tentative" && !name && later.some((it) => missesTime(context, it));
+}
+
+/** @param {Context} context @param {Stamp[]} boxes @param {Stamp[]} intervals */
+function intervalAxis(context, boxes, intervals) {
+  const times = intervals.filter((it) => it.tone === "highlighted" || hasBracket(context, it)).flatMap(endsOf);
+  if (!context.isLive) return stepAxis(context, boxes, times);
+  // The intervals already reach into the future, and the scale matters more than the lengths of bars and arrows.
+  const messages = context.diagram.messages.filter(({ ended }) => ended >= context.diagram.steps.length);
+  const bars = context.diagram.bars.filter(({ kind, until }) => kind === "fault" && until > context.diagram.now);
+  return stepAxis({ ...context, isLive: false, diagram: { ...context.diagram, bars, messages } }, boxes, times);
+}
+
 /** Chooses the axis, and sorts the stamps into readings on rulers, brackets and boxes. @param {Context} context */
 export function arrangeClocks(context) {
   const { chart, spacing, em, diagram } = context;
@@ -84,12 +117,12 @@ export function arrangeClocks(context) {
     intervals.length > 0 &&
     (spacing >= needed || intervals.every(({ node }) => !chart.isVertical && roomBeside(context, node) >= needed))
   ) {
-    const rest = stamps.filter((stamp) => !intervals.includes(stamp));
-    const axis = stepAxis(context, rest, intervals.flatMap(endsOf));
+    const rest = stamps.filter((stamp) => !intervals.includes(stamp) && !isExplainedJump(context, stamp));
+    const axis = intervalAxis(context, rest, intervals);
     if (axis.scale) return { axis, stamps: rest, readings, intervals };
   }
-  const wrong = /** @type {const} */ ({ tone: "failure", note: context.t("lanes.missesTime") });
-  const boxes = stamps.map((it) => (missesTime(context, it) ? { ...it, ...wrong } : it));
+  const tone = /** @type {const} */ ("failure");
+  const boxes = stamps.map((it) => (missesTime(context, it) ? { ...it, tone, note: clockFault(context, it) } : it));
   return { axis: stepAxis(context, boxes), stamps: boxes, readings, intervals: [] };
 }
 
@@ -136,19 +169,45 @@ function addTimestamp(context, stamp, u) {
   chart.placeLabels();
 }
 
+/** Says beside an event that its clock is beyond the bound, once for each timestamp. @param {Context} context @param {Stamp} stamp @param {number} u */
+function addClockFault(context, stamp, u) {
+  const { chart, diagram, small } = context;
+  const isPicked = stamp.tone === "highlighted";
+  const previous = diagram.stamps.findLast(
+    (it) => it.node === stamp.node && it.step > 0 && it.step < stamp.step && it.content.kind === "interval",
+  );
+  if (!isPicked && previous && missesTime(context, previous)) return;
+  const title = clockFault(context, stamp);
+  const edge = context.lane(stamp.node) + barThickness(context) / 2 + small / 2;
+  const wrap = chart.isVertical ? [CLOCK.faultWrapEm * small] : undefined;
+  chart.label({
+    key: `${stampKey(context, stamp)} fault`,
+    texts: isPicked ? [{ title, text: stamp.note }, title] : [title],
+    priority: "optional",
+    motion: "fade",
+    style: { colour: "bad", weight: 700, fill: "bg", wrap },
+    positions: (size) =>
+      [0.25, 0.5, 0.75, 1, 0, -0.5].map((shift) =>
+        chart.inside(u + shift * chart.along(size), edge + chart.across(size) / 2, size),
+      ),
+  });
+}
+
 /** An interval's bracket, and a wedge from the event at which it was read. @param {Context} context @param {Axis} axis @param {Stamp} stamp */
 export function addInterval(context, { us, scale }, stamp) {
-  const { chart, scene, small, t } = context;
+  const { chart, scene, small } = context;
   const { point, isVertical } = chart;
   const [key, lane, ends] = [stampKey(context, stamp), context.lane(stamp.node), endsOf(stamp)];
   const [from, to] = ends.map((ms) => scale?.u(ms) ?? 0);
   const isPicked = stamp.tone === "highlighted";
   if (isPicked) addTimestamp(context, stamp, to);
+  const isWrong = missesTime(context, stamp);
+  if (isWrong) addClockFault(context, stamp, us[stamp.step]);
+  if (!hasBracket(context, stamp)) return;
   const depth = (isVertical ? CLOCK.vertical : CLOCK.horizontal).bracketEm * small;
   const [row, pitch] = [rowOf(context, stamp), CLOCK.rowEm * small];
   const v = lane + barThickness(context) / 2 + 2 * depth + row * pitch;
   if (row > 0 && (isVertical || v + pitch > lane + roomBeside(context, stamp.node))) return;
-  const isWrong = missesTime(context, stamp);
   const colour = isWrong ? "bad" : TONES[stamp.tone].colour;
   const fill = stamp.colour ? periodColour(stamp.colour) : "t3";
   scene.group({ key, role: "interval", layer: LAYER.background, motion: "fade" }, () => {
@@ -158,7 +217,7 @@ export function addInterval(context, { us, scale }, stamp) {
       lineWidth: 2,
     });
   });
-  const note = isWrong ? t("lanes.missesTime") : isPicked ? "" : stamp.note;
+  const note = isWrong || isPicked ? "" : stamp.note;
   addIntervalLabel(context, { ...stamp, note }, chart.area(from, to, [v - depth, v]), colour);
 }
 

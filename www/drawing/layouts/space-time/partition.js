@@ -15,6 +15,17 @@ const areOnOneSide = (sides, a, b) => sides.some((side) => side.includes(a) && s
 export const partitionStep = ({ steps, now }) =>
   steps.findLastIndex(({ isPartitioned }, step) => step <= now && !isPartitioned) + 1;
 
+/**
+ * The `u` at which a partition begins in a diagram along phases: after every message that arrived from another side.
+ * @param {Context} context
+ * @param {import("./columns.js").PlacedColumn[]} columns
+ */
+export function partitionStartIn({ frame, diagram: { messages, now } }, columns) {
+  const { sides } = classifyCuts(frame.cuts);
+  const crossed = messages.filter((it) => it.ended <= now && !it.isLost && !areOnOneSide(sides, it.from, it.to));
+  return columns.findLast(({ index }) => crossed.some((it) => it.column === index))?.receiveAt ?? columns[0].from;
+}
+
 /** The `v` of each line between neighbouring lanes on different sides, ascending. @param {Context} context @param {number[][]} sides */
 export function partitionBorders({ nodes }, sides) {
   const order = [...nodes.keys()].sort((a, b) => nodes[a] - nodes[b]);

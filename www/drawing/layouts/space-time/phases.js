@@ -7,7 +7,7 @@ import { DASH } from "../../sizes.js";
 import { LANES, LANE_ARROW, LANE_EVENT, PHASE } from "../../sizes/lanes.js";
 import { addArrows, addStepLabel, lostFraction, pathsToAvoid } from "./arrows.js";
 import { addColumns } from "./columns.js";
-import { partitionStep, stopAtPartition } from "./partition.js";
+import { partitionStartIn, stopAtPartition } from "./partition.js";
 import { leave } from "./routes.js";
 import { addNote, addStamp, stampSize } from "./stamps.js";
 import { addTally } from "./tallies.js";
@@ -41,10 +41,8 @@ export function alongPhases(context, phases) {
   for (const column of columns)
     for (const tally of column.tallies) if (!context.byzantine.includes(tally.node)) addTally(context, column, tally);
   addOutcomes(context, phases, outcomeAt);
-  const since = partitionStep(diagram);
-  const affected = columns.find(({ index }) => diagram.messages.some((it) => it.column === index && it.ended >= since));
-  const partitionStart = affected?.from ?? columns[columns.length - 1].receiveAt;
-  const routes = columns.flatMap((column) => stopAtPartition(context, addColumn(context, column), partitionStart));
+  const partitionStart = partitionStartIn(context, columns);
+  const routes = columns.flatMap((column) => stopAtPartition(context, addColumn(context, column), column.from));
   const receded = routes.filter(({ message }) => message.role === "background" && message.ended < diagram.now);
   const opacity = clamp(PHASE.hairlines.total / receded.length, PHASE.hairlines.min, PHASE.hairlines.max);
   for (const route of receded) addHairline(context, route, opacity);

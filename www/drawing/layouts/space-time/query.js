@@ -13,7 +13,7 @@ const PAGE = { figure: 64, crowded: 24, phone: 14, phases: 256, chosen: 512 };
 /** The page of free play grows with the cluster, whose broadcasts take a step for each node. */
 const LIVE_PAGE = { wide: { base: 20, perNode: 2 }, narrow: { base: 8, perNode: 2 } };
 /** Intervals of clocks need an axis to scale, on which old steps cannot close up. */
-const SCALED_PAGE = { wide: 12, narrow: 8 };
+const SCALED_PAGE = { wide: 16, narrow: 12 };
 /** A page with more stamps than this is crowded. */
 const STAMPS_MAX = 48;
 /** A phone shows a run of up to this many steps whole. */

@@ -110,7 +110,7 @@ function addRivals({ chart, spacing }, key, rect, votes) {
   const count = votes.filter((it) => it.colour === colour).length;
   chart.label({
     key: `${key} rivals`,
-    texts: [text && `${text}: ${count}`, String(count)],
+    texts: [text && `+${count} ${text}`, `+${count}`],
     priority: "optional",
     gap: 0,
     style: chart.pill({ fill: periodColour(colour), stroke: "line", weight: 400 }),
