@@ -1,9 +1,10 @@
 // The space-time diagram in free play.
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { overlaps } from "../../www/drawing/geometry.js";
 import { openText } from "../../xtask/picture.mjs";
-import { LAPTOP, PHONE, draw, faults, textsOf, withRole } from "./drawn.mjs";
+import { LAPTOP, PHONE, draw, faults, folder, textsOf, withRole } from "./drawn.mjs";
 
 /** The end of a scenario, which a move turns into free play. */
 function play(text) {
@@ -69,4 +70,55 @@ test("a node's markers leave before its next event, also in a crowd", () => {
 test("idle lanes leave their space to the others", () => {
   const { nodes } = draw(play("written lease\nnodes 7\nclients 0\ncommand n3 write n3"), LAPTOP).context;
   assert.ok(nodes[2] - nodes[0] > 1.5 * (nodes[6] - nodes[5]));
+});
+
+/** The end of a play scenario with further steps. */
+function after(name, ...steps) {
+  const playground = openText([readFileSync(new URL(`${name}.txt`, folder), "utf8"), ...steps].join("\n"));
+  playground.seek(0, playground.cursor().length);
+  return playground;
+}
+
+test("a cropped diagram says so, and shows no earlier event as part of the page", () => {
+  const write = (node) => `command ${node} write ${node}\nrun 100\n`;
+  const texts = (lines) =>
+    draw(play(`written causal-broadcast\nnodes 7\n${write("n1")}${write("n2").repeat(lines)}`), LAPTOP).texts;
+  const shown = (lines) => texts(lines).filter((text) => /writes a1|earlier steps/.test(text));
+  assert.deepEqual([shown(1), shown(8)], [["writes a1"], ["earlier steps not shown"]]);
+});
+
+test("a timestamp keeps its box beside a long clock reading on a phone", () => {
+  const { texts } = draw(after("written/hlc-play", "step 1"), [380, 490]);
+  assert.ok(texts.includes("102") && texts.includes("l=124 c=2"));
+});
+
+test("a hybrid clock that adopts a message's timestamp says so", () => {
+  const playground = after("written/hlc-play", "run 100", "invoke A put x 3 to n1", "deliver A->n1", "deliver n1->n2");
+  assert.match(JSON.stringify(playground.sentence(playground.cursor().index)), /the message’s timestamp, with 1 added/);
+});
+
+test("the heads of ABD show the present values", () => {
+  const { scene } = draw(after("abd/play"), LAPTOP);
+  assert.deepEqual(textsOf(withRole(scene, "status")), ["x = 2, tag 2.n1", "x = 1, stale", "x = 1, stale"]);
+});
+
+test("a write that began before a crash does not count as a write with a node down", () => {
+  const isReached = (...steps) => after("abd/play", "crash n3", "run 200", ...steps).play().goals[0].reachedAt !== null;
+  assert.deepEqual([isReached(), isReached("invoke B put x 3 to n1", "run 300")], [false, true]);
+});
+
+test("a restart is marked, but a crash during a pause is not", () => {
+  const isMarked = (...steps) =>
+    draw(after("written/ricart-agrawala-play", ...steps), LAPTOP).texts.includes("runs again");
+  assert.deepEqual([isMarked("crash n1", "restart n1"), isMarked("pause n1", "crash n1")], [true, false]);
+});
+
+test("the losses of a partition stay inside it after it has healed", () => {
+  const { scene, context } = draw(after("written/bully-play", "step 1", "partition n5", "step 2", "heal"), LAPTOP);
+  const start = Math.min(...groupOf(scene, "partition 5").shapes[0].points.map(({ x }) => x));
+  const lost = context.diagram.messages.filter(({ isLost }) => isLost);
+  assert.deepEqual(
+    lost.map(({ id }) => groupOf(scene, `arrow ${id}`).shapes[0].points.at(-1).x > start),
+    [true, true],
+  );
 });

@@ -37,6 +37,7 @@ test("a read at the chain's tail goes to the last server at every node count", (
 
 test("a run that only resembles a goal does not reach it", () => {
   for (const [subject, goal, ...steps] of [
+    ["bully", "bully", "run 260", "crash n4", "crash n5", "restart n4", "run 900", "restart n5"],
     ["counter", "relay", "partition n1", "run 600"],
     ["failure-detector", "detect", "pause n3", "run 2500", "crash n2"],
     ["failure-detector", "false-positive", "crash n3", "run 2500", "restart n3"],

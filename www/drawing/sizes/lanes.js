@@ -107,6 +107,8 @@ export const STAMP = {
   signRow: 0.76,
   noteShifts: [0.3, -0.3, 0.52, -0.52, 0.7, -0.7],
   /** Offsets along the lane, as fractions of a box, with which the box still covers its event. */
+  liveSideRoom: 1.5,
+  rulerShifts: [0, -0.1, 0.1, -0.25, 0.25],
   laneShifts: [0, 0.2, -0.2, 0.45, -0.45],
   /** With more stamps, boxes stay small and heads become slim. */
   many: 20,
@@ -215,6 +217,8 @@ export const GUIDE = {
   loopRadius: 14,
   loopArrows: [0.12, 0.5, 0.88],
   nameInterval: 260,
+  cropEm: 1.5,
+  cropTooth: 6,
 };
 
 export const SUM = {

@@ -112,7 +112,8 @@ def sentence(event, before):
     if kind == "timeout_silence":
         return "starts an election" if me + 1 < node_count() else "starts an election as the highest id"
     if kind == "timeout_answer":
-        return ["has no answer from a higher id", "claims the lead"]
+        return ["has no answer from a higher id" if me + 1 < node_count() else "has the highest id",
+                "claims the lead"]
     if kind == "timeout_heartbeat":
         if before.role == "leader":
             return {"routine": True, "does": "shows that it is still alive"}

@@ -138,6 +138,8 @@ def sentence(event, before):
                          me, names(my.chat[-1:]), str(my.clock))}
     if event["kind"] == "crash" and before.delay_queue:
         return "loses all that it held back"
+    if event["kind"] == "crash":
+        return "keeps its chat and its vector on disk"
     if event["kind"] != "Line":
         return None
     line, count = (event["sender"], event["clock"]), len(my.chat) - len(before.chat)

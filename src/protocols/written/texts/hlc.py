@@ -128,7 +128,7 @@ def timestamp():
     else:
         note = "behind: counter +1" if my.c > 0 else "behind: time +1"
     # Many receivers with times of their own would share colours by chance.
-    is_plain = kind == "receive" and my.l == pt and node_count() > 3
+    is_plain = kind == "receive" and my.l == pt and my.c == 0 and node_count() > 3
     return (stamp, note, "", 0 if is_plain else write_colour(my.l))
 
 # The captions of steps, and the reasons for violations.
@@ -151,14 +151,16 @@ def sentence(event, before):
         return ("stamps it {}, too low to win", stamp)
     if outcome == "write":
         return {"says": ("{node} stamps the write {} = {} with {} and sends it on: {}",
-                         me, event["key"], what, stamp, origin(pt))}
+                         me, event["key"], what, stamp, origin(pt, event))}
     clock = ("sets its clock to {} at physical time {}", stamp, pt)
     if my.store == before.store:
         return [clock, ("keeps {} = {}", event["key"], my.store[event["key"]][3])]
     return {"says": ("{node} stores {node}’s write and sets its clock to {}: {}",
-                     me, event["sender"], stamp, origin(pt))}
+                     me, event["sender"], stamp, origin(pt, event))}
 
-def origin(pt):
+def origin(pt, event):
+    if (event.get("l"), event.get("c")) == (my.l, my.c - 1):
+        return "the message’s timestamp, with 1 added to c"
     if my.c > 0:
         return ("its physical time {} is not beyond l, so c counts up", pt)
     return "l takes its physical time, and c is reset" if my.l == pt else ("its physical time is {}", pt)

@@ -144,7 +144,7 @@ def sentence(event, before, sent, nodes):
         return "keeps the file and its token counter on disk"
     if kind == "crash" and nodes[0].holder == me:
         return "cannot tell the server, so its lease runs on"
-    if kind == "crash" and nodes[0].last_token in nodes[0].file:
+    if kind == "crash" and (nodes[0].holder not in [None, 0] or nodes[0].last_token in nodes[0].file):
         return "holds no lease"
 
 def why_in_turn(nodes):

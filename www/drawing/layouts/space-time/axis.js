@@ -3,9 +3,10 @@
 // latest steps get most of the space.
 
 import { clamp, range, sum } from "../../geometry.js";
-import { LIVE_AXIS as LIVE, STAMP, STEP_AXIS as AXIS } from "../../sizes/lanes.js";
+import { GUIDE, LIVE_AXIS as LIVE, STAMP, STEP_AXIS as AXIS } from "../../sizes/lanes.js";
 import { firstFit } from "../../variants.js";
 import { barLength } from "./bars.js";
+import { isCropped } from "./crop.js";
 import { stampSize } from "./stamps.js";
 
 /**
@@ -111,7 +112,7 @@ function gapsOf(context, { halves, rowHalves }) {
     add(event, step, 0, clearances[event] + halves[step]);
     if (lane !== null) lastEvents.set(lane, step);
     if (halves[step] === 0) return;
-    if (halves[box] > 0) add(box, step, halves[box] + halves[step] + STAMP.gap, 0);
+    if (halves[box] > 0 || isCropped(context.diagram)) add(box, step, halves[box] + halves[step] + STAMP.gap, 0);
     lastBoxes.set(lane, step);
   });
   return gaps;
@@ -244,7 +245,8 @@ function fillLanes(context, { halves, lead, tail }, distances) {
 export function stepAxis(context, stamps, times = []) {
   const { em } = context;
   const rows = arrangeRows(context, stamps);
-  const lead = Math.max(em / 2, ...rows.halves.slice(0, AXIS.edgeSteps)) + em / 2;
+  const edge = isCropped(context.diagram) ? GUIDE.cropEm * em : em;
+  const lead = Math.max(edge, Math.max(...rows.halves.slice(0, AXIS.edgeSteps)) + em / 2);
   const tail = tailOf(context, rows.halves);
   const demands = { gaps: gapsOf(context, rows), halves: rows.halves, lead, tail };
   if (context.isLive && times.length === 0 && !isLongRun(context))

@@ -1,6 +1,6 @@
 // The bars of states that last: roles, leases, rounds and faults.
 
-import { range } from "../../geometry.js";
+import { inflate, range } from "../../geometry.js";
 import { periodColour } from "../../scene.js";
 import { DASH } from "../../sizes.js";
 import { LANES, LANE_BAR } from "../../sizes/lanes.js";
@@ -139,18 +139,26 @@ function verticalLabels({ chart, spacing, small, isLive, diagram }, { bar, rect 
   // A pill before the start leaves the bar's messages visible, but must not stand on an earlier bar.
   const follows = diagram.bars.some((it) => it !== bar && it.node === bar.node && it.step <= bar.step);
   const mayPrecede = isLive && bar.kind === "state" && !follows;
+  const isContinuation = diagram.bars.some((it) => it.node === bar.node && it.until === bar.step);
   const across = (/** @type {Size} */ size) => {
     if (size.w > LANE_BAR.maxPillLanes * spacing) return [];
+    // The requests of a new round fan out over its short bar, so the label stands before the bar, on the free side.
+    const isNew = isLive && bar.kind === "round" && bar.step === diagram.now && !isContinuation;
     return [
+      ...(isNew
+        ? [1, -1, 0].map((side) => chart.inside(rect.y - size.h / 2 - 1, rect.x + (rect.w + side * size.w) / 2, size))
+        : []),
       ...chart.within(rect, { w: size.w, h: small / 2 }),
       ...(mayPrecede ? chart.inLine(rect, size).slice(1) : []),
     ];
   };
+  // Among the round labels of many messages, a bar's label has the shape and colour of its bar.
+  const look = isLive ? { radius: 2, paddingX: LANES.labelGap, fill: styleOf(bar).style.fill } : {};
   const outside = (/** @type {Size} */ size) =>
     bar.tone === "failure" ? [...chart.beside(rect, size), ...chart.inLine(rect, size).slice(0, 1)] : [];
   return [
     { style: { ...style, wrap: [rect.w] }, positions: positionsInside(chart, rect) },
-    { style: chart.pill({ ...style, stroke: style.colour, fill: "panel" }), positions: across, sideMargin: 1 },
+    { style: chart.pill({ ...style, stroke: style.colour, fill: "panel", ...look }), positions: across, sideMargin: 1 },
     { style: { ...style, fill: "bg", wrap: [spacing - 2 * LANE_BAR.thin] }, positions: outside },
   ];
 }
@@ -181,5 +189,22 @@ export function addBarLabel(context, placed, avoid, bars) {
     texts: [bar.note],
     priority: "optional",
     positions: (size) => chart.beside(rect, size, 1),
+  });
+}
+
+/** Marks the end of a crash or pause, which the bar alone does not show at the present step. @param {Context} context @param {PlacedBar} placed @param {Point[][]} avoid */
+export function addRecovery({ chart, t, isLive, diagram: { bars, now } }, { bar, key, rect }, avoid) {
+  if (!isLive || bar.kind !== "fault" || bar.until > now) return;
+  if (bars.some(({ kind, node, step }) => kind === "fault" && node === bar.node && step === bar.until)) return;
+  const [u, radius] = [chart.u(rect) + chart.along(rect), chart.across(rect) / 2];
+  const tick = { key: `${key} end`, u, v: chart.v(rect) + radius, radius };
+  const area = chart.event({ ...tick, shape: "tick", style: { stroke: "ok", lineWidth: 4 } });
+  chart.label({
+    key: `${key} end label`,
+    texts: [t("lanes.recovers")],
+    priority: "optional",
+    style: { colour: "ok", weight: 600, fill: "bg" },
+    positions: (size) => chart.beside(inflate(area, 1), size),
+    avoid,
   });
 }

@@ -62,3 +62,13 @@ export function stopAtPartition(context, routes, startU) {
     return { ...route, points: [start, chart.point(Math.max(u, startU), v)], isBlocked: true };
   });
 }
+
+/** A loss in a partition that has healed stays at its step; halfway along its route, it could precede the partition. @param {Context} context @param {Route} route @returns {Route} */
+export function keepInHealedPartition({ chart, diagram, isLive, lane, spacing }, route) {
+  const { from, to, ended, isLost, meetsFault } = route.message;
+  const isHealed = ended < partitionStep(diagram) && diagram.steps[ended].isPartitioned;
+  if (!isLive || !isLost || meetsFault || !isHealed) return route;
+  const v = lane(from) + (Math.sign(lane(to) - lane(from)) * spacing) / 2;
+  const end = chart.point(chart.u(route.points[route.points.length - 1]), v);
+  return { ...route, points: [route.points[0], end], isBlocked: true };
+}

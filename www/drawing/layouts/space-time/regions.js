@@ -37,16 +37,15 @@ export function addCone(context, axis, cone) {
       return chart.point(us[step] + (node === cone.node ? 0 : side * margin), nodes[node]);
     });
   const [past, future] = [boundary(cone.past, 1, chart.start), boundary(cone.future, -1, horizon)];
+  const [vector] = diagram.stamps.flatMap(({ content }) =>
+    content.kind === "vector" && content.relation === "chosen" ? `[${content.entries.join(", ")}]` : [],
+  );
   const edges = [chart.start, past, future, horizon];
   /** @type {const} */ (["past", "concurrent", "future"]).forEach((key, index) => {
     const style = { fill: RELATION_FILLS[key], opacity: REGION_OPACITY };
-    chart.region({
-      key,
-      from: edges[index],
-      to: edges[index + 1],
-      style,
-      label: title(context, t(`lanes.${key}`), 700),
-    });
+    const label = title(context, t(`lanes.${key}`), 700);
+    if (key === "past" && context.isLive) label.texts = [t("lanes.pastOf", { vector }), ...label.texts];
+    chart.region({ key, from: edges[index], to: edges[index + 1], style, label });
   });
   // The chosen event divides the concurrent region in two, and each part gets the title.
   const [first, last] = [Math.min(...nodes), Math.max(...nodes)].map((v) => nodes.indexOf(v));
@@ -60,7 +59,8 @@ export function addCone(context, axis, cone) {
   }
   chart.placeLabels();
   const vectors = diagram.stamps.filter(({ content, step }) => content.kind === "vector" && step <= diagram.now);
-  if (vectors.length > 1) addLegend(context, "signs", t("lanes.legend"), chart.isVertical ? [0.5] : [0.99, 0.1]);
+  if (vectors.length > 1)
+    addLegend(context, "signs", t("lanes.legend", { vector }), chart.isVertical ? [0.5] : [0.99, 0.1]);
 }
 
 /**

@@ -13,9 +13,10 @@ import { aheadStyle } from "../../parts/message.js";
 import { LAYER, periodColour } from "../../scene.js";
 import { DASH } from "../../sizes.js";
 import { GUIDE } from "../../sizes/lanes.js";
-import { createContext } from "../context.js";
+import { createContext, partOf } from "../context.js";
 import { LaneChart } from "../lanes/chart.js";
 import { pathsToAvoid } from "./arrows.js";
+import { withoutEarlierStamps } from "./crop.js";
 import { addFlights } from "./flights.js";
 import { placeHeads } from "./heads.js";
 import { partitionBorders } from "./partition.js";
@@ -59,7 +60,7 @@ function layout(space) {
   const context = {
     ...base,
     chart: new LaneChart(base.scene, { bounds, lanes, fontSize: base.small, isVertical: isNarrow }),
-    diagram,
+    diagram: diagram && withoutEarlierStamps(diagram),
     isLive: Boolean(diagram?.isLive),
     spacing,
     nodes,
@@ -70,7 +71,10 @@ function layout(space) {
   // A diagram of phases has the periods in its columns and no time axis, so the heads omit periods and timers.
   const hasPhases = Boolean(diagram?.phases);
   context.tiles.forEach((box, node) => {
-    const tile = figure.tiles[node];
+    const tile =
+      context.isLive && frame.figure?.arrangement === "lanes"
+        ? withStoredValue(context, figure.tiles[node])
+        : figure.tiles[node];
     // A status that was written for a card may be too long for a head.
     const status = [
       ...tile.status,
@@ -83,6 +87,22 @@ function layout(space) {
   addClients(context, { showsAll: true });
   if (diagram) addDiagram(context);
   return context;
+}
+
+/**
+ * A node that stores one value for clients shows it in its head, because the event that stored it may be cropped. A
+ * coloured tile keeps the status that explains its colour.
+ * @param {Context} context
+ * @param {Context["figure"]["tiles"][number]} tile
+ * @returns {typeof tile}
+ */
+function withStoredValue({ frame, tiles }, tile) {
+  const { data, badges } = frame.nodes[tile.node].view;
+  const [row, ...others] = partOf(tile, "table")?.rows ?? [];
+  if (!row || data.length !== 1 || others.length > 0 || tile.colour) return tile;
+  if (tiles[tile.node].lines === -1) return { ...tile, chip: { kind: "text", texts: [row.text], colour: row.colour } };
+  const texts = row.note ? [`${row.text}, ${row.note}`, ...badges, row.text] : [row.text];
+  return { ...tile, id: row.id, status: [...texts, ...tile.status] };
 }
 
 /** @param {Context} context */

@@ -81,11 +81,15 @@ export function addStamp(context, stamp, u, { barThickness = 0, avoid } = {}) {
   const { chart, scene, spacing } = context;
   const [size, v] = [stampSize(context, stamp), context.lane(stamp.node)];
   if (size.w === 0) return undefined;
-  const hasSides = spacing > 2 * chart.across(size) + barThickness;
+  const hasSides =
+    spacing > (context.isLive && !chart.isVertical ? STAMP.liveSideRoom : 2) * chart.across(size) + barThickness;
   const sides = hasSides ? chart.beside(chart.band(u, u, v, barThickness || chart.across(size)), size, 0, [0]) : [];
+  // A box on a vertical lane is wide enough to make way for a clock's reading and still cover its event.
+  const hasRuler = chart.isVertical && context.diagram.stamps.some(({ content }) => content.kind === "reading");
+  const vs = hasRuler ? STAMP.rulerShifts.map((shift) => v + shift * size.w) : [v];
   const onLane = scene.placer.first(
     size,
-    STAMP.laneShifts.map((shift) => chart.inside(u + shift * chart.along(size), v, size)),
+    STAMP.laneShifts.flatMap((shift) => vs.map((at) => chart.inside(u + shift * chart.along(size), at, size))),
   );
   // A value on a bar would take the space of the bar's label.
   const prefersSide = barThickness > 0 && stamp.content.kind === "value";

@@ -4,11 +4,12 @@ import { plain } from "../../../core/names.js";
 import { boundsOf, clamp, inflate, rectAround } from "../../geometry.js";
 import { LANE_ARROW, LANE_EVENT as EVENT } from "../../sizes/lanes.js";
 import { addArrows, addStepLabel, pathsToAvoid, prominentPaths } from "./arrows.js";
-import { addBarLabel, addBars, barThickness as usualThickness } from "./bars.js";
+import { addBarLabel, addBars, addRecovery, barThickness as usualThickness } from "./bars.js";
 import { addInterval, addRulers, arrangeClocks } from "./clocks.js";
+import { addCrop, isCropped } from "./crop.js";
 import { isBusy } from "./emphasis.js";
 import { addFaults, addLaneNames, addLoop, addTimes } from "./guides.js";
-import { partitionStep, stopAtPartition } from "./partition.js";
+import { keepInHealedPartition, partitionStep, stopAtPartition } from "./partition.js";
 import { addCone, addCut } from "./regions.js";
 import { routeMessages } from "./routes.js";
 import { addNote, addStamp } from "./stamps.js";
@@ -31,6 +32,7 @@ export function alongSteps(context) {
   const isPast = (/** @type {Stamp} */ { step, content }) =>
     step <= now && !(step === 0 && context.diagram.first > 0 && content.kind === "remark");
   if (cycle) addLoop(context, axis, cycle);
+  addCrop(context, axis);
   addRulers(context, axis, readings);
   for (const stamp of intervals.filter(isPast)) addInterval(context, axis, stamp);
   const bars = addBars(context, axis);
@@ -39,7 +41,9 @@ export function alongSteps(context) {
   addFaults(context, axis);
 
   const partitionStart = axis.us[partitionStep(context.diagram)] ?? chart.start;
-  const routes = stopAtPartition(context, routeMessages(context, axis, siteOf), partitionStart);
+  const routes = stopAtPartition(context, routeMessages(context, axis, siteOf), partitionStart).map((route) =>
+    keepInHealedPartition(context, route),
+  );
   const cut = addCut(context, axis);
   const avoid = [...prominentPaths(context, routes), cut];
   for (const bar of bars) addBarLabel(context, bar, avoid, bars);
@@ -59,6 +63,7 @@ export function alongSteps(context) {
   // Between many lanes, each arrow crosses more of the others.
   const crowd = context.count > LANE_ARROW.manyLanes ? LANE_ARROW.crowd / 2 : LANE_ARROW.crowd;
   addArrows(context, routes, { isCrowded: messages.length > crowd, avoid, cut });
+  bars.forEach((bar) => addRecovery(context, bar, avoid));
   addEvents(context, siteOf, avoid);
   if (cycle && chart.isVertical) addLaneNames(context);
   // Beside the nodes' own clocks, a further scale would confuse.
@@ -137,7 +142,7 @@ function addEvents(context, siteOf, avoid) {
     for (const step of [sent, ended]) minor.set(step, role === "minor" && minor.get(step) !== false);
   }
   steps.slice(0, now + 1).forEach(({ lane, cause }, step) => {
-    if (lane === null) return;
+    if (lane === null || (step === 0 && isCropped(diagram))) return;
     const site = siteOf(step, lane);
     const key = `event ${first + step}`;
     if (!site.box && site.barThickness === 0) {
