@@ -1,5 +1,6 @@
 // The key steps of the built-in protocols give their reasons, and their figures agree with them.
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { openText } from "../../xtask/picture.mjs";
 import { english } from "./sentence-oracle.mjs";
@@ -112,4 +113,49 @@ test("a gossip message arrives in the round in which its sender's timer fired", 
       );
   }
   assert.equal(rounds.n1, 5);
+});
+
+const WRITE = "nodes 3; timeout n1 election; settle; invoke A put x 1 to n1";
+
+test("the line after the settled entries stays when every node crashes", () => {
+  for (const [start, line] of [
+    [`raft; ${WRITE}`, /"commit index 2"/],
+    [`wasm raft-rs; ${WRITE}`, /"commit index 2"/],
+    [`multi_paxos; ${WRITE}`, /"decided up to slot 1"/],
+    ["total_order; nodes 3; invoke A put x 1 to n1", /"known stable up to 1"/],
+  ])
+    assert.match(JSON.stringify(lastStep(`${start}; settle; crash n1 n2 n3`).picture.parts), line);
+});
+
+test("a slot stays chosen while a new leader proposes its value again", () => {
+  const { picture } = lastStep(`multi_paxos; pace manual; ${WRITE}; deliver A->n1; deliver n1->n2 Accept; crash n1;
+    timeout n2 election; deliver n2->n3 Prepare; deliver n3->n2 Promise`);
+  assert.match(JSON.stringify(picture.parts), /"chosen in ballot 11"/);
+});
+
+test("a retried request that is in a replica's log is not said to need a number", () => {
+  const { playground } = lastStep(`total_order; nodes 3; set suspect-timeout-min 2000; set suspect-timeout-max 3000;
+    invoke A put x 1 to n1; deliver A->n1; crash n1; run 500`);
+  const steps = Array.from({ length: playground.cursor().index }, (_, index) => playground.sentence(index + 1));
+  const retry = steps.map(({ text }) => english(text)).find((text) => text.startsWith("n2 receives “put x 1” from A"));
+  assert.match(retry, /cannot answer before it has delivered/);
+});
+
+test("a pause holds up only the messages to the node", () => {
+  assert.match(lastStep("raft; pause n1").text, /incoming messages and timers wait/);
+});
+
+test("moves call a primary old once the view service has replaced it", () => {
+  const playground = openText(
+    readFileSync(new URL("../../scenarios/primary_backup/play.txt", import.meta.url), "utf8"),
+  );
+  playground.seek(0, playground.cursor().length);
+  playground.makeMove("cut");
+  const titles = [];
+  for (let step = 0; step < 60; step++) {
+    const title = playground.play().moves.find(({ id }) => id === "crash").title.en;
+    if (title !== titles.at(-1)) titles.push(title);
+    playground.forward();
+  }
+  assert.deepEqual(titles, ["Crash the primary", "Crash the old primary", "Crash the primary"]);
 });

@@ -151,7 +151,15 @@ fn updates(seen: &Seen<'_>, id: NodeId, entries: &[Entry], latest: Option<NodeId
         let is_recent = || seen.since_start(id).any(|past| past.disk(id).history.last() < place);
         let is_diverged = history.chain_at(place) != theirs.history.chain_at(place);
         let is_backup = own.backups.contains(id) && seen.disk(id).is_acknowledged();
-        let (step, note, state) = if is_diverged {
+        // A client's retry can make a new primary repeat an update that it had missed.
+        let is_redone = theirs
+            .history
+            .after(place - 1, 1)
+            .pop()
+            .is_some_and(|it| it.view > update.colour && it.change.brief() == update.text);
+        let (step, note, state) = if is_diverged && is_redone {
+            (None, "older view", CellState::Conflict)
+        } else if is_diverged {
             (None, "diverged", CellState::Bad)
         } else if is_awaited {
             (Some(3), "executed", CellState::Open)

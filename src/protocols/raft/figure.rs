@@ -100,7 +100,8 @@ pub fn figure(seen: &Seen<'_>, ghost: &Ghost) -> Picture {
     for id in seen.ids() {
         commit = commit.max(seen.node(id).map_or(0, |node| node.commit));
         // An entry stays committed when all nodes that knew so have crashed.
-        commit = commit.max(ghost.committed_in(&seen.disk(leader.unwrap_or(id)).log));
+        let current = leader.filter(|it| seen.disk(*it).term >= seen.disk(id).term);
+        commit = commit.max(ghost.committed_in(&seen.disk(current.unwrap_or(id)).log));
     }
     let mut figure = Picture { summary: summary(seen, leader), ..Picture::default() };
     if seen.is_large() {

@@ -89,7 +89,9 @@ pub fn figure(seen: &Seen<'_>) -> Picture {
         .unwrap_or(0);
     if stable > 0 {
         let mark = worded!("known stable up to {0}", stable);
-        figure.parts.push(Mark::new(mark, stable, &["stable: received by a quorum"]).into());
+        figure
+            .parts
+            .push(Mark::new(mark, stable, &["stable: the sequencer has counted a quorum"]).into());
     }
     let Some((id, node)) = sequencer else {
         figure.summary.push_str("No node is the sequencer.");
