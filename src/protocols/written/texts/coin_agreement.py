@@ -135,7 +135,7 @@ show(sentence = "sentence")
 def sentence(event, before):
     kind, step = event["kind"], len(before.said)
     if kind == "crash":
-        return "keeps its own values, but forgets those of the others"
+        return "keeps its own reports and proposals on disk"
     if kind == "start":
         return "must collect the others’ values again" if my.decided is None else None
     if len(my.said) == step and my.decided != before.decided:

@@ -23,7 +23,8 @@ export const partitionStep = ({ steps, now }) =>
 export function partitionStartIn({ frame, diagram: { messages, now } }, columns) {
   const { sides } = classifyCuts(frame.cuts);
   const crossed = messages.filter((it) => it.ended <= now && !it.isLost && !areOnOneSide(sides, it.from, it.to));
-  return columns.findLast(({ index }) => crossed.some((it) => it.column === index))?.receiveAt ?? columns[0].from;
+  const last = columns.findLastIndex(({ index }) => crossed.some((it) => it.column === index));
+  return columns[last + 1]?.from ?? columns[last].receiveAt;
 }
 
 /** The `v` of each line between neighbouring lanes on different sides, ascending. @param {Context} context @param {number[][]} sides */
