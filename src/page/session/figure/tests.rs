@@ -210,7 +210,7 @@ fn paxos_shows_two_quorums_that_share_an_acceptor() {
         "paxos/chosen-but-nobody-knows",
         11,
         &[
-            "n1 | ballot 11 | crashed | [phase 1, phase 2]",
+            "n1 | ballot 11 | crashed | [stopped in phase 2 (Missing)]",
             "n2 |  (Now)[promised 13, accepted 11: tea (Open)]",
             "ballot 11 chose “tea” quorum of phase 2[n1, n2]",
             "promised ballot 13 quorum of phase 1[n2, n3]",
