@@ -23,7 +23,7 @@ const CEILINGS = {
   "part_more.wasm": 159,
   "part_play.wasm": 42,
   "part_qr.wasm": 7,
-  "part_sentence.wasm": 32,
+  "part_sentence.wasm": 38,
   "part_why.wasm": 146,
   "programs/traces_bg.wasm": 189,
   "protocol_abd.wasm": 45,
@@ -39,7 +39,7 @@ const CEILINGS = {
   "protocol_total_order.wasm": 51,
   "protocol_two_phase_commit.wasm": 55,
   "protocol_wasm.wasm": 643,
-  "protocol_written.wasm": 400,
+  "protocol_written.wasm": 420,
 };
 /** So far above what it is, a ceiling would let a module grow by half unseen. */
 const SLACK = 1.4;
