@@ -36,7 +36,7 @@ test("a repeated decision is not a commit while n1 is down", () => {
 
 test("a site that has taken over keeps the crown when n1 restarts", () => {
   const { tiles } = play("three_phase_commit", "crash n1", "run 100", "timeout n3 in-doubt", "restart n1").picture();
-  assert.deepEqual([tiles[0].leads, tiles[2].leads], [false, true]);
+  assert.deepEqual([tiles[0].isLeader, tiles[2].isLeader], [false, true]);
 });
 
 test("in Paxos Commit, n1 stays the old leader when its successor crashes", () => {
