@@ -91,7 +91,7 @@ pub fn figure(seen: &Seen<'_>) -> Picture {
         let mark = worded!("known stable up to {0}", stable);
         figure
             .parts
-            .push(Mark::new(mark, stable, &["stable: the sequencer has counted a quorum"]).into());
+            .push(Mark::new(mark, stable, &["“stable” means confirmed by a quorum"]).into());
     }
     let Some((id, node)) = sequencer else {
         figure.summary.push_str("No node is the sequencer.");
