@@ -33,18 +33,18 @@ pub fn shown_keys<'a>(
 pub fn copy(value: &StoredValue, is_stale: bool) -> Row {
     let mut row = value.row(CellState::Settled);
     if is_stale {
-        (row.note, row.state) = ("stale".to_owned(), CellState::Bad);
+        (row.note, row.state) = ("older".to_owned(), CellState::Bad);
     } else if row.text.chars().count() + row.note.chars().count() > ROW_CHARS_MAX {
         row.note.clear();
     }
     row
 }
 
-/// The row of a key that a node does not have. It is stale if another node has a value.
+/// The row of a key that a node does not have. The node is behind if another node has a value.
 pub fn no_copy(key: &str, is_elsewhere: bool) -> Row {
     row(
         &worded!("{0}: no value", key),
-        if is_elsewhere { "stale" } else { "" },
+        if is_elsewhere { "behind" } else { "" },
         0,
         CellState::Missing,
     )

@@ -99,7 +99,7 @@ test("a hybrid clock that adopts a message's timestamp says so", () => {
 
 test("the heads of ABD show the present values", () => {
   const { scene } = draw(after("abd/play"), LAPTOP);
-  assert.deepEqual(textsOf(withRole(scene, "status")), ["x = 2, tag 2.n1", "x = 1, stale", "x = 1, stale"]);
+  assert.deepEqual(textsOf(withRole(scene, "status")), ["x = 2, tag 2.n1", "x = 1, older", "x = 1, older"]);
 });
 
 test("a write that began before a crash does not count as a write with a node down", () => {
@@ -121,4 +121,11 @@ test("the losses of a partition stay inside it after it has healed", () => {
     lost.map(({ id }) => groupOf(scene, `arrow ${id}`).shapes[0].points.at(-1).x > start),
     [true, true],
   );
+});
+
+test("the bars of two nodes that are still down end together", () => {
+  const { scene } = draw(play("abd\nnodes 3\ncrash n1\ninvoke A put x 1 to n2\nsettle\ncrash n2"), LAPTOP);
+  const bars = scene.groups.filter(({ key }) => /^fault [\d ]+$/.test(key));
+  const [first, second] = bars.map(({ shapes: [{ x, w }] }) => x + w);
+  assert.ok(Math.abs(first - second) < 1, `${first} and ${second}`);
 });

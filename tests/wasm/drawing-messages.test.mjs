@@ -150,3 +150,14 @@ test("a single node that is cut off has a frame, which no working link crosses",
     assert.ok(!shapesOf(scene, "route", "path").some(({ points }) => crossesRect(points, frame)), protocol);
   }
 });
+
+test("an update that arrived before a partition is not drawn across it", () => {
+  const playground = openText(`protocol primary_backup\nnodes 7\nnetwork delay 20..30\nset ping 150\nrun 360
+invoke A put x 1 to n2\nsettle\ninvoke A put x 2 to n2\ndeliver A->n2 Request\nat 389\npartition n2`);
+  playground.seek(0, playground.cursor().length);
+  for (let step = 0; step < 6; step++) {
+    playground.forward();
+    const labels = textsOf(withRole(draw(playground, LAPTOP).scene, "trace-label"));
+    assert.ok(!labels.includes("x=2"), `step ${step}`);
+  }
+});

@@ -61,7 +61,7 @@ test("a crashed proposer's second phase is not struck out, because its value can
   assert.equal(trackOf(lastStep(crashed).picture.tiles[0])[0], "stopped in phase 2: pending");
   const { text, picture } = lastStep(`${crashed}; deliver n1->n2 Accept`);
   assert.equal(trackOf(picture.tiles[0])[0], "stopped in phase 2: pending");
-  assert.match(text, /quorum that chooses “tea”/);
+  assert.match(text, /quorum that chooses “tea” in ballot \d+/);
 });
 
 test("a participant prepares before it votes", () => {
@@ -158,4 +158,10 @@ test("moves call a primary old once the view service has replaced it", () => {
     playground.forward();
   }
   assert.deepEqual(titles, ["Crash the primary", "Crash the old primary", "Crash the primary"]);
+});
+
+test("a crash of a raft-rs node leaves its committed entries solid", () => {
+  const { picture } = lastStep("wasm raft-rs; nodes 3; run 2000; invoke A put x 1; run 1000; crash n2");
+  const { entries } = picture.tiles[1].parts.find(({ kind }) => kind === "log");
+  assert.deepEqual(new Set(entries.map(({ state }) => state)), new Set(["settled"]));
 });

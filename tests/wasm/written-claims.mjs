@@ -57,7 +57,9 @@ export const CLAIMS_BY_SUBJECT = {
     "delivers “*”": ({ old, my }, text) =>
       my.committed === old.committed + 1 && transaction(my.history[old.committed]) === text,
     "delivers # transactions": ({ old, my }, count) => my.committed === old.committed + count,
-    "(?:opens|accepts) epoch #": changesTo("accepted_epoch"),
+    "opens epoch #": changesTo("accepted_epoch"),
+    "@ promises @ to join epoch #, and reports its history, which is still of epoch #": (step, ...values) =>
+      changesTo("accepted_epoch")(step, values[2]) && step.my.epoch === values[3],
     "it has already accepted epoch #": is("accepted_epoch"),
     "establishes epoch #": (step, epoch) =>
       changesTo("phase")(step, "broadcast") && step.my.role === "leader" && step.my.epoch === epoch,

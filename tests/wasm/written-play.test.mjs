@@ -95,7 +95,7 @@ test("a leader is elected while a node is down only if the crash comes first", (
 
 test("the voters of a leader that is cut off are not called a majority", () => {
   const texts = drawn(after("election", "run 70", "partition n2"));
-  assert.match(texts, /elected the leader/);
+  assert.match(texts, /the leader’s voters/);
   assert.doesNotMatch(texts, /majority/);
 });
 
@@ -173,4 +173,20 @@ test("a failed assertion of VR or Zab names the node and both values", () => {
     const playground = after(subject, ...steps, "run 200", "invoke B put x 9 to n2", "run 200");
     assert.match(JSON.stringify(playground.checks()), /n2 (executes|delivers) “x = 9”.*but “x = 2”/);
   }
+});
+
+test("a new Kafka leader does not commit a record for the second time", () => {
+  const playground = after("kafka", "step 5", "crash n2");
+  const next = () => playground.forward() && lastSentence(playground).text;
+  const texts = JSON.stringify(Array.from({ length: 20 }, next));
+  assert.match(texts, /high watermark passes/);
+  assert.doesNotMatch(texts, /commits/);
+});
+
+test("Zab's mark does not move back under a new leader that has missed a commit", () => {
+  const playground = after("zab", "step 2", "partition n2", "step 5", "heal", "timeout n2 election");
+  const next = () => playground.forward() && drawn(playground);
+  const texts = Array.from({ length: 16 }, next).join(" ");
+  assert.match(texts, /2 at n1/);
+  assert.doesNotMatch(texts, /delivered 1/);
 });

@@ -107,7 +107,8 @@ fn on_message(step: &NodeStep<'_>, old: &Node, new: &Node, message: &Message) ->
             if old.disk.accepted != new.disk.accepted
                 && holders(step, proposal) == new.sizes.phase_2 =>
         {
-            does(phrase!("completes the quorum that chooses {0}", quoted(&proposal.value)))
+            let (value, ballot) = (quoted(&proposal.value), proposal.ballot);
+            does(phrase!("completes a quorum that chooses {0} in ballot {1}", value, ballot))
                 .without_rules()
         }
         (Message::Accept { proposal }, _) => {

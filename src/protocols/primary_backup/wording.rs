@@ -127,7 +127,7 @@ fn on_message(
         Message::Ping { .. } if is_newly_acknowledged => {
             does(phrase!("notes that view {0} is acknowledged", view))
         }
-        Message::Ping { .. } => does(phrase!("notes that {0} is alive", from)).routine(),
+        Message::Ping { .. } => does(phrase!("notes that it heard from {0}", from)).routine(),
         Message::Inquire { .. } => does_all(Vec::new()),
         Message::Report { view: asked, .. } | Message::Acknowledge { view: asked, .. }
             if *asked != view =>

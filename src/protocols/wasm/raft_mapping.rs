@@ -12,7 +12,7 @@ use super::state::{Disk, Node};
 use super::step::{Input, host_request};
 use crate::model::history::History;
 use crate::model::ids::{ClientId, MessageId, NodeId, NodeSet, RuleSet, TimerId};
-use crate::model::picture::Picture;
+use crate::model::picture::{CellState, Picture};
 use crate::protocol::cluster::{ClusterState, Members};
 use crate::protocol::observation::{Observation, Observed, RecentSteps};
 use crate::protocol::{Cluster, Opaque, Protocol, Reply, Request, Tone, seen};
@@ -185,6 +185,15 @@ pub fn figure(seen: &Observation<'_, Wasm>) -> Picture {
     let mapped = Observation::new(RecentSteps { steps: &steps, ..seen.recent });
     let mut figure =
         mapped.map(|it| raft::figure::figure(&it, &seen.ghost().raft)).unwrap_or_default();
+    // Unlike the built-in Raft, a library may store its commit index, so a crash unsettles no entry.
+    for (id, tile) in seen.ids().zip(&mut figure.tiles).filter(|(id, _)| seen.node(*id).is_none()) {
+        let commit = seen.disk(id).raft().map_or(0, |it| it.commit);
+        for entry in tile.log_mut().into_iter().flat_map(|log| &mut log.entries) {
+            if entry.last <= commit && entry.state == CellState::Open {
+                entry.state = CellState::Settled;
+            }
+        }
+    }
     let kinds = (0..=u8::MAX).zip(seen.disk(NodeId(0)).module().sheet.messages);
     let of_tone = |tone| kinds.clone().filter(move |(_, kind)| kind.tone == tone);
     if std::mem::take(&mut figure.kinds).iter().any(|kind| kind.is_background) {

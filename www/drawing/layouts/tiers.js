@@ -7,6 +7,7 @@ import { LAYER } from "../scene.js";
 import { CARD, CLIENT, STAGE, TEXT } from "../sizes.js";
 import { TIERS } from "../sizes/tiers.js";
 import { firstFit } from "../variants.js";
+import { isOfPresentStep } from "../parts/focus.js";
 import { addCardFigure } from "./card-figure.js";
 import { seatClients } from "./clients.js";
 import { createContext, partOf } from "./context.js";
@@ -91,7 +92,7 @@ function inColumns(space, tiers, em) {
   const placement = { em, tiles: boxes };
   const x = left - CLIENT.seat.gapEm * em - CLIENT.seat.w / 2;
   const clients = seatClients(space, placement, { discsFor: (node) => [{ x, y: centreOf(boxes[node]).y }] });
-  return addCardFigure(createContext(space, { ...placement, clients }));
+  return addCardFigure(withoutCutTraces(createContext(space, { ...placement, clients })));
 }
 
 /** Cards shrink before a tier wraps, and a tier wraps before cards lose parts. @param {Space} space @returns {Iterable<Variant>} */
@@ -186,7 +187,7 @@ function inBands(space, tiers, variant) {
   bands.forEach((band, index) => addBand(context, band, index, names[index], grid));
 
   const router = tierRouter(context, bands, footer === "pair");
-  return addCardFigure(context, { router, groups: groupStyle(context, footer) });
+  return addCardFigure(withoutCutTraces(context), { router, groups: groupStyle(context, footer) });
 }
 
 /** @type {(band: Band, grid: Grid, isInner: boolean) => TileBox[]} */
@@ -243,6 +244,15 @@ function groupStyle({ tiles, em }, footer) {
     rectAround({ x: centreOf(tiles[tile]).x, y: tiles[tile].y + tiles[tile].h + offsetEm * em });
   if (footer === "groups") return { isSpacious: true, nameAnchor: below(2.85), overlapAnchor: below(2.85) };
   return footer === "narrowGroups" ? { isStaggered: true, nameAnchor: below(6.1), overlapAnchor: below(1.5) } : {};
+}
+
+/** A message that was delivered before its link was cut would seem to cross the partition. @param {Context} context */
+function withoutCutTraces(context) {
+  const { figure, frame } = context;
+  const traces = figure.traces.filter(
+    (trace) => trace.kind !== "delivered" || isOfPresentStep(trace) || !frame.cuts[trace.from]?.includes(trace.to),
+  );
+  return { ...context, figure: { ...figure, traces } };
 }
 
 export default { layout };

@@ -364,7 +364,7 @@ fn abd_shows_its_round_and_the_stale_registers() {
         15,
         &[
             "n1 | coordinates the write | [x = new tag 2.n1] | acks[n1] of 2",
-            "n2 | replica | [x = old stale (Bad)]",
+            "n2 | replica | [x = old older (Bad)]",
         ],
     );
 }

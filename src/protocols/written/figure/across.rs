@@ -135,6 +135,17 @@ pub fn marks(
     // A new leader that has the entries only lags in knowing: nothing was undone.
     let knows = |id: &NodeId| sources.value(source, *id).and_then(|it| it.number()) == Some(former);
     let is_lagging = mark.state != MarkState::Bad;
+    // The mark does not move back while a running node knows of the commit and the leader has that entry.
+    let entry_of = |id: NodeId| {
+        let mut entries = figure.tiles.get(id.index()).into_iter().flat_map(Tile::entries);
+        entries.find(|it| it.last == former).map(|it| (&it.text, it.colour))
+    };
+    let agrees = |id| entry_of(id).is_some() && entry_of(id) == entry_of(leader);
+    let witness = seen.ids().filter(knows).find(|id| seen.node(*id).is_some() && agrees(*id));
+    if let Some(id) = witness.filter(|_| is_lagging) {
+        let kept = Mark::new(worded!("{0} {1} at {2}", name, former, id), former, &[]);
+        return figure.parts.push(Mark { legend_after: mark.legend_after, ..kept }.into());
+    }
     if is_lagging {
         mark.name = worded!("{0} {1} at {2}", name, now, leader);
     }

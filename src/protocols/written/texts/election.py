@@ -87,7 +87,7 @@ def vote_label(granted):
 # The figure.
 
 show(role = "duty", table = "ballot", rows = 1, main = "is_ballot")
-show(group = "voters", name = "elected the leader")
+show(group = "voters", name = "the leader’s voters")
 show(span = "office")
 
 def is_ballot(message):

@@ -371,8 +371,13 @@ def sentence(event, before, sent, nodes):
     if len(my.log) < len(before.log):
         does.append(("truncates {} from its log", quoted(before.log[len(my.log):])))
     if my.high_watermark > before.high_watermark:
-        verb = "commits {}" if me == my.leader else "moves its high watermark past {}"
-        does.append((verb, quoted(my.log[before.high_watermark:my.high_watermark])))
+        passed = my.log[before.high_watermark:my.high_watermark]
+        # An earlier leader may have committed the records of its epoch already.
+        is_own = me == my.leader and all(record[0] == my.epoch for record in passed)
+        if kind == "Fetch" and not is_own:
+            words = "{node}’s high watermark passes {}. Unlike real Kafka, it acks records of past epochs too"
+            return {"says": (words, me, quoted(passed))}
+        does.append(("commits {}" if is_own else "moves its high watermark past {}", quoted(passed)))
     if len(my.log) > len(before.log):
         does.insert(0, ("appends {}", quoted(my.log[len(before.log):])))
     if "position" in event and sent:

@@ -353,6 +353,9 @@ def sentence(event, before, sent):
     if any(message["kind"] == "DoViewChange" for message in sent):
         text = "{node} hears {node} call for view {}. With a majority in favour, it sends its log to {node}"
         return {"says": (text, me, event["sender"], my.view, primary(my.view))}
+    if kind == "StartViewChange" and any(message["kind"] == "StartView" for message in sent):
+        text = "{node} hears {node} call for view {}, and starts it: with its own, it has a majority’s logs"
+        return {"says": (text, me, event["sender"], my.view)}
     return changes(before) or unchanged(event, kind)
 
 def timer_words(kind, before):

@@ -312,6 +312,9 @@ def sentence(event, before):
         return {"says": (text, me), "quorum": majority()}
     if kind == "Nominate":
         return "reports the last epoch that it accepted"
+    if kind == "NewEpoch" and my.accepted_epoch != before.accepted_epoch:
+        text = "{node} promises {node} to join epoch {}, and reports its history, which is still of epoch {}"
+        return {"says": (text, me, event["sender"], epoch, my.epoch)}
     steps = changes(kind, before)
     if steps:
         return steps
@@ -349,7 +352,7 @@ def changes(kind, before):
     if kind == "timeout_election":
         steps.append("nominates itself")
     if my.accepted_epoch != before.accepted_epoch:
-        steps.append(("opens epoch {}" if my.leader == me else "accepts epoch {}", my.accepted_epoch))
+        steps.append(("opens epoch {}", my.accepted_epoch))
     elif kind == "AckE" and my.phase != before.phase:
         steps.append("keeps its own history" if my.history == before.history
                      else ("adopts the history up to {}", last))

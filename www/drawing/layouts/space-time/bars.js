@@ -89,17 +89,22 @@ export function addBars(context, { us, rowHalves }) {
   // The state at the end of a loop carries on into the next iteration.
   const present = cycle && now === us.length - 1 && !chart.isVertical ? chart.end : us[now] + em / 2;
   const begun = bars.filter(({ step }) => step <= now);
+  const openFaults = begun.filter(({ kind, until }) => context.isLive && kind === "fault" && until > now);
+  // An open bar reaches past the present only if its label then fits inside.
+  const labelEnd = (/** @type {Bar} */ bar) => {
+    const needed = barLength(context, bar);
+    return us[bar.step] + (needed < LANE_BAR.maxLengthEm * em ? needed : em);
+  };
   return begun.map((bar) => {
     const { kind, node, slot, step, until } = bar;
     const key = `${kind} ${first + step} ${node} ${slot}`;
     const end = until < us.length ? us[until] - rowHalves[until] : chart.end - LANES.labelGap;
-    // An open bar reaches past the present only if its label then fits inside.
-    const needed = barLength(context, bar);
-    const length = needed < LANE_BAR.maxLengthEm * em ? needed : em;
     // A state must not seem to end before a fault that it outlasts.
-    const faults = begun.filter((it) => context.isLive && it.kind === "fault" && it.until > now && yieldsTo(it, bar));
+    const faults = openFaults.filter((it) => yieldsTo(it, bar));
     const reach = faults.map((it) => us[it.step] + barLength(context, it) + em);
-    const to = until <= now ? end : Math.min(end, Math.max(present, us[step] + length, ...reach));
+    // Faults that still last end together, or the earlier one would seem to be over.
+    if (kind === "fault") reach.push(...openFaults.map(labelEnd));
+    const to = until <= now ? end : Math.min(end, Math.max(present, labelEnd(bar), ...reach));
     const row = rows.get(bar) ?? 0;
     const isStacked = row > 0 || bars.some((other) => yieldsTo(other, bar));
     // Concurrent rounds are equals, and share their lane.
