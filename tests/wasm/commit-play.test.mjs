@@ -15,12 +15,12 @@ function play(protocol, ...steps) {
 const isReached = (playground, goal) => playground.play().goals.find(({ id }) => id === goal).reachedAt !== null;
 const count = (playground, text) => draw(playground, LAPTOP).texts.filter((drawn) => drawn === text).length;
 
-test("a participant is in doubt once it asks or is asked, and stays so in a crash", () => {
+test("a participant is in doubt from its yes vote on, and stays so in a crash", () => {
   const steps = ["crash n1", "run 100", "timeout n2 in-doubt", "deliver n2->n3 Inquiry", "crash n2"];
   const runs = [2, 3, 4, 5].map((length) => play("two_phase_commit", ...steps.slice(0, length)));
   assert.deepEqual(
     runs.map((run) => count(run, "in doubt")),
-    [0, 1, 2, 2],
+    [2, 2, 2, 2],
   );
   assert.deepEqual(
     runs.map((run) => isReached(run, "block")),
@@ -66,4 +66,8 @@ test("a deletion can tie with a write, and the figure compares their timestamps"
   const tied = play("gossip", ...deletion, "invoke B put x 3 to n3", "deliver B->n3");
   assert.ok(isReached(tied, "tie"));
   assert.equal(count(tied, "2.n1 < 2.n3"), 1);
+});
+
+test("a coordinator that crashes before its decision does not show the transfer", () => {
+  assert.equal(play("two_phase_commit", "crash n1").picture().tiles[0].chip.texts[0], "has no record of T1");
 });

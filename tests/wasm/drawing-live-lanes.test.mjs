@@ -129,3 +129,23 @@ test("the bars of two nodes that are still down end together", () => {
   const [first, second] = bars.map(({ shapes: [{ x, w }] }) => x + w);
   assert.ok(Math.abs(first - second) < 1, `${first} and ${second}`);
 });
+
+const tipOf = (scene, key) => groupOf(scene, key).shapes[0].points.at(-1);
+
+test("a coin that is held back across a snapshot's cut ends after the cut, at a labelled bar", () => {
+  const steps = "command n3 count n3\ndelay n3->n1 Marker by 300\ncommand n3 pay n1\nrun 800";
+  const { scene, context, texts } = draw(play(`written snapshot\nclients 0\nnetwork delay 140..180\n${steps}`), LAPTOP);
+  const coin = context.diagram.messages.find((it) => it.texts[0] === "1 coin");
+  assert.ok(tipOf(scene, `arrow ${coin.id}`).x > groupOf(scene, "snapshot").shapes[0].points[0].x);
+  assert.ok(texts.includes("n3’s coin held back"));
+});
+
+test("on an axis to scale, a message in flight points at its time of arrival", () => {
+  const playground = openText(readFileSync(new URL("written/truetime-play.txt", folder), "utf8"));
+  playground.seek(0, playground.cursor().length);
+  const { scene, context } = draw(playground, LAPTOP);
+  const [zero, hundred] = [0, 100].map((ms) => tipOf(scene, `tick ${ms}`).x);
+  const { x } = tipOf(scene, `arrow ${context.diagram.messages.at(-1).id} ahead`);
+  playground.forward();
+  assert.ok(Math.abs((100 * (x - zero)) / (hundred - zero) - playground.cursor().nowMs) < 3);
+});

@@ -66,7 +66,7 @@ test("a crashed proposer's second phase is not struck out, because its value can
 
 test("a participant prepares before it votes", () => {
   const { picture } = lastStep(`two_phase_commit; ${TRANSFER}`);
-  assert.deepEqual(trackOf(picture.tiles[1]), ["prepared: done", "voted yes: current", "outcome: pending"]);
+  assert.deepEqual(trackOf(picture.tiles[1]), ["prepared: done", "voted yes: done", "in doubt: current"]);
 });
 
 test("three-phase commit shows its takeover, the reason for a pre-abort, and the outcome", () => {

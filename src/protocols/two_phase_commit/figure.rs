@@ -117,7 +117,12 @@ fn coordinator(seen: &Seen<'_>) -> Tile {
     let mut tile = bank::tile(COORDINATOR, tx, &status, parts);
     // A crash takes the place of the status.
     if let (Some(tx), Some(purpose), None) = (tx, purpose, seen.node(COORDINATOR)) {
-        let texts = vec![worded!("{0}: {1}", tx, purpose), tx.to_string()];
+        let text = if commits.contains_key(&tx) {
+            worded!("{0}: {1}", tx, purpose)
+        } else {
+            worded!("has no record of {0}", tx)
+        };
+        let texts = vec![text, tx.to_string()];
         tile.chip = Chip::Text { texts, colour: tile.colour };
     }
     tile
@@ -128,12 +133,12 @@ fn participant(seen: &Seen<'_>, id: NodeId, focus: Option<Tx>, shards: &[&Shard]
     let before = seen.before().map(|past| &past.disk(id).shard);
     let (tx, record) = bank::shown_during(focus, &disk.shard, before, shards).unzip();
     let other = bank::other_transaction(tx, focus);
-    let is_in_doubt = tx.is_some_and(|tx| has_shown_doubt(seen, id, tx));
+    let is_overdue = tx.is_some_and(|tx| has_shown_doubt(seen, id, tx));
     let status = match tx.and_then(|tx| disk.by_hand.0.get(&tx)) {
         Some(_) => "ended by an operator",
         None => other.as_ref().unwrap_or(&own.status),
     };
-    let track = track(record, id, seen.node_count(), is_in_doubt, tx.filter(|_| other.is_some()));
+    let track = track(record, id, seen.node_count(), is_overdue, tx.filter(|_| other.is_some()));
     let mut tile =
         bank::tile(id, tx, status, vec![track, bank::accounts(&disk.shard, seen.keys())]);
     // A crash takes the place of the status.
@@ -177,7 +182,7 @@ fn track(
     record: Option<&Record>,
     id: NodeId,
     nodes: u16,
-    is_in_doubt: bool,
+    is_overdue: bool,
     other: Option<Tx>,
 ) -> Part {
     let (vote, outcome) = (vote(record, id, nodes), outcome(record));
@@ -185,8 +190,8 @@ fn track(
     let vote = (named.as_deref().unwrap_or(vote.0), vote.1);
     let prepared = ("prepared", vote.1);
     match (vote.1, outcome.1) {
-        (Done, Pending) if is_in_doubt => parts::track(&[prepared, vote, ("in doubt", Stuck)]),
-        (Done, Pending) => parts::track(&[prepared, (vote.0, Current), outcome]),
+        (Done, Pending) if is_overdue => parts::track(&[prepared, vote, ("in doubt", Stuck)]),
+        (Done, Pending) => parts::track(&[prepared, vote, ("in doubt", Current)]),
         (Failed, _) | (Pending, Failed) => parts::track(&[vote, outcome]),
         _ => parts::track(&[prepared, vote, outcome]),
     }

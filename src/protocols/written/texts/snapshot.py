@@ -103,7 +103,7 @@ def in_channel():
 def payment():
     """All that a node has sent but its markers."""
     coins = sum(my.sent.values()) - (0 if my.recorded is None else node_count() - 1)
-    return None if coins == 0 else ("", "pays 1" if coins == 1 else ("pays 1, {} in all", coins))
+    return None if coins == 0 else ("", "pays 1" if coins == 1 else ("pays coin #{}", coins))
 
 def heaps(nodes):
     is_open = any(a.recorded is None or a.recording != [] for a in nodes)

@@ -129,12 +129,18 @@ function horizontalLabels({ chart, small, minFontSize, diagram }, { bar, rect })
   const [style, inside] = [labelStyle(bar), positionsInside(chart, rect)];
   // A label beside a bar hides arrows. That is worthwhile only for a thin bar, a round, the present state or a failure.
   const needsLabel = rect.h <= LANE_BAR.thin + 1 || bar.kind === "round" || bar.until > diagram.now;
+  const spansCut = diagram.stamps.some(
+    ({ content, node, step }) =>
+      content.kind === "recorded" && node === bar.node && bar.step < step && step <= bar.until,
+  );
+  // The box of a recorded state is taller than the bar.
+  const area = spansCut ? { ...rect, y: rect.y - small / 2, h: rect.h + small } : rect;
   // Beside a very short bar, a label would seem to name the next bar. The red label of a failure is unambiguous.
-  const mayStandBeside = (needsLabel && rect.w > small) || bar.tone === "failure";
+  const mayStandBeside = ((needsLabel || spansCut) && rect.w > small) || bar.tone === "failure";
   return [
     { style, positions: inside },
     { style: { colour: style.colour, size: minFontSize }, positions: inside },
-    { style: { ...style, fill: "bg" }, positions: (size) => (mayStandBeside ? chart.beside(rect, size) : []) },
+    { style: { ...style, fill: "bg" }, positions: (size) => (mayStandBeside ? chart.beside(area, size) : []) },
   ];
 }
 

@@ -13,6 +13,8 @@ import { RELATION_FILLS } from "./stamps.js";
  */
 
 const REGION_OPACITY = 0.32;
+/** Among the many arrows of free play, a black cut would look like a message. */
+const LIVE_CUT_OPACITY = 0.3;
 
 /** The end of the regions, a little after the present. @param {Context} context @param {Axis} axis */
 const horizonOf = ({ chart, diagram: { now }, em }, { us, tail }) =>
@@ -84,7 +86,12 @@ export function addCut(context, axis) {
   chart.region({ key: "before", from: chart.start, to: points, style, label: title(context, t("lanes.before"), 400) });
   chart.region({ key: "after", from: points, to: horizon, label: title(context, t("lanes.after"), 400) });
   scene.group({ key: "snapshot", role: "snapshot", layer: LAYER.background }, () =>
-    scene.path(path, { stroke: "ink", ...(isComplete ? { lineWidth: 4 } : { lineWidth: 1.5, dash: DASH.dashed }) }),
+    scene.path(path, {
+      stroke: "ink",
+      ...(isComplete
+        ? { lineWidth: 4, opacity: context.isLive ? LIVE_CUT_OPACITY : 1 }
+        : { lineWidth: 1.5, dash: DASH.dashed }),
+    }),
   );
   if (isComplete && !chart.isVertical) {
     const isConsistent = messages.every(({ role }) => role !== "orphan");

@@ -96,16 +96,31 @@ function stubPath({ chart, lane, em }, message, { point, box, barThickness }, st
   return [chart.point(thickness > 0 ? u : chart.u(point), v), chart.point(u + em / 2, v + side * ARROW.stubEm * em)];
 }
 
-/** The ids of the messages in flight to an endpoint, in the order in which they are due. @param {Context} context @param {number} to */
+/** The messages in flight to an endpoint, in the order in which they are due. @param {Context} context @param {number} to */
 function arrivalOrder({ frame: { messages } }, to) {
   const rows = [];
   for (let row = 0; row < messages.length; row += MESSAGE_STRIDE) if (messages[row + MESSAGE.to] === to) rows.push(row);
   rows.sort((a, b) => messages[a + MESSAGE.dueMs] - messages[b + MESSAGE.dueMs]);
-  return rows.map((row) => messages[row + MESSAGE.id]);
+  return rows.map((row) => ({ id: messages[row + MESSAGE.id], dueMs: messages[row + MESSAGE.dueMs] }));
+}
+
+/**
+ * The step up to which a bar holds a message that was sent after a snapshot's cut, but arrived before the cut.
+ * @param {Context} context
+ * @param {Message} message
+ */
+function heldUntil({ diagram: { stamps, bars, now } }, { from, to, sent, ended, role, isLost }) {
+  if (isLost || role === "orphan" || !bars.some((it) => it.node === to && it.step === ended)) return undefined;
+  const [left, cut] = [from, to].map(
+    (node) => stamps.find((it) => it.node === node && it.content.kind === "recorded")?.step ?? Infinity,
+  );
+  if (sent < left || ended >= cut || cut > now) return undefined;
+  const bar = bars.findLast((it) => it.kind === "state" && it.node === to && it.step <= cut && cut <= it.until);
+  return bar && Math.min(bar.until, now);
 }
 
 /** The routes of the messages sent so far. @param {Context} context @param {Axis} axis @param {Sites} siteOf @returns {Route[]} */
-export function routeMessages(context, { us, offsets, rowHalves, tail }, siteOf) {
+export function routeMessages(context, { us, offsets, rowHalves, tail, scale }, siteOf) {
   const { chart, lane, em, small } = context;
   const { messages, bars, now } = context.diagram;
   const stubs = stubsOf(context);
@@ -120,16 +135,18 @@ export function routeMessages(context, { us, offsets, rowHalves, tail }, siteOf)
     if (!site.box || rowHalves[step] === 0) return site;
     return { ...site, point: chart.point(us[step] + (side * (chart.along(site.box) - em)) / 2, lane(endpoint)) };
   };
-  /** @type {Record<number, number[]>} */
+  /** @type {Record<number, ReturnType<typeof arrivalOrder>>} */
   const arrivals = {};
   /** Messages without a recorded end fan out after the last step; in a timed run, in their order of arrival. @param {Message} message @returns {Site} */
   const openEnd = ({ id, to }) => {
     const last = us[us.length - 1];
     let u = last + STEP_AXIS.openFlightEm * em * ARROW.fan[id % ARROW.fan.length];
     const order = context.isManual ? [] : (arrivals[to] ??= arrivalOrder(context, to));
-    if (order.includes(id)) {
+    const place = order.findIndex((it) => it.id === id);
+    if (place >= 0 && scale) u = Math.max(last, scale.u(order[place].dueMs));
+    else if (place >= 0) {
       const reach = Math.min(chart.end - ARROW.dotClearance - last, Math.max(tail, 2 * STEP_AXIS.openFlightEm * em));
-      u = last + reach * (0.5 + (0.5 * (order.indexOf(id) + 1)) / order.length);
+      u = last + reach * (0.5 + (0.5 * (place + 1)) / order.length);
     }
     return { point: chart.point(Math.min(chart.end - ARROW.dotClearance, u), lane(to)), barThickness: 0 };
   };
@@ -149,6 +166,14 @@ export function routeMessages(context, { us, offsets, rowHalves, tail }, siteOf)
     const [start, end] = [endAt(context, from, bend ?? to.point), endAt(context, to, bend ?? from.point)];
     const round = message.round === null ? 0 : bars[message.round].colour;
     const colour = message.role === "marker" ? "vote" : lineColour(round);
+    const release = heldUntil(context, message);
+    if (release !== undefined) {
+      // The arrow follows the bar, because an arrowhead before the cut would show an inconsistent cut.
+      const last = endAt(context, siteOf(release, message.to), from.point);
+      const v = chart.v(end) + Math.sign(chart.v(start) - chart.v(end)) * em;
+      const along = [chart.u(end), Math.max(chart.u(end), chart.u(last) - em)].map((u) => chart.point(u, v));
+      return { message, points: [start, ...along, last], colour };
+    }
     return { message, points: bend ? curve(start, bend, end) : [start, end], colour };
   });
 }

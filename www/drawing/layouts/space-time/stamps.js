@@ -200,7 +200,8 @@ export function addNote(context, stamp, rect, avoid) {
   if (text === "" || visibility === "never") return;
   // Over a tinted region, such as the causal past, a note has no background. On vertical lanes the background stays,
   // because the lane's line would otherwise run through the text.
-  const isOnRegion = !chart.isVertical && (diagram.cone || diagram.sum || diagram.cycle);
+  const isOnRegion =
+    !chart.isVertical && (diagram.cone || (diagram.sum && !(context.isLive && stamp.colour)) || diagram.cycle);
   // A refusal is the outcome of its diagram and gets a large note, except in a loop, where refusals recur.
   const sizes = kind === "refusal" && !diagram.cycle ? [fontOf(context, stamp).size, small] : [small];
   sizes.some((size) =>
