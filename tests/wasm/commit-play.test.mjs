@@ -71,3 +71,34 @@ test("a deletion can tie with a write, and the figure compares their timestamps"
 test("a coordinator that crashes before its decision does not show the transfer", () => {
   assert.equal(play("two_phase_commit", "crash n1").picture().tiles[0].chip.texts[0], "has no record of T1");
 });
+
+const lastSentence = (playground) => playground.sentence(playground.cursor().index);
+
+test("the winner of a tie cites the tie-break when it keeps its value", () => {
+  const writes = ["invoke A put x 1 to n1", "deliver A->n1", "invoke B put x 2 to n2", "deliver B->n2"];
+  const header = ["protocol gossip", "nodes 2", "clients 2", "set mode push"];
+  const playground = openText([...header, ...writes, "timeout n1 round", "deliver n1->n2"].join("\n"));
+  playground.seek(0, playground.cursor().length);
+  const { text, rules } = lastSentence(playground);
+  assert.match(JSON.stringify(text), /keeps .*breaks the tie/);
+  assert.equal(rules[0].id, "tie-broken-by-node");
+});
+
+test("a leader of Paxos Commit counts acceptors if there are other nodes too", () => {
+  const text = readFileSync("scenarios/paxos_commit/play.txt", "utf8").replace("clients 1", "nodes 7\nclients 1");
+  const playground = openText(`${text}crash n1\ncrash n3\nrun 100\ntimeout n2 in-doubt`);
+  playground.seek(0, playground.cursor().length);
+  const said = JSON.stringify(lastSentence(playground).text);
+  assert.match(said, /acceptors to finish/);
+  assert.doesNotMatch(said, /reaches only/);
+});
+
+test("a lost reply of Ricart–Agrawala ends in a deadlock that is named", () => {
+  const setback = (steps) => {
+    const playground = openText(readFileSync("scenarios/written/ricart-agrawala-play.txt", "utf8") + steps);
+    playground.seek(0, playground.cursor().length);
+    return playground.play().setback;
+  };
+  assert.equal(setback("run 1000"), null);
+  assert.match(setback("drop n2->n1 REPLY\nrun 1000").en, /^Deadlock: n1 /);
+});

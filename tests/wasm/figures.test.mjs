@@ -6,7 +6,7 @@ import { LAPTOP, PHONE, at, draw, faults } from "./drawn.mjs";
 
 test("a figure says what its idea turns on, and no more than a node knows", () => {
   for (const [id, index, said, unsaid = /undefined/] of [
-    ["paxos_commit/leader-crash", 5, /n2’s vote n3’s vote.*each vote needs a majority/, /is chosen/],
+    ["paxos_commit/leader-crash", 5, /n2’s: chosen n3’s vote.*each vote needs a majority/, /is chosen/],
     ["paxos_commit/leader-crash", 14, /old leader.*every yes is chosen: commit.*a majority of acceptors/],
     ["paxos_commit/forgetful-acceptor", 12, /Paxos instance:/, /lags behind/],
     ["paxos_commit/one-no-aborts", 9, /a no is chosen: abort/, /every yes/],

@@ -48,8 +48,15 @@ fn on_message(step: &NodeStep<'_>, old: &Node, new: &Node, message: &Message) ->
             let wording = merged(&old.disk.items, &new.disk.items, items);
             let differs =
                 |(key, own): (&Text, &Version)| items.get(key).is_some_and(|it| it != own);
+            let wins_tie = |(key, own): (&Text, &Version)| {
+                items
+                    .get(key)
+                    .is_some_and(|it| it.stamp.time == own.stamp.time && it.stamp < own.stamp)
+            };
+            let keeps_winner =
+                old.disk.items == new.disk.items && old.disk.items.iter().any(wins_tie);
             match old.disk.items.iter().any(differs) {
-                true if step.applied(rules::TIE_BROKEN_BY_NODE) => {
+                true if keeps_winner || step.applied(rules::TIE_BROKEN_BY_NODE) => {
                     wording.citing(rules::TIE_BROKEN_BY_NODE)
                 }
                 true => wording.citing(rules::NEWER_VERSION_WINS),

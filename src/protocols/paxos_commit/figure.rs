@@ -64,8 +64,12 @@ pub fn figure(seen: &Seen<'_>) -> Picture {
         let other_role = (!has_vote).then_some(other_role);
         figure.tiles.push(Tile { parts, ..head(seen, id, tx, successor, other_role) });
     }
-    let heading = |id: NodeId| Label::new(vec![worded!("{0}’s vote", id), id.to_string()]);
-    let columns = instances.iter().map(|it| heading(it.participant)).collect();
+    let heading = |it: &Instance| {
+        let id = it.participant;
+        let chosen = (!it.holders.is_empty()).then(|| worded!("{0}’s: chosen", id));
+        Label::new(chosen.into_iter().chain([worded!("{0}’s vote", id), id.to_string()]).collect())
+    };
+    let columns = instances.iter().map(heading).collect();
     let name = "Paxos instance:".to_owned();
     let chosen = instances.iter().map(|it| !it.holders.is_empty()).collect();
     figure.parts.push(Headings { name, columns, chosen, ..Headings::default() }.into());

@@ -1,10 +1,10 @@
 //! Paxos Commit's words for a step.
 
-use super::state::acceptor_count;
+use super::state::{Disk, acceptor_count};
 use super::{Message, Node, PaxosCommit, rules};
-use crate::model::ids::NodeSet;
+use crate::model::ids::{NodeId, NodeSet};
 use crate::protocol::wording::{Event, NodeStep, Wording, does, ignores, listed};
-use crate::protocols::bank::{State, wording as bank};
+use crate::protocols::bank::{State, Tx, wording as bank};
 use crate::protocols::wording::*;
 use stdx::phrase;
 
@@ -41,6 +41,14 @@ pub fn wording(step: &NodeStep<'_>) -> Option<Wording> {
             let (tx, _) = is.shard.undecided().next()?;
             let acceptors = acceptor_count(step.after.settings());
             Some(match new.leading.get(&tx) {
+                // The general clause about reachable nodes would omit those that are no acceptors.
+                Some(_) if acceptors < step.all_nodes().len() => does(phrase!(
+                    "needs {0} of {1} acceptors to finish {2} as leader",
+                    acceptors / 2 + 1,
+                    acceptors,
+                    tx
+                ))
+                .citing(rules::MAJORITY_OF_ACCEPTORS),
                 Some(_) => does(phrase!("tries to finish {0} as leader", tx))
                     .citing(rules::MAJORITY_OF_ACCEPTORS)
                     .awaiting(acceptors / 2 + 1, NodeSet::all(acceptors as u16)),
@@ -48,6 +56,15 @@ pub fn wording(step: &NodeStep<'_>) -> Option<Wording> {
             })
         }),
     }
+}
+
+/// True if this node has just accepted a vote and thereby completed a majority in one ballot.
+fn completes_majority(step: &NodeStep<'_>, tx: Tx, instance: NodeId) -> bool {
+    let held = |disk: &Disk| disk.acceptors.get(&tx)?.accepted.get(&instance).copied();
+    let (was, is) = step.disks::<PaxosCommit>();
+    let disks = step.all_nodes().iter().filter_map(|id| step.after.disk(id).downcast_ref::<Disk>());
+    let copies = disks.filter(|disk| held(disk) == held(is)).count() as u32;
+    held(was) != held(is) && copies == acceptor_count(step.after.settings()) / 2 + 1
 }
 
 /// A message that has decided no transaction.
@@ -65,6 +82,12 @@ fn on_message(step: &NodeStep<'_>, old: &Node, new: &Node, message: &Message) ->
             if !new.disk.shard.state(tx).is_some_and(|it| it.is_decided()) =>
         {
             does(phrase!("promises ballot {0}", ballot))
+        }
+        (Message::Phase2a { instance, vote: Ok(()), .. }, _)
+            if completes_majority(step, tx, *instance) =>
+        {
+            does(phrase!("accepts {0}’s yes, which is now chosen", instance))
+                .citing(rules::MAJORITY_OF_ACCEPTORS)
         }
         (Message::Phase2a { instance, vote: Ok(()), .. }, _) => {
             does(phrase!("accepts yes as {0}’s vote", instance)).without_rules()

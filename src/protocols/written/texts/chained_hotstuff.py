@@ -241,7 +241,7 @@ def vote_label(b):
 show(arrange = "rows", log = "blocks", name = "view", first = 1, main = "is_main")
 show(arcs = "justified", name = "QC")
 show(role = "duty")
-show(tally = "callers", need = "QUORUM", name = "calls for a new view")
+show(tally = "callers", need = "QUORUM", name = "new-view calls heard")
 show(tally = "voters", need = "QUORUM", name = "votes for the next QC")
 
 def duty():
