@@ -61,8 +61,13 @@ fn shortage(world: &World, step: &NodeStep<'_>, wording: &Wording) -> Option<Phr
             && !is_cut(node, *other)
             && !is_cut(*other, node)
     };
-    let others = NodeSet::all(world.config().nodes).intersection(members).iter().filter(can_answer);
-    let reached = Vec::from_iter([phrase!("itself")].into_iter().chain(others.map(|it| it.said())));
+    let others = || NodeSet::all(world.config().nodes).iter().filter(can_answer);
+    // "Reaches only" would be false if a node outside the quorum's members could answer.
+    if others().any(|other| !members.contains(other)) {
+        return None;
+    }
+    let reached =
+        Vec::from_iter([phrase!("itself")].into_iter().chain(others().map(|it| it.said())));
     (members.contains(node) && reached.len() < size as usize)
         .then(|| phrase!("it needs {0} nodes but reaches only {1}", size, listed(reached)))
 }

@@ -1,7 +1,7 @@
 //! An action that has not happened yet, in a few words.
 
-use super::{environment, handler};
-use crate::model::action::ActionKind;
+use super::{Transition, environment, handler};
+use crate::model::action::{Action, ActionKind};
 use crate::model::command::Command;
 use crate::model::ids::NodeId;
 use crate::protocol::wording::quoted;
@@ -29,9 +29,18 @@ pub(crate) fn upcoming(world: &World, action: &ActionKind) -> Phrase {
         ActionKind::Command { node, command, argument }
             if Command::new(*command, *argument).place().is_some() =>
         {
-            // Only the wording of the finished step knows whether the argument is the command's target.
-            handler::command_opening(world, *node, *command, *argument, false)
+            handler::command_opening(world, *node, *command, *argument, has_target(world, action))
         }
         _ => environment::event(world, action),
     }
+}
+
+/// Only the wording of the finished step knows whether a command's argument is its target.
+fn has_target(before: &World, action: &ActionKind) -> bool {
+    let mut after = before.clone();
+    if after.apply(&Action { at_ms: before.now_ms(), kind: action.clone() }).is_err() {
+        return false;
+    }
+    let step = Transition { before, action, after: &after }.worded();
+    step.wording.is_none_or(|wording| wording.has_event_details)
 }

@@ -34,7 +34,10 @@ test("edits anywhere in two replicas merge, and their keys are no shortcuts", as
   await field(page, "n2").click();
   await press(page, "End", "Space", "#", "1");
   assert.deepEqual(await texts(page), ["stars", "cars #1"]);
-  assert.match(await page.locator(".sentence-words").innerText(), /n2 receives “put 6 1” from B, now reads “cars /);
+  assert.match(
+    await page.locator(".sentence-words").innerText(),
+    /n2 receives “type ‘1’ at 6” from B, now reads “cars /,
+  );
   for (const node of ["n1", "n2"]) await field(page, node).press("Enter");
   await idle(page);
   for (const node of ["n1", "n2"]) assert.equal(await field(page, node).inputValue(), "stars #1");

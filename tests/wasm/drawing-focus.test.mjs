@@ -81,3 +81,8 @@ test("in a crowd, only the step's messages and a few examples keep their labels"
   assert.ok(labels() <= 3 && labels() > 0);
   for (const input of [{ isManual: true }, { isPlaying: true }]) assert.ok(labels(input) > 6);
 });
+
+test("on a phone, a client's route to the top card passes between the lower cards", () => {
+  const playground = atEnd("protocol quorum\nnodes 3\nclients 2\ninvoke A get x to n1\nstep 1");
+  for (const size of [PHONE, [390, 430]]) assert.deepEqual(unshown(drawPaused(playground, size)), []);
+});

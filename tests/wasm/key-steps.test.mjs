@@ -85,10 +85,10 @@ test("a site that is told the outcome has not taken over", () => {
   assert.equal(picture.tiles[2].status[0], "participant");
 });
 
-test("Paxos Commit has an old leader only beside a new one", () => {
+test("Paxos Commit has an old leader only once another node has taken over", () => {
   const replaced = `paxos_commit; ${TRANSFER}; timeout n2 in-doubt; deliver n2->n1 Phase1a`;
   assert.equal(lastStep(replaced).picture.tiles[0].status[0], "old leader");
-  assert.equal(lastStep(`${replaced}; crash n2`).picture.tiles[0].status[0], "leader");
+  assert.equal(lastStep(`paxos_commit; ${TRANSFER}`).picture.tiles[0].status[0], "leader");
 });
 
 test("a failover is stuck without the view service", () => {
@@ -164,4 +164,20 @@ test("a crash of a raft-rs node leaves its committed entries solid", () => {
   const { picture } = lastStep("wasm raft-rs; nodes 3; run 2000; invoke A put x 1; run 1000; crash n2");
   const { entries } = picture.tiles[1].parts.find(({ kind }) => kind === "log");
   assert.deepEqual(new Set(entries.map(({ state }) => state)), new Set(["settled"]));
+});
+
+test("a node that reaches nodes outside its quorum is not said to reach only itself", () => {
+  const after = (crashed) =>
+    lastStep(`raft; nodes 4; set members 3; pace manual; crash ${crashed}; timeout n1 election`).text;
+  assert.doesNotMatch(after("n2 n3"), /reaches only/);
+  assert.match(after("n2 n3 n4"), /reaches only itself/);
+});
+
+test("no timer is said to have run out first while another node is a candidate already", () => {
+  const titleAfter = (steps) =>
+    lastStep(
+      `raft; nodes 3; clients 0; without pre-vote; partition n1; cut n2->n3; cut n3->n2; ${steps}`,
+    ).picture.parts.find(({ kind }) => kind === "race").name;
+  assert.match(titleAfter("step 1"), /ran out first/);
+  assert.equal(titleAfter("run 700"), "Election timers");
 });

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { frameOf } from "../../www/core/frame.js";
 import { flightsAt } from "../../www/drawing/flights.js";
-import { isBackground } from "../../www/drawing/parts/network.js";
+import { emphasisOf, isBackground } from "../../www/drawing/parts/focus.js";
 import { MESSAGE_STRIDE } from "../../www/core/types.js";
 import { openPlayground, openText } from "../../xtask/picture.mjs";
 import { IS_ALL, sample, scaled } from "./tier.mjs";
@@ -42,8 +42,12 @@ test("nothing on the stage covers anything else, at any step of any scenario", (
         // In lanes, a column's title or an arrow's position often names a message.
         if (size !== LAPTOP || drawn.context.count > 9 || drawn.context.figure.arrangement === "lanes") continue;
         const pills = withRole(drawn.scene, "message").flatMap(({ label, target }) => (label ? target.id : []));
-        const flights = flightsAt(known.frame.messages, null);
-        labelled += pills.length;
+        // Messages that yield to those of the present step need no label.
+        const emphasis = emphasisOf(drawn.context);
+        const flights = flightsAt(known.frame.messages, null).filter(
+          (flight) => !emphasis(flight).recedes && !emphasis(flight).isUnlabelled,
+        );
+        labelled += flights.filter((flight) => pills.includes(flight.id)).length;
         bare += flights.filter(
           (flight) => !flight.lost && !isBackground(drawn.context, flight) && !pills.includes(flight.id),
         ).length;

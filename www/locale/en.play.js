@@ -14,6 +14,7 @@ export default {
   "play.ruleOff": "Switch off “{name}”",
   "play.ruleOn": "Switch “{name}” back on",
   "play.showMe": "Show me",
+  "play.changed": "This run differs from the solution.",
   "play.solving": "Watch how to {title}.",
   "play.solved": "That is how to {title}.",
   "play.back": "Back to my run",

@@ -15,6 +15,7 @@ export default {
   "play.ruleOff": "关闭规则“{name}”",
   "play.ruleOn": "重新开启规则“{name}”",
   "play.showMe": "演示一下",
+  "play.changed": "这次运行已与演示不同。",
   "play.solving": "正在演示：{title}。",
   "play.solved": "演示完毕：{title}。",
   "play.back": "回到我的运行",

@@ -35,7 +35,9 @@ pub fn node_picture(local: &LocalState<'_, Quorum>) -> NodePicture {
         let round = round_of(id, operation, &Sizes::of(local.owner.nodes, local.owner.settings));
         let verb = match operation.phase {
             Phase::Reading(_) => "reads",
-            Phase::Repairing(_) | Phase::WritingBack { .. } => "repairs",
+            // After its answer, the coordinator repairs only if a reply differs.
+            Phase::Repairing(_) => "has read",
+            Phase::WritingBack { .. } => "repairs",
             Phase::Writing { .. } => "writes",
         };
         picture.activity = worded!("{0} {1}", verb, round.operation.key());

@@ -20,7 +20,13 @@ pub fn race(seen: &Seen<'_>) -> Race {
     else {
         return Race { timers: timers(seen), ..race };
     };
-    race.name = worded!("Why {0}? Its timer ran out first.", winner);
+    // The timer of a node that is a candidate already has run out earlier.
+    let is_rival = |id| {
+        id != winner && start.node(id).is_some_and(|it| matches!(it.role, Role::Candidate { .. }))
+    };
+    if !start.ids().any(is_rival) {
+        race.name = worded!("Why {0}? Its timer ran out first.", winner);
+    }
     (race.frozen_ms, race.timers) = (Some(expiry.now_ms()), timers(&start));
     let own = &mut race.timers[winner.index()];
     (own.is_winner, own.note) = (true, "ran out".to_owned());

@@ -117,8 +117,26 @@ function findRoute(boxes, from, to) {
   const straight = hasClient && straightToClient(boxes, from, to);
   if (straight) return { points: from > to ? straight : straight.reverse() };
   const points = curve(...(from === to ? loop(boxes, endOf(boxes, from)) : freeCurve(boxes, from, to)));
+  const passage = hasClient && boxes.isNarrow && isBlocked(boxes, from, to, points) && betweenCards(boxes, from, to);
+  if (passage) return { points: from > to ? passage : passage.reverse(), isDetour: true };
   const [start, end] = [from, to].map((port) => (crossesTexts(boxes, port, points) ? boxOf : endOf)(boxes, port));
   return { points: trimToBoxes(points, start, end), isDetour: hasClient };
+}
+
+/** @type {(boxes: Boxes, from: number, to: number, points: Point[]) => boolean} */
+const isBlocked = (boxes, from, to, points) => obstaclesOf(boxes, from, to).some((box) => crossesRect(points, box));
+
+/** A path from a client up to a card, through a gap that is too narrow for a curve. @param {Boxes} boxes @param {number} from @param {number} to */
+function betweenCards(boxes, from, to) {
+  const [client, card] = [endOf(boxes, Math.max(from, to)), boxOf(boxes, Math.min(from, to))];
+  const paths = boxes.tiles.flatMap((tile) => {
+    const { x, y, w, h } = inflate(tile, ROUTE.endGap);
+    return [x, x + w].map((side) => {
+      const top = { x: side, y };
+      return [{ x: centreOf(client).x, y: client.y }, { x: side, y: y + h }, top, nearestPoint(card, top)];
+    });
+  });
+  return paths.sort((a, b) => lengthOf(a) - lengthOf(b)).find((path) => !isBlocked(boxes, from, to, path));
 }
 
 /** True if a path runs through the texts of a client. @type {(boxes: Boxes, port: number, points: Point[]) => boolean} */

@@ -18,10 +18,13 @@ export const isOfPresentStep = ({ label }) => label.priority === "required";
 /** Always false during playback, where the emphasis would flicker. @type {(input: Input, flight: Flight) => boolean} */
 export const isJustSent = ({ frame, isPlaying }, { sentIndex }) => !isPlaying && sentIndex === frame.cursor.index;
 
+/** At its own step, an author's note replaces the sentence. @param {Input} input */
+const isAtNote = ({ frame }) => frame.note?.index === frame.cursor.index;
+
 /** True for a message that is drawn small and without a label. @type {(input: Input, flight: Flight) => boolean} */
 export function isBackground(input, flight) {
   const { frame, figure, next } = input;
-  if (flight.id === next?.message || isJustSent(input, flight)) return false;
+  if (flight.id === next?.message || (isJustSent(input, flight) && !isAtNote(input))) return false;
   return frame.nodes[flight.to]?.status === "down" || Boolean(figure.kinds[flight.kind]?.isBackground);
 }
 
@@ -30,8 +33,7 @@ export function isBackground(input, flight) {
  * run the reader chooses among all messages by their labels.
  * @param {Input} input
  */
-export const isAboutStep = ({ frame, isPlaying, isManual }) =>
-  !isPlaying && !isManual && frame.note?.index !== frame.cursor.index;
+export const isAboutStep = (input) => !input.isPlaying && !input.isManual && !isAtNote(input);
 
 /** The links of the messages that the caption names. @param {Input} input */
 export const linksOfStep = (input) =>

@@ -40,7 +40,7 @@ export function describeMessage(context, flight, { isAnnounced, recedes, isUnlab
     fill: periodColour(isMuted ? 0 : period),
     isMuted,
     recedes: recedes && !isHighlighted,
-    isJustSent: isJustSent(context, flight),
+    isJustSent: isJustSent(context, flight) && !isBackground(context, flight),
     isNext,
     isSelected,
     /** The message gets a label before all others. */

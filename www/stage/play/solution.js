@@ -72,7 +72,8 @@ export class Solution {
     this.element.hidden = !this.#shown;
     if (!this.#shown) return;
     const { branch, index } = app.run.frame.cursor;
-    const key = branch === 0 && index >= this.#shown.end ? "play.solved" : "play.solving";
+    const onSolution = index >= this.#shown.end ? "play.solved" : "play.solving";
+    const key = branch === 0 ? onSolution : "play.changed";
     setText(this.#label, app.t(key, { title: app.words(this.#shown.goal.title) }));
     setText(this.#back, app.t("play.back"));
   }

@@ -287,7 +287,7 @@ show(mark = "commit_number", name = "commit number")
 show(track = "turns")
 show(tally = "holders", name = "copies for a commit")
 show(tally = "reporters", name = "logs collected")
-show(tally = "callers", name = "calls for a new view")
+show(tally = "callers", name = "new-view calls heard")
 show(tally = "responders", name = "answers for its recovery")
 
 def holders():
