@@ -4129,6 +4129,7 @@ export interface InitOutput {
     readonly playground_notes: (a: number) => [number, number, number];
     readonly playground_openChoice: (a: number, b: number, c: number) => [number, number, number];
     readonly playground_operations: (a: number, b: number) => [number, number, number];
+    readonly playground_outlook: (a: number, b: number, c: number) => [number, number, number];
     readonly playground_picture: (a: number) => [number, number, number];
     readonly playground_play: (a: number) => [number, number, number];
     readonly playground_playUntil: (a: number, b: number) => number;

@@ -1832,6 +1832,24 @@ export class Playground {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
+     * `[index, ms]` of the steps that lead to the outcome of the move since step `from`. For our page only.
+     * @param {number} from
+     * @param {number} steps_max
+     * @returns {any}
+     */
+    outlook(from, steps_max) {
+        if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
+            throw new Error('Invalid stale object from previous Wasm instance');
+        }
+        let ret;
+        __wbg_call_guard();
+        ret = wasm.playground_outlook(this.__wbg_ptr, from, steps_max);
+        if (ret[2]) {
+            throw takeFromExternrefTable0(ret[1]);
+        }
+        return takeFromExternrefTable0(ret[0]);
+    }
+    /**
      * The typed figure that the page draws, as in `picture.d.ts`. It is no part of the package's API.
      * @returns {any}
      */

@@ -1,4 +1,4 @@
-import{a as c,b as a,c as d}from"./shared-auto-bands-player-code-dots-element-inbox-buttons-line-narrator-panel-player-rows-schedule-space-time-tiers.js";var u="consensus-playground",p="200px",g=3e3,f=Promise.resolve(),m=`:host { display: block; } :host([hidden]) { display: none; }
+import{a as c,b as a,c as d}from"./shared-auto-bands-player-code-dots-element-inbox-buttons-lazy-parts-line-narrator-panel-player-rows-schedule-space-time-tiers.js";var u="consensus-playground",p="200px",g=3e3,f=Promise.resolve(),m=`:host { display: block; } :host([hidden]) { display: none; }
 .frame { position: relative; display: flex; box-sizing: border-box; height: var(--grown-height, ${a.usual}px); min-width: 0;
   border: 1px solid color-mix(in srgb, currentColor 15%, transparent); border-radius: 12px; }
 .offer { flex: 1; min-width: 0; padding: 0; overflow: hidden; border: 0; border-radius: 11px; background: none;

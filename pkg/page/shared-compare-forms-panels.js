@@ -1,1 +1,1 @@
-var c="{0} State: {1}.",s=t=>typeof t=="string"?t:t.template.replace(/\{(\d)\}/g,(n,e)=>s(t.values[e]));function y(t,n){let e=n?.said;if(typeof e!="object"||e.template!==c)return{why:n?.why??"",state:""};let[a,o]=e.values.map(s);return{why:t.say(a),state:o}}export{y as a};
+import{a as s}from"./shared-compare-course-editor-explore-forms-narrator-panels-share-why.js";var r="{0} State: {1}.";function y(n,e){let t=e?.said;if(typeof t!="object"||t.template!==r)return{why:e?.why??"",state:""};let[a,o]=t.values.map(s);return{why:n.say(a),state:o}}export{y as a};

@@ -1,1 +1,1 @@
-import{E as r,F as o,o as e,t as a}from"./shared.js";r({},async()=>{let{addFallback:t,tableOf:c}=await import("./messages.js");return t(await c("sentence",e)),{default:{}}});async function m({language:t}){await Promise.all([a("sentence"),o(t).catch(()=>{})])}export{m as a};
+import{E as o,F as r,o as a,t as e}from"./shared.js";o({},async()=>{let{addFallback:t,tableOf:c}=await import("./messages.js");return t(await c("sentence",a)),{default:{}}});async function s({language:t}){await Promise.all([e("sentence"),r(t).catch(()=>{})])}export{s as a};
