@@ -168,7 +168,8 @@ fn after_a_crash_at_any_step_a_card_claims_nothing_from_earlier_steps() {
             if known.iter().any(|it| it == "prepare") {
                 known.push("yes votes".to_owned()); // A commit record implies every vote.
             }
-            shown.retain(|claim| !known.contains(claim));
+            // The path of an id round a ring is the observer's knowledge, which no crash undoes.
+            shown.retain(|claim| !known.contains(claim) && !claim.starts_with("id n"));
             if !shown.is_empty() {
                 faults.push(format!("{} at {step}, {node}: {shown:?}", preset.id));
             }
