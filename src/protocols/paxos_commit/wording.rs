@@ -86,7 +86,7 @@ fn on_message(step: &NodeStep<'_>, old: &Node, new: &Node, message: &Message) ->
         (Message::Phase2a { instance, vote: Ok(()), .. }, _)
             if completes_majority(step, tx, *instance) =>
         {
-            does(phrase!("accepts {0}’s yes, which is now chosen", instance))
+            does(phrase!("accepts {0}’s yes (now chosen)", instance))
                 .citing(rules::MAJORITY_OF_ACCEPTORS)
         }
         (Message::Phase2a { instance, vote: Ok(()), .. }, _) => {
