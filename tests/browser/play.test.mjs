@@ -340,6 +340,21 @@ test("an embedded run has moves and goals under a strict policy, unless it is on
   await page.close();
 });
 
+test("Show me invites no move while it hides the moves", async () => {
+  const { page, calm } = await start(GOALS, LAPTOP);
+  const invitation = page.getByText("Choose a move.").first();
+  await invitation.waitFor();
+  await openHint(page, "stop n1");
+  await button(page, "Show me").click();
+  await page.getByText("That is how to stop n1.").waitFor();
+  await seek(page, 0);
+  await idle(page);
+  assert.equal(await invitation.isVisible(), false);
+  await button(page, "Back to my run").click();
+  await invitation.waitFor();
+  calm();
+});
+
 test("New run recognises a subject by its source code after a reload", async () => {
   const { page, calm } = await open(browser, server.address, "?lang=en&scenario=written/kafka-play", LAPTOP);
   await button(page, "Crash the leader").click();

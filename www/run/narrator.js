@@ -49,11 +49,14 @@ export class Narrator {
   /** False in an embed that can only be watched. */
   #isInteractive = true;
   #hasMoves = false;
+  /** True while a goal's solution is shown, which hides the moves. */
+  #isPreview = false;
 
   /** @param {import("./run-page.js").RunPage} page */
   constructor(page) {
     this.page = page;
     page.on("refresh", ({ kind, former }) => kind === "play" || this.#restart(kind, former?.cursor.index ?? 0));
+    page.on("open", ({ isSame, isPreview = false }) => isSame || (this.#isPreview = isPreview));
     page.on("play", () => page.playback.playing || page.isEmpty || this.#holdPresent());
     page.on("language", () => this.#cache.clear());
     page.on("layout", (context) => {
@@ -226,7 +229,7 @@ export class Narrator {
 
   #invitation() {
     const { page } = this;
-    if (!this.#isInteractive) return "";
+    if (!this.#isInteractive || this.#isPreview) return "";
     const hasButtons = this.#hasMoves || page.run.frame.figure?.commands.includes("action");
     return page.t(hasButtons ? "caption.makeMove" : "caption.clickNode");
   }
