@@ -1,11 +1,9 @@
-#!/usr/bin/env node
-// `npx consensus-playground`: serves the page and the manual on this machine. It uses no library, so that it runs in a
-// clone where nothing is installed.
+// `npx consensus-playground serve`: serves the page and the manual on this machine.
 
 import { readFile } from "node:fs/promises";
 import { createServer } from "node:http";
 import { extname } from "node:path";
-import { parseArgs } from "node:util";
+import { fail, readArguments } from "./command.js";
 
 const ROOT = new URL("../../", import.meta.url);
 const USAGE = `Serves Consensus Playground and its manual on this machine.
@@ -13,10 +11,7 @@ const USAGE = `Serves Consensus Playground and its manual on this machine.
 Usage: npx consensus-playground [serve] [--port PORT]
 
   -p, --port PORT  The port on 127.0.0.1; 0 picks a free one [default: 8080]
-  -h, --help       Prints this help
-  -V, --version    Prints the version
-
-Commands such as run, explore and check need the native program: see "Installing" in the manual.`;
+  -h, --help       Prints this help`;
 /** The site's files. No name begins with a dot, so that nothing else of a clone can be read. */
 const SERVED = /^\/(\w+\.html|(embed|pkg|scenarios|course|words)(\/[\w-][\w.-]*)+)$/;
 const TEXT = "text/plain; charset=utf-8";
@@ -40,29 +35,15 @@ const HEADERS = {
   "x-content-type-options": "nosniff",
 };
 
-const { values, positionals } = readArguments();
-if (values.help) console.log(USAGE);
-else if (values.version) {
-  const { name, version } = JSON.parse(await readFile(new URL("package.json", ROOT), "utf8"));
-  console.log(name, version);
-} else if (!["", "serve"].includes(positionals.join(" "))) {
-  fail(`\`${positionals.join(" ")}\` is not a command of the npm package\n\n${USAGE}`);
-} else listen(values.port);
-
-function readArguments() {
-  try {
-    return parseArgs({
-      allowPositionals: true,
-      options: {
-        port: { type: "string", short: "p", default: "8080" },
-        help: { type: "boolean", short: "h" },
-        version: { type: "boolean", short: "V" },
-      },
-    });
-  } catch (error) {
-    // Node goes on with advice about positional arguments, which does not apply.
-    fail(`${/** @type {Error} */ (error).message.split(". ")[0]}\n\n${USAGE}`);
-  }
+/** @param {string[]} words */
+export function run(words) {
+  const { values, positionals } = readArguments(
+    words,
+    { port: { type: "string", short: "p", default: "8080" } },
+    USAGE,
+  );
+  if (positionals.length > 0) fail(`unexpected argument \`${positionals[0]}\`\n\n${USAGE}`);
+  listen(values.port);
 }
 
 /** @param {string} port */
@@ -89,10 +70,4 @@ async function answer({ method, url = "/" }, response) {
   response
     .writeHead(200, { ...HEADERS, "content-type": TYPES[extname(path)] ?? "application/octet-stream" })
     .end(content);
-}
-
-/** Exits as the native program does for bad input. @param {string} message @returns {never} */
-function fail(message) {
-  console.error(`error: ${message}`);
-  process.exit(2);
 }

@@ -1,0 +1,29 @@
+// What the commands of the npm package share.
+
+import { parseArgs } from "node:util";
+
+/**
+ * Reads a command's arguments. Exits after `--help`, and for an unknown option.
+ * @template {NonNullable<import("node:util").ParseArgsConfig["options"]>} Options
+ * @param {string[]} words
+ * @param {Options} options
+ * @param {string} usage
+ */
+export function readArguments(words, options, usage) {
+  if (words.includes("-h") || words.includes("--help")) {
+    console.log(usage);
+    process.exit(0);
+  }
+  try {
+    return parseArgs({ args: words, allowPositionals: true, options });
+  } catch (error) {
+    // Node goes on with advice about positional arguments, which does not apply.
+    return fail(`${/** @type {Error} */ (error).message.split(". ")[0]}\n\n${usage}`);
+  }
+}
+
+/** Exits as the native program does for bad input. @param {string} message @returns {never} */
+export function fail(message) {
+  console.error(`error: ${message}`);
+  process.exit(2);
+}
