@@ -32,6 +32,17 @@ template: string,
 values: Array<Phrase>,
 };
 
+export type Slide = {
+/**
+ * The position of the headline among the run's notes; none in a run without notes.
+ */
+noteIndex: number | null,
+/**
+ * The step that the slide shows.
+ */
+step: number,
+};
+
 /**
  * The description of one step.
  */

@@ -92,6 +92,7 @@ fn the_types_of_the_table_of_failures_are_those_of_rust() {
 fn the_types_of_sentences_are_those_of_rust() {
     let mut types = Declared::default();
     types.visit::<session::sentence::StepSentence>();
+    types.visit::<session::slides::Slide>();
     types.check("src/page/sentence.d.ts");
 }
 

@@ -11,6 +11,8 @@ import { fieldsOf } from "./fields.js";
  * @property {(index: number) => import("../../src/page/sentence.js").StepSentence | null} sentence
  * @property {(from: number, to: number) => number | null} lastSignificant
  * @property {(from: number, stepsMax: number) => [index: number, ms: number][]} outlook
+ * @property {() => import("../../src/page/sentence.js").Slide[]} slides
+ * @property {() => number} titleStep
  * @property {() => string} nextClause
  * @property {() => import("../../src/page/sites.js").SitesView} sites
  * @property {() => boolean} hasPlay

@@ -182,6 +182,8 @@ const PARTS: &[Part] = &[
             "playground_sentence",
             "playground_nextClause",
             "playground_outlook",
+            "playground_slides",
+            "playground_titleStep",
         ],
     },
     Part {

@@ -98,11 +98,13 @@ impl Session {
     }
 }
 
+pub(super) fn is_departure(note: &Note) -> bool {
+    note.words.get(&Language::En).is_some_and(|en| en == DEPARTURE[0])
+}
+
 /// Adds [`DEPARTURE`] before the action that leads to `index`, if it ends some narration.
 fn add_departure(notes: &mut Vec<Note>, index: u64) -> bool {
     let before = notes.partition_point(|note| note.index < index);
-    let is_departure =
-        |note: &Note| note.words.get(&Language::En).is_some_and(|en| en == DEPARTURE[0]);
     let is_needed = notes[..before].last().is_some_and(|last| !is_departure(last));
     if is_needed {
         notes

@@ -1,6 +1,6 @@
 //! The protocol's figure at the present step, and the recent worlds that it is made from.
 
-mod callouts;
+pub(super) mod callouts;
 mod tiles;
 mod traffic;
 

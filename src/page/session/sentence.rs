@@ -109,7 +109,7 @@ impl Session {
     }
 
     /// True if this action is among those that lead up to a site's failure or recovery, at the same instant.
-    fn is_in_prelude(&self, index: u64) -> bool {
+    pub(super) fn is_in_prelude(&self, index: u64) -> bool {
         use ActionKind::{Crash, Drop, GiveUp, Restart};
         let action = |at| self.timeline.action(self.timeline.cursor().branch, at);
         let is_part = |it: &&Action| matches!(it.kind, Crash(_) | Restart(_) | GiveUp(_) | Drop(_));

@@ -24,6 +24,18 @@ impl Playground {
         plain(&self.session.outlook(count(from), count(steps_max) as usize))
     }
 
+    /// The `Slide`s (see `sentence.d.ts`) of the present branch. For our page only.
+    #[wasm_bindgen(skip_typescript)]
+    pub fn slides(&self) -> Result<JsValue, JsValue> {
+        plain(&self.session.slides())
+    }
+
+    /// The step that the title is about. For our page only.
+    #[wasm_bindgen(js_name = titleStep, skip_typescript)]
+    pub fn title_step(&self) -> f64 {
+        self.session.title_step() as f64
+    }
+
     /// The action that comes next, in a few words.
     #[wasm_bindgen(js_name = nextClause, skip_typescript)]
     pub fn next_clause(&self) -> String {

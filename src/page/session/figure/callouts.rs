@@ -151,7 +151,7 @@ impl Digest {
 }
 
 /// The callouts in both languages. A note in only one language serves for the other.
-fn parse(note: &NoteView, nodes: u16) -> Vec<Callout> {
+pub(crate) fn parse(note: &NoteView, nodes: u16) -> Vec<Callout> {
     let mut callouts = Vec::new();
     for (language, own, other) in [("en", &note.en, &note.zh), ("zh", &note.zh, &note.en)] {
         let whole = own.as_ref().or(other.as_ref()).map_or("", |text| text);

@@ -1,0 +1,163 @@
+//! Chooses the steps that pictures show: one for each slide, and the one that the title is about.
+
+use serde::Serialize;
+
+use super::Session;
+use super::annotations::is_departure;
+use super::figure::callouts;
+use crate::explore::leads;
+use crate::model::action::ActionKind;
+use crate::sentence::Transition;
+
+/// The most slides of a run without notes.
+const KEY_STEPS_MAX: usize = 12;
+/// Key steps are found by a replay, which covers only the end of a long or costly run.
+const REPLAYED_STEPS_MAX: u64 = 2_000;
+const REPLAYED_WORK_MAX: u64 = 2_000_000;
+
+/// The evidence that a note is the one that the title is about.
+const SHARED_WORD_POINTS: usize = 2;
+const CALLOUT_POINTS: usize = 3;
+const ENDING_POINTS: usize = 3;
+
+/// Words are compared by their first letters, so that "commits" matches "committed". Shorter words are
+/// mostly articles and prepositions.
+const STEM_LETTERS: usize = 4;
+
+#[derive(Debug, PartialEq, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct Slide {
+    /// The position of the headline among the run's notes; none in a run without notes.
+    pub note_index: Option<usize>,
+    /// The step that the slide shows.
+    pub step: u64,
+}
+
+#[derive(Clone, Copy, PartialEq)]
+enum Importance {
+    /// A violation, or the last significant step.
+    Outcome,
+    /// A fault, a repair or a new leader.
+    Turn,
+    /// A client sends a request or gets its answer.
+    Operation,
+    Change,
+}
+
+impl Session {
+    /// A slide for each note. A note describes the state at its own step, which later steps may falsify.
+    pub(crate) fn slides(&self) -> Vec<Slide> {
+        let notes = self.notes();
+        if notes.is_empty() {
+            let steps = self.key_steps().into_iter();
+            return steps.map(|step| Slide { note_index: None, step }).collect();
+        }
+        let numbered = notes.iter().enumerate();
+        numbered.map(|(at, note)| Slide { note_index: Some(at), step: note.index }).collect()
+    }
+
+    /// The step of the note that best matches the title. A run with a violation is shown with that violation.
+    pub(crate) fn title_step(&self) -> u64 {
+        let end = self.branch_end();
+        let world = self.timeline.world_at(end.branch, end.index);
+        let violation = world.violations().iter().map(|it| it.step).min();
+        let mut notes = self.notes();
+        // The notes before a departure were written for another run.
+        let departure = self.notes_of(end.branch).iter().rposition(is_departure);
+        notes.drain(..departure.map_or(0, |at| at + 1));
+        // A note at step 0 only introduces the run.
+        notes.retain(|note| note.index >= violation.unwrap_or(1));
+        let Some(last) = notes.last() else { return violation.unwrap_or_else(|| self.ending()) };
+
+        let mut later =
+            (last.index..end.index).filter_map(|at| self.timeline.action(end.branch, at));
+        let goes_on = violation.is_none() && later.any(|it| is_intervention(&it.kind));
+        let title = self.about().title;
+        let title = stems(title.en.as_ref().or(title.zh.as_ref()));
+        let scored = notes.iter().map(|note| {
+            let words = [stems(note.en.as_ref()), stems(note.zh.as_ref())].concat();
+            let has_callout = !callouts::parse(note, world.config().nodes).is_empty();
+            let points = SHARED_WORD_POINTS * title.iter().filter(|it| words.contains(it)).count()
+                + CALLOUT_POINTS * usize::from(has_callout)
+                + ENDING_POINTS * usize::from(!goes_on && note.index == last.index);
+            (points, note.index)
+        });
+        let ending = goes_on.then(|| (ENDING_POINTS, self.ending()));
+        scored.chain(ending).max().map_or(end.index, |(_, step)| step)
+    }
+
+    /// The last step that is not routine.
+    fn ending(&self) -> u64 {
+        self.significant_steps().last().map_or(self.branch_end().index, |(step, _)| *step)
+    }
+
+    /// The most important steps, in order. If too many are equally important, the chosen ones are evenly spaced.
+    fn key_steps(&self) -> Vec<u64> {
+        use Importance::{Change, Operation, Outcome, Turn};
+        let mut steps = self.significant_steps();
+        let Some((_, last)) = steps.last_mut() else { return vec![self.branch_end().index] };
+        *last = Outcome;
+        let mut chosen = Vec::new();
+        for importance in [Outcome, Turn, Operation, Change] {
+            let equals: Vec<_> = steps.iter().filter(|(_, it)| *it == importance).collect();
+            let count = equals.len().min(KEY_STEPS_MAX - chosen.len());
+            chosen.extend((1..=count).map(|nth| equals[nth * equals.len() / count - 1].0));
+        }
+        steps.iter().map(|(step, _)| *step).filter(|step| chosen.contains(step)).collect()
+    }
+
+    fn significant_steps(&self) -> Vec<(u64, Importance)> {
+        let (timeline, end) = (&self.timeline, self.branch_end());
+        let work = timeline.world_at(end.branch, end.index).work();
+        let count = (REPLAYED_WORK_MAX * end.index / work.max(1)).clamp(1, REPLAYED_STEPS_MAX);
+        let first = end.index.saturating_sub(count);
+        let mut before = timeline.world_at(end.branch, first);
+        let mut steps: Vec<_> =
+            before.violations().iter().take(1).map(|it| (it.step, Importance::Outcome)).collect();
+        for index in first..end.index {
+            let Some(action) = timeline.action(end.branch, index) else { break };
+            let after = timeline.world_from(&before, end.branch, index + 1);
+            let transition = Transition { before: &before, action: &action.kind, after: &after };
+            if !self.is_in_prelude(index) && transition.worded().is_significant() {
+                steps.push((index + 1, importance(transition)));
+            }
+            before = after;
+        }
+        steps
+    }
+}
+
+fn importance(Transition { before, action, after }: Transition<'_>) -> Importance {
+    let is_new_leader = |node| leads(after, node) && !leads(before, node);
+    if after.violations().len() > before.violations().len() {
+        Importance::Outcome
+    } else if !after.history().is_same(before.history()) {
+        Importance::Operation
+    } else if is_intervention(action) || after.last().touched.is_some_and(is_new_leader) {
+        Importance::Turn
+    } else {
+        Importance::Change
+    }
+}
+
+/// False for the actions that follow from earlier ones as time passes.
+fn is_intervention(action: &ActionKind) -> bool {
+    action.message().is_none() && !matches!(action, ActionKind::Wait | ActionKind::Fire { .. })
+}
+
+/// The distinct beginnings of a text's words. Chinese has no spaces, so each pair of characters is a word.
+fn stems(text: Option<&String>) -> Vec<Vec<char>> {
+    let letters: Vec<char> =
+        text.iter().flat_map(|it| it.chars()).map(|it| it.to_ascii_lowercase()).collect();
+    let words =
+        letters.split(|it| !it.is_ascii_alphabetic()).filter_map(|it| it.get(..STEM_LETTERS));
+    let is_chinese = |pair: &&[char]| pair.iter().all(|it| ('\u{4e00}'..='\u{9fff}').contains(it));
+    let mut stems = Vec::new();
+    for stem in words.chain(letters.windows(2).filter(is_chinese)).map(<[char]>::to_vec) {
+        if !stems.contains(&stem) {
+            stems.push(stem);
+        }
+    }
+    stems
+}
