@@ -35,7 +35,7 @@ export const LAZY_STYLES = [
 ];
 
 /** The libraries that the page ships, by their folder in node_modules. All of CodeMirror's packages have one licence. */
-const LIBRARIES = { "@codemirror/view": "CodeMirror, codemirror.net", "lit-html": "lit-html, lit.dev" };
+const LIBRARIES = { "@codemirror/view": "CodeMirror, codemirror.net", "lit-html": "lit-html, lit.dev", "client-zip": "client-zip, github.com/Touffy/client-zip" };
 
 /** The licences of these libraries, which must go wherever their code goes. */
 export const notice = (folders = Object.keys(LIBRARIES)) =>

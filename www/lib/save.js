@@ -43,17 +43,17 @@ export function saveFile(name, content) {
 }
 
 /**
- * The pixels of what a function draws, at twice the size in which it is meant.
+ * The pixels of what a function draws, by default at twice the size in which it is meant.
  * @param {number} width
  * @param {number} height
  * @param {(context: CanvasRenderingContext2D) => void} draw
  * @returns {Promise<Blob>}
  */
-export function makePng(width, height, draw) {
-  const canvas = h("canvas", { width: width * 2, height: height * 2 });
+export function makePng(width, height, draw, scale = 2) {
+  const canvas = h("canvas", { width: Math.round(width * scale), height: Math.round(height * scale) });
   const context = canvas.getContext("2d");
   if (!context) return Promise.reject(new Error("no canvas"));
-  context.scale(2, 2);
+  context.scale(scale, scale);
   draw(context);
   return new Promise((resolve, reject) => {
     canvas.toBlob((blob) => (blob ? resolve(blob) : reject(new Error("no picture"))), "image/png");

@@ -87,17 +87,24 @@ function markupOf({ tag, attributes, text }) {
   return text === undefined ? `<${tag}${list}/>` : `<${tag}${list}>${escapeText(text)}</${tag}>`;
 }
 
-/** The content of an `svg` element. @param {{groups: Group[]}} scene @param {Colours} colours */
-export function svgContent({ groups }, colours) {
-  const parts = groups.map(({ shapes, clip }) => {
-    const markup = shapes.flatMap((shape) => svgElements(shape, colours).map(markupOf)).join("\n");
-    if (!clip) return markup;
-    const [x, y, w, h] = [clip.x, clip.y, clip.w, clip.h].map((value) => round(value));
-    // A nested viewport clips without an id, which could collide with the ids of a host page.
-    return `<svg x="${x}" y="${y}" width="${w}" height="${h}" viewBox="${x} ${y} ${w} ${h}">${markup}</svg>`;
-  });
-  return `<g stroke-linecap="round" stroke-linejoin="round">\n${parts.join("\n")}\n</g>`;
+/** @param {Shape[]} shapes @param {Colours} colours */
+export const shapesMarkup = (shapes, colours) =>
+  shapes.flatMap((shape) => svgElements(shape, colours).map(markupOf)).join("\n");
+
+/** @param {string} markup @param {Group["clip"]} clip */
+export function clipped(markup, clip) {
+  if (!clip) return markup;
+  const [x, y, w, h] = [clip.x, clip.y, clip.w, clip.h].map((value) => round(value));
+  // A nested viewport clips without an id, which could collide with the ids of a host page.
+  return `<svg x="${x}" y="${y}" width="${w}" height="${h}" viewBox="${x} ${y} ${w} ${h}">${markup}</svg>`;
 }
+
+/** @param {string} markup */
+export const withRoundLines = (markup) => `<g stroke-linecap="round" stroke-linejoin="round">\n${markup}\n</g>`;
+
+/** The content of an `svg` element. @param {{groups: Group[]}} scene @param {Colours} colours */
+export const svgContent = ({ groups }, colours) =>
+  withRoundLines(groups.map(({ shapes, clip }) => clipped(shapesMarkup(shapes, colours), clip)).join("\n"));
 
 /** @typedef {{title: string, description: string, language: string, zoom?: number}} Metadata */
 

@@ -23,7 +23,7 @@ export const noteStyle = ({ small }, isHighlighted) => ({
   ...(isHighlighted ? { fill: "mark", stroke: "client" } : { fill: "bg" }),
 });
 
-/** A callout as part of the caption. @type {(context: Context, callout: Callout) => string} */
+/** A callout as part of the caption. @type {(context: Pick<Context, "frame">, callout: Callout) => string} */
 export const calloutCaption = ({ frame }, { node, title, text }) =>
   [`[${frame.nodes[node].name}]`, title.trim(), text].filter(Boolean).join(" ");
 

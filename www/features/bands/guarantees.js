@@ -33,11 +33,15 @@ export class GuaranteesPage extends FigurePage {
 
   headline = () => [{ text: headline(this.language, this.figure) }];
   notes = () => null;
+  footnotes = () => [];
+
+  /** @type {Variant["headingTexts"]} */
+  headingTexts = (run) => ["", ".gist", ".how"].map((part) => wordsOf(this.language, this.figure.panels[run].id + part));
 
   /** @type {Variant["heading"]} */
   heading(run) {
-    const { id, link = "" } = this.figure.panels[run];
-    const [name, gist, how] = ["", ".gist", ".how"].map((part) => wordsOf(this.language, id + part));
+    const { link = "" } = this.figure.panels[run];
+    const [name, gist, how] = this.headingTexts(run);
     const openRun = this.t("bands.openRun", { how });
     const content = html`
       <h2>${name}</h2>

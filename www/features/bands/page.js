@@ -22,7 +22,9 @@ import { Playback } from "../../run/playback.js";
  * @property {{name: string, link: string, invitation: string[], cannotOpen: string, openFirst: string}} texts
  * @property {() => Piece[]} headline
  * @property {(run: number) => {name: string, content: Content}} heading
+ * @property {(run: number) => string[]} headingTexts the name of a run, and then its details
  * @property {() => Content} notes below the figure
+ * @property {() => string[]} footnotes the notes as plain text
  * @property {() => Content} buttons in the bar
  * @property {(index: number | null, call: Call | null) => boolean} setCall adds without an index, and removes without a call
  * @property {(index: number | null, fault: Omit<Fault, "nodes" | "takesClients"> | null) => boolean} setFault likewise

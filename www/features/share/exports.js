@@ -1,12 +1,14 @@
-// Makes of the page's present run what can be saved: pictures of its moment, a film, JSON.
+// The files that the page makes of its run: pictures of the present step, an animation, a replay and JSON.
 
 import { DONE, inSlices, replayed } from "../../run/slices.js";
 import { Playground } from "../../core/playground.js";
 import { coloursOfPage } from "./colours.js";
-import { captionOf, momentWords, pictureScene, titleOf } from "./picture.js";
-import { recordReplay, stretch } from "./replay.js";
+import { whyOf } from "../../core/errors.js";
+import { animatedSvg } from "./animation.js";
+import { goToTitleStep, preparePictures, stillPicture, titleOf } from "./picture.js";
+import { recordReplay } from "./replay.js";
 import { replayPage } from "./replay-page.js";
-import { fileName, makePng } from "../../lib/save.js";
+import { fileName, makePng, saveFile } from "../../lib/save.js";
 import { svgDocument } from "../../drawing/backends/svg.js";
 import { canvasText, paintScene } from "../../drawing/backends/canvas.js";
 
@@ -15,28 +17,51 @@ import { canvasText, paintScene } from "../../drawing/backends/canvas.js";
  * @typedef {"light"|"dark"} Theme
  */
 
-const SIZE = Object.freeze({ width: 800, height: 450 });
+const WIDTH = 800;
+
+/** @param {import("../../drawing/framing.js").Drawing} drawing @param {Theme} theme */
+export const svgOf = (drawing, theme) => svgDocument(drawing.scene, coloursOfPage(theme), drawing);
+
+/** @param {import("../../drawing/scene.js").Scene} scene @param {Theme} theme */
+export const pngOf = (scene, theme, pixelsWide = 2 * scene.width) =>
+  makePng(scene.width, scene.height, (canvas) => paintScene(canvas, scene, coloursOfPage(theme)), pixelsWide / scene.width);
+
+/** @param {App} app @param {unknown} error */
+export const reportNotMade = (app, error) => app.toast(app.t("share.notMade", { why: whyOf(app, error) }), "bad");
+
+/** @param {App} app @param {string} file @param {Blob} content */
+export function saveExport(app, file, content, remark = "") {
+  // In a sandbox the browser would drop the download silently.
+  if (globalThis.origin === "null" && location.protocol !== "file:") return app.toast(app.t("share.sandboxed"), "bad");
+  saveFile(file, content);
+  const size = Math.max(1, Math.round(content.size / 1000)).toLocaleString(app.language);
+  app.toast(app.t("share.saved", { file, size }) + remark);
+}
 
 /** @param {App} app */
 export function makers(app) {
   const t = app.t.bind(app);
   const words = (/** @type {import("../../core/types.js").Words | null | undefined} */ said) => app.words(said);
-  const style = () => ({ ...SIZE, measurer: canvasText(app.language), t, words, language: app.language });
-  const moment = () => {
-    const { playground, frame, note, view, about, sheet, selection } = app.run;
-    return { playground, frame: { ...frame, note }, view, about, sheet, selection, nowMs: app.playback.viewMs };
+  const style = () => {
+    const { language, run } = app;
+    return { width: WIDTH, view: run.view, measurer: canvasText(language), t, words, language };
   };
   const title = () => titleOf(app.run, words);
-  const description = () => {
-    const present = moment();
-    return `${captionOf(present, { words, t }).text} (${momentWords(present, t, app.language)})`;
-  };
-  const language = () => (app.language === "zh" ? "zh-Hans" : "en");
+  const prepare = () => preparePictures(app.run.playground, style());
+  const picture = () => stillPicture(app.run.playground, style(), { note: app.run.note, nowMs: app.playback.viewMs });
+
+  /** Records a copy of the run, so that the page can go on. @template T @param {(copy: Playground) => Promise<T>} record */
+  async function fromCopy(record) {
+    await prepare();
+    const copy = await copyOf(app);
+    return record(copy).finally(() => copy.free());
+  }
 
   return {
     title,
-    description,
-    stretch,
+    style,
+    picture,
+    prepare,
     /** The name of the files, without an ending. */
     name: () => fileName(app.run.about.title.en ?? "", app.run.sheet.id.replaceAll("_", "-")),
     /** @returns {Theme} that of the page */
@@ -45,18 +70,6 @@ export function makers(app) {
       (app.theme === "auto" && matchMedia("(prefers-color-scheme: dark)").matches)
         ? "dark"
         : "light",
-
-    /** @param {Theme} theme */
-    svg(theme) {
-      const about = { title: title(), description: description(), language: language() };
-      return svgDocument(pictureScene(moment(), style()), coloursOfPage(theme), about);
-    },
-
-    /** @param {Theme} theme */
-    png: (theme) =>
-      makePng(SIZE.width, SIZE.height, (canvas) =>
-        paintScene(canvas, pictureScene(moment(), style()), coloursOfPage(theme)),
-      ),
 
     /** @param {string | null} link */
     async json(link) {
@@ -83,40 +96,27 @@ export function makers(app) {
 
     mermaid: () => app.run.playground.mermaid(app.run.playground.mermaidNotes().join("\0")),
 
-    /**
-     * Films the run from a copy of it, so that the page may go on.
-     * @param {{link: string | null, onProgress: (part: number) => void}} options
-     */
-    async film({ link, onProgress }) {
-      const { sheet } = app.run;
-      await app.caption.load();
-      const copy = await copyOf(app);
-      try {
-        const made = await recordReplay(copy, {
-          measurer: canvasText(app.language),
-          t,
-          words,
-          language: app.language,
-          view: app.run.view,
-          onProgress,
-        });
-        const html = replayPage(made, {
-          title: title(),
-          protocol: sheet.title,
-          language: app.language,
-          link: link?.startsWith("http") ? link : null,
-          colours: { light: coloursOfPage("light"), dark: coloursOfPage("dark") },
-          t,
-        });
-        const number = (/** @type {number} */ count) => count.toLocaleString(app.language);
-        const isCut = made.from > 0 || made.to < made.length;
-        return {
-          html,
-          cut: isCut ? { from: number(made.from), to: number(made.to), length: number(made.length) } : null,
-        };
-      } finally {
-        copy.free();
-      }
+    /** @param {string | null} link @param {(fraction: number) => void} onProgress */
+    async replay(link, onProgress) {
+      const options = {
+        title: title(),
+        protocol: app.run.sheet.title,
+        language: app.language,
+        link: link?.startsWith("http") ? link : null,
+        colours: { light: coloursOfPage("light"), dark: coloursOfPage("dark") },
+        t,
+      };
+      const made = await fromCopy((copy) => recordReplay(copy, { ...style(), onProgress }));
+      return { ...made, text: replayPage(made, options) };
+    },
+
+    /** @param {Theme} theme @param {(fraction: number) => void} onProgress */
+    async animation(theme, onProgress) {
+      const made = await fromCopy((copy) => {
+        if (copy.cursor().index === 0) goToTitleStep(copy);
+        return animatedSvg(copy, { ...style(), onProgress }, coloursOfPage(theme));
+      });
+      return { ...made, text: made.svg };
     },
   };
 }
@@ -142,6 +142,7 @@ async function copyOf(app) {
     copy.free();
     throw new Error(cut || app.t("share.stopped"));
   }
+  copy.translator = playground.translator;
   copy.seek(0, index);
   return copy;
 }

@@ -1,19 +1,25 @@
-// A moment of a run as a scene to save: title, figure, caption and step. Runs in a browser and in Node, once the
-// figure's layout is loaded.
+// A step of a run as a picture to save: title, figure, caption and step. Runs in a browser and in Node.
 
+import { frameOf } from "../../core/frame.js";
+import { markChanges } from "../../drawing/changes.js";
 import { figureInView, layoutFigure } from "../../drawing/figure.js";
 import { flightsAt } from "../../drawing/flights.js";
+import { CAPTION_SIZE, languageTag, smallPrint, stack, textBlock, titleBlock } from "../../drawing/framing.js";
+import { range } from "../../drawing/geometry.js";
 import dots from "../../drawing/layouts/dots.js";
-import { loadedLayouts } from "../../drawing/layouts/index.js";
-import { markChanges } from "../../drawing/changes.js";
-import { LAYER, SceneBuilder, translateShape } from "../../drawing/scene.js";
+import { loadAllLayouts, loadedLayouts } from "../../drawing/layouts/index.js";
+import { calloutCaption } from "../../drawing/parts/callouts.js";
 import { STAGE } from "../../drawing/sizes.js";
-import { stepCaption } from "../../run/step-caption.js";
+import { addWords } from "../../i18n/i18n.js";
+import english from "../../locale/en.share.js";
+import { loadSentences } from "../../run/sentences.js";
+import { joinSentences, stepCaption } from "../../run/step-caption.js";
+import { atNeededHeight } from "./fit.js";
 
 /**
- * @import { About, Frame, Playground, Selection, Sheet, Words } from "../../core/types.js"
- * @import { Point, Rect } from "../../drawing/geometry.js"
- * @import { Group, Scene } from "../../drawing/scene.js"
+ * @import { About, Frame, Note, Playground, Selection, Sheet, Words } from "../../core/types.js"
+ * @import { Drawing, Paragraph } from "../../drawing/framing.js"
+ * @import { Scene } from "../../drawing/scene.js"
  *
  * @typedef {object} Moment
  * @property {Frame} frame
@@ -27,26 +33,71 @@ import { stepCaption } from "../../run/step-caption.js";
  *
  * @typedef {object} Style
  * @property {number} width
- * @property {number} height
+ * @property {number} [height] by default, the height that the figure needs
+ * @property {import("../../drawing/figure.js").View} [view]
  * @property {import("../../drawing/text.js").TextMeasurer} measurer
  * @property {import("../../locale/keys.js").Translate} t
  * @property {(words: Words | null | undefined) => string} words
- * @property {string} language
+ * @property {import("../../i18n/i18n.js").Language} language
+ *
+ * @typedef {{nowMs?: number, note?: Note | null, title?: Words}} Replacements in place of those of the run
  */
 
-const TITLE = { size: 14, weight: 650 };
-const CAPTION = { size: 12 };
-const MARGIN = 16;
-const HEADER_HEIGHT = 40;
-const LINE_HEIGHT = 19;
-const HEADING_LINES_MAX = 2;
-const TEXT_LINES_MAX = 4;
-const FIGURE_HEIGHT_MIN = 120;
+addWords(english, () => import("../../locale/zh.share.js"));
+
+export const FIGURE_HEIGHT_MIN = 120;
+/** The caption's `text` is limited only in a picture of a given height. */
+const LINES_MAX = { heading: 2, text: 4 };
+/** A timed run without steps is played this far. */
+const LIVE_STEPS = 60;
+/** The fraction of the time until the next step that has passed in a picture of the title's step. */
+const ON_THE_WAY = 0.6;
+/** The number of steps that decide the size of all slides, or of an animation. */
+const SIZING_STEPS = 5;
+
+/** Fetches the code and words that pictures of this run need. @param {Playground} playground @param {Pick<Style, "view" | "language">} style */
+export async function preparePictures(playground, { view, language }) {
+  const frame = frameOf(playground);
+  const { arrangement } = figureInView(frame.figure, view);
+  await loadAllLayouts();
+  await Promise.all([loadedLayouts[arrangement]?.prepare?.(), loadSentences({ language })]);
+  /** @type {Promise<unknown>[]} */
+  const loading = [];
+  /** @type {import("../../drawing/layouts/context.js").Query["fetchCode"]} */
+  const fetchCode = (_name, load) => loading.push(load());
+  loadedLayouts[arrangement]?.query?.({ playground, frame, view, language, isNarrow: false, fetchCode });
+  await Promise.all(loading);
+}
+
+/** @param {Playground} playground @returns {number} the time to draw, by which messages have left their senders */
+export function goToTitleStep(playground) {
+  const { branch, length } = playground.cursor();
+  if (length === 0 && playground.about().pace !== "by-hand")
+    while (playground.cursor().length < LIVE_STEPS && playground.forward());
+  playground.seek(branch, playground.titleStep());
+  const { nowMs } = playground.cursor();
+  return nowMs + ((playground.nextMs() ?? nowMs) - nowMs) * ON_THE_WAY;
+}
+
+/** A few evenly spaced steps, including the last. @param {number[]} steps */
+export function spreadOver(steps) {
+  const count = Math.min(steps.length, SIZING_STEPS);
+  return range(count).map((index) => steps[Math.floor(((index + 1) * steps.length) / count) - 1]);
+}
+
+/** The present step. @type {(playground: Playground, style: Pick<Style, "view">, replacements?: Replacements) => Moment} */
+export function momentOf(playground, { view }, { nowMs, note, title } = {}) {
+  const [frame, about] = [frameOf(playground), playground.about()];
+  // Callouts belong to the step's own note.
+  if (note !== undefined && (note?.en !== frame.note?.en || note?.zh !== frame.note?.zh))
+    [frame.note, frame.figure.callouts] = [note, []];
+  return { playground, frame, about: { ...about, title: title ?? about.title }, sheet: playground.sheet(), view, nowMs };
+}
 
 /**
  * Lays out the figure as the stage would.
  * @param {Moment} moment
- * @param {Omit<Style, "words">} style
+ * @param {Omit<Style, "words"> & {height: number}} style
  * @param {Partial<import("../../drawing/layouts/context.js").Input>} [overrides]
  */
 export function layoutMoment(moment, { width, height, measurer, t, language }, overrides) {
@@ -79,66 +130,69 @@ export function layoutMoment(moment, { width, height, measurer, t, language }, o
 /** @param {Moment} moment @param {Pick<Style, "words" | "t">} style */
 export const captionOf = (moment, style) => stepCaption({ ...moment, note: moment.frame.note }, style);
 
-/** @param {Moment} moment @param {Style} style @returns {Scene} */
-export function pictureScene(moment, style) {
-  /** Labels that move into the caption take height from the figure, which may omit further labels. @type {Set<string>} */
-  const omitted = new Set();
-  const { heading = "", text, changes } = captionOf(moment, style);
+/** The figure without the ring around the next message, which only invites a click. @type {typeof layoutMoment} */
+export function exportedFigure(moment, style, overrides) {
+  const layout = layoutMoment(moment, style, overrides);
+  const groups = layout.scene.groups.filter(({ role }) => role !== "message-ring");
+  return { ...layout, scene: { ...layout.scene, groups } };
+}
+
+/** @param {Scene} scene */
+export const omittedText = ({ omitted }) => omitted.map(({ text }) => text).join(" ");
+
+/**
+ * Lays out the figure in the height that its frame leaves. Labels that move into the frame take height from the figure,
+ * which may then omit further labels.
+ * @template {{figureHeight: number}} Surround
+ * @param {Moment} moment
+ * @param {Style} style
+ * @param {(omitted: string) => Surround} frameWith
+ */
+export function fillFrame(moment, style, frameWith) {
+  /** @type {Map<string, Scene["omitted"][number]>} */
+  const omitted = new Map();
   for (;;) {
-    const page = new SceneBuilder(style, style.measurer);
-    page.group({ key: "page", layer: LAYER.background }, () =>
-      page.rect({ x: 0, y: 0, w: style.width, h: style.height }, { fill: "bg" }),
-    );
-    addTitle(page, moment, style);
-    const captionTop = addCaption(page, moment, style, { heading, text, omitted: [...omitted].join(" ") });
-    const { scene } = layoutMoment(
-      { ...moment, changes },
-      {
-        ...style,
-        height: Math.max(FIGURE_HEIGHT_MIN, captionTop - HEADER_HEIGHT),
-      },
-    );
-    if (scene.omitted.every(({ text }) => omitted.has(text))) {
-      const frame = page.finish();
-      return { ...frame, groups: [...frame.groups, ...translateGroups(scene, { x: 0, y: HEADER_HEIGHT })] };
-    }
-    for (const { text } of scene.omitted) omitted.add(text);
+    const frame = frameWith([...omitted.keys()].join(" "));
+    const figure = exportedFigure(moment, { ...style, height: Math.max(FIGURE_HEIGHT_MIN, frame.figureHeight) });
+    if (figure.scene.omitted.every(({ text }) => omitted.has(text)))
+      return { ...frame, figure: { ...figure, scene: { ...figure.scene, omitted: [...omitted.values()] } } };
+    for (const label of figure.scene.omitted) omitted.set(label.text, label);
   }
 }
 
-/** @type {(page: SceneBuilder, moment: Moment, style: Style) => void} */
-function addTitle(page, moment, { width, words, measurer }) {
-  const [title, subject, y] = [titleOf(moment, words), moment.sheet.title, HEADER_HEIGHT / 2 + 2];
-  const used = page.text(title, { x: MARGIN, y }, { ...TITLE, maxWidth: width - 2 * MARGIN });
-  if (title === subject || used + measurer.width(subject, CAPTION) > width - 3 * MARGIN) return;
-  page.text(subject, { x: width - MARGIN, y }, { ...CAPTION, colour: "soft", align: "right" });
+/** The present step, after `preparePictures`. @type {(playground: Playground, style: Style, replacements?: Replacements) => Drawing} */
+export function stillPicture(playground, style, replacements) {
+  const moment = momentOf(playground, style, replacements);
+  const { heading = "", text, changes } = captionOf(moment, style);
+  const [about, marked, { width, height }] = [describe(moment, style), { ...moment, changes }, style];
+  const head = titleBlock(about.title, moment.sheet.title, style);
+  /** @type {Omit<Paragraph, "text">} */
+  const font = {
+    size: CAPTION_SIZE,
+    colour: moment.frame.last.violated.length > 0 ? "bad" : "ink",
+    linesMax: height && LINES_MAX.text,
+  };
+  const context = { ...smallPrint(heading), linesMax: LINES_MAX.heading };
+  const aside = smallPrint(momentWords(moment, style.t, style.language));
+  const footWith = (/** @type {string} */ omitted) =>
+    textBlock("caption", [context, { ...font, text }, { ...font, text: omitted }], style, { aside });
+  const { scene } =
+    height === undefined
+      ? atNeededHeight(width, (tried) => exportedFigure(marked, { ...style, height: tried }))
+      : fillFrame(marked, style, (omitted) => ({ figureHeight: height - head.height - footWith(omitted).height })).figure;
+  return { ...about, scene: stack([head, scene, footWith(omittedText(scene))]) };
 }
 
-/** Returns the top of the caption. @type {(page: SceneBuilder, moment: Moment, style: Style, caption: Record<"heading" | "text" | "omitted", string>) => number} */
-function addCaption(page, moment, style, { heading, text, omitted }) {
-  const { width, height, measurer } = style;
-  const maxWidth = width - 2 * MARGIN;
-  const headingLines = measurer.wrap(heading, CAPTION, maxWidth);
-  // An author's note can be arbitrarily long.
-  if (headingLines.length > HEADING_LINES_MAX) headingLines.length = 0;
-  const lines = measurer.wrap(text, CAPTION, maxWidth);
-  if (lines.length > TEXT_LINES_MAX) lines.push(lines.splice(TEXT_LINES_MAX - 1).join(" "));
-  lines.unshift(...headingLines);
-  lines.push(...measurer.wrap(omitted, CAPTION, maxWidth));
-  const step = momentWords(moment, style.t, style.language);
-  if (lines.length === 0 || measurer.width(lines.at(-1) + step, CAPTION) + 2 * MARGIN > maxWidth) lines.push("");
-  const top = height - MARGIN - lines.length * LINE_HEIGHT;
-  const middleOf = (/** @type {number} */ line) => top + (line + 0.5) * LINE_HEIGHT + 2;
-  const colour = moment.frame.last.violated.length > 0 ? "bad" : "ink";
-  lines.forEach((line, index) =>
-    page.text(
-      line,
-      { x: MARGIN, y: middleOf(index) },
-      { ...CAPTION, colour: index < headingLines.length ? "soft" : colour, maxWidth },
-    ),
-  );
-  page.text(step, { x: width - MARGIN, y: middleOf(lines.length - 1) }, { ...CAPTION, colour: "soft", align: "right" });
-  return top;
+/** A step in words, for readers who cannot see its picture. @type {(moment: Moment, style: Omit<Style, "width">) => Omit<Drawing, "scene">} */
+export function describe(moment, style) {
+  const { t, words, language } = style;
+  const callouts = moment.frame.figure.callouts.filter((callout) => callout.language === language);
+  const description = joinSentences([
+    captionOf(moment, style).text,
+    ...callouts.map((callout) => calloutCaption(moment, callout)),
+    `(${momentWords(moment, t, language)})`,
+  ]);
+  return { title: titleOf(moment, words), description, language: languageTag(language) };
 }
 
 /**
@@ -162,16 +216,4 @@ export function momentWords({ frame: { cursor }, about }, t, language) {
     length: number(cursor.length),
     ms: number(cursor.nowMs),
   });
-}
-
-/** The groups of a scene, moved for use inside a larger scene. @param {Scene} scene @param {Point} offset @returns {Group[]} */
-function translateGroups({ groups }, offset) {
-  const move = (/** @type {Rect | undefined} */ rect) =>
-    rect && { ...rect, x: rect.x + offset.x, y: rect.y + offset.y };
-  return groups.map((group) => ({
-    ...group,
-    clip: move(group.clip),
-    label: move(group.label),
-    shapes: group.shapes.map((shape) => translateShape(shape, offset)),
-  }));
 }

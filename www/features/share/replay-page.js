@@ -2,6 +2,7 @@
 // WebAssembly, and its own policy forbids both, so that it is safe to keep and to pass on.
 
 import { SIZE } from "./replay.js";
+import { languageTag } from "../../drawing/framing.js";
 import { mix } from "../../drawing/interpolation.js";
 import { markupAt, replayPlayer, replayView } from "./replay-player.js";
 import { escapeText } from "../../drawing/backends/svg.js";
@@ -60,7 +61,7 @@ export function replayPage(replay, { title, protocol, language, link, colours, t
     `<button type="button" id="${id}"${label ? ` aria-label="${escapeText(label)}"` : ""}>${text}</button>`;
   const open = link === null ? "" : ` · <a href="${escapeText(link)}">${escapeText(t("replay.open"))}</a>`;
   return `<!doctype html>
-<html lang="${language === "zh" ? "zh-Hans" : "en"}">
+<html lang="${languageTag(language)}">
 <head>
 <meta charset="utf-8">
 <meta http-equiv="Content-Security-Policy" content="default-src 'none'; script-src 'unsafe-inline'; style-src 'unsafe-inline'; img-src data:">

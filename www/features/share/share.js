@@ -3,20 +3,20 @@
 
 import { whyOf } from "../../core/errors.js";
 import { nameOf, referenceIn } from "../../core/user-modules.js";
-import { addWords } from "../../i18n/i18n.js";
+import { altText } from "../../drawing/framing.js";
 import { SITE, pageAddress } from "../../lib/root.js";
-import { canCopyPictures, copyPng, copyText, saveFile } from "../../lib/save.js";
+import { canCopyPictures, copyPng, copyText } from "../../lib/save.js";
 import { throttle } from "../../lib/throttle.js";
-import english from "../../locale/en.share.js";
 import { button, buttons, heading, icon, link as linkButton, quiet } from "../../ui/components.js";
 import { html, render } from "../../ui/html.js";
-import { makers } from "./exports.js";
+import { ANIMATION_LIMITS } from "./animation.js";
+import { makers, pngOf, reportNotMade, saveExport, svgOf } from "./exports.js";
 import { elementMarkup, frameMarkup, learnSandbox, markdownLink, markdownPicture } from "./markup.js";
+import { stretch } from "./motion.js";
 import { EASY_SIDE, qrCode, qrSvg } from "./qr.js";
+import { REPLAY_STEPS_MAX } from "./replay.js";
 
 /** @typedef {import("../../ui/html.js").Content} Content */
-
-addWords(english, () => import("../../locale/zh.share.js"));
 
 /** Some chats and mail programs cut off links beyond the first length; nearly all do beyond the second. */
 const LONG = 2000;
@@ -37,6 +37,9 @@ const ANSWER = /^ *#: *answer *\n(?!\s*(pass\s*)?#: *end)/m;
 /** @param {string} svg */
 const dataAddress = (svg) => `data:${SVG_TYPE},${encodeURIComponent(svg)}`;
 
+/** @param {string} text @param {string} type */
+const textFile = (text, type) => new Blob([text], { type: `${type};charset=utf-8` });
+
 /** @param {HTMLElement} host @param {import("../../run/app.js").App} app */
 export function create(host, app) {
   const make = makers(app);
@@ -45,12 +48,13 @@ export function create(host, app) {
   /** `svg` is null if the link is too long for a code. @type {{url: string, svg: string | null, side: number} | null} */
   let qr = null;
   let wantsQr = false;
-  /** From 0 to 1 while a replay is recorded. @type {number | null} */
-  let replayProgress = null;
+  /** From 0 to 1 for each file that is being recorded, by the end of its name. @type {Map<string, number>} */
+  const progress = new Map();
+  /** The run, view and language for which the preview's code has been fetched. @type {unknown[]} */
+  let prepared = [];
   let costMs = 0;
   const number = (/** @type {number} */ count) => count.toLocaleString(app.language);
-  const reportNotMade = (/** @type {unknown} */ error) =>
-    app.toast(app.t("share.notMade", { why: whyOf(app, error) }), "bad");
+  const stepEnding = (/** @type {string} */ extension) => `-step-${app.run.frame.cursor.index}.${extension}`;
   void learnSandbox().then(show);
 
   function show() {
@@ -99,6 +103,8 @@ export function create(host, app) {
         ${fold("links", [extentChoice(), quiet(app.t("share.hint")), isNamed ? encodedLink(encoded) : isPublic && readableLink()])}
         ${isLinked && fold("documents", documents(source, url))}
         ${fold("picture", pictures())}
+        ${fold("slides", slides())}
+        ${fold("animation", animation())}
         ${fold("replay", replay(encoded))}
         ${fold("data", data(link || null))}
       </div>`;
@@ -198,7 +204,7 @@ export function create(host, app) {
 
   /** @param {Parameters<typeof frameMarkup>[0]} source @param {string} url */
   function documents(source, url) {
-    const [title, file] = [make.title(), `${make.name()}.svg`];
+    const [title, file] = [make.title(), make.name() + stepEnding("svg")];
     /** @param {"markdown" | "markdownPicture" | "frame"} name @param {string} value @param {string} [hint] */
     const row = (name, value, hint) => html`
       <p class="what">${app.t(`share.${name}`)}${hint && html`<small class="quiet"> ${hint}</small>`}</p>
@@ -217,57 +223,95 @@ export function create(host, app) {
     const isOpen = host.querySelector("[data-key=fold-picture][open]") !== null;
     const views = VIEWS.map((value) => ({ value, words: app.t(`share.view.${value}`) }));
     const themes = THEMES.map((value) => ({ value, words: app.t(`theme.${value}`) }));
+    const picture = () => make.prepare().then(make.picture);
+    const png = async () => pngOf((await picture()).scene, theme);
     const copy = async () => {
-      await copyPng(make.png(theme));
+      await copyPng(png());
       app.toast(app.t("share.copiedWhat", { what: "PNG" }));
     };
     return [
       radios("view", views, app.run.view, (view) => app.run.setView(view)),
-      isOpen && html`<img class="preview" src=${dataAddress(make.svg(theme))} alt=${make.description()}>`,
+      isOpen && preview(),
       radios("theme", themes, theme, (value) => (theme = value === "dark" ? "dark" : "light")),
       buttons(
-        saveButton("SVG", ".svg", SVG_TYPE, () => make.svg(theme)),
-        exportButton("download", app.t("share.save", { what: "PNG" }), async () => save(".png", await make.png(theme))),
+        exportButton("download", app.t("share.save", { what: "SVG" }), async () => save(stepEnding("svg"), textFile(svgOf(await picture(), theme), SVG_TYPE))),
+        exportButton("download", app.t("share.save", { what: "PNG" }), async () => save(stepEnding("png"), await png())),
         canCopyPictures() && exportButton("copy", app.t("share.copyPng"), copy),
       ),
+    ];
+  }
+
+  function preview() {
+    const wanted = [app.run.playground, app.run.view, app.language];
+    if (wanted.some((part, index) => part !== prepared[index])) {
+      const onReady = () => {
+        prepared = wanted;
+        show();
+      };
+      make.prepare().then(onReady, (error) => app.reportNotFetched(error));
+      return null;
+    }
+    const picture = make.picture();
+    return html`<img class="preview" src=${dataAddress(svgOf(picture, theme))} alt=${altText(picture)}>`;
+  }
+
+  function slides() {
+    const count = app.run.playground.notes().length;
+    const run = async () => (await import("./slides-export.js")).exportSlides(app, theme);
+    return [
+      quiet(count > 0 ? app.t("share.slidesOfNotes", { count }) : app.t("share.slidesOfSteps")),
+      buttons(exportButton("download", app.t("share.saveSlides"), run)),
+    ];
+  }
+
+  function animation() {
+    const { steps, bytes } = ANIMATION_LIMITS;
+    const isEmpty = app.run.frame.cursor.length === 0;
+    return [
+      quiet(isEmpty ? app.t("share.replayNothing") : app.t("share.animationLimits", { steps, size: bytes / 1000 })),
+      recordButton(app.t("share.saveAnimation"), "-animated.svg", SVG_TYPE, (report) => make.animation(theme, report)),
     ];
   }
 
   /** @param {string} url */
   function replay(url) {
     const { index, length } = app.run.frame.cursor;
-    const { from, to } = make.stretch(length, index);
+    const { from, to } = stretch(length, index, REPLAY_STEPS_MAX);
     const extent = length === 0 ? "Nothing" : to - from < length ? "Part" : "All";
-    const words =
-      replayProgress === null
-        ? app.t("share.save", { what: "HTML" })
-        : app.t("share.filming", { percent: Math.floor(replayProgress * 100) });
-    const disabled = replayProgress !== null || length === 0;
     return [
       quiet(app.t(`share.replay${extent}`, { from: number(from), to: number(to), length: number(length) })),
-      buttons(exportButton("download", words, () => saveReplay(url), { disabled })),
+      recordButton(app.t("share.save", { what: "HTML" }), ".html", "text/html", (report) => make.replay(url, report)),
     ];
   }
 
-  /** @param {string} url */
-  async function saveReplay(url) {
-    const showSoon = throttle(show, () => PROGRESS_EVERY_MS);
-    const onProgress = (/** @type {number} */ part) => {
-      replayProgress = part;
-      showSoon();
+  /**
+   * A button that saves a recording of the run, and shows the progress.
+   * @param {string} words
+   * @param {string} ending
+   * @param {string} type
+   * @param {(report: (fraction: number) => void) => Promise<{text: string, from: number, to: number, length: number}>} record
+   */
+  function recordButton(words, ending, type, record) {
+    const run = async () => {
+      const showSoon = throttle(show, () => PROGRESS_EVERY_MS);
+      const report = (/** @type {number} */ part) => {
+        progress.set(ending, part);
+        showSoon();
+      };
+      try {
+        report(0);
+        const { text, from, to, length } = await record(report);
+        const cut = app.t("share.replayCut", { from: number(from), to: number(to), length: number(length) });
+        save(ending, textFile(text, type), to - from < length ? ` ${cut}` : "");
+      } finally {
+        progress.delete(ending);
+        show();
+      }
     };
-    try {
-      onProgress(0);
-      const { html: page, cut } = await make.film({ link: url || null, onProgress });
-      save(
-        ".html",
-        new Blob([page], { type: "text/html;charset=utf-8" }),
-        cut ? ` ${app.t("share.replayCut", cut)}` : "",
-      );
-    } finally {
-      replayProgress = null;
-      show();
-    }
+    const fraction = progress.get(ending);
+    const label = fraction === undefined ? words : app.t("share.filming", { percent: Math.floor(fraction * 100) });
+    const disabled = fraction !== undefined || app.run.frame.cursor.length === 0;
+    return buttons(exportButton("download", label, run, { disabled }));
   }
 
   /** @param {string | null} link */
@@ -296,18 +340,11 @@ export function create(host, app) {
   }
 
   /** @param {string} ending of the file's name @param {Blob} content @param {string} [remark] */
-  function save(ending, content, remark = "") {
-    // In a sandbox the browser would drop the download silently.
-    if (globalThis.origin === "null" && location.protocol !== "file:")
-      return app.toast(app.t("share.sandboxed"), "bad");
-    const file = make.name() + ending;
-    saveFile(file, content);
-    app.toast(app.t("share.saved", { file, size: number(Math.max(1, Math.round(content.size / 1000))) }) + remark);
-  }
+  const save = (ending, content, remark) => saveExport(app, make.name() + ending, content, remark);
 
   // ---- components
 
-  /** @param {"links" | "documents" | "picture" | "replay" | "data"} name @param {Content} content */
+  /** @param {"links" | "documents" | "picture" | "slides" | "animation" | "replay" | "data"} name @param {Content} content */
   const fold = (name, content) => html`
     <details class="fold" data-key="fold-${name}" @toggle=${show}>
       <summary>${icon("chevron", 14)}${heading(app.t(`share.${name}`), app.t(`share.${name}Hint`))}</summary>
@@ -349,7 +386,7 @@ export function create(host, app) {
    * @param {import("../../ui/components.js").ButtonOptions} [options]
    */
   const exportButton = (iconName, words, run, options) =>
-    button([icon(iconName, 14), words], (event) => run(event).catch(reportNotMade), options);
+    button([icon(iconName, 14), words], (event) => run(event).catch((error) => reportNotMade(app, error)), options);
 
   /** @param {string} words @param {string} what is copied @param {() => string | Promise<string>} text @param {import("../../ui/components.js").ButtonOptions} [options] */
   function copyButton(words, what, text, options) {
@@ -364,7 +401,7 @@ export function create(host, app) {
   /** @param {string} what @param {string} ending @param {string} type @param {() => string | Promise<string>} text */
   const saveButton = (what, ending, type, text) =>
     exportButton("download", app.t("share.save", { what }), async () =>
-      save(ending, new Blob([await text()], { type: `${type};charset=utf-8` })),
+      save(ending, textFile(await text(), type)),
     );
 
   return { update: throttle(show, () => Math.max(app.playback.playing ? UPDATE_EVERY_MS : 0, costMs * COST_FACTOR)) };

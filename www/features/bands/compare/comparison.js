@@ -69,10 +69,15 @@ export class ComparisonPage extends FigurePage {
     return html`${notes}${steps.length + omitted.length > 0 && link(this.t("compare.forget"), forget)}`;
   }
 
+  /** @type {Variant["footnotes"]} */
+  footnotes = () => notesOf(this).map(({ title, text }) => title + this.t("page.colon") + text);
+
+  /** @type {Variant["headingTexts"]} */
+  headingTexts = (run) => [titleOf, setupOf, gistOf].map((textOf) => textOf(this, this.figure.panels[run]));
+
   /** @type {Variant["heading"]} */
   heading(run) {
-    const side = this.figure.panels[run];
-    const [title, setup] = [titleOf(this, side), setupOf(this, side)];
+    const [title, setup, gist] = this.headingTexts(run);
     // A link takes a replay to make, so it is made only when it may be followed.
     const aim = (/** @type {Event} */ event) => {
       const fragment = this.guard(() => callCore(() => linkOfSide(this.figure.script, run, this.playback.simMs)));
@@ -92,7 +97,7 @@ export class ComparisonPage extends FigurePage {
     const content = html`
       <h2 class=${title.length > SHORT_NAME_MAX && "long"}>${chooser}</h2>
       <p class="side-setup" title=${setup}>${setup}</p>
-      <p class="side-gist">${gistOf(this, side)}</p>
+      <p class="side-gist">${gist}</p>
       ${
         home &&
         html`

@@ -1,0 +1,58 @@
+// Chooses the size of an exported figure, by laying it out at several sizes and counting what a reader would miss.
+
+import { groupBounds } from "../../drawing/backends/hit-test.js";
+import { clamp, overlaps, sum } from "../../drawing/geometry.js";
+import { STAGE } from "../../drawing/sizes.js";
+
+/**
+ * @import { Scene } from "../../drawing/scene.js"
+ * @typedef {{scene: Scene, isFallback: boolean, isComplete: boolean}} LaidOut
+ */
+
+/** The unit of cost is one text that is not shown. */
+const COST = { fallback: 1000, abridged: 200, omitted: 30, collision: 30, perPixelOfHeight: 0.04 };
+const USUAL_HEIGHT = { perWidth: 0.45, min: 340, max: 720, narrow: 400 };
+const EXTRA_HEIGHTS = { usual: [0, 60, 120, 200], crowded: [300, 420, 600, 900] };
+
+/** The messages that overlap the label of something else. @param {Scene} scene */
+export function collidingMessages({ groups }) {
+  const labels = groups.flatMap(({ role, label }) => (label && role !== "message" ? [label] : []));
+  return groups.filter(
+    (group) => group.role === "message" && labels.some((label) => overlaps(label, groupBounds(group), -0.5)),
+  );
+}
+
+/** Zero if the figure has all that it must have. @param {LaidOut} figure */
+export const defectsOf = ({ scene, isFallback, isComplete }) =>
+  COST.fallback * Number(isFallback) +
+  COST.abridged * Number(!isComplete) +
+  COST.omitted * scene.omitted.length +
+  COST.collision * Math.sign(collidingMessages(scene).length);
+
+/** Layouts drop optional texts without notice, so the texts that remain are counted too. @param {LaidOut} figure */
+export function lossOf(figure) {
+  const counts = figure.scene.groups.map(
+    ({ shapes }) => shapes.filter((shape) => shape.type === "text" && !shape.text.endsWith("…")).length,
+  );
+  return defectsOf(figure) - sum(counts);
+}
+
+/** The first of the cheapest. @template T @param {T[]} candidates @param {(candidate: T) => number} costOf */
+export function cheapest(candidates, costOf) {
+  const costs = candidates.map(costOf);
+  return candidates[costs.indexOf(Math.min(...costs))];
+}
+
+/**
+ * The figure at the height beyond which it would gain little.
+ * @template {LaidOut} Figure
+ * @param {number} width
+ * @param {(height: number) => Figure} layOut
+ */
+export function atNeededHeight(width, layOut) {
+  const { perWidth, min, max, narrow } = USUAL_HEIGHT;
+  const usual = width < STAGE.narrowBelow ? narrow : clamp(Math.round(width * perWidth), min, max);
+  const figures = EXTRA_HEIGHTS.usual.map((extra) => layOut(usual + extra));
+  for (const extra of EXTRA_HEIGHTS.crowded) if (figures.every(defectsOf)) figures.push(layOut(usual + extra));
+  return cheapest(figures, (figure) => lossOf(figure) + COST.perPixelOfHeight * figure.scene.height);
+}

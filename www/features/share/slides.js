@@ -1,0 +1,62 @@
+// A run as 16:9 slides: one for each note, with the note as its headline.
+
+import { slideFrame, stack } from "../../drawing/framing.js";
+import { sum } from "../../drawing/geometry.js";
+import { cheapest, defectsOf, lossOf } from "./fit.js";
+import { captionOf, describe, fillFrame, momentOf, momentWords, spreadOver, titleOf } from "./picture.js";
+
+/**
+ * @import { Playground } from "../../core/types.js"
+ * @typedef {Omit<import("./picture.js").Style, "width" | "height">} Style
+ */
+
+/** A slide is laid out at one of these widths and scaled to the screen, so a greater width makes the letters smaller. */
+const WIDTHS = [960, 1120, 1280, 1600];
+/** In the unit of `lossOf`. */
+const COST_PER_PIXEL = 0.04;
+
+/**
+ * Moves the cursor. All slides have one width, so that the figure stands still, unless a slide needs a greater one.
+ * @param {Playground} playground after `preparePictures`
+ * @param {Style} style
+ * @returns {Generator<import("../../drawing/framing.js").SlideDrawing>}
+ */
+export function* slideScenes(playground, style) {
+  const [slides, notes, { branch }] = [playground.slides(), playground.notes(), playground.cursor()];
+  const count = slides.length;
+  const open = (/** @type {number} */ index) => {
+    const { step, noteIndex } = slides[index];
+    playground.seek(branch, step);
+    const moment = momentOf(playground, style, { note: noteIndex === null ? null : notes[noteIndex] });
+    return { moment, layOut: slideLayout(moment, style, `${index + 1} / ${count}`) };
+  };
+  const costs = spreadOver([...slides.keys()]).map((index) => WIDTHS.map(open(index).layOut).map(costOf));
+  const usual = cheapest([...WIDTHS.keys()], (choice) => sum(costs.map((row) => row[choice])));
+  for (const [index, { step }] of slides.entries()) {
+    const { moment, layOut } = open(index);
+    const first = layOut(WIDTHS[usual]);
+    const wider = defectsOf(first.figure) > 0 ? WIDTHS.slice(usual + 1).map(layOut) : [];
+    const { head, figure, foot, height } = cheapest([first, ...wider], costOf);
+    const scene = stack([head, figure.scene, foot], height);
+    yield { scene, ...describe(moment, style), number: index + 1, count, step };
+  }
+}
+
+/** @param {{figure: import("./fit.js").LaidOut}} slide */
+const costOf = ({ figure }) => lossOf(figure) + COST_PER_PIXEL * figure.scene.width;
+
+/** @param {import("./picture.js").Moment} moment @param {Style} style @param {string} number */
+function slideLayout(moment, style, number) {
+  const { text, changes } = captionOf(moment, style);
+  const title = titleOf(moment, style.words);
+  const texts = {
+    headline: text || title,
+    isBad: moment.frame.last.violated.length > 0,
+    source: `${title} · ${momentWords(moment, style.t, style.language)}`,
+    number,
+  };
+  return (/** @type {number} */ width) =>
+    fillFrame({ ...moment, changes }, { ...style, width }, (omitted) =>
+      slideFrame({ ...texts, remarks: [omitted] }, { ...style, width }),
+    );
+}
