@@ -12,11 +12,9 @@
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { pathToFileURL } from "node:url";
 import { parseArgs } from "node:util";
-import { addWords, fetchWords, pick, translate } from "../www/i18n/i18n.js";
-import pictureWords from "../www/locale/en.share.js";
-import { frameOf } from "../www/core/frame.js";
+import { fetchWords, pick, translate } from "../www/i18n/i18n.js";
 import { coloursIn } from "../www/features/share/colours.js";
-import { captionOf, momentWords, pictureScene, titleOf } from "../www/features/share/picture.js";
+import { goToTitleStep, stillPicture } from "../www/features/share/picture.js";
 import { svgDocument } from "../www/drawing/backends/svg.js";
 import { estimatedText } from "../www/drawing/font-metrics.js";
 import { loadAllLayouts } from "../www/drawing/layouts/index.js";
@@ -25,15 +23,7 @@ const ROOT = new URL("../", import.meta.url);
 /** A build draws with the core that it has just made, before that is in pkg/. */
 const PKG = process.env.PLAYGROUND_PKG ? pathToFileURL(`${process.env.PLAYGROUND_PKG}/`) : new URL("pkg/", ROOT);
 const core = await import(new URL("consensus_playground.js", PKG));
-/** The limits of the search for a busy moment, and of a run without steps. */
-const BUSIEST_WITHIN = 400;
-const LIVE_ACTIONS = 60;
-/** With more messages than this, a picture is no better. */
-const BUSY = 6;
-/** The part of the time until something happens that has passed in a picture. */
-const ON_THE_WAY = 0.6;
 
-addWords(pictureWords, () => import("../www/locale/zh.share.js"));
 await loadAllLayouts();
 
 // ---- the core
@@ -95,47 +85,14 @@ function asking(make) {
 }
 
 /**
- * Goes to the moment that is asked for, or to one that is worth a picture.
+ * Goes to the moment that is asked for, or to the title's step.
  * @returns {number} the time to draw: in a moment of our choice messages have come part of their way
  */
 export function goToMoment(playground, at) {
-  if (at !== undefined) {
-    playground.seek(0, at);
-    while (playground.cursor().index < at && playground.forward());
-    return playground.cursor().nowMs;
-  }
-  const { openAt } = playground.about();
-  playground.seek(0, openAt > 0 ? openAt : busiest(playground));
-  const { nowMs } = playground.cursor();
-  return nowMs + ((playground.nextMs() ?? nowMs) - nowMs) * ON_THE_WAY;
-}
-
-/** The first moment with the most messages in flight. */
-function busiest(playground) {
-  while (
-    playground.cursor().length < LIVE_ACTIONS &&
-    playground.cursor().index === playground.cursor().length &&
-    playground.forward()
-  );
-  const { length } = playground.cursor();
-  return busiestOf(
-    playground,
-    Array.from({ length: Math.min(length, BUSIEST_WITHIN) + 1 }, (_, index) => index),
-  );
-}
-
-/**
- * The first of these moments with the most messages in flight.
- * @param {number[]} moments
- */
-export function busiestOf(playground, moments) {
-  let best = { index: 0, busy: -1 };
-  for (const index of moments) {
-    playground.seek(0, index);
-    const busy = Math.min(BUSY, playground.messages().length);
-    if (busy > best.busy) best = { index, busy };
-  }
-  return best.index;
+  if (at === undefined) return goToTitleStep(playground);
+  playground.seek(0, at);
+  while (playground.cursor().index < at && playground.forward());
+  return playground.cursor().nowMs;
 }
 
 // ---- looks
@@ -166,17 +123,10 @@ export async function picture(
   await fetchWords(lang);
   const words = (/** @type {any} */ said) => pick(lang, said);
   const t = (/** @type {string} */ key, /** @type {any} */ values) => translate(lang, key, values);
-  const [about, sheet, frame] = [playground.about(), playground.sheet(), frameOf(playground)];
-  if (told)
-    [about.title, frame.note, frame.figure.callouts] = [told.title, { ...told.say, index: frame.cursor.index }, []];
-  const moment = { playground, frame, about, sheet, nowMs, view };
-  const scene = pictureScene(moment, { width, height, measurer: estimatedText, t, words, language: lang });
-  return svgDocument(scene, coloursOf(theme), {
-    zoom,
-    language: lang === "zh" ? "zh-Hans" : "en",
-    title: titleOf(moment, words),
-    description: `${captionOf(moment, { words, t }).text} (${momentWords(moment, t, lang)})`,
-  });
+  const style = { width, height, view, measurer: estimatedText, t, words, language: lang };
+  const note = told && { ...told.say, index: playground.cursor().index };
+  const drawing = stillPicture(playground, style, { nowMs, note, title: told?.title });
+  return svgDocument(drawing.scene, coloursOf(theme), { ...drawing, zoom });
 }
 
 if (process.argv[1] !== undefined && import.meta.url === pathToFileURL(process.argv[1]).href) {

@@ -1,7 +1,7 @@
 // The common parts of the page's bundles: the folder, the settings, and modules whose text in a bundle
 // is not that of their file.
 
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { basename, dirname, join, posix, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
@@ -35,16 +35,22 @@ export const LAZY_STYLES = [
 ];
 
 /** The libraries that the page ships, by their folder in node_modules. All of CodeMirror's packages have one licence. */
-const LIBRARIES = { "@codemirror/view": "CodeMirror, codemirror.net", "lit-html": "lit-html, lit.dev", "client-zip": "client-zip, github.com/Touffy/client-zip" };
+const LIBRARIES = {
+  "@codemirror/view": "CodeMirror, codemirror.net",
+  "lit-html": "lit-html, lit.dev",
+  "client-zip": "client-zip, github.com/Touffy/client-zip",
+};
+
+/** @param {string} folder of a package in node_modules */
+function licenceOf(folder) {
+  const path = join(root, "node_modules", folder);
+  const name = readdirSync(path).find((file) => file.startsWith("LICENSE"));
+  return readFileSync(join(path, name), "utf8").trim();
+}
 
 /** The licences of these libraries, which must go wherever their code goes. */
 export const notice = (folders = Object.keys(LIBRARIES)) =>
-  folders
-    .map(
-      (folder) =>
-        `${LIBRARIES[folder]}\n\n${readFileSync(join(root, "node_modules", folder, "LICENSE"), "utf8").trim()}`,
-    )
-    .join("\n\n");
+  folders.map((folder) => `${LIBRARIES[folder]}\n\n${licenceOf(folder)}`).join("\n\n");
 
 /** The files of a build as `[name, text]`. One that holds a library's code begins with its licence. */
 export function licensed({ outputFiles, metafile }) {

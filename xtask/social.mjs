@@ -5,7 +5,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { chromium } from "playwright-core";
-import { busiestOf, goToMoment, openPlayground, openText, picture, readChapter, readTask } from "./picture.mjs";
+import { goToMoment, openPlayground, openText, picture, readChapter, readTask } from "./picture.mjs";
 import { root } from "./replace.mjs";
 
 const [out, executablePath, ...ids] = process.argv.slice(2);
@@ -39,15 +39,10 @@ for (const name of read("course/ORDER").split("\n").filter(Boolean)) {
       open: () =>
         lesson ? openPlayground(lesson.scenario) : openText(challenge?.start ?? readTask(exercise.program).scenario),
       go(playground) {
-        // A lesson at the busiest moment that it tells of, a challenge where it begins.
-        const at = lesson
-          ? busiestOf(
-              playground,
-              lesson.steps.map((step) => step.at),
-            )
-          : playground.cursor().length;
-        const nowMs = goToMoment(playground, at);
-        const step = lesson?.steps.findLast((one) => one.at <= at);
+        // A lesson is shown at its first caption from the title's step on, and a challenge where it begins.
+        const titleStep = playground.titleStep();
+        const step = lesson && (lesson.steps.find(({ at }) => at >= titleStep) ?? lesson.steps.at(-1));
+        const nowMs = goToMoment(playground, step?.at ?? playground.cursor().length);
         return { nowMs, told: { title, say: step ? step.say : about } };
       },
     });

@@ -8,11 +8,12 @@ const read = (path) => readFileSync(new URL(`../../${path}`, import.meta.url), "
 const LIBRARIES = [
   ["lit-html", "$lit$"],
   ["@codemirror/view", "cm-announced"],
+  ["client-zip", "The file must have a name.", "LICENSE.txt"],
 ];
 
-for (const [folder, mark] of LIBRARIES) {
+for (const [folder, mark, file = "LICENSE"] of LIBRARIES) {
   test(`the licence of ${folder} travels with its code`, () => {
-    const licence = read(`node_modules/${folder}/LICENSE`).trim();
+    const licence = read(`node_modules/${folder}/${file}`).trim();
     const holders = readdirSync(new URL("../../pkg/", import.meta.url), { recursive: true })
       .filter((path) => path.endsWith(".js"))
       .filter((path) => read(`pkg/${path}`).includes(mark));

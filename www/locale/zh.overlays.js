@@ -177,6 +177,7 @@ export default {
   "help.pointer4": "用鼠标从一个节点拖到另一个节点，切断这个方向；把节点向外拖，使其隔离；点击切断处即可恢复。",
   "help.play": "播放或暂停",
   "help.step": "后退、前进一步",
+  "help.notes": "到上一条旁白、到下一条旁白",
   "help.ends": "到开头、到末尾",
   "help.select": "选择节点",
   "help.menu": "对所选节点的操作",

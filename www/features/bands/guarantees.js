@@ -36,7 +36,8 @@ export class GuaranteesPage extends FigurePage {
   footnotes = () => [];
 
   /** @type {Variant["headingTexts"]} */
-  headingTexts = (run) => ["", ".gist", ".how"].map((part) => wordsOf(this.language, this.figure.panels[run].id + part));
+  headingTexts = (run) =>
+    ["", ".gist", ".how"].map((part) => wordsOf(this.language, this.figure.panels[run].id + part));
 
   /** @type {Variant["heading"]} */
   heading(run) {

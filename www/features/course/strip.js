@@ -140,7 +140,8 @@ export function createStrip(host, app, guide, showList, following) {
 
   guide.on("change", show);
   app.on("language", show);
-  document.addEventListener("keydown", (event) => onKey(event, guide));
+  // The body gets a key before the document, where the page would take Page Down for the run's own notes.
+  document.body.addEventListener("keydown", (event) => onKey(event, guide));
 }
 
 /** The lesson's caption, or the challenge's task or conclusion. @param {App} app @param {Guide} guide @param {Item} item */

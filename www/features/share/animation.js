@@ -54,7 +54,7 @@ export async function animatedSvg(playground, style, colours) {
   const about = describe(moment, style);
   const head = titleBlock(about.title, moment.sheet.title, style);
   const recorded = await recordSteps(playground, style, head);
-  for (let count = recorded.length - 1; ; ) {
+  for (let count = recorded.length - 1; ;) {
     const { from, to } = stretch(length, present, count);
     const steps = recorded.filter(({ index }) => from <= index && index <= to);
     const { scene, keyframes } = compose(steps, steps[present - from], head, style);
@@ -85,7 +85,10 @@ async function recordSteps(playground, style, head) {
     const samples = sampleStep(moment, index === to, flights);
     flights = samples.rest.flights;
     const [before, after] = [samples.before, samples.after].map((list) =>
-      list.map((sample) => ({ groups: figure.sceneAt(sample).groups.filter(isMessage), durationMs: sample.durationMs })),
+      list.map((sample) => ({
+        groups: figure.sceneAt(sample).groups.filter(isMessage),
+        durationMs: sample.durationMs,
+      })),
     );
     const caption = { text: `${text} ${omittedText(figure.scene)}`.trim(), isBad };
     const position = momentWords(moment, style.t, style.language);

@@ -24,7 +24,12 @@ export const svgOf = (drawing, theme) => svgDocument(drawing.scene, coloursOfPag
 
 /** @param {import("../../drawing/scene.js").Scene} scene @param {Theme} theme */
 export const pngOf = (scene, theme, pixelsWide = 2 * scene.width) =>
-  makePng(scene.width, scene.height, (canvas) => paintScene(canvas, scene, coloursOfPage(theme)), pixelsWide / scene.width);
+  makePng(
+    scene.width,
+    scene.height,
+    (canvas) => paintScene(canvas, scene, coloursOfPage(theme)),
+    pixelsWide / scene.width,
+  );
 
 /** @param {App} app @param {unknown} error */
 export const reportNotMade = (app, error) => app.toast(app.t("share.notMade", { why: whyOf(app, error) }), "bad");

@@ -40,7 +40,7 @@ import { atNeededHeight } from "./fit.js";
  * @property {(words: Words | null | undefined) => string} words
  * @property {import("../../i18n/i18n.js").Language} language
  *
- * @typedef {{nowMs?: number, note?: Note | null, title?: Words}} Replacements in place of those of the run
+ * @typedef {{nowMs?: number, note?: Note | null, title?: About["title"]}} Replacements in place of those of the run
  */
 
 addWords(english, () => import("../../locale/zh.share.js"));
@@ -91,7 +91,14 @@ export function momentOf(playground, { view }, { nowMs, note, title } = {}) {
   // Callouts belong to the step's own note.
   if (note !== undefined && (note?.en !== frame.note?.en || note?.zh !== frame.note?.zh))
     [frame.note, frame.figure.callouts] = [note, []];
-  return { playground, frame, about: { ...about, title: title ?? about.title }, sheet: playground.sheet(), view, nowMs };
+  return {
+    playground,
+    frame,
+    about: { ...about, title: title ?? about.title },
+    sheet: playground.sheet(),
+    view,
+    nowMs,
+  };
 }
 
 /**
@@ -179,7 +186,8 @@ export function stillPicture(playground, style, replacements) {
   const { scene } =
     height === undefined
       ? atNeededHeight(width, (tried) => exportedFigure(marked, { ...style, height: tried }))
-      : fillFrame(marked, style, (omitted) => ({ figureHeight: height - head.height - footWith(omitted).height })).figure;
+      : fillFrame(marked, style, (omitted) => ({ figureHeight: height - head.height - footWith(omitted).height }))
+          .figure;
   return { ...about, scene: stack([head, scene, footWith(omittedText(scene))]) };
 }
 

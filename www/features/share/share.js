@@ -234,8 +234,12 @@ export function create(host, app) {
       isOpen && preview(),
       radios("theme", themes, theme, (value) => (theme = value === "dark" ? "dark" : "light")),
       buttons(
-        exportButton("download", app.t("share.save", { what: "SVG" }), async () => save(stepEnding("svg"), textFile(svgOf(await picture(), theme), SVG_TYPE))),
-        exportButton("download", app.t("share.save", { what: "PNG" }), async () => save(stepEnding("png"), await png())),
+        exportButton("download", app.t("share.save", { what: "SVG" }), async () =>
+          save(stepEnding("svg"), textFile(svgOf(await picture(), theme), SVG_TYPE)),
+        ),
+        exportButton("download", app.t("share.save", { what: "PNG" }), async () =>
+          save(stepEnding("png"), await png()),
+        ),
         canCopyPictures() && exportButton("copy", app.t("share.copyPng"), copy),
       ),
     ];
@@ -400,9 +404,7 @@ export function create(host, app) {
 
   /** @param {string} what @param {string} ending @param {string} type @param {() => string | Promise<string>} text */
   const saveButton = (what, ending, type, text) =>
-    exportButton("download", app.t("share.save", { what }), async () =>
-      save(ending, textFile(await text(), type)),
-    );
+    exportButton("download", app.t("share.save", { what }), async () => save(ending, textFile(await text(), type)));
 
   return { update: throttle(show, () => Math.max(app.playback.playing ? UPDATE_EVERY_MS : 0, costMs * COST_FACTOR)) };
 }

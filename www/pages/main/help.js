@@ -10,6 +10,7 @@ import { licences } from "./licences.js";
 const KEYS = [
   ["Space", "help.play"],
   ["← →", "help.step"],
+  ["PageUp PageDown", "help.notes"],
   ["Home End", "help.ends"],
   ["↑ ↓ 1–9", "help.select"],
   ["Enter", "help.menu"],

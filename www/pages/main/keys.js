@@ -83,6 +83,9 @@ function handler(app, controls, overlays, helpButton, event) {
       return () => app.playback.seek(cursor.branch, 0);
     case "End":
       return () => app.playback.seek(cursor.branch, cursor.length);
+    case "PageDown":
+    case "PageUp":
+      return later(({ goToSlide }) => goToSlide(app, event.key === "PageUp" ? -1 : 1).catch(app.fail));
     case "ArrowDown":
       return () => selectNode(app, (node + 1) % nodes.length);
     case "ArrowUp":

@@ -41,6 +41,7 @@ export { openNotesForm } from "../../features/scenarios/notes-form.js";
 export { openCourse, openLesson } from "./course-loader.js";
 export { forms, gallery } from "./dialogs.js";
 export { openRunMenu } from "./run-menu.js";
+export { goToSlide } from "../../run/slide-keys.js";
 export { askAsClient, nextBranch, takeNext } from "./key-commands.js";
 export { openHelp } from "./help.js";
 export { openOverflowMenu } from "./overflow-menu.js";
