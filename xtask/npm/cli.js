@@ -8,6 +8,7 @@ import { fail } from "./command.js";
 /** @type {Record<string, {summary: string, load: () => Promise<{run: (words: string[]) => unknown}>}>} */
 const COMMANDS = {
   serve: { summary: "Serves the page and the manual on this machine (the default)", load: () => import("./serve.js") },
+  export: { summary: "Writes the files that a site must host", load: () => import("./export.js") },
 };
 const summaries = Object.entries(COMMANDS).map(([name, { summary }]) => `  ${name.padEnd(8)}${summary}`);
 const USAGE = `Usage: npx consensus-playground [--port PORT]
