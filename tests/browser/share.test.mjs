@@ -1,7 +1,8 @@
 // Exports of the page: links, codes, snippets for documents, pictures, a film and data. Whatever is saved is opened
 // and looked into.
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
+import { execFileSync } from "node:child_process";
+import { readdirSync, readFileSync } from "node:fs";
 import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { createServer } from "node:http";
 import { tmpdir } from "node:os";
@@ -258,11 +259,12 @@ const difference = (page, svg, png) =>
         const image = new Image();
         image.src = source;
         await image.decode();
-        const canvas = Object.assign(document.createElement("canvas"), { width: 1600, height: 900 });
+        const height = (1600 * image.naturalHeight) / image.naturalWidth;
+        const canvas = Object.assign(document.createElement("canvas"), { width: 1600, height });
         const context = canvas.getContext("2d");
-        context.drawImage(image, 0, 0, 1600, 900);
+        context.drawImage(image, 0, 0, 1600, height);
         return {
-          data: context.getImageData(0, 0, 1600, 900).data,
+          data: context.getImageData(0, 0, 1600, height).data,
           width: image.naturalWidth,
           height: image.naturalHeight,
         };
@@ -288,11 +290,11 @@ const difference = (page, svg, png) =>
       const side = 40;
       let most = 0,
         painted = 0;
-      for (let top = 0; top < 900; top += side) {
+      for (let top = 0; top < two.height; top += side) {
         for (let left = 0; left < 1600; left += side) {
           const sums = [0, 0, 0];
           let isPainted = false;
-          for (let y = top; y < Math.min(900, top + side); y++) {
+          for (let y = top; y < Math.min(two.height, top + side); y++) {
             for (let at = (y * 1600 + left) * 4; at < (y * 1600 + left + side) * 4; at += 4) {
               for (const channel of [0, 1, 2]) sums[channel] += one.data[at + channel] - two.data[at + channel];
               isPainted ||= Math.abs(two.data[at] - two.data[0]) > 40;
@@ -335,8 +337,9 @@ for (const [name, query, at] of [
       assert.ok(found.texts > 10 && found.title.length > 5, JSON.stringify(found));
       assert.doesNotMatch(text.replace('xmlns="http://www.w3.org/2000/svg"', ""), /https?:|NaN|undefined|var\(/);
       const { most, painted, size } = await difference(page, text, png.content.toString("base64"));
-      assert.deepEqual(size, [800, 450, 1600, 900]);
-      assert.ok(painted > 200, `something is drawn in ${painted} of 920 blocks`);
+      assert.deepEqual(size, [800, size[1], 1600, 2 * size[1]]);
+      assert.ok(svg.name.endsWith(`-step-${at}.svg`) && png.name.endsWith(`-step-${at}.png`), svg.name);
+      assert.ok(painted > 200, `something is drawn in ${painted} blocks`);
       // Once more, without a letter.
       await page.evaluate(() => {
         const { prototype } = CanvasRenderingContext2D;
@@ -355,6 +358,77 @@ for (const [name, query, at] of [
   });
 }
 
+test("a picture does not show the selection", async () => {
+  const { page, panel, calm, context } = await share();
+  const saved = async () => (await save(page, panel.getByRole("button", { name: "Save SVG" }))).content.toString();
+  const before = await saved();
+  await page.keyboard.press("2");
+  await page.locator("#panel-inspector").waitFor();
+  await showPanel(page, "share");
+  assert.equal(await saved(), before);
+  calm();
+  await context.close();
+});
+
+test("one click saves a numbered picture for each note, and leaves the run where it was", async () => {
+  const { page, panel, calm, context } = await share("?scenario=written/isolation-write-skew", { at: 3 });
+  await panel.getByText("4 slides: one for each note").waitFor();
+  const { path } = await save(page, panel.getByRole("button", { name: "Save slides" }));
+  const unpacked = join(folder, "slides");
+  execFileSync("python3", ["-m", "zipfile", "--extract", path, unpacked]);
+  const names = readdirSync(unpacked).sort();
+  assert.deepEqual(
+    names,
+    [1, 2, 3, 4].map((number) => `write-skew-two-doctors-on-call-0${number}.png`),
+  );
+  const pictures = names.map((name) => readFileSync(join(unpacked, name)));
+  for (const png of pictures) assert.deepEqual([png.readUInt32BE(16), png.readUInt32BE(20)], [1920, 1080]);
+  assert.equal(new Set(pictures.map((png) => png.toString("base64"))).size, 4);
+  await page.keyboard.press("ArrowRight");
+  await until(page, async () => (await state(page)).index === 4);
+  calm();
+  await context.close();
+});
+
+test("an animation plays in an image without scripts, and is the title's step for reduced motion", async () => {
+  const text = "protocol raft\nnodes 3\npace manual\nnote Go\ntimeout n1 election\nsettle\nnote n1 leads\n";
+  const { page, panel, calm, context } = await share("?protocol=raft", { text, at: 1 });
+  const { path, content } = await save(page, panel.getByRole("button", { name: "Save animated SVG" }));
+  calm();
+  await context.close();
+
+  const viewer = await browser.newPage({ javaScriptEnabled: false, reducedMotion: "no-preference" });
+  await viewer.setContent(`<img src="data:image/svg+xml;base64,${content.toString("base64")}">`);
+  // This area has neither the caption nor the progress bar.
+  const clip = { x: 0, y: 0, width: 800, height: 400 };
+  const seen = new Set();
+  for (let tries = 0; tries < 1000 && seen.size < 4; tries++)
+    seen.add((await viewer.screenshot({ clip })).toString("base64"));
+  assert.equal(seen.size, 4);
+  await viewer.emulateMedia({ reducedMotion: "reduce" });
+  await viewer.goto(`file://${path}`);
+  assert.equal(await viewer.locator(".cp-motion").isVisible(), false);
+  assert.equal(await viewer.locator(".cp-still").getByText("n1 leads", { exact: true }).isVisible(), true);
+  await viewer.close();
+});
+
+test("Page Down and Page Up go from note to note, also in presentation mode", async () => {
+  const { page, calm } = await open(browser, server.address, "?scenario=written/isolation-write-skew&at=1");
+  const press = async (key, index) => {
+    await page.keyboard.press(key);
+    await until(page, async () => (await state(page)).index === index);
+  };
+  await press("PageDown", 2);
+  await page.keyboard.press("f");
+  await page.locator("body.presenting").waitFor();
+  await press("PageDown", 4);
+  await page.locator("#sentence").getByText("Each sees the other doctor on call.").waitFor();
+  await press("PageUp", 2);
+  await press("PageUp", 0);
+  calm();
+  await page.close();
+});
+
 test("a picture can be pasted where pictures are pasted", async () => {
   const { page, panel, calm, context } = await share(SCENARIO, { at: 12 });
   await panel.getByRole("button", { name: "Copy PNG" }).click();
@@ -364,7 +438,7 @@ test("a picture can be pasted where pictures are pasted", async () => {
     const bitmap = await createImageBitmap(await item.getType("image/png"));
     return [bitmap.width, bitmap.height];
   });
-  assert.deepEqual(size, [1600, 900]);
+  assert.deepEqual(size, [1600, 2 * (await panel.locator(".preview").evaluate((image) => image.naturalHeight))]);
   calm();
   await context.close();
 });

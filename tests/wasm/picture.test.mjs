@@ -11,7 +11,8 @@ import { fileURLToPath } from "node:url";
 import { pick, translate } from "../../www/i18n/i18n.js";
 import { captionOf } from "../../www/features/share/picture.js";
 import { KeyframeRecorder } from "../../www/features/share/keyframes.js";
-import { recordReplay, stretch } from "../../www/features/share/replay.js";
+import { stretch } from "../../www/features/share/motion.js";
+import { REPLAY_STEPS_MAX, recordReplay } from "../../www/features/share/replay.js";
 import { markupAt } from "../../www/features/share/replay-player.js";
 import { escapeText, svgDocument } from "../../www/drawing/backends/svg.js";
 import { estimatedText } from "../../www/drawing/font-metrics.js";
@@ -125,7 +126,7 @@ test("a film has a step for each moment, in order, and stays within its bounds",
     playground.seek(0, length);
     const replay = await recordReplay(playground, { measurer: estimatedText, t, words, language: "en" });
     const { keyframes, steps, from, to } = replay;
-    assert.equal(from, stretch(length, length).from, id);
+    assert.equal(from, stretch(length, length, REPLAY_STEPS_MAX).from, id);
     assert.deepEqual(
       steps.map(({ index }) => index),
       Array.from({ length: to - from + 1 }, (_, at) => from + at),
@@ -195,10 +196,10 @@ test("no text ends an element, and no character breaks the document", () => {
 });
 
 test("a run of any length is filmed around its moment", () => {
-  assert.deepEqual(stretch(400, 7), { from: 0, to: 400 });
-  assert.deepEqual(stretch(1000, 0), { from: 0, to: 400 });
-  assert.deepEqual(stretch(1000, 500), { from: 200, to: 600 });
-  assert.deepEqual(stretch(1000, 1000), { from: 600, to: 1000 });
+  assert.deepEqual(stretch(400, 7, 400), { from: 0, to: 400 });
+  assert.deepEqual(stretch(1000, 0, 400), { from: 0, to: 400 });
+  assert.deepEqual(stretch(1000, 500, 400), { from: 200, to: 600 });
+  assert.deepEqual(stretch(1000, 1000, 400), { from: 600, to: 1000 });
 });
 
 test("the picture in the manual is what its command writes today", () => {

@@ -3,12 +3,11 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { flightsAt } from "../../www/drawing/flights.js";
 import { contains, inflate, range } from "../../www/drawing/geometry.js";
 import { openPlayground } from "../../xtask/picture.mjs";
 import { LAPTOP, PHONE, at, draw, faults, folder, ids, inChinese, textsOf, withRole } from "./drawn.mjs";
 import { keepPrevious } from "./keep-previous.mjs";
-import { begun, randomBelow, subjects } from "./subjects.mjs";
+import { begun, randomBelow, randomFault, subjects } from "./subjects.mjs";
 import { IS_ALL, sample } from "./tier.mjs";
 
 const SEED = Number(process.env.SCENE_SEED ?? 1);
@@ -18,18 +17,6 @@ const ROUNDS = 6;
 function randomSize(below) {
   const width = below(2) ? 320 + below(400) : 720 + below(1201);
   return [width, (width < 640 ? 420 : 330) + below(400)];
-}
-
-function randomFault(playground, nodes, below) {
-  const flights = flightsAt(playground.messages(), null);
-  const [message, node, other] = [flights[below(flights.length || 1)]?.id ?? 0, below(nodes), below(nodes)];
-  const actions = [
-    ...["drop", "duplicate", "deliver"].map((type) => ({ type, message })),
-    ...["crash", "restart", "pause"].map((type) => ({ type, node })),
-    { type: "partition", side: [...new Set([node, other])] },
-    { type: "cut", from: [node], to: [other] },
-  ];
-  return actions[below(actions.length)];
 }
 
 /** Keeps one example of each kind of fault for each scenario. */

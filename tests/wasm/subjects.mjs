@@ -1,5 +1,6 @@
 // Runs of every subject that no scenario has.
 import { readFileSync } from "node:fs";
+import { flightsAt } from "../../www/drawing/flights.js";
 import { openText } from "../../xtask/picture.mjs";
 import { folder } from "./drawn.mjs";
 
@@ -30,4 +31,16 @@ export function begun(id, nodes, clientCount, more = []) {
     }
   }
   return null;
+}
+
+export function randomFault(playground, nodes, below) {
+  const flights = flightsAt(playground.messages(), null);
+  const [message, node, other] = [flights[below(flights.length || 1)]?.id ?? 0, below(nodes), below(nodes)];
+  const actions = [
+    ...["drop", "duplicate", "deliver"].map((type) => ({ type, message })),
+    ...["crash", "restart", "pause"].map((type) => ({ type, node })),
+    { type: "partition", side: [...new Set([node, other])] },
+    { type: "cut", from: [node], to: [other] },
+  ];
+  return actions[below(actions.length)];
 }

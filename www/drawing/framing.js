@@ -1,6 +1,7 @@
 // Puts words around a figure, for pictures and slides. Each part is a scene, and the parts are stacked.
 
-import { sum } from "./geometry.js";
+import { groupBounds } from "./backends/hit-test.js";
+import { boundsOf, sum } from "./geometry.js";
 import { LAYER, SceneBuilder, translateShape } from "./scene.js";
 
 /**
@@ -108,6 +109,14 @@ export function translateGroup(group, offset) {
     rect && { ...rect, x: rect.x + offset.x, y: rect.y + offset.y };
   const shapes = group.shapes.map((shape) => translateShape(shape, offset));
   return { ...group, clip: move(group.clip), label: move(group.label), shapes };
+}
+
+/** Removes the empty space above and below a figure. @param {Scene} scene @returns {Scene} */
+export function trimmed(scene) {
+  const { y, h } = boundsOf(scene.groups.map((group) => group.clip ?? groupBounds(group)));
+  const top = Math.max(0, Math.floor(y - PADDING));
+  const height = Math.min(scene.height, Math.ceil(y + h + PADDING)) - top;
+  return { ...scene, height, groups: scene.groups.map((group) => translateGroup(group, { x: 0, y: -top })) };
 }
 
 /** Centres the parts below each other, on the page's background. @param {Scene[]} parts @returns {Scene} */

@@ -37,7 +37,7 @@ pub(super) mod sentence;
 pub(super) mod setup;
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(super) mod sites;
-#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
+#[cfg(any(test, target_arch = "wasm32"))]
 pub(super) mod slides;
 mod stage;
 #[cfg(any(test, target_arch = "wasm32"))]

@@ -72,7 +72,10 @@ impl Session {
 
         let mut later =
             (last.index..end.index).filter_map(|at| self.timeline.action(end.branch, at));
-        let goes_on = violation.is_none() && later.any(|it| is_intervention(&it.kind));
+        // A short tail without notes only checks the outcome, unless the scenario is meant to be played on.
+        let has_sequel = !self.blocks.is_empty() || end.index > 2 * last.index;
+        let goes_on =
+            violation.is_none() && has_sequel && later.any(|it| is_intervention(&it.kind));
         let title = self.about().title;
         let title = stems(title.en.as_ref().or(title.zh.as_ref()));
         let scored = notes.iter().map(|note| {
@@ -160,4 +163,59 @@ fn stems(text: Option<&String>) -> Vec<Vec<char>> {
         }
     }
     stems
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn open(header: &str, steps: &str) -> Session {
+        Session::from_text(&format!("protocol raft\nnodes 3\n{header}\n\n{steps}\n")).unwrap()
+    }
+
+    #[test]
+    fn each_note_has_a_slide_of_its_own_step() {
+        let session = open("pace manual", "note A\ncrash n1\ncrash n2\nnote B\nnote C\nrestart n1");
+        let expected = [(0, 0), (1, 2), (2, 2)];
+        assert_eq!(
+            session.slides(),
+            expected.map(|(at, step)| Slide { note_index: Some(at), step })
+        );
+    }
+
+    #[test]
+    fn a_run_without_notes_has_slides_of_its_faults_and_ends_before_its_heartbeats() {
+        let before = "timeout n1 election\nrun 500\ncrash n1";
+        let crash = open("", before).branch_end().index;
+        let session = open("", &format!("{before}\nrun 3000"));
+        let steps: Vec<u64> = session.slides().iter().map(|it| it.step).collect();
+        assert!(steps.len() == KEY_STEPS_MAX && steps.is_sorted() && steps.contains(&crash));
+        assert_eq!(steps.last(), Some(&session.title_step()));
+        assert!(
+            crash < session.title_step() && session.title_step() < session.branch_end().index / 2
+        );
+    }
+
+    #[test]
+    fn an_empty_run_has_one_slide() {
+        let session = open("", "");
+        assert_eq!(session.slides(), [Slide { note_index: None, step: 0 }]);
+        assert_eq!(session.title_step(), 0);
+    }
+
+    #[test]
+    fn the_title_chooses_among_the_notes_in_either_language() {
+        let steps =
+            "crash n1\nnote Followers crash\ncrash n2\nnote 失去多数\nrestart n1\nnote Over";
+        for (title, step) in [("A follower has crashed", 1), ("集群失去多数", 2), ("Other", 3)]
+        {
+            assert_eq!(open(&format!("title {title}"), steps).title_step(), step, "{title}");
+        }
+    }
+
+    #[test]
+    fn a_run_that_leaves_its_notes_far_behind_is_shown_at_its_end() {
+        assert_eq!(open("", "crash n1\nnote One\nrestart n1").title_step(), 1);
+        assert_eq!(open("", "crash n1\nnote One\nrestart n1\ncrash n2\ncrash n3").title_step(), 4);
+    }
 }

@@ -24,6 +24,7 @@ import { clipped, shapesMarkup, svgContent, withRoundLines, wrapInDocument } fro
 
 /** A waypoint that is nearer than this to the straight motion between its neighbours is left out. */
 const TOLERANCE = 0.7;
+const BAR_HEIGHT = 3;
 
 /** A viewer that cannot animate does not know this query either, and so keeps the still picture. */
 const STYLE =
@@ -52,10 +53,16 @@ export function animatedDocument(still, keyframes, colours, movingRole) {
   const content = [
     STYLE,
     `<g class="cp-still">${svgContent(still.scene, colours)}</g>`,
-    `<g class="cp-motion" display="none">${withRoundLines(markupOf([...sprites.fixed, ...sprites.moving], ms))}</g>`,
+    `<g class="cp-motion" display="none">${withRoundLines(markupOf([...sprites.fixed, ...sprites.moving], ms))}`,
+    `${progressBar(still.scene, colours, ms)}</g>`,
   ];
   return wrapInDocument(content.join("\n"), still.scene, still);
 }
+
+/** Shows that a waiting picture will go on. @type {(size: {width: number, height: number}, colours: Colours, totalMs: number) => string} */
+const progressBar = ({ width, height }, colours, totalMs) =>
+  `<rect y="${height - BAR_HEIGHT}" height="${BAR_HEIGHT}" fill="${colours.soft}">` +
+  `<animate attributeName="width" ${timing([0, totalMs], ["0", String(width)], totalMs)}/></rect>`;
 
 class SpriteList {
   /** From back to front, in an order that suits every keyframe. @type {Sprite[]} */

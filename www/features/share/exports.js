@@ -4,7 +4,7 @@ import { DONE, inSlices, replayed } from "../../run/slices.js";
 import { Playground } from "../../core/playground.js";
 import { coloursOfPage } from "./colours.js";
 import { whyOf } from "../../core/errors.js";
-import { animatedSvg } from "./animation.js";
+import { ANIMATION_LIMITS, animatedSvg } from "./animation.js";
 import { goToTitleStep, preparePictures, stillPicture, titleOf } from "./picture.js";
 import { recordReplay } from "./replay.js";
 import { replayPage } from "./replay-page.js";
@@ -118,7 +118,9 @@ export function makers(app) {
     /** @param {Theme} theme @param {(fraction: number) => void} onProgress */
     async animation(theme, onProgress) {
       const made = await fromCopy((copy) => {
-        if (copy.cursor().index === 0) goToTitleStep(copy);
+        // In a run that must be cut, the user chooses the part by going there.
+        const { index, length } = copy.cursor();
+        if (index === 0 || length <= ANIMATION_LIMITS.steps) goToTitleStep(copy);
         return animatedSvg(copy, { ...style(), onProgress }, coloursOfPage(theme));
       });
       return { ...made, text: made.svg };

@@ -11,8 +11,8 @@ import { STAGE } from "../../drawing/sizes.js";
 
 /** The unit of cost is one text that is not shown. */
 const COST = { fallback: 1000, abridged: 200, omitted: 30, collision: 30, perPixelOfHeight: 0.04 };
-const USUAL_HEIGHT = { perWidth: 0.45, min: 340, max: 720, narrow: 400 };
-const EXTRA_HEIGHTS = { usual: [0, 60, 120, 200], crowded: [300, 420, 600, 900] };
+const USUAL_HEIGHT = { perWidth: 0.53, min: 360, max: 720, narrow: 440 };
+const EXTRA_HEIGHTS = { usual: [0, 80, 160], crowded: [260, 400, 600, 900] };
 
 /** The messages that overlap the label of something else. @param {Scene} scene */
 export function collidingMessages({ groups }) {

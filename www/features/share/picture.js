@@ -4,7 +4,7 @@ import { frameOf } from "../../core/frame.js";
 import { markChanges } from "../../drawing/changes.js";
 import { figureInView, layoutFigure } from "../../drawing/figure.js";
 import { flightsAt } from "../../drawing/flights.js";
-import { CAPTION_SIZE, languageTag, smallPrint, stack, textBlock, titleBlock } from "../../drawing/framing.js";
+import { CAPTION_SIZE, languageTag, smallPrint, stack, textBlock, titleBlock, trimmed } from "../../drawing/framing.js";
 import { range } from "../../drawing/geometry.js";
 import dots from "../../drawing/layouts/dots.js";
 import { loadAllLayouts, loadedLayouts } from "../../drawing/layouts/index.js";
@@ -188,7 +188,10 @@ export function stillPicture(playground, style, replacements) {
       ? atNeededHeight(width, (tried) => exportedFigure(marked, { ...style, height: tried }))
       : fillFrame(marked, style, (omitted) => ({ figureHeight: height - head.height - footWith(omitted).height }))
           .figure;
-  return { ...about, scene: stack([head, scene, footWith(omittedText(scene))]) };
+  return {
+    ...about,
+    scene: stack([head, height === undefined ? trimmed(scene) : scene, footWith(omittedText(scene))]),
+  };
 }
 
 /** A step in words, for readers who cannot see its picture. @type {(moment: Moment, style: Omit<Style, "width">) => Omit<Drawing, "scene">} */
