@@ -112,7 +112,7 @@ test("each note is the headline of a numbered 16:9 slide that has its callouts",
 test("without notes, the sentences of the main steps are the headlines", () => {
   const playground = openText("protocol raft\nnodes 3\ntimeout n1 election\nrun 500\ncrash n1\nrun 2000\n");
   const headlines = [...slideScenes(playground, styleOf(playground))].map(({ scene }) => lettersOf(scene, "headline"));
-  assert.match(headlines.join(), /n1crashes.*lead/);
+  assert.match(headlines.join(), /crashes.*leader/);
 });
 
 test("the longest texts leave room for the figure, and a note's question is never cut", () => {

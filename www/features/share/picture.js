@@ -12,7 +12,6 @@ import { calloutCaption } from "../../drawing/parts/callouts.js";
 import { STAGE } from "../../drawing/sizes.js";
 import { addWords } from "../../i18n/i18n.js";
 import english from "../../locale/en.share.js";
-import { loadSentences } from "../../run/sentences.js";
 import { joinSentences, stepCaption } from "../../run/step-caption.js";
 import { atNeededHeight } from "./fit.js";
 
@@ -59,7 +58,8 @@ const SIZING_STEPS = 5;
 export async function preparePictures(playground, { view, language }) {
   const frame = frameOf(playground);
   const { arrangement } = figureInView(frame.figure, view);
-  await loadAllLayouts();
+  // The build draws too, and cannot fetch the Chinese that this module asks for.
+  const [{ loadSentences }] = await Promise.all([import("../../run/sentences.js"), loadAllLayouts()]);
   await Promise.all([loadedLayouts[arrangement]?.prepare?.(), loadSentences({ language })]);
   /** @type {Promise<unknown>[]} */
   const loading = [];
