@@ -117,3 +117,36 @@ test("a callout that does not fit joins the caption, and the state is the same a
   assert.deepEqual(await stateOf(page, 0), await stateOf(page, 1));
   await page.close();
 });
+
+test("a comparison is whole at any width, and keeps its height as time passes", async () => {
+  const { page, calm } = await visit("comparison", `<${ELEMENT} compare="consensus"></${ELEMENT}>`, PHONE);
+  await settled(page);
+  await page.getByRole("button", { name: "Cluster" }).click();
+  await page
+    .getByRole("dialog")
+    .getByLabel(/^nodes/i)
+    .fill("9");
+  await page.keyboard.press("Enter");
+  await page.waitForFunction((name) => document.querySelector(name).offsetHeight > 740, ELEMENT);
+  await page.keyboard.press("Escape");
+  const measure = async (ms) => {
+    await page.locator(ELEMENT).evaluate((element, at) => element.seek(at), ms);
+    await idle(page);
+    return page.locator(".frame").evaluate((frame) => [frame.offsetHeight, frame.scrollHeight - frame.clientHeight]);
+  };
+  for (const width of [320, 700, 1300]) {
+    await page.setViewportSize({ width, height: 900 });
+    const [height] = await measure(0);
+    for (const ms of [300, 100_000]) assert.deepEqual(await measure(ms), [height, 0], `${width} px, ${ms} ms`);
+    assert.equal(await page.locator(ELEMENT).evaluate(({ wantedHeight }) => wantedHeight), height);
+  }
+  calm();
+  await page.close();
+});
+
+test("an element with code grows too", async () => {
+  const { page } = await visit("code", `<${ELEMENT} scenario="written/chain-repaired" code></${ELEMENT}>`, PHONE);
+  await settled(page);
+  assert.ok((await page.locator(ELEMENT).boundingBox()).height > 700);
+  await page.close();
+});

@@ -3,9 +3,10 @@
 
 import { define, NAME } from "./element.js";
 
-/** The generators' markup for a block: MkDocs, mdBook and markdown-it; superfences; Sphinx; VitePress. */
+/** The generators' markup for a block: MkDocs, mdBook and markdown-it; reveal.js; superfences; Sphinx; VitePress. */
 const BLOCKS = [
   "pre > code.language-consensus",
+  "pre > code.consensus",
   "div.consensus",
   "pre.consensus",
   "div.highlight-consensus",
@@ -27,7 +28,7 @@ if (typeof document !== "undefined") {
 function upgrade() {
   for (const found of document.querySelectorAll(BLOCKS)) {
     const block = /** @type {HTMLElement} */ (found.localName === "code" ? found.parentElement : found);
-    if (block.dataset.consensus !== undefined || block.parentElement?.closest("[data-consensus]")) continue;
+    if (block.dataset.consensus !== undefined || block.parentElement?.closest(`[data-consensus], ${NAME}`)) continue;
     if (isAwaited(block)) {
       timer ||= window.setTimeout(lookAgain, LOOK_EVERY_MS);
       continue;
@@ -38,15 +39,21 @@ function upgrade() {
     // A block has no attributes that every generator keeps.
     if (/^\s*program\b.*# *shown\s*$/m.test(code.textContent ?? "")) {
       run.setAttribute("program", "");
-      run.setAttribute("height", String(HEIGHT.withProgram));
+      run.style.setProperty("--least-height", `${HEIGHT.withProgram}px`);
     }
     if (/^\s*program\b.*# *stepped\s*$/m.test(code.textContent ?? "")) run.setAttribute("code", "");
     block.dataset.consensus = "";
-    block.hidden = true;
+    setHidden(block, true);
     // A block that cannot be played stays readable.
-    run.addEventListener("consensus-error", () => (block.hidden = false));
+    run.addEventListener("consensus-error", () => setHidden(block, false));
     block.before(run);
   }
+}
+
+/** A theme's rule for `pre` would override the attribute alone. @param {HTMLElement} block @param {boolean} isHidden */
+function setHidden(block, isHidden) {
+  block.hidden = isHidden;
+  block.style.display = isHidden ? "none" : "";
 }
 
 let timer = 0;

@@ -17,6 +17,7 @@ import { bandsStyles } from "./bands-styles.js";
 import { undeclaredScheme, watchHostTheme } from "./host-theme.js";
 import { fetchModule } from "./module.js";
 import { fetchCore } from "./player.js";
+import { fillBehindPoster, posterOf } from "./poster.js";
 import { NOTIFY_EVERY_MS, complaintsOf } from "./run.js";
 
 /** @typedef {import("./attributes.js").EmbedOptions} EmbedOptions */
@@ -62,7 +63,7 @@ export class BandsPlayer {
     this.whenOpen = whenOpen;
     this.#page = page;
     const toasts = h("div", { id: "toasts", role: "status" });
-    frame.replaceChildren(this.#alert, this.#body, toasts);
+    this.removePoster = fillBehindPoster(frame, [this.#alert, this.#body, toasts]);
     createToasts(toasts, page);
     createBands(this.#body, page);
     // Another element of the page may have opened a menu last.
@@ -98,9 +99,12 @@ export class BandsPlayer {
     } catch (error) {
       if (!isCoreError(error)) throw error;
       this.#body.hidden = true;
-      return this.#complain([...complaints, sentence(reasonWords(page, error))]);
+      this.removePoster();
+      this.#complain([...complaints, sentence(reasonWords(page, error))]);
+      return this.#alert.prepend(...posterOf(this.element, options));
     }
     this.#body.hidden = false;
+    this.removePoster();
     this.#complain(complaints);
     this.#shown = page.figure.script;
     if (at) this.seek("ms" in at ? at.ms : at.index);
@@ -166,9 +170,15 @@ export class BandsPlayer {
     this.play();
   }
 
-  /** The figure fills the height that the element has given the frame. */
+  /** Measures the frame without the height that an iframe imposes. */
   wantedHeight() {
-    return parseInt(this.frame.style.height);
+    const { frame } = this;
+    const { scrollTop } = frame;
+    frame.style.setProperty("height", "auto", "important");
+    const height = frame.offsetHeight;
+    frame.style.height = "";
+    frame.scrollTop = scrollTop;
+    return height;
   }
 
   close() {

@@ -54,6 +54,8 @@ export function createBar(host, app) {
     if (position.textContent === words) return;
     position.textContent = words;
     scrub.setAttribute("aria-valuetext", words);
+    // A disabled button would lose the focus, and the next key would go to the host page.
+    if (index === 0 && [start, back].some((one) => one.matches(":focus"))) play.focus({ preventScroll: true });
     start.disabled = back.disabled = index === 0;
   };
   const name = () => {

@@ -1,10 +1,12 @@
 // <consensus-playground>: a run inside somebody else's page. This file is all that is fetched with the page.
 // The player, the core and the protocol follow when the first element starts, once for all elements.
 //
-// It may be imported where there is no document. Attributes only: what stands between the tags does not
-// survive every generator of documentation.
+// It may be imported where there is no document. Options are attributes, because some generators of documentation
+// remove what stands between the tags.
 
 import { ATTRIBUTES, HEIGHT, readAttributes } from "./attributes.js";
+import { keepUsedKeys } from "./keys.js";
+import { posterOf } from "./poster.js";
 
 /** @typedef {import("./attributes.js").EmbedOptions} EmbedOptions */
 /** @typedef {import("./run.js").Player | import("./bands-player.js").BandsPlayer} Player */
@@ -21,12 +23,17 @@ let backgroundLoads = Promise.resolve();
 
 /** The styles needed before the player's own sheet has come: its room is kept, so that nothing jumps. */
 const FIRST = `:host { display: block; } :host([hidden]) { display: none; }
-.frame { position: relative; display: flex; box-sizing: border-box; height: var(--grown-height, ${HEIGHT.usual}px); min-width: 0;
+.frame { position: relative; display: flex; box-sizing: border-box; min-width: 0;
+  height: max(var(--grown-height, 0px), var(--least-height, ${HEIGHT.usual}px));
   border: 1px solid color-mix(in srgb, currentColor 15%, transparent); border-radius: 12px; }
 .offer { flex: 1; min-width: 0; padding: 0; overflow: hidden; border: 0; border-radius: 11px; background: none;
   color: inherit; font: 32px/1 system-ui; cursor: pointer; }
 .failed { margin: 14px 16px; font: 14px/1.45 system-ui; overflow-wrap: anywhere; }
-.offer img { width: 100%; height: 100%; object-fit: contain; }
+.poster img { display: block; width: 100%; height: auto; max-height: ${HEIGHT.consistency}px; object-fit: scale-down; }
+.offer img { height: 100%; max-height: none; object-fit: contain; }
+@media screen { :host([loading="click"]) .offer:not(.gone) .poster::after { content: "▶"; position: absolute; inset: calc(50% - 32px);
+  border-radius: 50%; background: #000b; color: #fff; line-height: 64px; } }
+.frame:has(> .failed) { display: block; height: auto !important; overflow: hidden; }
 @media print { .frame { height: auto !important; break-inside: avoid; } .offer:not(:has(img)) { display: none; }
   .frame:not(:has(div, img, p))::before { content: attr(data-unloaded); padding: 12px; } }`;
 
@@ -45,6 +52,7 @@ export class ConsensusPlayground extends HTMLElementOrNone {
   #frame = null;
   /** @type {IntersectionObserver | null} */
   #sight = null;
+  #connection = new AbortController();
   #started = false;
   /** The bands figure that was started; empty for a run. */
   #bands = "";
@@ -59,13 +67,19 @@ export class ConsensusPlayground extends HTMLElementOrNone {
     // Moved within the page: all goes on.
     if (this.#started || this.#sight) return;
     const options = this.#options();
-    const frame = this.#makeFrame(options);
+    this.#makeFrame(options);
+    const { signal } = (this.#connection = new AbortController());
+    keepUsedKeys(/** @type {ShadowRoot} */ (this.shadowRoot), signal);
+    // A parser or a framework may add the poster after the element is connected.
+    const children = new MutationObserver(() => this.#frame?.querySelector("div, p, img") || this.#offer());
+    children.observe(this, { childList: true, subtree: true });
+    signal.addEventListener("abort", () => children.disconnect());
     this.#sight = new IntersectionObserver((entries) => this.#seen(entries.some((entry) => entry.isIntersecting)), {
       rootMargin: AHEAD,
     });
     this.#sight.observe(this);
     if (options.loading === "eager") this.#start();
-    if (options.loading === "click" || options.poster) this.#offer(frame, options);
+    this.#offer();
     setTimeout(() => (backgroundLoads = backgroundLoads.then(() => this.#startInBackground())), BACKGROUND_DELAY_MS);
   }
 
@@ -137,7 +151,7 @@ export class ConsensusPlayground extends HTMLElementOrNone {
   /** The height at which nothing is cramped, in CSS pixels. */
   get wantedHeight() {
     const { height, code } = this.#options();
-    return code ? (height ?? HEIGHT.code) : (this.#player?.wantedHeight() ?? height ?? HEIGHT.usual);
+    return height ?? Math.max(code ? HEIGHT.code : 0, this.#player?.wantedHeight() ?? HEIGHT.usual);
   }
 
   #options() {
@@ -147,8 +161,9 @@ export class ConsensusPlayground extends HTMLElementOrNone {
 
   /** @param {EmbedOptions} options */
   #size(options) {
-    const height = options.height ?? (bandsIn(options) ? HEIGHT.consistency : options.code ? HEIGHT.code : null);
-    if (this.#frame) this.#frame.style.height = height === null ? "" : `${height}px`;
+    const least = bandsIn(options) ? HEIGHT.consistency : options.code ? HEIGHT.code : null;
+    this.#frame?.style.setProperty("--least-height", least === null ? "" : `${least}px`);
+    this.#frame?.style.setProperty("height", options.height === null ? "" : `${options.height}px`);
   }
 
   /** @param {EmbedOptions} options */
@@ -165,32 +180,25 @@ export class ConsensusPlayground extends HTMLElementOrNone {
     root.replaceChildren(frame);
     this.#frame = frame;
     this.#size(options);
-    return frame;
   }
 
-  /**
-   * Shows a picture, a button, or both, until it is started.
-   * @param {HTMLElement} frame
-   * @param {EmbedOptions} options
-   */
-  #offer(frame, options) {
+  /** Shows a poster or a button until the run starts. */
+  #offer() {
+    const options = this.#options();
+    const [poster] = posterOf(this, options);
+    if (!poster && options.loading !== "click") return;
     const button = document.createElement("button");
     button.type = "button";
     button.part.add("poster");
-    button.textContent = "▶";
+    button.append(poster ?? "▶");
+    button.ariaDescription = poster?.querySelector("img")?.alt || null;
     button.setAttribute("aria-label", options.language === "zh" ? "播放" : "Play");
     button.className = "offer";
-    if (options.poster) {
-      const image = document.createElement("img");
-      image.alt = "";
-      image.src = options.poster;
-      button.replaceChildren(image);
-    }
     button.addEventListener("click", () => {
       this.play();
       this.#start();
     });
-    frame.append(button);
+    this.#frame?.replaceChildren(button);
   }
 
   /** @param {boolean} visible */
@@ -233,6 +241,7 @@ export class ConsensusPlayground extends HTMLElementOrNone {
           ? `没有网络连接（${text}）。`
           : `no connection (${text}).`;
       frame.replaceChildren(
+        ...posterOf(this, this.#options()),
         this.#failure(
           message,
           error instanceof WebAssembly.CompileError || /Security-Policy|unsafe-eval/i.test(message),
@@ -282,6 +291,7 @@ export class ConsensusPlayground extends HTMLElementOrNone {
   #stop() {
     this.#ticket++;
     this.#plays = false;
+    this.#connection.abort();
     this.#sight?.disconnect();
     this.#sight = null;
     this.#player?.close();

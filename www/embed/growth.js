@@ -1,8 +1,6 @@
 // Lets an embedded run grow until its figure and caption are complete. It shrinks again only for another width or run,
 // so the surrounding page does not jump from step to step.
 
-import { HEIGHT } from "./attributes.js";
-
 /** Finding a height takes several layouts, so a playing run searches at most this often. */
 const SEARCH_EVERY_MS = 1500;
 const FIGURE_HEIGHT_MIN = 200;
@@ -12,8 +10,8 @@ export class Growth {
   stageHeight = 0;
   /** Growing out of sight would move the text that is being read, in browsers without scroll anchoring. */
   isVisible = false;
-  /** @type {number} */
-  #frameHeight = HEIGHT.usual;
+  /** 0 until the frame outgrows its least height. */
+  #frameHeight = 0;
   #extraCaption = 0;
   /** The step and height of the last search. */
   #searched = "";
@@ -32,9 +30,8 @@ export class Growth {
 
   /** Shrinks and grows again within one frame. A smaller frame in between could toggle the page's scrollbar for ever. */
   reset() {
-    const hasGrown = this.#frameHeight > HEIGHT.usual;
-    this.stageHeight = this.#extraCaption = 0;
-    this.#frameHeight = HEIGHT.usual;
+    const hasGrown = this.#frameHeight > 0;
+    this.stageHeight = this.#extraCaption = this.#frameHeight = 0;
     this.#searched = "";
     this.#searchedMs = -Infinity;
     this.#apply();
@@ -46,7 +43,7 @@ export class Growth {
     const overflow = -this.caption.offsetTop;
     if (overflow <= 0 || !this.isVisible || this.stage.surface.isPrinting) return;
     this.#extraCaption += overflow;
-    this.#frameHeight += overflow;
+    this.#frameHeight = this.frame.offsetHeight + overflow;
     this.#apply();
   }
 

@@ -49,6 +49,23 @@ export function addInteraction(stage, app, root) {
   });
 }
 
+/**
+ * Page Down and Page Up go to the next and the previous note. Without such a note, the key is left to the host page.
+ * @param {import("./embedded.js").Embedded} app
+ * @param {KeyboardEvent} event
+ */
+export function onPageKey({ run, playback }, event) {
+  const { key, shiftKey, ctrlKey, altKey, metaKey, composed } = event;
+  // A composed event is one that keys.js has left to the host.
+  if (!key.startsWith("Page") || composed || shiftKey || ctrlKey || altKey || metaKey || !run.playground) return;
+  const { branch, index } = run.frame.cursor;
+  const steps = run.playground.notes().map((note) => note.index);
+  const step = key === "PageDown" ? steps.find((one) => one > index) : steps.findLast((one) => one < index);
+  if (step === undefined) return;
+  event.preventDefault();
+  playback.seek(branch, step);
+}
+
 /** To which other node the arrow keys lead. @type {Record<string, (node: number, count: number) => number>} */
 const NEXT_NODE = {
   ArrowRight: (node, count) => (node + 1) % count,
@@ -72,7 +89,6 @@ function moveFocus(event, stage, app) {
   const way = event.ctrlKey || event.metaKey || event.altKey ? undefined : NEXT_NODE[event.key];
   if (!way || !(node < count)) return;
   event.preventDefault();
-  event.stopPropagation();
   const next = way(node, count);
   app.run.select({ type: "node", node: next });
   /** @type {HTMLElement | null} */ (stage.overlay.querySelector(`[data-endpoint="${next}"]`))?.focus({

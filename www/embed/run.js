@@ -18,8 +18,9 @@ import { createBar } from "./bar.js";
 import { Embedded } from "./embedded.js";
 import { Growth } from "./growth.js";
 import { undeclaredScheme, watchHostTheme } from "./host-theme.js";
-import { addInteraction } from "./interaction.js";
+import { addInteraction, onPageKey } from "./interaction.js";
 import { fetchModule } from "./module.js";
+import { fillBehindPoster, posterOf } from "./poster.js";
 
 /** @typedef {import("./attributes.js").EmbedOptions} EmbedOptions */
 /** @typedef {{index: number, length: number, ms: number, playing: boolean, protocol: string, title: string,
@@ -114,15 +115,12 @@ export class Player {
       this.program,
       this.code,
     ];
-    const offer = /** @type {HTMLElement | null} */ (frame.querySelector(".offer"));
-    for (const other of [...frame.children]) if (other !== offer) other.remove();
-    frame.append(...this.parts);
-    this.#uncover(offer);
+    this.removePoster = fillBehindPoster(frame, this.parts);
     this.stage = new Stage(this.picture, app, app.run, { watched: true, label: "embed.stage" });
     this.growth = new Growth(frame, this.stage, this.saying);
     app.on("layout", () => this.growth.fitFigure());
     addInteraction(this.stage, app, /** @type {ShadowRoot} */ (frame.getRootNode()));
-    app.on("draw", () => this.#drawn());
+    app.on("draw", () => this.stage.layout && this.#drawn());
     createBar(this.bar, app);
     createProgress(frame, app);
     app.on("omitted", () => {
@@ -184,6 +182,7 @@ export class Player {
     // An iframe outside the viewport gets no animation frames, but may be printed.
     this.#showMoment();
     app.guard(() => this.stage.render());
+    if (this.stage.layout) this.#drawn();
     this.whenOpen();
     if (app.closed) return;
     this.#send("consensus-ready", this.state());
@@ -301,10 +300,9 @@ export class Player {
   }
 
   wantedHeight() {
-    if (this.options.height !== null) return this.options.height;
     const width = this.frame.offsetWidth;
     const beside = this.parts
-      .filter((part) => part !== this.picture && part !== this.nodes)
+      .filter((part) => part !== this.picture && part !== this.nodes && (part !== this.code || width < WIDE))
       .reduce((sum, part) => sum + part.offsetHeight, 2);
     const comfortable = Math.min(PICTURE.most, Math.max(PICTURE.least, width * PICTURE.perWidth));
     return Math.ceil(beside + Math.max(comfortable, this.growth.stageHeight));
@@ -339,6 +337,7 @@ export class Player {
       "abort",
       watchHostTheme(() => this.#recolour()),
     );
+    this.frame.addEventListener("keydown", (event) => onPageKey(this.#app, event), { signal });
     const address = () => void this.#address();
     for (const sign of ["pointerenter", "focus"]) this.away.addEventListener(sign, address);
     this.away.addEventListener("click", (event) => {
@@ -380,6 +379,9 @@ export class Player {
     app.configure(options);
     app.run.setView(options.view);
     this.bar.hidden = options.controls === "none";
+    // A click anywhere gives the element the focus, for Page Down.
+    if (this.bar.hidden) frame.removeAttribute("tabindex");
+    else frame.tabIndex = -1;
     this.head.hidden = options.controls !== "all" && options.controls !== "watch";
     this.stage.watch(options.controls !== "all");
     // Those who cannot reach the nodes can read them.
@@ -486,6 +488,7 @@ export class Player {
       isOurs && error.line ? ` (${app.t("error.place", { line: error.line, column: error.column ?? 1 })})` : "";
     fill(
       this.error,
+      posterOf(this.element, this.options),
       h("h2", null, app.t(isAway ? "error.lost" : isOurs ? "embed.notOpened" : "error.panic")),
       h(
         "p",
@@ -504,29 +507,9 @@ export class Player {
     this.#send("consensus-error", { message });
   }
 
-  /**
-   * A placeholder image stays over the picture until that is drawn.
-   * @param {HTMLElement | null} offer
-   */
-  #uncover(offer) {
-    if (!offer) return;
-    offer.classList.add("gone");
-    const hadFocus = offer.matches(":focus");
-    const remove = () => {
-      offer.remove();
-      if (hadFocus) /** @type {HTMLElement | null} */ (this.bar.querySelector(".play"))?.focus({ preventScroll: true });
-    };
-    if (offer.querySelector("img")) this.#whenDrawn = remove;
-    else remove();
-  }
-
-  /** Called once, when there is something to be seen. */
-  #whenDrawn = () => {};
-
   #drawn() {
     this.frame.ariaBusy = null;
-    this.#whenDrawn();
-    this.#whenDrawn = () => {};
+    this.removePoster();
   }
 
   /** @param {boolean} hasFailed whether only the error is shown */

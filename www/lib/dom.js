@@ -122,3 +122,12 @@ export function icon(name, size = 16) {
   svg.append(path);
   return svg;
 }
+
+/**
+ * A `keydown` listener that keeps the page's shortcuts from acting while the user types. In an embedded run,
+ * embed/keys.js decides which keys the host page gets.
+ * @param {Event} event
+ */
+export function stopShortcuts(event) {
+  if (!(/** @type {Node} */ (event.currentTarget).getRootNode() instanceof ShadowRoot)) event.stopPropagation();
+}

@@ -83,8 +83,7 @@ export const onSubmit = (submit) => (/** @type {Event} */ event) => {
   submit(/** @type {HTMLFormElement} */ (event.target));
 };
 
-/** A `keydown` listener that keeps the page's shortcuts from acting while the user types. @param {Event} event */
-export const stopShortcuts = (event) => event.stopPropagation();
+export { stopShortcuts } from "../lib/dom.js";
 
 /** The id of the field whose text has been edited and not yet committed. */
 let editing = "";

@@ -3,7 +3,7 @@
 //
 // Embedded runs open these, too, so nothing here uses lit-html: a host page's `trusted-types` may forbid its policy.
 
-import { activeBeside, fill, h, icon } from "../lib/dom.js";
+import { activeBeside, fill, h, icon, stopShortcuts } from "../lib/dom.js";
 import { afterClick } from "../lib/press.js";
 import "./more-icons.js";
 
@@ -31,6 +31,7 @@ let isPressed = false;
  */
 export function standIn(other, held) {
   ground = other;
+  ground.addEventListener("keydown", closeOnEscape, { capture: true });
   playback = held;
 }
 
@@ -65,16 +66,15 @@ document.addEventListener(
   },
   { capture: true },
 );
-document.addEventListener(
-  "keydown",
-  (event) => {
-    if (event.key !== "Escape" || !open) return;
-    event.preventDefault();
-    event.stopPropagation();
-    open.close();
-  },
-  { capture: true },
-);
+document.addEventListener("keydown", closeOnEscape, { capture: true });
+
+/** @param {Event} event */
+function closeOnEscape(event) {
+  if (/** @type {KeyboardEvent} */ (event).key !== "Escape" || !open) return;
+  event.preventDefault();
+  event.stopPropagation();
+  open.close();
+}
 
 /**
  * Sends the form whose button was pressed, by hand or by Enter in a field. No form here goes to a server, and a
@@ -124,7 +124,7 @@ export function openPanel(anchor, { title, className = "", onclose }, content) {
     onclose?.();
   };
   // The page's shortcuts must not act while the user types or moves through a menu.
-  panel.addEventListener("keydown", (event) => event.stopPropagation());
+  panel.addEventListener("keydown", stopShortcuts);
   panel.addEventListener("click", submits);
   ground.append(panel);
   panel.showPopover();

@@ -1,6 +1,6 @@
 // A native slider over the steps of a run. Its marks are background layers, so the slider is a single element.
 
-import { h } from "../lib/dom.js";
+import { h, stopShortcuts } from "../lib/dom.js";
 
 /** @typedef {Partial<Record<typeof MARK_KINDS[number], number[]>>} Marks the steps that have each kind of mark */
 
@@ -47,10 +47,9 @@ export class Scrubber {
       this.#pressedBy = "";
     });
     input.addEventListener("keydown", (event) => {
-      // The surrounding page, such as a slide show, may use the same keys.
-      if (/^(Arrow|Page|Home|End)/.test(event.key)) event.stopPropagation();
+      if (/^(Arrow|Page|Home|End)/.test(event.key)) stopShortcuts(event);
       const direction = ARROW_STEPS[event.key];
-      if (!direction || !step) return;
+      if (!direction || !step || event.altKey || event.ctrlKey || event.metaKey) return;
       event.preventDefault();
       step(direction);
     });

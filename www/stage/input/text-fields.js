@@ -2,7 +2,7 @@
 // a panel where the figure has no space for an input.
 
 import { MESSAGE, MESSAGE_STRIDE } from "../../core/types.js";
-import { activeBeside, h } from "../../lib/dom.js";
+import { activeBeside, h, stopShortcuts } from "../../lib/dom.js";
 import { closePopover, openPanel, popTitle } from "../../ui/popover.js";
 
 /** @typedef {import("../../run/run-page.js").RunPage} RunPage */
@@ -69,7 +69,7 @@ class TextField {
 
   /** @param {KeyboardEvent} event */
   #onKey(event) {
-    event.stopPropagation();
+    stopShortcuts(event);
     if (event.isComposing) return;
     if (event.key === "Enter") this.#deliver();
     else if (event.key === "Escape") this.leave();

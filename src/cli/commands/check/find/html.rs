@@ -7,7 +7,7 @@ use html5gum::{HtmlString, Spanned, Token, Tokenizer};
 
 use super::{Found, Lines, blank, element};
 
-const CLASS: &str = "language-consensus";
+const CLASSES: [&str; 2] = ["language-consensus", "consensus"];
 const ELEMENT: &str = "consensus-playground";
 
 /// `<code class="language-consensus">…</code>`, and other code that is a scenario.
@@ -46,7 +46,7 @@ fn code(html: &str) -> Option<Code> {
         match token {
             Token::StartTag(tag) => {
                 let class = attribute(&tag.attributes, "class").unwrap_or_default();
-                let is_ours = class.split_whitespace().any(|one| one == CLASS);
+                let is_ours = class.split_whitespace().any(|one| CLASSES.contains(&one));
                 let code = found.get_or_insert(Code { text: String::new(), place: 0, is_ours });
                 code.is_ours |= is_ours;
                 if code.text.is_empty() {

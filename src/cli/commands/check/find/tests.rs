@@ -30,6 +30,18 @@ fn fences_are_found_in_lists_and_quotations_and_others_are_not() {
 }
 
 #[test]
+fn a_poster_is_no_claim_and_a_block_of_a_slide_show_is_one() {
+    let document = "<consensus-playground scenario='a/b'><img src='b.svg' alt='B'></consensus-playground>\n\
+                    <pre><code class='consensus'>nodes 3</code></pre>";
+    let found: Vec<_> = of(document).into_iter().map(|(_, claim)| claim).collect();
+    assert_eq!(found.len(), 2);
+    assert!(
+        found.contains(&Claim::Address("?scenario=a/b".into()))
+            && found.contains(&block("nodes 3"))
+    );
+}
+
+#[test]
 fn html_is_read_as_generators_write_it() {
     let document = "<pre><code class=\"hljs language-consensus\">protocol x\nnote a &lt; b &amp;lt;\n\
                     </code></pre>\n<consensus-playground scenario='a/b' at=3 autoplay>\n\
