@@ -61,3 +61,18 @@ test("an arrow key in a figure does not turn the page", async (t) => {
   await page.locator("main h1 a").press("ArrowRight");
   await page.waitForURL(/installing/);
 });
+
+test("a page prints whole, without the sidebar", async (t) => {
+  const { page } = await reader(t);
+  for (const name of ["page", "embedding", "hosts", "command-line"]) {
+    await page.setViewportSize({ width: 1280, height: 720 });
+    await page.goto(`${server.address}pkg/manual/${name}.html`);
+    await page.emulateMedia({ media: "print" });
+    await page.setViewportSize({ width: 718, height: 1047 });
+    assert.equal(await page.locator("nav:visible").count(), 0);
+    const cut = await page
+      .locator("main :is(p, table, pre > code):not([part])")
+      .evaluateAll((all) => all.filter((one) => one.getBoundingClientRect().left + one.scrollWidth > 719).length);
+    assert.equal(cut, 0, name);
+  }
+});
