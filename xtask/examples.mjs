@@ -1,5 +1,5 @@
 // Builds examples/ with the generators of documentation that they are for: `node xtask/examples.mjs HOME
-// PACKAGE`. They are installed into HOME first: MkDocs and Sphinx by pip, VitePress and Vite by npm; what is there
+// PACKAGE`. They are installed into HOME first: the tools that examples/ pins, by pip and npm; what is there
 // already is used again. PACKAGE is the folder of the npm package, which is checked by those who know its pitfalls,
 // packed, and installed into an application. HOME/examples/ holds the result.
 
@@ -53,7 +53,7 @@ install("python", readFileSync(requirements, "utf8"), () => {
     join(home, "python"),
   ]);
   run(
-    "MkDocs and Sphinx by pip",
+    "MkDocs, Sphinx and Jupyter by pip",
     python,
     ["-m", "pip", "install", "--quiet", "--no-compile", "--disable-pip-version-check", "--requirement", requirements],
     DOWNLOAD,
@@ -61,7 +61,7 @@ install("python", readFileSync(requirements, "utf8"), () => {
 });
 install("npm", readFileSync(join(sources, "package-lock.json"), "utf8"), () => {
   for (const name of ["package.json", "package-lock.json"]) cpSync(join(sources, name), join(home, name));
-  run("VitePress and Vite by npm", "npm", ["ci", "--no-audit", "--no-fund"], DOWNLOAD);
+  run("VitePress, Vite and reveal.js by npm", "npm", ["ci", "--no-audit", "--no-fund"], DOWNLOAD);
 });
 
 rmSync(copies, { recursive: true, force: true });

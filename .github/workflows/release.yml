@@ -31,6 +31,10 @@ jobs:
         with:
           python-version: "3.12"
       - run: bash .ci/run --all
+      - name: LaTeX, for the Sphinx recipe
+        run: |
+          sudo apt-get update
+          sudo apt-get install -y --no-install-recommends latexmk texlive-latex-extra texlive-fonts-recommended tex-gyre poppler-utils
       - run: cargo xtask test --packaging
 
   web:

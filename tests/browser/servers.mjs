@@ -3,8 +3,8 @@ import { spawn } from "node:child_process";
 
 const IS_WINDOWS = process.platform === "win32";
 
-/** Runs a command until `stop` is called, and waits for the address that it prints. */
-export function startServer(program, values, cwd) {
+/** Runs a command until `stop` is called, and waits for the address that it prints on `stream`. */
+export function startServer(program, values, cwd, stream = "stdout") {
   // In a group of its own, since npx does not pass a signal on to its child.
   const child = spawn(program, values, { cwd, detached: !IS_WINDOWS, env: { ...process.env, NO_COLOR: "1" } });
   const stop = () => void process.kill(IS_WINDOWS ? child.pid : -child.pid);
@@ -12,8 +12,8 @@ export function startServer(program, values, cwd) {
   return new Promise((resolve, reject) => {
     child.on("error", reject);
     child.on("close", () => reject(new Error(`${program} printed no address:\n${printed}`)));
-    child.stderr.on("data", (text) => (printed += text));
-    child.stdout.on("data", (text) => {
+    child[stream === "stdout" ? "stderr" : "stdout"].on("data", (text) => (printed += text));
+    child[stream].on("data", (text) => {
       const [address] = /http:\/\/127\.0\.0\.1:\d+\//.exec((printed += text)) ?? [];
       if (address) resolve({ address, stop });
     });
