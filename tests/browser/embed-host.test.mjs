@@ -62,7 +62,7 @@ test("Page Down and Page Up go through the notes, and then to the host", async (
   const { page, calm, passed } = await listeningHost(NOTED);
   await opened(page);
   assert.deepEqual(await passed("PageDown"), ["PageDown"], "without the focus");
-  const after = async (key) => [...(await passed(key)), (await stateOf(page)).words].join();
+  const after = async (key) => [...(await passed(key)), (await idle(page).then(() => stateOf(page))).words].join();
   for (const focus of [() => page.locator(".sentence").click(), () => page.getByRole("slider").focus()]) {
     await page.locator(ELEMENT).evaluate((run) => run.seek(0));
     await focus();

@@ -50,7 +50,10 @@ test("reveal.js: clicks on a scaled slide, keys, a remote, and a block in Markdo
   assert.deepEqual([(await stateOf(page)).index, await slide()], [37, 0]);
 
   await first.locator(".sentence").click();
-  for (let presses = 0; presses < 20 && (await slide()) === 0; presses++) await page.keyboard.press("PageDown");
+  for (let presses = 0; presses < 20 && (await slide()) === 0; presses++) {
+    await page.keyboard.press("PageDown");
+    await idle(page);
+  }
   const { index } = await stateOf(page);
   assert.deepEqual([index > 37, await slide()], [true, 1]);
   await page.keyboard.press("PageUp");
@@ -79,9 +82,10 @@ test("Jupyter Notebook: typing in a run leaves the cells alone, and other shortc
   const { address, stop } = await startServer("jupyter-notebook", options, folder, "stderr");
   t.after(stop);
   const page = await browser.newPage({ viewport: { width: 1280, height: 900 }, ...STILL });
-  page.setDefaultTimeout(120_000);
+  page.setDefaultTimeout(60_000);
   await serve(page, HOST, SITE);
   await page.goto(`${address}notebooks/run.ipynb?token=${token}`);
+  await page.locator(".jp-Toolbar-kernelName", { hasText: "ipykernel" }).waitFor();
   await page.locator(".jp-Notebook-ExecutionIndicator[data-status=idle]").waitFor({ state: "attached" });
   await page.locator(".jp-Cell .cm-content").press("Control+Enter");
   const run = page.locator(ELEMENT);

@@ -3,6 +3,7 @@
 // comes there, so that watching costs nothing more. From then on those who stand still are shown what waits
 // at each node.
 
+import { goToSlide } from "../run/slide-keys.js";
 import { StageControls } from "../stage/input/controls.js";
 import { OverlayLoader } from "../ui/overlay-loader.js";
 import { activeBeside } from "../lib/dom.js";
@@ -54,16 +55,15 @@ export function addInteraction(stage, app, root) {
  * @param {import("./embedded.js").Embedded} app
  * @param {KeyboardEvent} event
  */
-export function onPageKey({ run, playback }, event) {
+export function onPageKey(app, event) {
+  const { playground, frame } = app.run;
   const { key, shiftKey, ctrlKey, altKey, metaKey, composed } = event;
   // A composed event is one that keys.js has left to the host.
-  if (!key.startsWith("Page") || composed || shiftKey || ctrlKey || altKey || metaKey || !run.playground) return;
-  const { branch, index } = run.frame.cursor;
-  const steps = run.playground.notes().map((note) => note.index);
-  const step = key === "PageDown" ? steps.find((one) => one > index) : steps.findLast((one) => one < index);
-  if (step === undefined) return;
+  if (!key.startsWith("Page") || composed || shiftKey || ctrlKey || altKey || metaKey || !playground) return;
+  const direction = key === "PageDown" ? 1 : -1;
+  if (!playground.notes().some(({ index }) => Math.sign(index - frame.cursor.index) === direction)) return;
   event.preventDefault();
-  playback.seek(branch, step);
+  goToSlide(app, direction).catch((error) => app.reportNotFetched(error));
 }
 
 /** To which other node the arrow keys lead. @type {Record<string, (node: number, count: number) => number>} */
