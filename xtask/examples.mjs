@@ -83,7 +83,10 @@ renameSync(join(home, `consensus-playground-${version}.tgz`), tarball);
 node("attw", "@arethetypeswrong/cli/dist/index.js", [tarball, "--profile", "esm-only"], home);
 cpSync(tarball, join(copies, "consensus-playground.tgz"));
 const application = join(copies, "vite");
-run("The package installed", "npm", ["install", "--no-audit", "--no-fund", "--offline"], { folder: application });
+run("The package installed", "npm", ["install", "--no-audit", "--no-fund", "--prefer-offline"], {
+  folder: application,
+  ...DOWNLOAD,
+});
 const compiler = join(root, "node_modules/typescript/bin/tsc");
 run("The package's types in an application", process.execPath, [compiler, "--project", application]);
 run("The package's types are the element's", process.execPath, [compiler, "--project", join(root, "tests/docs")]);
