@@ -418,6 +418,7 @@ test("Page Down and Page Up go from note to note, also in presentation mode", as
     await page.keyboard.press(key);
     await until(page, async () => (await state(page)).index === index);
   };
+  await page.locator("#bar .scrubber").focus();
   await press("PageDown", 2);
   await page.keyboard.press("f");
   await page.locator("body.presenting").waitFor();

@@ -47,7 +47,7 @@ export class Scrubber {
       this.#pressedBy = "";
     });
     input.addEventListener("keydown", (event) => {
-      if (/^(Arrow|Page|Home|End)/.test(event.key)) stopShortcuts(event);
+      if (/^(Arrow|Home|End)/.test(event.key)) stopShortcuts(event);
       const direction = ARROW_STEPS[event.key];
       if (!direction || !step || event.altKey || event.ctrlKey || event.metaKey) return;
       event.preventDefault();

@@ -170,7 +170,13 @@ function bodyOf({ markup, look, track, group }, totalMs) {
   const points = simplified([{ ...track[0], ms: 0 }, ...track, { ...track[track.length - 1], ms: totalMs }]);
   const [times, values] = [points.map(({ ms }) => ms), points.map(({ x, y }) => `${Math.round(x)} ${Math.round(y)}`)];
   const motion = `<animateTransform attributeName="transform" type="translate" ${timing(times, values, totalMs)}/>`;
-  return clipped(`<g>${motion}${markup}</g>`, group.clip);
+  const body = `<g>${motion}${markup}</g>`;
+  if (!group.clip) return body;
+  // Chromium gives a nested `svg` a clock of its own. Equal ids have equal areas, so a repeated id does no harm.
+  const [x, y, w, h] = [group.clip.x, group.clip.y, group.clip.w, group.clip.h].map(Math.round);
+  const id = ["cp-clip", x, y, w, h].join("_");
+  const area = `<clipPath id="${id}"><rect x="${x}" y="${y}" width="${w}" height="${h}"/></clipPath>`;
+  return `${area}<g clip-path="url(#${id})">${body}</g>`;
 }
 
 /** Neighbours that are visible at the same times share one element. @param {Sprite[]} sprites @param {number} totalMs */

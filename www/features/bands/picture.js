@@ -27,7 +27,7 @@ import { valueNamesOf } from "./words.js";
  * @typedef {Column & {height?: number}} Style
  */
 
-const HEADING = { padding: 12, size: 18, narrowSize: 15, detailSize: 13 };
+const HEADING = { padding: 12, nameEm: 1.3, narrowSize: 15, detailEm: 0.92 };
 /** At their least height, the lanes touch each other's labels. */
 const ROOMY = 1.12;
 /** A slide is laid out at the least width, in these steps, at which its lanes have room. */
@@ -60,8 +60,9 @@ function layOut(page, { width, height, measurer }, nowMs) {
 }
 
 /** @type {(scene: SceneBuilder, grid: Grid, rows: Grid["panels"][number], texts: string[]) => void} */
-function addHeading(scene, { isWide, nameWidth }, { frame, bounds }, [name, ...details]) {
-  const { padding, size, narrowSize, detailSize } = HEADING;
+function addHeading(scene, { isWide, nameWidth, fontSize }, { frame, bounds }, [name, ...details]) {
+  const { padding, nameEm, narrowSize, detailEm } = HEADING;
+  const [size, detailSize] = [nameEm * fontSize, detailEm * fontSize];
   const x = frame.x + padding;
   if (!isWide) {
     const [y, maxWidth] = [(frame.y + bounds.y) / 2 + 2, frame.w - 2 * padding];
