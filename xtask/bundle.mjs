@@ -3,13 +3,14 @@
 // `programs` or `consistency` what the page of that name loads; compare.html shares the latter.
 // GLUE is the JavaScript that wasm-bindgen has just
 // written, which pkg/ need not hold yet. The bundles share no file, so that none costs another anything.
-// With `npm [SITE]` it writes the element for bundlers; the core's modules must then lie beside GLUE.
+// With `npm [SITE]` it writes the element for bundlers. The package's other files must lie beside GLUE.
 //
 // The same sources give the same bytes in every folder.
 
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { basename, dirname, join, posix } from "node:path";
 import { build } from "esbuild";
+import { surroundings, withHashedNames } from "./hashed-names.mjs";
 import { forBundlers } from "./npm-assets.mjs";
 import { EMBEDDED, LAZY_STYLES, glue, licensed, replacing, root, shared } from "./replace.mjs";
 
@@ -25,7 +26,7 @@ const replace = replacing({
   ...glue(gluePath),
   // As seen from pkg/page/ and pkg/embed/. In a site these lie in the folder of their version (xtask/src/dist/).
   "www/lib/root.js": () => `const beside = new URL("./", import.meta.url);
-    export const assetAddress = (path) => new URL(path.split("/").pop(), beside);
+    export const assetAddress = (path) => new URL($build.nameOf(path.split("/").pop()), beside);
     export const ROOT = new URL("../../", beside);
     export const SITE = new URL(/\\/version-\\w+\\/$/.test(ROOT.pathname) ? "../" : "./", ROOT);
     export const MANUAL = SITE + (SITE.href === ROOT.href ? "pkg/manual/" : "manual/");
@@ -68,6 +69,9 @@ const beside = {
     onResolve({ filter: /\/vendor\/[\w-]+\.js$/ }, ({ path }) => ({ path: `./${basename(path)}`, external: true }));
   },
 };
+
+/** Every page loads this script from pkg/page/. */
+const REFRESH = "www/refresh.js";
 
 const embedded = (...names) => names.map((name) => `www/embed/${name}.js`);
 const ENTRIES = {
@@ -114,7 +118,7 @@ const workers = await build({
 });
 const libraries = await build({
   ...shared,
-  entryPoints: isPage ? VENDOR : [],
+  entryPoints: isPage ? [...VENDOR, REFRESH] : [],
   entryNames: "[name]",
   format: "esm",
 });
@@ -133,13 +137,21 @@ for (const [path, { entryPoint }] of isEmbed || npm ? [] : Object.entries(output
 }
 const names = newNames(outputs);
 if (isEmbed) nameAhead();
+const renamed = (text) => [...names].reduce((all, [from, to]) => all.replaceAll(from, to), text);
+const [firstStyles = [], ...lazyStyles] = ENTRIES.styles;
+const hashed = withHashedNames(
+  new Map([...files].map(([name, text]) => [names.get(name) ?? name, renamed(text)])),
+  {
+    entries: [ENTRIES.scripts, firstStyles, REFRESH].flat().map((path) => basename(path)),
+    assets: [...ENTRIES.workers, ...lazyStyles].map((path) => basename(path)),
+    holder: names.get(basename(Object.keys(outputs).find((path) => "www/lib/build.js" in outputs[path].inputs))),
+    isLiteral: Boolean(npm),
+  },
+  surroundings(gluePath),
+);
 rmSync(out, { recursive: true, force: true });
 mkdirSync(out, { recursive: true });
-for (const [name, text] of files) {
-  const renamed = [...names].reduce((all, [from, to]) => all.replaceAll(from, to), text);
-  writeFileSync(join(out, names.get(name) ?? name), renamed);
-}
-for (const [name, text] of npm?.files ?? []) writeFileSync(join(out, name), text);
+for (const [name, text] of [...hashed, ...(npm?.files ?? [])]) writeFileSync(join(out, name), text);
 
 /**
  * Like `later`, for the stage's lazy drawing code: it is said to depend on all that comes with the stage on every

@@ -26,7 +26,7 @@ delete manifest.devDependencies;
 if (site) manifest.homepage = site;
 if (repository) manifest.repository = { type: "git", url: `git+${repository.replace(/(\.git)?\/?$/, ".git")}` };
 // Only here: in the checkout it would also apply to www/, and esbuild would drop imports from the page.
-manifest.sideEffects = ["**/auto.js", "**/loader.js", "**/shared*.js"];
+manifest.sideEffects = ["**/auto.js", "**/element.js", "**/loader.js", "**/shared*.js"];
 writeFileSync(join(out, "package.json"), `${JSON.stringify(manifest, null, 2)}\n`);
 
 execFileSync(process.execPath, [join(root, "xtask/bundle.mjs"), GLUE, join(out, "pkg/npm"), "npm", site]);

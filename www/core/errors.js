@@ -2,6 +2,7 @@
 // internal error.
 
 import { lookUp } from "../i18n/i18n.js";
+import { DownloadError, isOutdated, reload } from "../lib/build.js";
 
 /** @typedef {import("./types.js").CoreError} CoreError */
 /** @typedef {{language: import("../i18n/i18n.js").Language, t: import("../locale/keys.js").Translate, say: (text: string) => string}} Translating */
@@ -19,17 +20,23 @@ export function isCoreError(error) {
   );
 }
 
-/** The messages of browsers for a failed fetch, for which they have no code; and how files.js does. */
+/** The messages of browsers for a failed fetch, for which they have no code. */
 const LOST =
-  /: 404$|Failed to fetch|NetworkError|network error|Load failed|error loading dynamically imported|Importing a module script/i;
+  /Failed to fetch|NetworkError|network error|Load failed|error loading dynamically imported|Importing a module script/i;
 
 /**
  * True if the network failed, which is no internal error.
  * @param {unknown} error
  */
 export function isLost(error) {
-  return LOST.test(messageOf(error));
+  return error instanceof DownloadError || LOST.test(messageOf(error));
 }
+
+/** The keys of the heading, the explanation and the button for an error that `isLost`. */
+export const lostKeys = () =>
+  isOutdated
+    ? /** @type {const} */ (["error.updated", "error.updatedWhat", "error.reload"])
+    : /** @type {const} */ (["error.lost", "error.lostWhat", "error.again"]);
 
 /** @param {unknown} error */
 function messageOf(error) {
@@ -42,7 +49,7 @@ function messageOf(error) {
  * @param {unknown} error
  */
 export function whyOf(page, error) {
-  return isLost(error) ? page.t("page.lost") : page.say(messageOf(error));
+  return isLost(error) ? page.t(isOutdated ? "page.updated" : "page.lost") : page.say(messageOf(error));
 }
 
 /**
@@ -71,8 +78,5 @@ export function withRetry(error, retry) {
 /** Tries again what failed with this error; if nobody knows how, reloads the page. @param {unknown} error */
 export async function retry(error) {
   const known = retries.get(/** @type {object} */ (error));
-  if (known) return known();
-  // Without a connection a reload would leave the browser's error page.
-  await fetch(location.href);
-  location.reload();
+  return (known ?? reload)();
 }

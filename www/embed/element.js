@@ -5,6 +5,7 @@
 // remove what stands between the tags.
 
 import { ATTRIBUTES, HEIGHT, readAttributes } from "./attributes.js";
+import { failureNotice } from "./failure.js";
 import { keepUsedKeys } from "./keys.js";
 import { posterOf } from "./poster.js";
 
@@ -233,20 +234,8 @@ export class ConsensusPlayground extends HTMLElementOrNone {
       if (isOver()) return;
       // A second request may succeed.
       this.#started = false;
-      const text = error instanceof Error ? error.message : String(error);
-      // That is what a script or a module is that does not come.
-      const message = !(error instanceof TypeError)
-        ? text
-        : this.#options().language === "zh"
-          ? `没有网络连接（${text}）。`
-          : `no connection (${text}).`;
-      frame.replaceChildren(
-        ...posterOf(this, this.#options()),
-        this.#failure(
-          message,
-          error instanceof WebAssembly.CompileError || /Security-Policy|unsafe-eval/i.test(message),
-        ),
-      );
+      const { notice, message } = failureNotice(error, this.#options().language, () => this.#start());
+      frame.replaceChildren(...posterOf(this, this.#options()), notice);
       this.dispatchEvent(new CustomEvent("consensus-error", { detail: { message } }));
     }
   }
@@ -261,31 +250,6 @@ export class ConsensusPlayground extends HTMLElementOrNone {
     player.seen(this.#visible || this.#options().loading === "eager");
     if (this.#plays) player.play();
     this.#plays = false;
-  }
-
-  /**
-   * Why nothing could be loaded, and a way to ask again. The words for it have not come either.
-   * @param {string} message
-   * @param {boolean} isForbidden whether it may be that the page's policy forbids the core
-   */
-  #failure(message, isForbidden) {
-    const isChinese = this.#options().language === "zh";
-    const told = document.createElement("p");
-    told.className = "failed";
-    told.setAttribute("role", "alert");
-    told.lang = isChinese ? "zh-Hans" : "en";
-    told.textContent = `${isChinese ? "演练场未能载入：" : "The playground could not be loaded: "}${message} `;
-    if (isForbidden) {
-      told.textContent += isChinese
-        ? "Content-Security-Policy 的 script-src 须允许 'wasm-unsafe-eval'。 "
-        : "A Content-Security-Policy must allow 'wasm-unsafe-eval' in script-src. ";
-    }
-    const again = document.createElement("button");
-    again.type = "button";
-    again.textContent = isChinese ? "重试" : "Try again";
-    again.addEventListener("click", () => this.#start());
-    told.append(again);
-    return told;
   }
 
   #stop() {

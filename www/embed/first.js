@@ -26,7 +26,7 @@ else {
   else if (folder) {
     // With a hyphen it is named after a node module, not after a protocol.
     if (!folder.includes("-")) ahead("preload", new URL(`pkg/protocol_${folder}.wasm`, root));
-    ahead("preload", new URL(`scenarios/${scenario}.txt`, root));
+    ahead("preload", new URL(`scenarios/${scenario}.txt${Reflect.get(globalThis, "$build")?.query ?? ""}`, root));
   }
 }
 

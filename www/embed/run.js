@@ -4,7 +4,8 @@
 import { prefersReducedMotion } from "../lib/theme.js";
 import { nodeName } from "../run/names.js";
 import { authorText } from "../run/notes.js";
-import { isCoreError, isLost } from "../core/errors.js";
+import { isCoreError, isLost, lostKeys } from "../core/errors.js";
+import { isOutdated, reload } from "../lib/build.js";
 import { fill, h, icon } from "../lib/dom.js";
 import { callCoreAsync, isMoreThere } from "../core/engine.js";
 import { fetchWords, pick, attachTranslator, translate } from "../i18n/i18n.js";
@@ -479,8 +480,10 @@ export class Player {
     const app = this.#app;
     const isOurs = isCoreError(error),
       isAway = isLost(error);
+    const [heading, what, again] = lostKeys();
+    const goOn = isAway && isOutdated ? () => reload().catch(app.fail) : () => this.open();
     const message = isAway
-      ? app.t("error.lostWhat")
+      ? app.t(what)
       : isOurs
         ? app.say(error.message)
         : (app.engine.lastPanic() ?? (error instanceof Error ? error.message : String(error)));
@@ -489,7 +492,7 @@ export class Player {
     fill(
       this.error,
       posterOf(this.element, this.options),
-      h("h2", null, app.t(isAway ? "error.lost" : isOurs ? "embed.notOpened" : "error.panic")),
+      h("h2", null, app.t(isAway ? heading : isOurs ? "embed.notOpened" : "error.panic")),
       h(
         "p",
         { lang: isOurs || isAway ? null : "en" },
@@ -497,11 +500,7 @@ export class Player {
       ),
       isOurs
         ? manualLink(app, error.code === "no-source" ? "embedding" : topicOf(error))
-        : h(
-            "button",
-            { type: "button", onclick: () => void this.open() },
-            app.t(isAway ? "error.again" : "embed.again"),
-          ),
+        : h("button", { type: "button", onclick: goOn }, app.t(isAway ? again : "embed.again")),
     );
     this.#setFailed(true);
     this.#send("consensus-error", { message });

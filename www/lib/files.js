@@ -2,41 +2,17 @@
 // all lie in the same file as the page, or where a bundler puts them, other ways take the place of these
 // (www/single-file/).
 
+import { downloadModule, downloadText } from "./download.js";
 import { ROOT } from "./root.js";
 
 /**
  * A module of the core.
  * @param {string} path below the root
  */
-export async function compiled(path) {
-  const answer = checked(await fetched(path));
-  // Some servers call it something else.
-  if (!answer.headers.get("content-type")?.startsWith("application/wasm"))
-    return WebAssembly.compile(await answer.arrayBuffer());
-  return WebAssembly.compileStreaming(answer);
-}
+export const compiled = (path) => downloadModule(new URL(path, ROOT));
 
 /**
  * A text; null where there is none of that name.
  * @param {string} path below the root
  */
-export async function textOf(path) {
-  const answer = await fetched(path);
-  if (answer.status === 404) return null;
-  const text = await checked(answer).text();
-  // Some servers answer with a page where they have no file.
-  return answer.headers.get("content-type")?.includes("html") ? null : text;
-}
-
-/** A cache may remember that something was not there, while its version was being put up. @param {string} path */
-async function fetched(path) {
-  const address = new URL(path, ROOT);
-  const answer = await fetch(address);
-  return answer.ok ? answer : fetch(address, { cache: "reload" });
-}
-
-/** @param {Response} answer */
-function checked(answer) {
-  if (!answer.ok) throw new Error(`${new URL(answer.url).pathname}: ${answer.status}`);
-  return answer;
-}
+export const textOf = (path) => downloadText(new URL(path, ROOT));

@@ -1,6 +1,7 @@
 // Starts workers and adds style sheets, from files of their own. The single HTML file replaces this module
 // (www/single-file/).
 
+import { failDownload, hasChanged } from "./build.js";
 import { h } from "./dom.js";
 import { assetAddress } from "./root.js";
 
@@ -12,6 +13,8 @@ const HISTORY_WORKER = "features/history/history-worker.js";
  * @param {URL} address
  */
 function worker(address) {
+  // A worker cannot tell the user that the server has another build.
+  void hasChanged();
   if (globalThis.origin !== "null") return new Worker(address, { type: "module" });
   const text = `const said = []; onmessage = (event) => said.push(event);
 import(${JSON.stringify(address.href)}).then(() => said.forEach((event) => onmessage(event)), (error) => setTimeout(() => { throw error; }));`;
@@ -53,8 +56,8 @@ export function addStyles(path) {
   const link = h("link", { rel: "stylesheet", crossorigin: "anonymous", href: assetAddress(path) });
   const loading = new Promise((resolve, reject) => {
     link.onload = resolve;
-    link.onerror = () => reject(new Error(`Failed to fetch ${path}`));
-  });
+    link.onerror = reject;
+  }).catch(() => failDownload(path));
   loading.catch(() => {
     sheets.delete(path);
     link.remove();

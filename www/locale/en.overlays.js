@@ -1,6 +1,7 @@
 // The words of what opens only when it is asked for, in English.
 
 export default {
+  "error.notRepeated": "Your last changes could not all be repeated in the new version.",
   "header.help": "Help and keys",
   "inspector.all": "All nodes",
   "inspector.allHint": "choose one to look inside",

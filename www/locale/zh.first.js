@@ -2,8 +2,12 @@
 
 /** @satisfies {import("./keys.js").Chinese<typeof import("./en.first.js").default>} */
 export default {
-  "page.lost": "没有网络连接",
-  "error.lost": "没有网络连接",
-  "error.lostWhat": "演练场未能取得所需的内容：没有网络，或者正在更新版本。什么都没有丢失。",
+  "page.lost": "下载失败",
+  "page.updated": "有新版本，请刷新页面",
+  "error.lost": "下载失败",
+  "error.lostWhat": "演练场未能取得所需的内容：网络或服务器不可用，或者正在更新版本。什么都没有丢失。",
+  "error.updated": "有新版本",
+  "error.updatedWhat": "演练场已更新。请刷新页面后继续。",
+  "error.reload": "刷新页面",
   "error.again": "重试",
 };

@@ -2,6 +2,7 @@
 
 /** @satisfies {import("./keys.js").Chinese<typeof import("./en.overlays.js").default>} */
 export default {
+  "error.notRepeated": "你最后的改动未能在新版本中全部重做。",
   "header.help": "帮助与快捷键",
   "inspector.all": "全部节点",
   "inspector.allHint": "选一个查看内部",

@@ -22,6 +22,7 @@ import { keepTheme, startTheme } from "../lib/theme.js";
  * @property {void} selection
  * @property {void} language
  * @property {void} theme
+ * @property {void} reloading the page is about to reload, for a new build
  * @property {import("../drawing/layouts/context.js").Context} layout the stage has a new layout, which is not yet painted
  * @property {string} omitted the labels that do not fit on the stage, for the end of the caption
  * @property {import("../drawing/layouts/context.js").Input["overlay"]} overlay further marks for the stage

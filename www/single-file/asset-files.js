@@ -1,6 +1,8 @@
 // In the place of lib/files.js in the npm package: files by addresses that bundlers follow, scenarios by
 // protocol.
 
+import { failDownload } from "../lib/build.js";
+import { downloadModule, downloadText } from "../lib/download.js";
 import { MODULES, SCENARIOS, WORDS } from "./assets.js";
 
 /** @type {Map<string, Promise<Record<string, string>>>} */
@@ -11,8 +13,7 @@ const scenarios = new Map();
  * @param {string} path
  */
 export async function compiled(path) {
-  const bytes = (await fetched(MODULES[path]?.())).arrayBuffer();
-  return WebAssembly.compile(await bytes);
+  return Object.hasOwn(MODULES, path) ? downloadModule(MODULES[path]()) : failDownload(path);
 }
 
 /**
@@ -20,19 +21,15 @@ export async function compiled(path) {
  * @param {string} path
  */
 export async function textOf(path) {
-  if (Object.hasOwn(WORDS, path)) return (await fetched(WORDS[path]())).text();
+  if (Object.hasOwn(WORDS, path)) return fetched(WORDS[path]());
   const protocol = path.split("/")[1];
   if (!Object.hasOwn(SCENARIOS, protocol)) return null;
-  const texts = scenarios.get(protocol) ?? fetched(SCENARIOS[protocol]()).then((answer) => answer.json());
+  const texts = scenarios.get(protocol) ?? fetched(SCENARIOS[protocol]()).then(JSON.parse);
   scenarios.set(protocol, texts);
   texts.catch(() => scenarios.delete(protocol));
   const known = await texts;
   return Object.hasOwn(known, path) ? known[path] : null;
 }
 
-/** @param {URL | undefined} address */
-async function fetched(address) {
-  const answer = await fetch(address ?? "");
-  if (!answer.ok) throw new Error(`${new URL(answer.url).pathname}: ${answer.status}`);
-  return answer;
-}
+/** @param {URL} address */
+const fetched = async (address) => (await downloadText(address)) ?? failDownload(address.pathname);

@@ -1,9 +1,11 @@
 // The dialog for a run that cannot be opened, a lost connection or a panic of the core: what happened, and what the
 // user can do. Nothing else is opened silently.
 
-import { isCoreError, isLost, retry } from "../core/errors.js";
+import { isCoreError, isLost, lostKeys, retry } from "../core/errors.js";
+import { isOutdated } from "../lib/build.js";
 import { fill, h, icon } from "../lib/dom.js";
 import { manualLink, topicOf } from "./manual.js";
+import { reloadPage } from "./update-offer.js";
 
 /** @typedef {import("../lib/dom.js").Child} Child */
 /** @typedef {[words: string, run: () => unknown]} Choice */
@@ -27,8 +29,9 @@ export function createErrorDialog(host, page, notices) {
     /** @type {Choice | false} */
     const stay = !page.isEmpty && [page.t("error.stay"), () => {}];
     if (isLost(error)) {
-      const content = [h("p", null, page.t("error.lostWhat"))];
-      return { title: page.t("error.lost"), content, choices: [[page.t("error.again"), () => retry(error)], stay] };
+      const [title, what, button] = lostKeys().map((key) => page.t(key));
+      const goOn = isOutdated ? () => reloadPage(page) : () => retry(error);
+      return { title, content: [h("p", null, what)], choices: [[button, goOn], stay] };
     }
     if (!isCoreError(error)) return notices.panic(h("pre", { class: "panic", lang: "en" }, panicMessage(error)));
     const message = page.say(error.message);

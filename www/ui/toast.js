@@ -2,6 +2,7 @@
 
 import { fill, h, icon } from "../lib/dom.js";
 import { createProgress } from "./progress.js";
+import { offerUpdates } from "./update-offer.js";
 
 const STAYS_MS = 4200;
 const STAYS_WHEN_BAD_MS = 8000;
@@ -14,6 +15,7 @@ const SHOWN_MAX = 3;
  */
 export function createToasts(host, page) {
   createProgress(host, page);
+  offerUpdates(page);
   page.on("toast", ({ text, kind, button }) => {
     for (const other of host.children) if (other.getAttribute("data-text") === text) other.remove();
     const close = () => toast.remove();

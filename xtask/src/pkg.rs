@@ -217,7 +217,7 @@ fn make_page(project: &Project) -> Result<Files> {
     setup::npm_packages(project)?;
     let mut files = read(project)?;
     files.retain(|name, _| is_compiled(name) || name == CHECKSUM);
-    files.extend(page(project, &project.root.join("pkg"))?);
+    files.extend(plain(project)?);
     files.extend(derived(project, &files)?);
     Ok(files)
 }
@@ -304,13 +304,19 @@ fn make(project: &Project) -> Result<Files> {
     let mut files = optimised(project, &apart)?;
     // Beside the one page that loads it, since every module at the top is taken for a part of the core.
     let module = files.remove(TRACES).context("the module of crates/traces is missing")?;
-    files.insert(format!("programs/{TRACES}"), module);
-    files.insert(format!("programs/{TRACES_GLUE}"), readers);
-    for name in GLUE {
+    let mut traces = Files::from([
+        (format!("programs/{TRACES}"), module),
+        (format!("programs/{TRACES_GLUE}"), readers),
+    ]);
+    split::stamp(&mut traces)?;
+    let [glue, types @ ..] = GLUE;
+    files.insert(glue.to_owned(), shell.read_binary_file(bound.join(glue))?);
+    split::stamp(&mut files)?;
+    files.extend(traces);
+    for name in types {
         let text = shell.read_file(bound.join(name))?;
         let lines = text.lines().filter(|line| !split::is_for_modules(line));
         let text: String = lines.flat_map(|line| [line, "\n"]).collect();
-        shell.write_file(bound.join(name), &text)?;
         files.insert(name.to_owned(), text.into_bytes());
     }
     for path in shell.read_dir(&bound)? {
@@ -321,7 +327,7 @@ fn make(project: &Project) -> Result<Files> {
         }
     }
     files.extend(modules::make(project, &remap)?);
-    files.extend(page(project, &bound)?);
+    files.extend(plain(project)?);
     files.extend(derived(project, &files)?);
     files.insert(CHECKSUM.to_owned(), freshness::checksum(&sources, &files));
     for (name, content) in &files {
@@ -330,14 +336,9 @@ fn make(project: &Project) -> Result<Files> {
     Ok(files)
 }
 
-/// The files that need no compiler; `bound` is the folder with the glue.
-fn page(project: &Project, bound: &Path) -> Result<Files> {
-    // A folder of its own, since tests may bundle while the package is checked.
-    let work = project.shell.create_temp_dir()?;
+/// The files that need neither the compiler nor the modules.
+fn plain(project: &Project) -> Result<Files> {
     let mut files = Files::new();
-    for name in BUNDLES {
-        files.extend(bundle(project, bound, &work.path().join(name), name)?);
-    }
     files.insert("scenarios.json".to_owned(), scenarios::list(project)?.into_bytes());
     files.insert("package.json".to_owned(), PACKAGE.into());
     files.insert("node.js".to_owned(), NODE.into());
@@ -348,22 +349,22 @@ fn page(project: &Project, bound: &Path) -> Result<Files> {
 }
 
 /// What is made from the modules in `package`, which pkg/ need not hold yet: the gallery's thumbnails and
-/// lessons, and the element for bundlers.
+/// lessons, and then the bundles, whose identity covers those files.
 fn derived(project: &Project, package: &Files) -> Result<Files> {
     let shell = &project.shell;
     let work = shell.create_temp_dir()?;
     let folder = work.path();
-    for (name, content) in package.iter().filter(|(name, _)| !name.contains('/')) {
+    for (name, content) in package {
         shell.write_file(folder.join(name), content)?;
     }
     cmd!(shell, "node xtask/gallery.mjs {folder}").env("PLAYGROUND_PKG", folder).run()?;
     let read = |name: &str| Ok((name.to_owned(), shell.read_binary_file(folder.join(name))?));
-    let element = bundle(project, folder, &folder.join(FOR_BUNDLERS), FOR_BUNDLERS)?;
-    ["thumbnails.json", "lessons.json"]
-        .into_iter()
-        .map(read)
-        .chain(element.into_iter().map(Ok))
-        .collect()
+    let mut files: Files =
+        ["thumbnails.json", "lessons.json"].into_iter().map(read).collect::<Result<_>>()?;
+    for name in BUNDLES.into_iter().chain([FOR_BUNDLERS]) {
+        files.extend(bundle(project, folder, &folder.join("bundle"), name)?);
+    }
+    Ok(files)
 }
 
 /// Reports the contents of the modules that were built last, or how a function got there.

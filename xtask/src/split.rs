@@ -21,6 +21,7 @@
 mod linked;
 mod owned;
 mod report;
+mod stamp;
 #[cfg(test)]
 mod tests;
 mod write;
@@ -32,6 +33,7 @@ use anyhow::Result;
 use linked::Linked;
 use owned::Registry;
 pub use report::Question;
+pub use stamp::stamp;
 
 /// The name under which a part's module imports everything.
 const CORE: &str = "core";
@@ -83,5 +85,6 @@ pub fn is_for_modules(line: &str) -> bool {
     let name =
         line.trim_start().trim_start_matches("export const ").trim_start_matches("readonly ");
     let Some((name, _)) = name.split_once(':') else { return false };
-    name == "table" || name.strip_prefix('f').is_some_and(|number| number.parse::<u32>().is_ok())
+    name == stamp::TABLE_NAME
+        || name.strip_prefix('f').is_some_and(|number| number.parse::<u32>().is_ok())
 }

@@ -178,9 +178,24 @@ impl Site {
         // and the bundle has a file of the same name with the package inside.
         let is_source = path.ends_with(".js") && !path.starts_with("/pkg/");
         if is_source && imports_package(&String::from_utf8_lossy(&content)) {
-            return self.read(&format!("/pkg/page/{}", path.rsplit('/').next()?));
+            return self.read_chunk(path.rsplit('/').next()?.strip_suffix("js")?);
         }
         Some(content)
+    }
+
+    /// The file of the page's bundle whose name has this beginning, before its hash.
+    fn read_chunk(&self, beginning: &str) -> Option<Cow<'static, [u8]>> {
+        let paths: Vec<String> = match &self.checkout {
+            Some(checkout) => {
+                let entries = std::fs::read_dir(checkout.join("pkg/page")).ok()?.flatten();
+                entries
+                    .map(|it| format!("/pkg/page/{}", it.file_name().to_string_lossy()))
+                    .collect()
+            }
+            None => self.paths().map(str::to_owned).collect(),
+        };
+        let beginning = format!("/pkg/page/{beginning}");
+        self.read(paths.iter().find(|path| path.starts_with(&beginning))?)
     }
 }
 
@@ -313,11 +328,11 @@ mod tests {
             (on_disk(Scripts::Sources), false),
         ] {
             for (folder, name, loads) in [
-                ("/", "index", 3),
-                ("/", "compare", 3),
-                ("/", "consistency", 3),
-                ("/", "programs", 3),
-                ("/embed/", "index", 3),
+                ("/", "index", 4),
+                ("/", "compare", 4),
+                ("/", "consistency", 4),
+                ("/", "programs", 4),
+                ("/embed/", "index", 4),
             ] {
                 let page = site.answer(true, &format!("{folder}{name}.html"), false);
                 let page = String::from_utf8(page.body.to_vec()).unwrap();
@@ -326,7 +341,7 @@ mod tests {
                 let parts: Vec<&str> = parts.collect();
                 assert_eq!(parts.len(), loads, "{folder}{name}.html loads {parts:?}");
                 for part in parts {
-                    let is_bundled = BUNDLES.iter().any(|(bundle, _)| part.starts_with(bundle));
+                    let is_bundled = BUNDLES.iter().any(|(bundle, _)| part.contains(bundle));
                     assert_eq!(is_bundled, is_bundle, "{folder}{name}.html loads {part}");
                     let path = part.strip_prefix("../").map(|below| format!("/{below}"));
                     let path = path.unwrap_or_else(|| format!("{folder}{part}"));

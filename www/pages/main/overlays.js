@@ -45,6 +45,7 @@ export { goToSlide } from "../../run/slide-keys.js";
 export { askAsClient, nextBranch, takeNext } from "./key-commands.js";
 export { openHelp } from "./help.js";
 export { openOverflowMenu } from "./overflow-menu.js";
+export { repeatActions } from "./repeat-actions.js";
 export { openSpeedMenu } from "./speed-menu.js";
 export { createTabs } from "./tabs.js";
 export { togglePresentation } from "./presentation.js";

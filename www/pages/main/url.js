@@ -123,6 +123,21 @@ export function followAddress(app, overlays, onError) {
   app.on(["change", "play", "saved"], () => {
     timer ||= window.setTimeout(write, playback.playing ? FOLLOWS_PLAYING_MS : FOLLOWS_MS);
   });
+  /** By their place on the undo stack. @type {import("./repeat-actions.js").UnsavedAction[]} */
+  const actions = [];
+  app.on("act", ({ index: from }) => {
+    const { last, count } = app.undo;
+    const { index: to, nowMs } = run.frame.cursor;
+    if (last?.index === to) actions[count - 1] = { action: last.action, from, to, nowMs };
+  });
+  app.on("undo", () => actions.splice(app.undo.count));
+  app.on("open", () => actions.splice(0));
+  app.on("reloading", () => {
+    app.savedRuns.save();
+    write();
+    // Still dirty: the code that makes links has left the server.
+    if (run.isDirty) history.replaceState({ unsaved: { actions: actions.flat(), index: run.frame.cursor.index } }, "");
+  });
 
   const navigate = async () => {
     if (location.href === known) return;
@@ -134,6 +149,12 @@ export function followAddress(app, overlays, onError) {
     if (!isPlainAddress()) await repairAddress();
     known = location.href;
     await openFromAddress(app, overlays).catch((error) => (isCoreError(error) ? onError(error) : app.fail(error)));
+    const { unsaved } = history.state ?? {};
+    if (unsaved && run.frame)
+      await overlays
+        .load()
+        .then((all) => all.repeatActions(app, unsaved))
+        .catch(app.fail);
     navigations--;
     if (/[?&]gallery\b/.test(location.search)) overlays.open((all) => all.gallery(app, null, onError));
     const property = new URLSearchParams(location.search).get("why");

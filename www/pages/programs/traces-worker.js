@@ -7,7 +7,7 @@
 async function answer({ module, name, text, option }) {
   try {
     const glue = await import(module);
-    await glue.default();
+    await glue.default({ module_or_path: module.replace(/\.js(?=\?|$)/, "_bg.wasm") });
     return { text: glue[name](text, option) };
   } catch (error) {
     if (typeof error === "string") return { refusal: error };

@@ -25,7 +25,7 @@ export function createMoves(app, host) {
   /** @param {HTMLElement} button */
   function makeMove({ ariaDisabled, dataset: { move = "" } }) {
     // With `outcomes`, the choices of a design are left to chance.
-    if (ariaDisabled === "true" || !run.act({ type: "move", outcomes: [] }, () => run.playground.makeMove(move)))
+    if (ariaDisabled === "true" || !run.act({ type: "move", move, outcomes: [] }, () => run.playground.makeMove(move)))
       return;
     const staysPaused =
       run.byHand || playback.isPausedByUser || prefersReducedMotion() || run.frame.last.violated.length > 0;

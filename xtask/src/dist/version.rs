@@ -11,6 +11,8 @@ use super::Files;
 const WORKER: &str = include_str!("sw.js");
 const OFFLINE: &str = include_str!("offline.js");
 const ENTRY: &str = include_str!("entry.js");
+/// Stays outside the folder of the version, since it waits for that folder.
+const REFRESH: &str = "pkg/page/refresh.js";
 
 /// Scripts that others name in their pages, with what programs import from them.
 const ENTRIES: [(&str, &str); 2] = [
@@ -31,9 +33,11 @@ pub fn bind(parts: Files, pages: &[(&str, String)]) -> Result<Files> {
         if !text.contains(&package) {
             bail!("{path} loads nothing from {up}pkg/");
         }
-        let script = format!("  <script type=\"module\" src=\"{up}offline.js\"></script>\n</head>");
-        let text =
-            text.replace(&package, &format!("\"{up}{version}/pkg/")).replace("</head>", &script);
+        let script = format!("  <script type=\"module\" src=\"{up}offline.js\"></script>\n</body>");
+        let text = text
+            .replace(&package, &format!("\"{up}{version}/pkg/"))
+            .replace(&format!("{version}/{REFRESH}"), REFRESH)
+            .replace("</body>", &script);
         files.insert((*path).to_owned(), text.into_bytes());
     }
     for (name, exports) in ENTRIES {
@@ -41,6 +45,10 @@ pub fn bind(parts: Files, pages: &[(&str, String)]) -> Result<Files> {
         files.insert(format!("pkg/embed/{name}"), text.into_bytes());
     }
     files.insert("offline.js".to_owned(), OFFLINE.replace("VERSION", &version).into_bytes());
+    if let Some(script) = parts.get(REFRESH) {
+        // The service worker keeps only what names its version.
+        files.insert(REFRESH.to_owned(), [format!("// {version}\n").as_bytes(), script].concat());
+    }
     let names: Vec<&String> = files.keys().collect();
     let lengths: Map<String, Value> =
         parts.iter().map(|(path, content)| (path.clone(), content.len().into())).collect();
@@ -50,6 +58,8 @@ pub fn bind(parts: Files, pages: &[(&str, String)]) -> Result<Files> {
         Value::from(lengths),
     );
     files.insert("sw.js".to_owned(), worker.into_bytes());
+    // Tells an open page why its folder is gone (www/lib/build.js).
+    files.insert("build.txt".to_owned(), format!("{version}\n").into_bytes());
     if let Some(loader) = parts.get("pkg/embed/loader.js") {
         // It names `auto.js` beside itself, and nothing else.
         files.insert("pkg/embed/loader.js".to_owned(), loader.clone());
@@ -64,8 +74,7 @@ mod tests {
 
     fn site(part: &str) -> Files {
         let parts = Files::from([("pkg/page/main.js".to_owned(), part.into())]);
-        let page =
-            |path, up: &str| (path, format!("<head></head><script src=\"{up}pkg/page/main.js\">"));
+        let page = |path, up: &str| (path, format!("<script src=\"{up}pkg/page/main.js\"></body>"));
         bind(parts, &[page("index.html", ""), page("embed/index.html", "../")]).unwrap()
     }
 

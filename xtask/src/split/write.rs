@@ -14,6 +14,7 @@ use wasmparser::{Parser, Payload};
 
 use super::linked::Linked;
 use super::owned::Own;
+use super::stamp::TABLE_NAME;
 use super::{CORE, Part, TABLE};
 
 /// The exported function that throws what a part is missing, called with the place of the part.
@@ -172,7 +173,7 @@ pub fn core(linked: &Linked<'_>, owned: &BTreeMap<&str, Own>, late: &[Late]) -> 
         let globals = globals.into_iter();
         exported.extend(globals.map(|global| (global_name(global), (ExportKind::Global, global))));
     }
-    exported.insert("table".to_owned(), (ExportKind::Table, TABLE));
+    exported.insert(TABLE_NAME.to_owned(), (ExportKind::Table, TABLE));
 
     let mut renumber = Renumber { functions: numbers, globals: None };
     let mut out = Module::new();
@@ -338,7 +339,7 @@ pub fn part(
         maximum: None,
         shared: false,
     };
-    imports.import(CORE, "table", table);
+    imports.import(CORE, TABLE_NAME, table);
     let memory = MemoryType {
         minimum: linked.memory_size,
         maximum: None,

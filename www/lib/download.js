@@ -1,0 +1,51 @@
+// Downloads that accept only files of this build. A cache may hold an older file, and the server a newer one.
+
+import { build, failDownload, hasChanged, siteVersion } from "./build.js";
+
+/** A cache may hold another build's file, or remember that a file was missing. @type {RequestCache[]} */
+const ATTEMPTS = ["default", "reload"];
+
+/** @param {Response} answer */
+const typeOf = (answer) => answer.headers.get("content-type") ?? "";
+
+/** Some servers answer with a page where they have no file. @param {Response} answer */
+const isFile = (answer) => answer.ok && !typeOf(answer).includes("html");
+
+/** A WebAssembly module of this build's core. @param {URL} address */
+export async function downloadModule(address) {
+  for (const cache of ATTEMPTS) {
+    try {
+      const answer = await fetch(address, { cache });
+      if (!isFile(answer)) continue;
+      const module = await (typeOf(answer) === "application/wasm"
+        ? WebAssembly.compileStreaming(answer)
+        : WebAssembly.compile(await answer.arrayBuffer()));
+      if (!build.core || WebAssembly.Module.imports(module).some(({ name }) => name === build.core)) return module;
+    } catch (error) {
+      // The network's errors are TypeErrors. Any other is the browser's refusal, such as that of a policy.
+      if (cache === "reload" && !(error instanceof TypeError)) throw error;
+    }
+  }
+  return failDownload(address.pathname);
+}
+
+/** A text of this build; null if the build has none of that name. @param {URL} address */
+export async function downloadText(address) {
+  // A text does not name its build, and a file server ignores the query. So the server is asked at the same time.
+  const [text, isOther] = await Promise.all([fetchText(address).catch(() => {}), !siteVersion() && hasChanged()]);
+  if (isOther || text === undefined || (text === null && (await hasChanged()))) return failDownload(address.pathname);
+  return text;
+}
+
+/** @param {URL} address @returns {Promise<string | null | undefined>} undefined if the server fails */
+async function fetchText(address) {
+  // A user's bundler may have made a `data:` address, or added a query of its own.
+  const query = (/^http[^?]*$/.test(address.href) && build.query) || "";
+  let isAbsent = false;
+  for (const cache of ATTEMPTS) {
+    const answer = await fetch(address + query, { cache });
+    if (isFile(answer)) return answer.text();
+    isAbsent = answer.ok || answer.status === 404;
+  }
+  return isAbsent ? null : undefined;
+}

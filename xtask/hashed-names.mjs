@@ -1,0 +1,135 @@
+// The last pass over a bundle: it puts a hash of each file's content into the file's name, so that neither a cache nor
+// an updated server can answer with another build's file. Only entries, which pages name, keep their names.
+//
+// Lazy imports go through a table in the entries, the variable `$build` (www/lib/build.js). Written in place they
+// would form cycles, and every change would rename every file.
+
+import { createHash } from "node:crypto";
+import { readFileSync, readdirSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { root } from "./replace.mjs";
+
+const LAZY_IMPORT = /\bimport\("\.\/([\w.-]+)\.js"\)/g;
+const STATIC_IMPORT = /\b(from|import)"\.\/([\w.-]+\.js)"/g;
+/** Entries that other people's pages load. */
+const GUESTS = new Set(["auto.js", "element.js"]);
+const DIGITS = { name: 8, build: 16 };
+
+/** @param {unknown} value @param {number} digits */
+const hashOf = (value, digits) => createHash("sha256").update(JSON.stringify(value)).digest("hex").slice(0, digits);
+
+/**
+ * What a bundle fetches from outside its folder: the name that the core's modules import, and the texts.
+ * @param {string} gluePath beside the package's other files
+ */
+export function surroundings(gluePath) {
+  const pkg = dirname(gluePath);
+  const sources = ["scenarios", "course", "words"].flatMap((folder) =>
+    readdirSync(join(root, folder), { recursive: true, encoding: "utf8" })
+      .map((name) => `${folder}/${name.replaceAll("\\", "/")}`)
+      .filter((path) => /\/(\w[\w.-]*\.(txt|json)|ORDER)$/.test(path)),
+  );
+  const built = ["scenarios.json", "lessons.json", "thumbnails.json", "programs/traces.js", "modules/LICENSES.txt"];
+  const read = (/** @type {string} */ folder) => (/** @type {string} */ path) => [
+    path,
+    readFileSync(join(folder, path), "utf8"),
+  ];
+  return {
+    core: /\bbuild_[\da-f]+\b/.exec(readFileSync(gluePath, "utf8"))?.[0],
+    texts: [...sources.toSorted().map(read(root)), ...built.map(read(pkg))],
+  };
+}
+
+/**
+ * @param {Map<string, string>} files by their plain names
+ * @param {object} bundle
+ * @param {string[]} bundle.entries keep their names
+ * @param {string[]} bundle.assets workers and style sheets, which `assetAddress` finds
+ * @param {string} bundle.holder the script that contains www/lib/build.js
+ * @param {boolean} bundle.isLiteral whether a user's bundler must be able to follow the imports
+ * @param {ReturnType<typeof surroundings>} outside
+ * @returns {Map<string, string>} the files by their final names, and build.txt
+ */
+export function withHashedNames(files, { entries, assets, holder, isLiteral }, { core, texts }) {
+  const id = hashOf([[...files].toSorted(), core, texts], DIGITS.build);
+  const identity = { id, query: `?v=${id}`, core };
+  const textOf = (/** @type {string} */ name) => files.get(name) ?? fail(`${name} is imported, but not in the bundle`);
+  /** @type {(name: string) => boolean} */
+  const reachesHolder = (name) =>
+    name === holder || [...textOf(name).matchAll(STATIC_IMPORT)].some(([, , other]) => reachesHolder(other));
+  /** @type {Map<string, string>} */
+  const hashes = new Map();
+  /** @type {(name: string) => string} */
+  const hashFor = (name) => {
+    const hash = hashes.get(name) ?? hashOf(linked(name), DIGITS.name);
+    hashes.set(name, hash);
+    return hash;
+  };
+  /** @type {(name: string) => string} */
+  const finalName = (name) => {
+    if (entries.includes(name)) return name;
+    // The hash alone tells shared chunks apart, unless the table has to find them.
+    const plain = lazy.has(name.slice(0, -".js".length)) ? name : name.replace(/^shared-.*/, "shared.js");
+    return plain.replace(/\w+$/, `${hashFor(name)}.$&`);
+  };
+
+  /** @param {string} name */
+  function linked(name, prologue = "") {
+    let text = withPrologue(prologue, textOf(name).replace(LAZY_IMPORT, '$$build.load("$1")'));
+    if (name === holder) text = withPrologue(HOLDER, text);
+    else if (assets.includes(name) && text.includes("$build"))
+      text = withPrologue(`var $build=${JSON.stringify({ core })};`, text);
+    else if (text.includes("$build")) text = withPrologue(`import{$build}from"./${holder}";`, text);
+    return text.replace(STATIC_IMPORT, (_, word, other) => `${word}"./${finalName(other)}"`);
+  }
+
+  const lazy = new Set([...files.values()].flatMap((text) => [...text.matchAll(LAZY_IMPORT)].map(([, stem]) => stem)));
+  const stems = [...lazy].toSorted();
+  const table = isLiteral
+    ? `import:n=>({${stems.map((stem) => `"${stem}":()=>import("./${finalName(`${stem}.js`)}")`)}})[n]()`
+    : tableOfHashes([...stems.map((stem) => `${stem}.js`), ...assets].map((name) => [name, hashFor(name)]));
+
+  /** @param {string} name */
+  function entryText(name) {
+    if (reachesHolder(name)) return linked(name, announcement(identity, table, GUESTS.has(name)));
+    // A script without imports may name files, to fetch them ahead.
+    const text = textOf(name).replace(/"([\w.-]+\.js)"/g, (all, other) =>
+      files.has(other) ? `"${finalName(other)}"` : all,
+    );
+    return text.includes("$build") ? withPrologue(`var $build=${JSON.stringify(identity)};`, text) : text;
+  }
+
+  const result = new Map([["build.txt", `${id}\n`]]);
+  for (const name of files.keys()) result.set(finalName(name), entries.includes(name) ? entryText(name) : linked(name));
+  return result;
+}
+
+/** Chunks run before their entry has filled in the table, so an import waits for a microtask. */
+const HOLDER =
+  "export const $build={load:n=>Promise.resolve().then(()=>$build.import(n)).catch(e=>$build.explain(e))};";
+
+/** @param {string[][]} hashes each with a plain name */
+const tableOfHashes = (hashes) =>
+  `nameOf:n=>n.replace(/\\w+$/,${JSON.stringify(Object.fromEntries(hashes))}[n]+".$&"),` +
+  'import:n=>import("./"+$build.nameOf(n+".js"))';
+
+/**
+ * The beginning of an entry. If a page loads the entries of two builds that share the holder, the first one counts.
+ * @param {object} identity
+ * @param {string} table
+ * @param {boolean} isGuest
+ */
+function announcement(identity, table, isGuest) {
+  const fields = `${JSON.stringify({ ...identity, isGuest }).slice(1, -1)},entry:import.meta.url,${table}`;
+  // A cache may hold a page of version 0.2.0, which does not name refresh.js.
+  const refresh = `document.querySelector('[src$="refresh.js"]')||import("../page/refresh.js");`;
+  return `$build.id||Object.assign($build,{${fields}});${isGuest ? "" : refresh}`;
+}
+
+/** A library's licence stays first. @param {string} prologue @param {string} text */
+const withPrologue = (prologue, text) => text.replace(/^(\/\*![^]*?\*\/\n)?/, (licence) => licence + prologue);
+
+/** @param {string} message @returns {never} */
+function fail(message) {
+  throw new Error(message);
+}
