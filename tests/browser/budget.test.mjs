@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { gzipSync } from "node:zlib";
 import { idle } from "./idle.mjs";
 import { ready } from "./internals.mjs";
-import { browser, server, useBrowser } from "./lib.mjs";
+import { browser, plainPath, server, useBrowser } from "./lib.mjs";
 
 const SCRIPTS_MAX = 64_500;
 const CORE_MAX = 236_000;
@@ -30,7 +30,7 @@ async function firstLoad(query) {
   await idle(page, { timersUpToMs: 1500 });
   const files = [];
   for (const [url, response] of answers) {
-    files.push({ path: new URL(url).pathname, bytes: gzipSync(await response.body(), { level: 9 }).length });
+    files.push({ path: plainPath(url), bytes: gzipSync(await response.body(), { level: 9 }).length });
   }
   await page.close();
   return files;

@@ -52,7 +52,7 @@ const wordsOf = (page) =>
   page.evaluate(() =>
     performance
       .getEntriesByType("resource")
-      .map(({ name }) => name)
+      .map(({ name }) => name.replace(/\.[\da-f]{8}\b|\?.*/, ""))
       .filter((name) => /\/(messages\.js$|words\/)/.test(name))
       .map((name) => name.replace(/^.*\//, ""))
       .sort(),

@@ -386,10 +386,10 @@ test("a lesson that is not there says so, and so does a course that cannot be fe
   assert.match(await page.locator("#error").innerText(), /There is no lesson “nothing”/);
   await page.close();
   const context = await browser.newContext(STILL);
-  await context.route("**/course/ORDER", (route) => route.abort());
+  await context.route("**/course/ORDER*", (route) => route.abort());
   const other = await context.newPage();
   await other.goto(`${server.address}?lesson=copies`);
-  await other.locator("#error").getByRole("heading", { name: "No connection" }).waitFor();
+  await other.locator("#error").getByRole("heading", { name: "A download failed" }).waitFor();
   await context.close();
 });
 

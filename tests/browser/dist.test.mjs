@@ -115,7 +115,7 @@ const versionOf = (site) => [...site.keys()].find((path) => path.startsWith("ver
 /** This site as another version. */
 function another(site, name) {
   const [old, version] = [versionOf(site), `version-${name.repeat(16)}`];
-  const isRoot = (path) => !path.startsWith("version-") && /\.(js|html)$/.test(path);
+  const isRoot = (path) => !path.startsWith("version-") && /\.(js|html|txt)$/.test(path);
   return new Map(
     [...site].map(([path, content]) => [
       path.replace(old, version),
@@ -227,7 +227,7 @@ for (const [name, mix] of Object.entries(UPLOADS)) {
     await page.goto(origin + folder);
     const isWhole = name.startsWith("the list");
     if (isWhole) assert.deepEqual(await running(page), [versionOf(small)]);
-    else await page.getByText(/演练场的一部分尚未到达|正在更新版本/).waitFor();
+    else await page.getByText(/演练场会自动打开|正在更新版本/).waitFor();
     // The attempt to cache it is given up. The page may reload itself meanwhile.
     const isGivenUp = async () =>
       !(await navigator.serviceWorker.getRegistration())?.installing && (await caches.keys()).length === 0;

@@ -365,7 +365,7 @@ test("a poster stays until the picture is drawn, and the focus is not lost", asy
 
 test("what cannot be loaded is said in the reader's language, and can be asked for again", async () => {
   const missing = (route) => route.fulfill({ status: 404, headers: { "access-control-allow-origin": "*" } });
-  for (const file of ["player.js", "consensus_playground_bg.wasm"]) {
+  for (const file of ["player.*.js", "consensus_playground_bg.wasm"]) {
     const { page } = await visit(
       "missing",
       `<${ELEMENT} scenario="${SCENARIO}" lang="zh" loading="click"></${ELEMENT}>`,
@@ -376,7 +376,7 @@ test("what cannot be loaded is said in the reader's language, and can be asked f
     const told = run.getByRole("alert");
     await told.waitFor();
     assert.match(await told.innerText(), /^演练场未能载入：/);
-    assert.ok((await told.innerText()).includes(file), await told.innerText());
+    assert.ok((await told.innerText()).includes(file.split(".")[0]), await told.innerText());
     assert.doesNotMatch(await told.innerText(), /unsafe-eval/, "that is not why");
     await page.unroute(`**/${file}`);
     await run.getByRole("button", { name: "重试" }).click();

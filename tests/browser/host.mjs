@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { createServer } from "node:http";
 import { after, before } from "node:test";
 import { until } from "./idle.mjs";
-import { browser, server, useBrowser } from "./lib.mjs";
+import { browser, plainPath, server, useBrowser } from "./lib.mjs";
 
 export const ELEMENT = "consensus-playground";
 export const SCENARIO = "raft/leader-election";
@@ -39,7 +39,7 @@ export async function visit(name, body, { headers = {}, head = "", script = "aut
     fetched = [];
   page.on("console", (message) => message.type() === "error" && complaints.push(message.text()));
   page.on("pageerror", (error) => complaints.push(String(error)));
-  page.on("request", (request) => fetched.push(new URL(request.url()).pathname));
+  page.on("request", (request) => fetched.push(plainPath(request.url())));
   await page.goto(`http://127.0.0.1:${host.address().port}/${name}`);
   const calm = () =>
     assert.deepEqual(

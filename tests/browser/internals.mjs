@@ -45,7 +45,8 @@ export function installProbe() {
       },
       /** Makes the core of the embedded runs panic; `address` is the playground's. */
       async panicEmbedded(address) {
-        const { lastPanic, panicOnPurpose } = await import(`${address}pkg/embed/player.js`);
+        const player = performance.getEntries().find(({ name }) => name.startsWith(`${address}pkg/embed/player.`));
+        const { lastPanic, panicOnPurpose } = await import(player.name);
         try {
           panicOnPurpose();
         } catch {

@@ -132,6 +132,9 @@ export async function open(browser, address, query = "", { clock = false, landin
   return { page, complaints, calm: () => assert.deepEqual(complaints, []) };
 }
 
+/** The path of an address, without the hash in the name of a chunk. */
+export const plainPath = (address) => new URL(address).pathname.replace(/\.[\da-f]{8}(?=\.\w+$)/, "");
+
 /**
  * Holds back the requests for a file until `release` is called; `requested` resolves at the first of them.
  * @param {import("playwright-core").Page | import("playwright-core").BrowserContext} where

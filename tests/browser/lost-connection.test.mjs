@@ -11,7 +11,7 @@ useHost();
 
 const DESKTOP = { ...STILL, viewport: { width: 1400, height: 900 } };
 const DEFECT = /internal error|a bug in|内部错误|演练场的错误|Failed to fetch/i;
-const WORDS = { en: ["No connection", "Try again", "no connection"], zh: ["没有网络连接", "重试", "没有网络连接"] };
+const WORDS = { en: ["A download failed", "Try again", "a download failed"], zh: ["下载失败", "重试", "下载失败"] };
 
 /** A page whose requests for some files find no network until it is given back. */
 async function without(files, query, language = "en") {
@@ -29,7 +29,7 @@ for (const language of ["en", "zh"]) {
   const [lost, again, why] = WORDS[language];
 
   test(`what a page begins with, ${language}`, async () => {
-    for (const files of ["**/consensus_playground_bg.wasm", "**/protocol_*.wasm", "**/figure-8.txt"]) {
+    for (const files of ["**/consensus_playground_bg.wasm", "**/protocol_*.wasm", "**/figure-8.txt*"]) {
       const { page, on, close } = await without(files, "?scenario=raft/figure-8", language);
       const trouble = page.locator("#error");
       await trouble.getByRole("heading", { name: lost }).waitFor();
@@ -47,7 +47,7 @@ for (const language of ["en", "zh"]) {
   });
 
   test(`a scenario of another protocol, a lesson, a panel and the comparison, ${language}`, async () => {
-    const { page, on, off, close } = await without(/protocol_abd|\/course\/|part_course|page\/share\.js/, "", language);
+    const { page, on, off, close } = await without(/protocol_abd|\/course\/|part_course|page\/share\./, "", language);
     const trouble = page.locator("#error");
     await ready(page);
     const before = await scenarioOf(page);
@@ -87,7 +87,7 @@ for (const language of ["en", "zh"]) {
   });
 
   test(`an embedded run, ${language}`, async () => {
-    for (const file of ["protocol_raft.wasm", "consensus_playground_bg.wasm", "player.js"]) {
+    for (const file of ["protocol_raft.wasm", "consensus_playground_bg.wasm", "player.*.js"]) {
       const { page } = await visit(
         "lost",
         `<${ELEMENT} scenario="${SCENARIO}" lang="${language}" loading="click"></${ELEMENT}>`,
@@ -115,7 +115,7 @@ test("a history is judged when the judge can be had", async () => {
   });
   await showPanel(page, "consistency");
   const panel = page.locator("#panel-consistency");
-  await panel.getByText("The check broke off: no connection").waitFor();
+  await panel.getByText("The check broke off: a download failed").waitFor();
   on();
   await panel.getByRole("button", { name: "Check again" }).click();
   await panel.locator('[aria-label*="does not apply"]').first().waitFor();

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { idle } from "./idle.mjs";
 import { openScenario, pause, state } from "./internals.mjs";
-import { browser, hold, open, plays, server, useBrowser } from "./lib.mjs";
+import { browser, hold, open, plays, server, useBrowser, plainPath } from "./lib.mjs";
 
 useBrowser();
 
@@ -20,7 +20,7 @@ async function start(query = "", options = {}, prepare = async () => {}) {
   await prepare(context);
   const scripts = [];
   context.on("request", (request) => {
-    const { pathname } = new URL(request.url());
+    const pathname = plainPath(request.url());
     if (pathname.endsWith(".js")) scripts.push(pathname.slice(pathname.lastIndexOf("/") + 1));
   });
   const opened = await open({ newPage: () => context.newPage() }, server.address, query);
@@ -65,7 +65,7 @@ test("it is fetched at the first sign of a hand, and not before", async () => {
   ]) {
     const { page, scripts, calm, close } = await start();
     assert.ok(!scripts.includes("overlays.js"), scripts.join(" "));
-    const answered = page.waitForResponse((response) => response.url().endsWith("/overlays.js"));
+    const answered = page.waitForResponse((response) => plainPath(response.url()).endsWith("/overlays.js"));
     await sign(page);
     await answered;
     calm();
@@ -131,7 +131,7 @@ test("the first touch opens each of them, at 390 px and in Chinese", async () =>
 
 test("where it comes late only the last that was asked for opens", async () => {
   const { page, calm, close } = await start();
-  const { release } = await hold(page, "overlays.js");
+  const { release } = await hold(page, "overlays.*.js");
   await page.locator("#header [aria-haspopup=dialog]").last().click();
   await page.keyboard.press("ArrowRight");
   assert.equal((await state(page)).index > 0, true, "the page goes on meanwhile");
@@ -146,7 +146,7 @@ test("where it comes late only the last that was asked for opens", async () => {
 
 test("what was asked for in one run does not open in another", async () => {
   const { page, calm, close } = await start();
-  const { release } = await hold(page, "overlays.js");
+  const { release } = await hold(page, "overlays.*.js");
   await page.locator(".pace").click();
   await openScenario(page, "raft/figure-7");
   release();
@@ -159,7 +159,7 @@ test("what was asked for in one run does not open in another", async () => {
 test("where it cannot be had the page says so, goes on, and asks again", async () => {
   let isOff = true;
   const { page, complaints, close } = await start("", {}, (context) =>
-    context.route("**/overlays.js", (route) => (isOff ? route.abort() : route.continue())),
+    context.route("**/overlays.*.js", (route) => (isOff ? route.abort() : route.continue())),
   );
   const toast = page.locator("#toasts .toast.bad");
   await page.locator("#header [aria-haspopup=dialog]").last().click();
