@@ -85,7 +85,7 @@ export class Record {
       if (playground === this.app.run.playground) this.#take(text);
     } catch (error) {
       if (playground !== this.app.run.playground) return;
-      if (!isCoreError(error) && !(error instanceof TypeError)) return this.app.fail(error);
+      if (!isCoreError(error) && !isLost(error)) return this.app.fail(error);
       if (this.state === "running") this.checker.stop();
       this.#next = null;
       this.#rest(isLost(error) ? "failed" : "wrong", /** @type {Error} */ (error).message);
