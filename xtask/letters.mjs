@@ -25,8 +25,9 @@ export const wordTables = () => files("words/zh", ".json");
 
 /** Everything that www/single-file/files.js can be asked for. */
 export function packedFiles() {
-  // The page of people's own programs is not among them, and the built-in node module is inside its protocol's code.
-  const modules = files("pkg", ".wasm").filter((path) => !/^pkg\/(programs|modules)\//.test(path));
+  // The page of people's own programs and `render` are not among them, and the built-in node module is inside its
+  // protocol's code.
+  const modules = files("pkg", ".wasm").filter((path) => !/^pkg\/(programs\/|modules\/|part_render)/.test(path));
   const packed = new Map(modules.map((path) => [path, readFileSync(join(root, path))]));
   const lists = ["words/terms.json", "pkg/scenarios.json", "pkg/lessons.json", "pkg/thumbnails.json"];
   const others = [...files("course", ""), ...wordTables(), ...lists, LICENCES];

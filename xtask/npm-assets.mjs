@@ -6,7 +6,7 @@ import { scenarioTexts, wordTables } from "./letters.mjs";
 import { linksTo } from "./replace.mjs";
 
 /** Searching and the course belong to the page. The checkers stay, for `expect history`. @param {string} path */
-export const isEmbedded = (path) => !/part_(explore|course)/.test(path);
+export const isEmbedded = (path) => !/part_(explore|course|render)/.test(path);
 
 /**
  * The modules to replace in the bundle, and the files to write beside it as `[name, text]`.

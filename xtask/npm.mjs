@@ -30,6 +30,7 @@ manifest.sideEffects = ["**/auto.js", "**/element.js", "**/loader.js", "**/share
 writeFileSync(join(out, "package.json"), `${JSON.stringify(manifest, null, 2)}\n`);
 
 execFileSync(process.execPath, [join(root, "xtask/bundle.mjs"), GLUE, join(out, "pkg/npm"), "npm", site]);
+execFileSync(process.execPath, [join(root, "xtask/render-bundle.mjs"), GLUE, join(out, "pkg/render"), site]);
 // Pages without a bundler name these released paths.
 copy("pkg/embed/loader.js", "embed/loader.js");
 writeFileSync(join(out, "embed/auto.js"), 'import "../pkg/npm/auto.js";\n');

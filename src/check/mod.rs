@@ -3,5 +3,6 @@
 mod quick_test;
 mod replay;
 
-pub use quick_test::{QuickTest, sample_run};
+pub use crate::experiments::actions::sample_run;
+pub use quick_test::QuickTest;
 pub use replay::{REPRODUCED, RUN_LIMIT, Replay};

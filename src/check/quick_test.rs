@@ -3,7 +3,7 @@
 use stdx::conclusion::{Conclusion, Findings, LIMIT};
 use stdx::wording::counted;
 
-use crate::experiments::actions::played_for;
+use crate::experiments::actions::sample_run;
 use crate::experiments::sweep::{self, Sweep};
 use crate::explore::{self, Exploration, Progress, SearchFacts};
 use crate::model::caveat::Caveat;
@@ -11,8 +11,6 @@ use crate::model::ids::RuleSet;
 use crate::scenario::Scenario;
 use crate::timeline::{BranchId, Timeline};
 
-/// The length of a protocol's sample run, in milliseconds.
-const SAMPLE_MS: u32 = 2_000;
 /// The seeds that test a consistency model.
 const SEEDS: u64 = 20;
 /// A sample of states. It has no faults, since the source code may assume that there are none.
@@ -26,11 +24,6 @@ const DESIGN_STATES: u32 = 100_000;
 type Deadline<'a> = &'a dyn Fn() -> Option<String>;
 /// The error is a conclusion that ends the test early.
 type Tested = Result<QuickTest, Conclusion>;
-
-/// A scenario without steps, continued for two simulated seconds.
-pub fn sample_run(scenario: Scenario) -> Scenario {
-    played_for(scenario, SAMPLE_MS)
-}
 
 /// The result of a quick test.
 #[non_exhaustive]

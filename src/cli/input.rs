@@ -4,8 +4,9 @@ use std::path::Path;
 
 use consensus_playground::check::sample_run;
 use consensus_playground::course::validate_blocks;
+pub use consensus_playground::input::protocol;
 use consensus_playground::input::{blocks_in, run_in};
-use consensus_playground::protocols::written::{DESIGNS, EXAMPLES, UNLISTED};
+use consensus_playground::protocols::written::{DESIGNS, EXAMPLES};
 use consensus_playground::protocols::{self, REGISTRY, wasm};
 use consensus_playground::scenario::blocks::Blocks;
 use consensus_playground::scenario::bounds::TEXT_BYTES_MAX;
@@ -225,19 +226,6 @@ impl Run {
             _ => format!("{}: {error}", self.name).into(),
         })
     }
-}
-
-/// The scenario without steps of a built-in protocol or example.
-pub fn protocol(name: &str) -> Option<Scenario> {
-    if let Some((index, _)) = protocols::find(name) {
-        return Some(Scenario::new(index));
-    }
-    if name == wasm::BUILT_IN {
-        return text::parse(&format!("protocol {} {name}", wasm::ID)).ok();
-    }
-    let (_, source) =
-        EXAMPLES.iter().chain(&DESIGNS).chain(UNLISTED).find(|(known, _)| *known == name)?;
-    program::read(source).ok()
 }
 
 pub fn protocol_names() -> impl Iterator<Item = &'static str> {

@@ -52,6 +52,8 @@ pub enum Ending {
     Done,
     /// `main` prints the verdict, and derives the exit status from it.
     Concluded(Conclusion),
+    /// Another program has printed the result, and ended with this status.
+    Delegated(u8),
 }
 
 /// All commands, with the options that they share.
@@ -97,6 +99,7 @@ fn execute() -> Result<u8, clap::Error> {
     output::configure(&matches);
     Ok(match modules::load_named(&matches).and_then(|()| command.execute()) {
         Ok(Ending::Done) => 0,
+        Ok(Ending::Delegated(status)) => status,
         Ok(Ending::Concluded(conclusion)) => {
             report::verdict(&conclusion);
             report::status(name, &conclusion)

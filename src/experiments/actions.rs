@@ -8,9 +8,16 @@ use stdx::stable_hash::{Purpose, draw};
 
 /// The usual time between two actions, in milliseconds: about the delay of a message.
 pub(super) const PERIOD_MS: u64 = 20;
+/// The length of a protocol's sample run, in milliseconds.
+const SAMPLE_MS: u32 = 2_000;
 
 fn has_actions(config: &Config) -> bool {
     config.design().is_some_and(|design| design.actions > 0)
+}
+
+/// A scenario without steps, continued for two simulated seconds.
+pub fn sample_run(scenario: Scenario) -> Scenario {
+    played_for(scenario, SAMPLE_MS)
 }
 
 /// A scenario without steps, continued for so many milliseconds.

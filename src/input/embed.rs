@@ -5,7 +5,7 @@ use std::ops::RangeInclusive;
 
 use language::perhaps;
 
-use super::resolve::no_such;
+use super::names::no_such;
 use super::target::Target;
 pub use super::target::comparison_address;
 

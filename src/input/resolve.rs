@@ -3,9 +3,9 @@
 use std::sync::LazyLock;
 
 use files::Kind;
-use language::perhaps;
 
 use super::embed;
+use super::names::no_such;
 use super::target::Target;
 use crate::course::{self, Item, Task};
 use crate::protocols::{self, REGISTRY};
@@ -105,14 +105,6 @@ fn run_of(target: &Target) -> Result<Option<Link>, String> {
         Target::Comparison(id) if QUESTIONS.iter().any(|(known, _)| known == id) => Ok(None),
         Target::Comparison(id) => Err(no_such("comparison", id, QUESTIONS.map(|(id, _)| id))),
     }
-}
-
-pub(super) fn no_such<'a>(
-    what: &str,
-    name: &str,
-    known: impl IntoIterator<Item = &'a str>,
-) -> String {
-    perhaps(name, known).after(format!("there is no {what} “{name}”"))
 }
 
 /// True for a known name, or a likely misspelling of one.

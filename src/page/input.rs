@@ -27,7 +27,7 @@ pub fn repaired(address: &str) -> String {
     query_and_fragment(&Address::parse(address))
 }
 
-fn query_and_fragment(address: &Address) -> String {
+pub(super) fn query_and_fragment(address: &Address) -> String {
     let sign = if address.fragment.is_empty() { "" } else { "#" };
     format!("{}{sign}{}", address.query(&|_| true), address.fragment)
 }

@@ -12,6 +12,8 @@ mod history;
 mod input;
 pub mod qr;
 #[cfg(any(test, target_arch = "wasm32"))]
+mod render;
+#[cfg(any(test, target_arch = "wasm32"))]
 mod search;
 pub mod session;
 #[cfg(any(test, target_arch = "wasm32"))]

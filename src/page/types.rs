@@ -97,6 +97,13 @@ fn the_types_of_sentences_are_those_of_rust() {
 }
 
 #[test]
+fn the_types_of_the_inputs_of_render_are_those_of_rust() {
+    let mut types = Declared::default();
+    types.visit::<super::render::RenderInput>();
+    types.check("src/page/render.d.ts");
+}
+
+#[test]
 fn the_types_of_sites_are_those_of_rust() {
     let mut types = Declared::default();
     types.visit::<session::sites::SitesView>();

@@ -18,6 +18,7 @@ mod lanes;
 mod modules;
 mod opening;
 mod play;
+mod render;
 mod sentence;
 mod sites;
 mod why;
@@ -106,9 +107,9 @@ pub fn protocol_loaded(id: &str) {
 
 /// The parts of the module that are fetched when they are asked for, in the order of `PARTS` in
 /// xtask/src/pkg.rs.
-const PARTS: [&str; 16] = [
+const PARTS: [&str; 17] = [
     "more", "judge", "explore", "course", "why", "failures", "qr", "bands", "compare", "lanes",
-    "design", "code", "input", "sentence", "play", "sites",
+    "design", "code", "input", "sentence", "play", "sites", "render",
 ];
 
 /// Tells that the code that judges histories is there from now on.

@@ -2,7 +2,7 @@
 // `cargo xtask test --packaging` runs this (xtask/src/install.rs).
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { cpSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { after, before, test } from "node:test";
@@ -69,6 +69,10 @@ for (const [kind, loaders] of Object.entries({ git: ["pkg/npm", "pkg/embed"], pa
 
   test(`${kind}: Vite builds an application, and serves it for development`, async (context) => {
     run(folder, process.execPath, VITE, "build");
+    for (const name of readdirSync(join(folder, "dist/assets"))) {
+      assert.doesNotMatch(name, /\.node$|part_render/);
+      assert.ok(!readFileSync(join(folder, "dist/assets", name)).includes("napi-rs"), name);
+    }
     for (const command of ["preview", "dev"]) {
       const { address, stop } = await startServer(process.execPath, [VITE, command, "--host", "127.0.0.1"], folder);
       context.after(stop);
@@ -87,6 +91,19 @@ for (const [kind, loaders] of Object.entries({ git: ["pkg/npm", "pkg/embed"], pa
         <${ELEMENT} scenario="raft/leader-election"></${ELEMENT}>`,
       );
       await assertRuns(`${address}plain.html`, 1);
+    }
+  });
+
+  test(`${kind}: npx draws a run in each format, and a document`, () => {
+    writeFileSync(join(folder, "notes.md"), `<${ELEMENT} compare="quorums" lang="zh"></${ELEMENT}>`);
+    for (const [input, output, content] of [
+      ["raft/figure-8", "run.svg", /^<svg/],
+      ["raft", "run.png", /^.PNG/],
+      ["?lesson=copies", "run.pdf", /^%PDF/],
+      ["notes.md", "copy.md", /<img src="copy-1.svg"/],
+    ]) {
+      run(folder, "npx", "--offline", "consensus-playground", "render", input, "-o", output);
+      assert.match(readFileSync(join(folder, output), "latin1"), content);
     }
   });
 

@@ -9,6 +9,7 @@ import { fail } from "./command.js";
 const COMMANDS = {
   serve: { summary: "Serves the page and the manual on this machine (the default)", load: () => import("./serve.js") },
   export: { summary: "Writes the files that a site must host", load: () => import("./export.js") },
+  render: { summary: "Draws a run as SVG, PNG or PDF", load: () => import("../../pkg/render/render.js") },
 };
 const summaries = Object.entries(COMMANDS).map(([name, { summary }]) => `  ${name.padEnd(8)}${summary}`);
 const USAGE = `Usage: npx consensus-playground [--port PORT]

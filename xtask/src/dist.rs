@@ -30,7 +30,8 @@ use page::Kind;
 type Files = BTreeMap<String, Vec<u8>>;
 
 /// The files that programs import, and no page fetches.
-const FOR_PROGRAMS: [&str; 3] = ["pkg/package.json", "pkg/consensus_playground.js", "pkg/node.js"];
+const FOR_PROGRAMS: [&str; 4] =
+    ["pkg/package.json", "pkg/consensus_playground.js", "pkg/node.js", "pkg/part_render.wasm"];
 
 /// The playground as one file.
 const SINGLE: &str = "consensus-playground.html";
@@ -120,6 +121,7 @@ fn make(
                 || FOR_PROGRAMS.contains(&below.as_str())
                 || below.starts_with("pkg/manual/")
                 || below.starts_with("pkg/npm/")
+                || below.starts_with("pkg/render/")
                 || below == "pkg/index.html"
                 || below.starts_with("pkg/modules/") && below.ends_with(".wasm")
                 || below.starts_with("scenarios/") && !below.ends_with(".txt");

@@ -42,6 +42,8 @@ fn by_cargo(project: &Project, url: &str) -> Result<()> {
         home.join("bin").join(format!("consensus-playground{}", std::env::consts::EXE_SUFFIX));
     let run = cmd!(shell, "{installed} run {SCENARIO}").read()?;
     ensure!(run.contains("\nholds: "), "the installed binary says of {SCENARIO}:\n{run}");
+    cmd!(shell, "{installed} render {SCENARIO} -o run.svg").run()?;
+    ensure!(shell.read_file("run.svg")?.starts_with("<svg"), "the installed binary draws no SVG");
     Ok(())
 }
 

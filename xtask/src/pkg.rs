@@ -36,8 +36,9 @@ const PACKAGE: &str = "{\n  \"private\": true,\n  \"type\": \"module\"\n}\n";
 const NODE: &str = include_str!("../npm/node.js");
 
 /// The folders in the package with the bundled page, with what is embedded elsewhere, with the page of
-/// people's own programs, and with the figure of consistency and Compare. Nothing else may lie there.
-const BUNDLES: [&str; 4] = ["page", "embed", "programs", "consistency"];
+/// people's own programs, with the figure of consistency and Compare, and with the command `render`. Nothing
+/// else may lie there.
+const BUNDLES: [&str; 5] = ["page", "embed", "programs", "consistency", "render"];
 /// The folder with the element for bundlers, which the npm package exports. It names every module.
 const FOR_BUNDLERS: &str = "npm";
 
@@ -191,6 +192,7 @@ const PARTS: &[Part] = &[
         exports: &["playground_makeMove", "playground_play", "playground_solution"],
     },
     Part { id: "sites", exports: &["playground_sites", "sitesLoaded"] },
+    Part { id: "render", exports: &["renderFile", "renderName"] },
 ];
 
 /// File names, with `/` after a folder, and their bytes.
@@ -480,7 +482,10 @@ fn bundle(project: &Project, bound: &Path, out: &Path, bundle: &str) -> Result<F
     let shell = &project.shell;
     let glue = bound.join(GLUE[0]);
     let site = project.site.as_ref().map(|site| format!("{}/", site.trim_end_matches('/')));
-    cmd!(shell, "node xtask/bundle.mjs {glue} {out} {bundle} {site...}").run()?;
+    match bundle {
+        "render" => cmd!(shell, "node xtask/render-bundle.mjs {glue} {out} {site...}").run()?,
+        _ => cmd!(shell, "node xtask/bundle.mjs {glue} {out} {bundle} {site...}").run()?,
+    }
     let names = names(project, out, "").into_iter();
     names
         .map(|name| Ok((format!("{bundle}/{name}"), shell.read_binary_file(out.join(&name))?)))

@@ -5,11 +5,15 @@ mod kind;
 #[cfg(not(target_arch = "wasm32"))]
 mod read;
 #[cfg(not(target_arch = "wasm32"))]
+mod scratch;
+#[cfg(not(target_arch = "wasm32"))]
 mod write;
 
 pub use diagnostic::{Diagnostic, Position};
 pub use kind::{Kind, classify, has_task_directive, is_packed_run, opens_scenario};
 #[cfg(not(target_arch = "wasm32"))]
 pub use read::{Input, kind_of};
+#[cfg(not(target_arch = "wasm32"))]
+pub use scratch::Scratch;
 #[cfg(not(target_arch = "wasm32"))]
 pub use write::{Output, Outputs, is_stdout_reserved};

@@ -9,6 +9,7 @@ mod link;
 mod list;
 pub mod manual;
 mod nodes;
+mod render;
 mod run;
 pub mod serve;
 mod show;
@@ -39,6 +40,11 @@ pub enum Command {
     Link(link::LinkArguments),
     /// Print a run as the text of a scenario.
     Show(show::ShowArguments),
+    /// Draw a run as SVG, PNG or PDF, or the runs of a Markdown file.
+    ///
+    /// It needs Node.js 20 or later, and for PNG and PDF the npm package @napi-rs/canvas. Nothing is
+    /// downloaded.
+    Render(Box<render::RenderArguments>),
     /// Check documents, scenarios, source code, tasks or folders.
     Check(check::CheckArguments),
     /// Test a protocol with random faults.
@@ -85,6 +91,7 @@ impl Command {
             Command::Run(arguments) => run::execute(arguments),
             Command::Link(arguments) => link::execute(arguments),
             Command::Show(arguments) => show::execute(arguments),
+            Command::Render(arguments) => render::execute(arguments),
             Command::Check(arguments) => check::execute(arguments),
             Command::Sweep(arguments) => sweep::execute(arguments),
             Command::Explore(arguments) => explore::execute(arguments),

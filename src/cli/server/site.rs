@@ -158,7 +158,8 @@ impl Site {
         Answer { status: 200, media_type, is_gzip, body }
     }
 
-    fn read(&self, path: &str) -> Option<Cow<'static, [u8]>> {
+    /// The content of a file, by a path that starts with `/`.
+    pub fn read(&self, path: &str) -> Option<Cow<'static, [u8]>> {
         match &self.checkout {
             Some(checkout) => std::fs::read(checkout.join(file_of(path)?)).ok().map(Cow::Owned),
             None => self.built_in.get(path).map(|file| Cow::Borrowed(file.content)),

@@ -13,8 +13,8 @@ import { arrowhead, hatchLines } from "./decorations.js";
  * @import { Colour, Group, IconShape, Shape, Style, TextShape } from "../scene.js"
  */
 
-/** @type {(size: number, weight: number) => string} */
-const cssFont = (size, weight) => `${weight} ${size}px ${FONT_FAMILY}`;
+/** @type {(size: number, weight: number, family?: string) => string} */
+const cssFont = (size, weight, family = FONT_FAMILY) => `${weight} ${size}px ${family}`;
 
 /** By language, which decides the font of shared punctuation. @type {Record<string, TextMeasurer>} */
 const measurers = {};
@@ -34,13 +34,14 @@ export function canvasText(language) {
  * @param {CanvasRenderingContext2D} context
  * @param {{groups: Group[]}} scene
  * @param {Colours} colours
+ * @param {string} [family] the fonts that the scene was measured with, if not the page's
  */
-export function paintScene(context, { groups }, colours) {
+export function paintScene(context, { groups }, colours, family) {
   for (let index = 0; index < groups.length;) {
     const { clip } = groups[index];
     context.save();
     if (clip) clipTo(context, [clip]);
-    const painter = new Painter(context, colours);
+    const painter = new Painter(context, colours, family);
     for (; index < groups.length && groups[index].clip === clip; index++) {
       for (const shape of groups[index].shapes) painter.paint(shape);
     }
@@ -87,8 +88,9 @@ class Painter {
   /** @type {Style & {size?: number, weight?: number}} */
   #state = { opacity: 1 };
 
-  /** @param {CanvasRenderingContext2D} context @param {Colours} colours */
-  constructor(context, colours) {
+  /** @param {CanvasRenderingContext2D} context @param {Colours} colours @param {string} [family] */
+  constructor(context, colours, family) {
+    this.family = family;
     this.context = context;
     this.colours = colours;
     context.lineCap = context.lineJoin = "round";
@@ -126,7 +128,7 @@ class Painter {
   #text({ text, x, y, w, h, size, weight, fill = "ink", opacity = 1 }) {
     const state = this.#state;
     if (state.size !== size || state.weight !== weight) {
-      this.context.font = cssFont((state.size = size), (state.weight = weight));
+      this.context.font = cssFont((state.size = size), (state.weight = weight), this.family);
     }
     this.#setFill(fill, opacity);
     this.context.fillText(text, x, y + TEXT.baselineEm * h, w + 0.01);

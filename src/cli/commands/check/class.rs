@@ -5,13 +5,13 @@ use std::time::{Duration, Instant};
 
 use consensus_playground::course::assignment::{self, Assignment, Refusal};
 use consensus_playground::input::check_address;
+use consensus_playground::input::find::{self, Claim};
 use consensus_playground::scenario::{Scenario, text};
 use files::Kind;
 use serde_json::json;
 use stdx::conclusion::{Conclusion, Outcome};
 use stdx::wording::counted;
 
-use super::find::{self, Claim};
 use super::grading::{EMPTY_GAPS, Graded, Mark, SAMPLED};
 use super::{CheckArguments, TIME_LIMIT, folder, source_of};
 use crate::cli::input::Argument;
@@ -166,6 +166,7 @@ fn submissions(file: &Path) -> Vec<Submission> {
         Claim::Address(address) => code_of(&check_address(address)?.ok_or(NO_CODE)?.scenario),
         Claim::Text { text, .. } => code_of(&text::parse(text).map_err(|error| error.to_string())?),
         Claim::Mistake(message) => Err(message.clone()),
+        _ => Err(NO_CODE.to_owned()),
     };
     let mut found: Vec<Submission> =
         claims.iter().map(|found| at(found.line, source_in(&found.claim))).collect();

@@ -3,13 +3,13 @@
 use consensus_playground::check::Replay;
 use consensus_playground::course;
 use consensus_playground::input::check_address;
+use consensus_playground::input::find::{self, Claim, Found};
 use consensus_playground::scenario::blocks::Blocks;
 use consensus_playground::scenario::link::Link;
 use consensus_playground::scenario::{TextError, program, text};
 use files::{Diagnostic, Kind};
 use stdx::conclusion::{Conclusion, NOTHING_CHECKED};
 
-use super::find::{self, Claim, Found};
 use super::{Checker, task_of};
 use crate::cli::input::Text;
 
@@ -53,6 +53,7 @@ impl Checker<'_> {
                     return;
                 }
             },
+            _ => return,
         };
         if let Some(task) = task_of(&scenario) {
             return self.task(&task, Some(first));

@@ -2,7 +2,6 @@
 
 mod class;
 mod document;
-mod find;
 mod folder;
 mod grading;
 mod tally;

@@ -44,7 +44,12 @@ pub(super) fn blocks(rst: &str, before: usize) -> Vec<Block> {
             .collect();
         let text = format!("{}\n", body.join("\n").trim_end());
         if language == LANGUAGE || files::opens_scenario(&text) {
-            found.push(Block { opening: before + next, last: before + next + body.len(), text });
+            found.push(Block {
+                opening: before + next,
+                last: before + next + body.len(),
+                text,
+                fence: None,
+            });
         }
         next += body.len();
     }

@@ -1,14 +1,15 @@
 //! Finds code blocks and embedded runs in HTML, and blanks them so that their links are not found again.
 
 use std::collections::BTreeMap;
+use std::ops::Range;
 
 use html5gum::emitters::default::DefaultEmitter;
 use html5gum::{HtmlString, Spanned, Token, Tokenizer};
 
-use super::{Found, Lines, blank, element};
+use super::{Found, Lines, Markup, blank, element};
 
 const CLASSES: [&str; 2] = ["language-consensus", "consensus"];
-const ELEMENT: &str = "consensus-playground";
+pub(super) const ELEMENT: &str = "consensus-playground";
 
 /// `<code class="language-consensus">…</code>`, and other code that is a scenario.
 pub(super) fn take_code(rest: &mut String, lines: &Lines<'_>, found: &mut Vec<Found>) {
@@ -23,7 +24,8 @@ pub(super) fn take_code(rest: &mut String, lines: &Lines<'_>, found: &mut Vec<Fo
             if is_ours || text.trim_end().contains('\n') && files::opens_scenario(&text) {
                 // Its first line stands where the block begins.
                 let line = lines.at(start + place) - 1;
-                found.push(lines.block_after(line, text));
+                let markup = is_ours.then_some(Markup::HtmlCode(start..from));
+                found.push(Found { markup, ..lines.block_after(line, text) });
                 blank(rest, start..from);
             }
         }
@@ -73,23 +75,53 @@ fn attribute(attributes: &Attributes, name: &str) -> Option<String> {
 }
 
 pub(super) fn take_elements(rest: &mut String, lines: &Lines<'_>, found: &mut Vec<Found>) {
-    let (lower, opening) = (rest.to_ascii_lowercase(), format!("<{ELEMENT}"));
+    for tag in take_tags(rest, ELEMENT) {
+        found.extend(element::claims(tag.attributes.clone()).into_iter().map(|claim| Found {
+            markup: Some(Markup::Element(tag.clone())),
+            ..lines.found_at(tag.span.start, claim)
+        }));
+    }
+}
+
+/// A start tag.
+#[derive(Clone)]
+pub(super) struct Tag {
+    pub(super) span: Range<usize>,
+    pub(super) attributes: Vec<(String, String)>,
+}
+
+pub(super) fn take_tags(rest: &mut String, name: &str) -> Vec<Tag> {
+    let (lower, opening) = (rest.to_ascii_lowercase(), format!("<{name}"));
     let text = |bytes: &[u8]| String::from_utf8_lossy(bytes).trim().to_owned();
-    let mut from = 0;
+    let (mut from, mut found) = (0, Vec::new());
     while let Some(start) = lower[from..].find(&opening).map(|at| from + at) {
+        blank_quotation_marks(rest, start);
         let is_tag = |token: &Token<usize>| !matches!(token, Token::Error(_));
         let Some(Token::StartTag(tag)) = tokens(&rest[start..]).find(is_tag) else { break };
-        if text(&tag.name) != ELEMENT {
+        if text(&tag.name) != name {
             from = start + opening.len();
             continue;
         }
         from = start + tag.span.end;
         let attributes = tag.attributes.iter().map(|(name, value)| (text(name), text(value)));
-        found.extend(
-            element::claims(attributes.collect())
-                .into_iter()
-                .map(|claim| lines.found_at(start, claim)),
-        );
+        found.push(Tag { span: start..from, attributes: attributes.collect() });
         blank(rest, start..from);
+    }
+    found
+}
+
+/// In a quotation of Markdown, the `>` of the next line would end a tag that starts at this offset.
+fn blank_quotation_marks(rest: &mut String, offset: usize) {
+    let marks = |text: &str| -> Vec<usize> {
+        let margin = text.len() - text.trim_start_matches([' ', '\t', '>']).len();
+        text[..margin].match_indices('>').map(|(at, _)| at).collect()
+    };
+    let mut start = rest[..offset].rfind('\n').map_or(0, |end| end + 1);
+    let depth = marks(&rest[start..]).len();
+    while let Some(last) =
+        depth.checked_sub(1).and_then(|last| marks(&rest[start..]).get(last).copied())
+    {
+        blank(rest, start..start + last + 1);
+        start = rest[start..].find('\n').map_or(rest.len(), |end| start + end + 1);
     }
 }

@@ -1,31 +1,43 @@
 //! Finds scenarios in Markdown's code blocks.
 
 use std::borrow::Cow;
+use std::ops::Range;
 
 use pulldown_cmark::{CodeBlockKind, CowStr, Event, Options, Parser, Tag, TagEnd};
 
-use super::{Block, CODE_DIRECTIVES, LANGUAGE, Lines, rst};
+use super::{Block, CODE_DIRECTIVES, LANGUAGE, Lines, Point, rst};
 
 /// The beginnings of lines below which MkDocs reads indented text like the rest.
 const INDENTING: [&str; 3] = ["!!!", "???", "==="];
 /// The deepest nesting of blocks that is followed.
 const DEPTH_MAX: usize = 8;
 
-pub(super) fn blocks(markdown: &str) -> Vec<Block> {
-    let mut found = Vec::new();
+/// The code in Markdown.
+#[derive(Default)]
+pub(super) struct Code {
+    pub(super) blocks: Vec<Block>,
+    /// Other code. A page shows the markup in it as text.
+    pub(super) samples: Vec<Range<Point>>,
+}
+
+pub(super) fn code(markdown: &str) -> Code {
+    let mut found = Code::default();
     take_blocks(markdown, 0, DEPTH_MAX, &mut found);
     found
 }
 
 /// Finds the scenarios in Markdown's blocks of code: those that say so, and those that look like one.
 /// `before` is how many lines the document has before this part of it.
-fn take_blocks(markdown: &str, before: usize, depth: usize, found: &mut Vec<Block>) {
+fn take_blocks(markdown: &str, before: usize, depth: usize, found: &mut Code) {
+    let original = Lines::of(markdown);
     let markdown = &*without_containers(markdown);
     let lines = Lines::of(markdown);
     let mut text = String::new();
     let mut info: Option<CowStr<'_>> = None;
     for (event, range) in Parser::new_ext(markdown, Options::empty()).into_offset_iter() {
+        let points = || lines.point(range.start, before)..lines.point(range.end, before);
         match event {
+            Event::Code(_) => found.samples.push(points()),
             Event::Start(Tag::CodeBlock(kind)) => {
                 text.clear();
                 info = match kind {
@@ -47,10 +59,15 @@ fn take_blocks(markdown: &str, before: usize, depth: usize, found: &mut Vec<Bloc
                 }
                 // Remarks that generators indent or put between fences are read like the rest.
                 let holds_blocks = info.as_deref().is_none_or(|info| info.starts_with('{'));
+                let above = &original.text[..original.start(first - before)];
+                if !is_ours && !is_container(info.as_deref(), above) {
+                    found.samples.push(points());
+                }
                 if is_ours || files::opens_scenario(&text) {
-                    found.push(Block { opening, last, text: text.clone() });
+                    let fence = is_ours.then(|| points().start);
+                    found.blocks.push(Block { opening, last, text: text.clone(), fence });
                 } else if info.as_deref() == Some("{eval-rst}") {
-                    found.extend(rst::blocks(&text, opening));
+                    found.blocks.extend(rst::blocks(&text, opening));
                 } else if holds_blocks && depth > 0 {
                     take_blocks(&text, opening, depth - 1, found);
                 }
@@ -58,6 +75,16 @@ fn take_blocks(markdown: &str, before: usize, depth: usize, found: &mut Vec<Bloc
             _ => {}
         }
     }
+}
+
+/// True if a generator reads the content of a code block like the rest. `info` is `None` for indented text.
+fn is_container(info: Option<&str>, above: &str) -> bool {
+    let Some(info) = info else {
+        let opening = above.trim_end().rsplit('\n').next().unwrap_or_default().trim_start();
+        return opening.starts_with('<') || INDENTING.iter().any(|mark| opening.starts_with(mark));
+    };
+    let directive = info.strip_prefix('{').and_then(|rest| rest.split('}').next());
+    directive.is_some_and(|name| !name.starts_with(['.', ' ']) && !CODE_DIRECTIVES.contains(&name))
 }
 
 /// Blanks the opening lines of containers, which would hide their blocks from CommonMark.

@@ -1,6 +1,6 @@
 //! The claims of one `<consensus-playground>` element.
 
-use consensus_playground::input::embed::{self, ATTRIBUTES};
+use crate::input::embed::{self, ATTRIBUTES};
 
 use super::Claim;
 

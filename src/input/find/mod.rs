@@ -5,28 +5,52 @@
 
 mod element;
 mod html;
+#[cfg(not(target_arch = "wasm32"))]
 mod links;
+#[cfg(any(test, target_arch = "wasm32"))]
+pub(crate) mod live;
 mod markdown;
 mod rst;
 #[cfg(test)]
 mod tests;
 
+use std::ops::Range;
+
 use files::Kind;
 
 /// A claim and its position.
-pub(super) struct Found {
+#[non_exhaustive]
+pub struct Found {
     /// From 1; for a block, the line before its text.
-    pub(super) line: usize,
+    pub line: usize,
     /// From 1; for a block, the column where the lines of its text start.
-    pub(super) column: usize,
-    pub(super) claim: Claim,
+    pub column: usize,
+    /// What is to be checked.
+    pub claim: Claim,
+    /// `None` for a link, and for code that only looks like a scenario.
+    #[cfg_attr(not(any(test, target_arch = "wasm32")), expect(dead_code, reason = "for `render`"))]
+    markup: Option<Markup>,
+}
+
+/// The markup that makes a run live in a page, by its offsets in the document.
+#[cfg_attr(not(any(test, target_arch = "wasm32")), expect(dead_code, reason = "for `render`"))]
+enum Markup {
+    Fence(Range<usize>),
+    HtmlCode(Range<usize>),
+    Element(html::Tag),
 }
 
 /// A part of a document that can be checked.
 #[derive(Debug, PartialEq, Eq)]
-pub(super) enum Claim {
+#[non_exhaustive]
+pub enum Claim {
     /// A scenario's text. Line `n` of a block is line `Found::line + n` of the document.
-    Text { text: String, is_block: bool },
+    Text {
+        /// Without the margin of a list or a quotation.
+        text: String,
+        /// False for the value of an attribute.
+        is_block: bool,
+    },
     /// An address for `input::check_address`.
     Address(String),
     /// The message about an invalid attribute.
@@ -43,10 +67,19 @@ struct Block {
     opening: usize,
     last: usize,
     text: String,
+    /// The start of a fence that names our language.
+    fence: Option<Point>,
+}
+
+/// A position that stays valid when a margin is taken from its line.
+#[derive(Clone, Copy)]
+struct Point {
+    line: usize,
+    bytes_to_end: usize,
 }
 
 /// The claims of a document, in its order. The name may be empty.
-pub(super) fn claims(name: &str, document: &str) -> Vec<Found> {
+pub fn claims(name: &str, document: &str) -> Vec<Found> {
     let lines = Lines::of(document);
     let is_markup = files::classify(name, b"") == Kind::Document;
     let name = name.to_ascii_lowercase();
@@ -54,16 +87,19 @@ pub(super) fn claims(name: &str, document: &str) -> Vec<Found> {
         _ if is_html(document) => Vec::new(),
         Some("rst" | "rest") => rst::blocks(document, 0),
         _ if !is_markup && rst::is_rst(document) => rst::blocks(document, 0),
-        _ => markdown::blocks(document),
+        _ => markdown::code(document).blocks,
     };
     let mut rest = document.to_owned();
     let mut found = Vec::new();
-    for Block { opening, last, text } in blocks {
+    for Block { opening, last, text, fence } in blocks {
         blank(&mut rest, lines.start(opening + 1)..lines.start(last + 1));
-        found.push(lines.block_after(opening, text));
+        let markup = fence.map(|start| Markup::Fence(lines.offset(start)..lines.end(last)));
+        found.push(Found { markup, ..lines.block_after(opening, text) });
     }
     html::take_code(&mut rest, &lines, &mut found);
     html::take_elements(&mut rest, &lines, &mut found);
+    // Recognising links takes the built-in lessons, which WebAssembly lacks.
+    #[cfg(not(target_arch = "wasm32"))]
     found.extend(links::addresses(&rest, &lines, !is_markup));
     found.sort_by_key(|one| (one.line, one.column));
     found
@@ -91,9 +127,30 @@ impl Lines<'_> {
         self.starts.get(line.saturating_sub(1)).copied().unwrap_or(self.text.len())
     }
 
+    /// The offset of a line's break.
+    fn end(&self, line: usize) -> usize {
+        let start = self.start(line);
+        start + self.text[start..self.start(line + 1)].trim_end_matches(['\r', '\n']).len()
+    }
+
+    fn point(&self, offset: usize, lines_before: usize) -> Point {
+        let line = self.at(offset);
+        Point { line: lines_before + line, bytes_to_end: self.end(line).saturating_sub(offset) }
+    }
+
+    fn offset(&self, Point { line, bytes_to_end }: Point) -> usize {
+        self.text
+            .floor_char_boundary(self.end(line).saturating_sub(bytes_to_end).max(self.start(line)))
+    }
+
     fn found_at(&self, offset: usize, claim: Claim) -> Found {
         let line = self.at(offset);
-        Found { line, column: self.text[self.start(line)..offset].chars().count() + 1, claim }
+        Found {
+            line,
+            column: self.text[self.start(line)..offset].chars().count() + 1,
+            claim,
+            markup: None,
+        }
     }
 
     fn block_after(&self, line: usize, text: String) -> Found {
@@ -101,12 +158,12 @@ impl Lines<'_> {
         let pairs = text.trim_end().lines().zip(self.text[self.start(line + 1)..].lines());
         let margin = pairs.last().and_then(|(own, whole)| whole.split_once(own));
         let column = margin.map_or(0, |(margin, _)| margin.chars().count()) + 1;
-        Found { line, column, claim: Claim::Text { text, is_block: true } }
+        Found { line, column, claim: Claim::Text { text, is_block: true }, markup: None }
     }
 }
 
 /// Makes a range of the text blank; offsets and lines stay.
-fn blank(document: &mut String, range: std::ops::Range<usize>) {
+fn blank(document: &mut String, range: Range<usize>) {
     let blanks: String = document[range.clone()]
         .bytes()
         .map(|byte| if byte == b'\n' { '\n' } else { ' ' })

@@ -1,7 +1,7 @@
 //! Finds the playground's addresses anywhere in a text.
 
-use consensus_playground::input;
-use consensus_playground::scenario::link::{self, LinkError};
+use crate::input;
+use crate::scenario::link::{self, LinkError};
 
 use super::{Claim, Found, Lines};
 

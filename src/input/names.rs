@@ -1,0 +1,28 @@
+//! Built-in names.
+
+use language::perhaps;
+
+use crate::protocols::written::{DESIGNS, EXAMPLES, UNLISTED};
+use crate::protocols::{self, wasm};
+use crate::scenario::{Scenario, program, text};
+
+/// The scenario without steps of a built-in protocol or example.
+pub fn protocol(name: &str) -> Option<Scenario> {
+    if let Some((index, entry)) = protocols::find(name) {
+        return entry.ready().ok().map(|_| Scenario::new(index));
+    }
+    if name == wasm::BUILT_IN {
+        return text::parse(&format!("protocol {} {name}", wasm::ID)).ok();
+    }
+    let (_, source) =
+        EXAMPLES.iter().chain(&DESIGNS).chain(UNLISTED).find(|(known, _)| *known == name)?;
+    program::read(source).ok()
+}
+
+pub(super) fn no_such<'a>(
+    what: &str,
+    name: &str,
+    known: impl IntoIterator<Item = &'a str>,
+) -> String {
+    perhaps(name, known).after(format!("there is no {what} “{name}”"))
+}

@@ -1,0 +1,191 @@
+// The command `render`, as docs/render.md describes it.
+import assert from "node:assert/strict";
+import { execFileSync, spawnSync } from "node:child_process";
+import * as fs from "node:fs";
+import { tmpdir } from "node:os";
+import { join, resolve } from "node:path";
+import { test } from "node:test";
+import { gzipSync } from "node:zlib";
+import { createCanvas, loadImage } from "@napi-rs/canvas";
+import { Playground } from "../../pkg/node.js";
+import { Fonts } from "../../xtask/render/fonts.js";
+import { BINARY } from "../browser/files.mjs";
+
+const NPM = [process.execPath, resolve("xtask/npm/cli.js")];
+const RUN = "protocol raft\ntitle Café <b>&] *x*\nnodes 3\nrun 400\n";
+const BLOCK = `~~~consensus\n${RUN}~~~`;
+const SITE = "--site https://example.org/play";
+
+/** A folder with these files, and the command in it. Words are separated by spaces. */
+function folderWith(context, files = {}, [program, ...first] = NPM) {
+  const cwd = fs.mkdtempSync(join(tmpdir(), "render-"));
+  context.after(() => fs.rmSync(cwd, { recursive: true }));
+  const path = (name) => join(cwd, name);
+  for (const [name, content] of Object.entries(files)) fs.writeFileSync(path(name), content);
+  const read = (name, encoding = "utf8") => fs.readFileSync(path(name), encoding);
+  const contents = () => fs.readdirSync(cwd).map((name) => [name, read(name)]);
+  const ends = (status, words, options) => {
+    const result = spawnSync(program, [...first, "render", ...words.split(" ")], { cwd, encoding: "utf8", ...options });
+    assert.equal(result.status, status, `${words}: ${result.stderr}`);
+    return result;
+  };
+  const render = (words, options) => ends(0, words, options).stdout.trim().split("\n");
+  const refuses = (words, message, options) => {
+    const before = contents();
+    assert.match(ends(2, words, options).stderr, message);
+    assert.deepEqual(contents(), before, words);
+  };
+  return { path, read, render, refuses, svg: (words, options) => read(render(`${words} -o out.svg`, options)[0]) };
+}
+
+test("the manual's commands work", (context) => {
+  const { render } = folderWith(context, { "notes.md": BLOCK });
+  const commands = [...fs.readFileSync("docs/render.md", "utf8").matchAll(/^npx consensus-playground render (.*)/gm)];
+  assert.equal(commands.length, 5);
+  for (const [, words] of commands) assert.equal(render(words).at(-1), /-o (\S+)/.exec(words)[1]);
+});
+
+test("every form of one run gives the same picture", (context) => {
+  const link = execFileSync(BINARY, ["link", "-"], { input: RUN, encoding: "utf8" }).trim();
+  const files = {
+    "wide.txt": Buffer.from(`\ufeff${RUN.replaceAll("\n", "\r\n")}`, "utf16le"),
+    "western.txt.gz": gzipSync(Buffer.from(RUN, "latin1")),
+    "link.txt": `https://example.org/${link}\n`,
+    "run.json": JSON.stringify(Playground.fromText(RUN).json(null), null, 1),
+  };
+  const { svg } = folderWith(context, files);
+  const expected = svg("- --at 5", { input: RUN });
+  assert.match(expected, />Café &lt;b&gt;&amp;\] \*x\*</);
+  for (const input of [...Object.keys(files), link]) assert.equal(svg(`${input} --at 5`), expected, input);
+});
+
+test("protocols, lessons, modules and comparisons are drawn", (context) => {
+  const { svg, refuses } = folderWith(context, {
+    "design.py": fs.readFileSync("tests/released/inputs/design.py"),
+    "node.wasm": fs.readFileSync("tests/links/election-v1.wasm"),
+    "link.txt": fs.readFileSync("tests/links/election-v1.txt"),
+  });
+  const inputs = ["paxos", "design.py", "node.wasm", "link.txt --module node.wasm", "quorums", "#s1.end"];
+  inputs.push("?protocol=abd&nodes=4", "?lesson=copies&step=1", "?lesson=copies&step=3", "compare.html?ready=gossip");
+  assert.equal(new Set(inputs.map((input) => svg(input))).size, inputs.length);
+  refuses("link.txt -o a.svg", /election.*--module FILE/);
+});
+
+test("each option changes the picture, and wins over the address", (context) => {
+  const { svg } = folderWith(context);
+  const options = ["", " --at 2", " --at 300ms", " --view lanes", " --lang zh", " --theme dark", " --width 500"];
+  const pictures = options.map((option) => svg(`raft/leader-election${option}`));
+  assert.equal(new Set(pictures).size, options.length);
+  assert.match(pictures[4], />跟随者/);
+  assert.equal(svg("?scenario=raft/leader-election&at=2&lang=zh --lang en"), pictures[1]);
+});
+
+test("a PNG is painted, and a PDF has a page of text for each slide", async (context) => {
+  const { render, read, path } = folderWith(context);
+  render("raft/figure-8 -o a.png");
+  render("raft/figure-8 --width 400 --height 300 -o a.png");
+  const image = await loadImage(path("a.png"));
+  assert.deepEqual([image.width, image.height], [800, 600]);
+  const canvas = createCanvas(800, 600).getContext("2d");
+  canvas.drawImage(image, 0, 0);
+  assert.ok(new Set(new Uint32Array(canvas.getImageData(0, 0, 800, 600).data.buffer)).size > 100);
+  const slides = render("raft/figure-8 --slides -o talk.svg");
+  assert.deepEqual(slides.slice(0, 2), ["talk-01.svg", "talk-02.svg"]);
+  render("raft/figure-8 -o talk.pdf");
+  const pdf = read(render("raft/figure-8 --slides -o talk.pdf")[0]);
+  assert.equal(pdf.match(/\/Type \/Page\b/g).length, slides.length);
+  assert.match(pdf, /\/ToUnicode/);
+  assert.doesNotMatch(pdf, /\/Subtype \/Image/);
+});
+
+test("a missing font is named", (context) => {
+  const { refuses } = folderWith(context);
+  // One of the rarest Chinese characters, and an unassigned code point.
+  refuses("- -o a.png", /install Noto Sans CJK SC/, { input: "protocol raft\ntitle \u{323af}\n" });
+  refuses("- -o a.pdf", /no font has “\u{50000}”/u, { input: "protocol raft\ntitle a\u{50000}\n" });
+  refuses("raft -o a.pdf --font missing.ttf", /--font missing.ttf: expected/);
+  // The library on a machine without fonts.
+  const bare = { createCanvas: () => ({ getContext: () => ({ measureText: () => ({ width: 0 }) }) }) };
+  assert.throws(() => new Fonts(bare, []), /no font is installed; install DejaVu Sans/);
+});
+
+test("a picture in Markdown links to the run that it shows @short", (context) => {
+  const tag = '<consensus-playground scenario="raft/figure-8" at="7" view="lanes">';
+  const { render, read, svg } = folderWith(context, { "a.md": `😀\n\n${BLOCK}\n\n${tag}</consensus-playground>\n` });
+  assert.deepEqual(render(`a.md -o b(1).md ${SITE}`), ["b(1)-1.svg", "b(1)-2.svg", "b(1).md"]);
+  const [, image, element] = read("b(1).md").split("\n\n");
+  assert.match(
+    image,
+    /^\[!\[Café &#60;b&#62;&#38;&#93; [^\]]+\]\(b%281%29-1\.svg\)\]\(https:\/\/example.org\/play\/\S+\)$/,
+  );
+  assert.ok(element.startsWith(`${tag}<a href=`) && element.endsWith("</a></consensus-playground>\n"));
+  assert.equal(svg(/href="(.*?)"/.exec(element)[1]), read("b(1)-2.svg"));
+  assert.equal(/<desc.*/.exec(svg(/(https.*)\)/.exec(image)[1]))[0], /<desc.*/.exec(read("b(1)-1.svg"))[0]);
+});
+
+test("a copy keeps all other bytes in each encoding", (context) => {
+  for (const [mark, encoding] of [
+    ["\ufeff", "utf8"],
+    ["\ufeff", "utf16le"],
+    ["", "latin1"],
+  ]) {
+    const around = (run) => `${mark}${run}\n\nété  \n\n${run}`.replaceAll("\n", "\r\n");
+    const { render, read } = folderWith(context, { "a.md": Buffer.from(around(BLOCK), encoding) });
+    render(`a.md -o b.md ${SITE}`);
+    assert.equal(read("b.md", encoding).replaceAll(/\[!\[Caf(é|&#233;).*\)/g, "X"), around("X"));
+  }
+});
+
+test("bad input and options that do not apply write nothing", (context) => {
+  const { refuses } = folderWith(context, {
+    "a.md": `${BLOCK}\n\n~~~consensus\nprotocol raft\nnonsense\n~~~\n`,
+    "history.jsonl": fs.readFileSync("tests/released/inputs/stale.jsonl"),
+    "empty.txt": "",
+  });
+  for (const [words, message] of [
+    ["raft", /expected -o FILE/],
+    ["raft -o a.gif", /\.svg, \.png/],
+    ["raft -o a.svg --zoom 2", /--zoom/],
+    ["raft -o a.svg --at soon", /--at: expected.*300ms/],
+    ["raft -o a.png --animate", /only to SVG/],
+    ["raft -o a.pdf --slides --at 3", /--at cannot/],
+    ["raft -o b.md", /no Markdown/],
+    ["raft -o missing/a.svg", /no folder missing/],
+    ["quorums -o a.svg --view lanes", /--view/],
+    ["raft/figure-9 -o a.svg", /raft\/figure-8/],
+    ["raft/figure-8 -o a.svg --at 9999", /no step 9999/],
+    ["history.jsonl -o a.svg", /found a history/],
+    ["empty.txt -o a.svg", /empty.txt.*protocol/],
+    ["a.md -o b.md", /a\.md:10: .*nonsense/],
+  ])
+    refuses(words, message);
+});
+
+test("neither an input nor a foreign file is replaced", (context) => {
+  const files = { "a.md": `${BLOCK}\n${BLOCK}`, "talk-01.svg": RUN, "b-2.svg": "<svg/>", "paper.pdf": "%PDF-1.5" };
+  const { refuses, path } = folderWith(context, files);
+  fs.symlinkSync("a.md", path("soft.md"));
+  fs.linkSync(path("a.md"), path("hard.md"));
+  for (const words of ["a.md -o soft.md", "a.md -o hard.md", "talk-01.svg --slides -o talk.svg"])
+    refuses(words, /is an input/);
+  refuses("- -o a.md", /is an input/, { stdio: [fs.openSync(path("a.md")), "pipe", "pipe"] });
+  for (const words of ["a.md -o b.md", "raft -o paper.pdf"]) refuses(words, /no picture that this command drew/);
+});
+
+test("the native command draws the same, and says what it lacks", (context) => {
+  const [native, npm] = [folderWith(context, {}, [resolve(BINARY)]), folderWith(context)];
+  const words = "- --at 9 --view circle --lang zh --theme dark --width 640 --height 400 --animate";
+  assert.equal(native.svg(words, { input: RUN }), npm.svg(words, { input: RUN }));
+  native.refuses("raft -o a.svg", /needs Node.js 20/, { env: { PATH: native.path("") } });
+  native.refuses("raft -o a.png", /npm install @napi-rs\/canvas/, { env: { ...process.env, TMPDIR: native.path("") } });
+  fs.symlinkSync(resolve("node_modules"), native.path("node_modules"));
+  assert.match(native.read(native.render("raft --slides -o a.pdf")[0]), /^%PDF/);
+  const optionsOf = ({ render }) => new Set(render("--help").join("\n").match(/--\w+/g)).add("--color");
+  assert.deepEqual(optionsOf(native), optionsOf(npm));
+});
+
+test("no script for browsers names the library or the command's part @short", () => {
+  const scripts = fs.readdirSync("pkg", { recursive: true }).filter((name) => /^(?!manual).*\.js$/.test(name));
+  const naming = scripts.filter((name) => /napi-rs|part_render/.test(fs.readFileSync(join("pkg", name), "utf8")));
+  assert.deepEqual(naming, [join("render", "render.js")]);
+});

@@ -1,0 +1,113 @@
+// Opens a run or a comparison with the element's code, and gives both the same interface.
+
+import { assignmentOf } from "../../pkg/consensus_playground.js";
+import { callCoreAsync } from "../../www/core/engine.js";
+import { Embedded } from "../../www/embed/embedded.js";
+import { ComparisonPage } from "../../www/features/bands/compare/comparison.js";
+import { GuaranteesPage } from "../../www/features/bands/guarantees.js";
+import { addressOf } from "../../www/features/bands/page.js";
+import { bandsAnimation, bandsPicture, bandsSlides } from "../../www/features/bands/picture.js";
+import { chapters } from "../../www/features/course/chapters.js";
+import { animatedSvg } from "../../www/features/share/animation.js";
+import { goToTitleStep, preparePictures, stillPicture } from "../../www/features/share/picture.js";
+import { slideScenes } from "../../www/features/share/slides.js";
+import { fetchWords } from "../../www/i18n/i18n.js";
+import { InputError, warn } from "./errors.js";
+
+/**
+ * @import { Subject } from "../../src/page/render.js"
+ * @import { Drawing } from "../../www/drawing/framing.js"
+ * @typedef {import("./options.js").Look & {width: number, measurer: import("../../www/drawing/text.js").TextMeasurer}} Style
+ *
+ * @typedef {object} Figure
+ * @property {() => Promise<string>} address of the live figure, relative to the site; ask before drawing moves the run
+ * @property {() => Drawing} still
+ * @property {() => Iterable<Drawing>} slides
+ * @property {(colours: import("../../www/lib/theme.js").Colours) => Promise<Pick<Drawing, "title" | "description"> & {svg: string}>} animation
+ * @property {() => void} [close]
+ */
+
+/** @param {Subject} subject @param {Style} style @returns {Promise<Figure>} */
+export async function openFigure(subject, style) {
+  await fetchWords(style.language);
+  if (subject.kind !== "lesson") return isBands(subject) ? openBands(subject, style) : openRun(subject, style);
+  const { at = null, ...run } = await runOfLesson(subject);
+  return openRun(run, { ...style, at: style.at ?? at });
+}
+
+/** @param {Subject} subject */
+export const isBands = ({ kind }) => kind === "compare" || kind === "consistency";
+
+/** @param {Subject} lesson @returns {Promise<Omit<Subject, "options"> & {at?: {index: number}}>} */
+async function runOfLesson({ value, options }) {
+  const item = (await chapters()).flatMap(({ items }) => items).find(({ id }) => id === value);
+  if (!item) throw new InputError(`there is no lesson “${value}”`);
+  const { lesson, challenge, exercise } = item.task;
+  if (challenge) return { kind: "text", value: challenge.start };
+  if (exercise) return { kind: "text", value: (await callCoreAsync(() => assignmentOf(exercise.program))).scenario };
+  const { step } = Object.fromEntries(options);
+  const chosen = lesson.steps[Number(step) - 1];
+  if (step && !chosen) throw new InputError(`step: expected 1 to ${lesson.steps.length}, found “${step}”`);
+  return { kind: "built-in", value: lesson.scenario, at: chosen && { index: chosen.at } };
+}
+
+/** @param {Omit<Subject, "options">} subject @param {Style} look @returns {Promise<Figure>} */
+async function openRun({ kind, value }, { at, ...look }) {
+  const page = new Embedded(console.error);
+  page.requestModule = undefined;
+  page.on("toast", (toast) => toast.kind === "bad" && warn(toast.text));
+  if (kind === "query") await page.run.openQuery(value);
+  else
+    await page.openSource({ source: { kind, id: value, text: value, link: value.replace(/^[^#]*#/, "") }, at: null });
+  if (at) await page.playback.goTo(at, true);
+  // Only now, so that the messages above are in the command's language.
+  await page.useLanguage(look.language);
+  const { playground } = page.run;
+  const style = { ...look, t: page.t.bind(page), words: page.words.bind(page) };
+  await preparePictures(playground, style);
+  if (at) checkReached(at, page.run);
+  const isChosen = at || (kind === "link" && playground.cursor().index > 0);
+  const nowMs = isChosen ? undefined : goToTitleStep(playground);
+  return {
+    async address() {
+      const view = look.view === "figure" ? "" : `&view=${look.view}`;
+      const run =
+        kind === "built-in" ? `&scenario=${value}&at=${playground.cursor().index}` : `#${await page.momentLink()}`;
+      return `?lang=${look.language}${view}${run}`;
+    },
+    still: () => stillPicture(playground, style, { nowMs }),
+    slides: () => slideScenes(playground, style),
+    async animation(colours) {
+      const made = await animatedSvg(playground, style, colours);
+      const { title, from, to, length } = made;
+      if (from > 0 || to < length) warn(`the animation of “${title}” shows steps ${from} to ${to} of ${length}`);
+      return made;
+    },
+    close: () => page.close(),
+  };
+}
+
+/** @param {NonNullable<Style["at"]>} at @param {Embedded["run"]} run */
+function checkReached(at, { frame: { cursor }, byHand }) {
+  if ("index" in at && cursor.index < at.index)
+    throw new InputError(`there is no step ${at.index}; the run ends at step ${cursor.index}`);
+  if ("ms" in at && byHand && cursor.nowMs < at.ms)
+    throw new InputError(`the run does not reach ${at.ms} ms, because it is not paced by time; expected a step`);
+}
+
+/** @param {Subject} subject @param {Style} style @returns {Promise<Figure>} */
+async function openBands({ kind, value }, { at, language, width, height, measurer }) {
+  const page = kind === "compare" ? new ComparisonPage() : new GuaranteesPage();
+  await page.useLanguage(language);
+  await page.open(value);
+  const { endMs, script } = page.figure;
+  if (at) page.playback.seek("ms" in at ? at.ms : at.index);
+  const { simMs } = page.playback;
+  if (simMs > endMs) throw new InputError(`the figure does not reach ${simMs} ms; it ends at ${endMs} ms`);
+  return {
+    address: async () => `${kind}.html${addressOf(script, `?lang=${language}`)}`,
+    still: () => bandsPicture(page, { width, height, measurer }, simMs),
+    slides: () => bandsSlides(page, { measurer }),
+    animation: async (colours) => bandsAnimation(page, { width, height, measurer }, colours),
+  };
+}

@@ -1,0 +1,48 @@
+// Turns a figure into the contents of files.
+
+import { svgDocument } from "../../www/drawing/backends/svg.js";
+import { estimatedText } from "../../www/drawing/font-metrics.js";
+import { altText } from "../../www/drawing/framing.js";
+import { coloursIn } from "../../www/features/share/colours.js";
+import palette from "../../www/ui/palette.css";
+import { canvasFormat } from "./canvas.js";
+import { openFigure } from "./figures.js";
+import { readLook } from "./options.js";
+
+/**
+ * @import { Options } from "./options.js"
+ * @typedef {object} Format
+ * @property {import("../../www/drawing/text.js").TextMeasurer} measurer
+ * @property {(drawings: import("../../www/drawing/framing.js").Drawing[], colours: import("../../www/lib/theme.js").Colours,
+ *   width: number) => (string | Buffer)[]} encode a file for each drawing, or one file with pages
+ */
+
+/** @type {Format} */
+const SVG = {
+  measurer: estimatedText,
+  encode: (drawings, colours, width) =>
+    drawings.map(({ scene, ...about }) => svgDocument(scene, colours, { ...about, zoom: width / scene.width })),
+};
+
+/** @param {Options} options */
+export const formatOf = ({ format, fonts }) => (format === "svg" ? SVG : canvasFormat(format, fonts));
+
+/** @param {import("../../src/page/render.js").Subject} subject @param {Options} options @param {Format} format */
+export async function draw(subject, { attributes, isDocument, width, animate, slides }, { measurer, encode }) {
+  // An element's height includes its controls.
+  const own = Object.fromEntries(subject.options.filter(([name, value]) => name !== "height" && value));
+  const look = readLook(isDocument ? { ...attributes, ...own } : { ...own, ...attributes });
+  const colours = coloursIn(palette, look.theme);
+  const figure = await openFigure(subject, { ...look, width, measurer });
+  try {
+    const address = isDocument ? await figure.address() : "";
+    if (animate) {
+      const { svg, ...about } = await figure.animation(colours);
+      return { contents: [svg], alt: altText(about), address };
+    }
+    const drawings = slides ? [...figure.slides()] : [figure.still()];
+    return { contents: encode(drawings, colours, width), alt: altText(drawings[0]), address };
+  } finally {
+    figure.close?.();
+  }
+}

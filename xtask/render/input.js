@@ -1,0 +1,62 @@
+// Reads what the user names. The core decides what it is.
+
+import { createReadStream, existsSync, statSync } from "node:fs";
+import { fileKind, renderFile, renderName } from "../../pkg/consensus_playground.js";
+import { callCoreAsync, scenarioText } from "../../www/core/engine.js";
+import { scenarioList } from "../../www/core/json-files.js";
+import { addModuleBytes } from "../../www/core/user-modules.js";
+import { encodingOf, unpacked } from "../../www/lib/file-text.js";
+import { InputError } from "./errors.js";
+
+/**
+ * @import { DocumentRun, Subject } from "../../src/page/render.js"
+ * @typedef {{document: DocumentRun[], bytes: Buffer, encoding: string}} Markdown
+ */
+
+const BYTES_MAX = 256 << 20;
+const HEAD_BYTES = 1 << 18;
+
+/** @param {string} argument @returns {Promise<{subject: Subject} | Markdown>} */
+export async function readInput(argument) {
+  if (argument !== "-" && !existsSync(argument)) return readName(argument);
+  // A folder or a program may have the name of a protocol.
+  const builtIn = () => readName(argument).catch(() => null);
+  const isFolder = argument !== "-" && statSync(argument).isDirectory();
+  const instead = isFolder && (await builtIn());
+  if (instead) return instead;
+  const [name, bytes] = [argument.replace(/\.gz$/i, ""), await readBytes(argument)];
+  const kind = await kindOf(name, bytes);
+  const encoding = encodingOf(bytes);
+  const content = kind === "module" ? await addModuleBytes(bytes) : new TextDecoder(encoding).decode(bytes);
+  const named = kind === "unknown" ? await builtIn() : null;
+  return named ?? { ...(await callCoreAsync(() => renderFile(name, content, kind === "module"))), bytes, encoding };
+}
+
+/** @param {string} name @returns {Promise<{subject: Subject}>} */
+async function readName(name) {
+  if ((await scenarioText(name)) !== null) return { subject: { kind: "built-in", value: name, options: [] } };
+  const known = (await scenarioList()).map(({ id }) => id).join("\n");
+  return callCoreAsync(() => renderName(name, known));
+}
+
+/** @param {string} name @param {Uint8Array} bytes */
+export const kindOf = (name, bytes) => callCoreAsync(() => fileKind(name, bytes.subarray(0, HEAD_BYTES)));
+
+/** @param {string} path */
+export const readModule = async (path) => addModuleBytes(await readBytes(path));
+
+/** @param {string} path `-` for standard input */
+async function readBytes(path) {
+  const tooLong = new InputError(`an input has at most ${BYTES_MAX >> 20} MiB`);
+  const parts = [];
+  let size = 0;
+  for await (const part of path === "-" ? process.stdin : createReadStream(path)) {
+    parts.push(part);
+    if ((size += part.length) > BYTES_MAX) throw tooLong;
+  }
+  const file = await unpacked(new File(parts, path), BYTES_MAX).catch(() => {
+    throw new InputError("the gzip data is damaged");
+  });
+  if (file.size > BYTES_MAX) throw tooLong;
+  return Buffer.from(await file.arrayBuffer());
+}
