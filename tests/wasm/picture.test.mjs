@@ -7,7 +7,6 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 import { frameOf } from "../../www/core/frame.js";
-import { fileURLToPath } from "node:url";
 import { pick, translate } from "../../www/i18n/i18n.js";
 import { captionOf } from "../../www/features/share/picture.js";
 import { KeyframeRecorder } from "../../www/features/share/keyframes.js";
@@ -202,14 +201,13 @@ test("a run of any length is filmed around its moment", () => {
   assert.deepEqual(stretch(1000, 1000, 400), { from: 600, to: 1000 });
 });
 
-test("the picture in the manual is what its command writes today", () => {
+test("the README's animation is what the command draws today", (context) => {
   const folder = mkdtempSync(join(tmpdir(), "picture-"));
-  const command = [fileURLToPath(new URL("xtask/picture.mjs", root)), "raft/figure-8"];
-  execFileSync(process.execPath, [...command, join(folder, "now.svg"), "--at", "40", "--size", "960x480"]);
-  const now = readFileSync(join(folder, "now.svg"), "utf8");
-  rmSync(folder, { recursive: true });
-  const fix = "node xtask/picture.mjs raft/figure-8 docs/figure-8.svg --at 40 --size 960x480";
-  assert.equal(readFileSync(new URL("docs/figure-8.svg", root), "utf8"), now, fix);
+  context.after(() => rmSync(folder, { recursive: true }));
+  const [file, now] = ["docs/figure-8.svg", join(folder, "now.svg")];
+  const command = "xtask/npm/cli.js render raft/figure-8 --animate --width 880 -o";
+  execFileSync(process.execPath, [...command.split(" "), now], { cwd: root });
+  assert.ok(readFileSync(now).equals(readFileSync(new URL(file, root))), `run: node ${command} ${file}`);
 });
 
 test("a callout that names an index points at that entry, and one that names none only at the row", async () => {

@@ -26,6 +26,7 @@ import {
  * @property {number} index
  * @property {string} position
  * @property {{text: string, isBad: boolean}} caption
+ * @property {number} readingMs of the caption and the callouts
  * @property {boolean} isHeld the animation waits here, and shows the caption
  * @property {Scene} scene at rest
  * @property {Keyframe[]} before the messages on their way to the rest
@@ -92,7 +93,8 @@ async function recordSteps(playground, style, head) {
     );
     const caption = { text: `${text} ${omittedText(figure.scene)}`.trim(), isBad };
     const position = momentWords(moment, style.t, style.language);
-    steps.push({ index, position, caption, isHeld, scene: figure.scene, before, after });
+    const readingMs = timeToRead(text + figure.context.callouts.map((it) => it.title + it.text).join(""));
+    steps.push({ index, position, caption, readingMs, isHeld, scene: figure.scene, before, after });
   }
   return steps;
 }
@@ -122,7 +124,7 @@ function captionBlock({ text, isBad }, style, isPast = false) {
 }
 
 /** @param {string} text */
-function readingMs(text) {
+function timeToRead(text) {
   const { start, perLetter, perChineseCharacter, max } = READING_MS;
   const chinese = text.match(/\p{Script=Han}/gu)?.length ?? 0;
   return Math.min(max, start + perLetter * (text.length - chinese) + perChineseCharacter * chinese);
@@ -134,6 +136,9 @@ function withWholeRoute(group) {
   if (group.role !== "route" || behind.type !== "path" || ahead?.type !== "path") return group;
   return { ...group, shapes: [{ ...ahead, points: [...behind.points.slice(0, -1), ...ahead.points.slice(1)] }] };
 }
+
+/** @param {Step[]} steps */
+const motionMs = (steps) => sum(steps.flatMap(({ before, after }) => [...before, ...after].map((it) => it.durationMs)));
 
 /** @param {Step[]} steps @param {Step} still @param {Scene} head @param {Style} style */
 function compose(steps, still, head, style) {
@@ -147,13 +152,18 @@ function compose(steps, still, head, style) {
     scene.groups.push(...position.groups.map((group) => translateGroup(group, { x: 0, y: height - position.height })));
     return scene;
   };
-  const motionMs = sum(steps.flatMap(({ before, after }) => [...before, ...after].map((it) => it.durationMs)));
-  const speed = clamp(motionMs / MOTION.totalMs, 1, MOTION.speedMax);
+  const speed = clamp(motionMs(steps) / MOTION.totalMs, 1, MOTION.speedMax);
+  // The caption of step 0 introduces the run, so it is read while the run begins.
+  const opening = steps[0].index === 0 ? steps.slice(0, held[1]?.index) : [];
+  const holdMs = (/** @type {Step} */ step) =>
+    Math.max(READING_MS.start, step.readingMs - (step === opening[0] ? motionMs(opening) / speed : 0));
   let { caption } = steps[0];
   const keyframes = steps.flatMap((step) => {
     const isHeld = held.includes(step);
     if (isHeld) caption = step.caption;
-    const groups = sceneOf(step, captionBlock(caption, style, !isHeld)).groups.map(withWholeRoute);
+    const groups = sceneOf(step, captionBlock(caption, style, !isHeld && !opening.includes(step))).groups.map(
+      withWholeRoute,
+    );
     const fixed = groups.filter((group) => !isMessage(group) && group.role !== "leader");
     const inMotion = (/** @type {Keyframe} */ sample) => ({
       groups: [...fixed, ...sample.groups.map((group) => translateGroup(group, { x: 0, y: head.height }))],
@@ -161,7 +171,7 @@ function compose(steps, still, head, style) {
     });
     const passingMs = step.after.length > 0 ? 0 : UNREAD_STEP_MS;
     // The second keyframe keeps the messages from gliding on during the first.
-    const rest = [isHeld ? readingMs(caption.text) : passingMs, 0].map((durationMs) => ({ groups, durationMs }));
+    const rest = [isHeld ? holdMs(step) : passingMs, 0].map((durationMs) => ({ groups, durationMs }));
     return [...step.before.map(inMotion), ...rest, ...(step === steps.at(-1) ? [] : step.after.map(inMotion))];
   });
   return { scene: sceneOf(still, captionBlock(still.caption, style)), keyframes };
