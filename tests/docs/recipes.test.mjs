@@ -39,6 +39,8 @@ test("reveal.js: clicks on a scaled slide, keys, a remote, and a block in Markdo
   const { folder } = project("reveal", { "index.html": html, "talk.md": markdown });
   symlinkSync(join(TOOLS, "node_modules"), join(folder, "node_modules"), "junction");
   const { page, calm } = await visit(`${PROJECTS}/reveal`, { viewport: { width: 1920, height: 1080 }, ...STILL });
+  // The arrow that invites to the next slide would bounce for longer than `idle` waits.
+  await page.addStyleTag({ content: ".controls * { animation: none !important; }" });
   const slide = () => page.evaluate(() => globalThis.Reveal.getIndices().h);
   const [first, second] = [0, 1].map((at) => page.locator(ELEMENT).nth(at));
   await first.locator('[data-endpoint="3"]').click();
