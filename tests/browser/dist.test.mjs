@@ -308,6 +308,18 @@ test("two sites of one origin keep their own, whatever the other does; an open p
   await context.close();
 });
 
+test("without a service worker, a page whose version is gone offers the new one", async () => {
+  sites.set("/gone/", small);
+  const page = await browser.newPage({ ...STILL, serviceWorkers: "block" });
+  await page.goto(`${origin}/gone/`);
+  await running(page);
+  sites.set("/gone/", another(small, "d"));
+  await page.locator("#share").click();
+  await Promise.all([page.waitForEvent("load"), page.getByRole("button", { name: "Reload the page" }).click()]);
+  assert.deepEqual(await running(page), [versionOf(sites.get("/gone/"))]);
+  await page.close();
+});
+
 test("what others name in their pages leads to the present version, also from a cache that kept it from before", async () => {
   const next = another(present, "e");
   sites.set("/named/", new Map([...next, ...[...present].filter(([path]) => path.startsWith("pkg/embed/"))]));

@@ -141,7 +141,12 @@ for (const scenario of [RAFT, "raft/leader-election"]) {
     await idle(page);
     host.build = next;
     await act(page, { type: "crash", node: 1 });
+    await reloadButton(page).waitFor();
+    await idle(page);
+    const length = count(host, "pkg/part_more.wasm");
     await act(page, { type: "pause", node: 2 });
+    await idle(page);
+    assert.equal(count(host, "pkg/part_more.wasm"), length, "the other build's module is not fetched again");
     const left = await moment();
     await reloadButton(page).click();
     await runsNext(page);

@@ -1,6 +1,6 @@
 // Downloads that accept only files of this build. A cache may hold an older file, and the server a newer one.
 
-import { build, failDownload, hasChanged, siteVersion } from "./build.js";
+import { BuildChangedError, build, failDownload, hasChanged, isOutdated, siteVersion } from "./build.js";
 
 /** A cache may hold another build's file, or remember that a file was missing. @type {RequestCache[]} */
 const ATTEMPTS = ["default", "reload"];
@@ -11,8 +11,13 @@ const typeOf = (answer) => answer.headers.get("content-type") ?? "";
 /** Some servers answer with a page where they have no file. @param {Response} answer */
 const isFile = (answer) => answer.ok && !typeOf(answer).includes("html");
 
+/** The modules that did not arrive. @type {Set<string>} */
+const failed = new Set();
+
 /** A WebAssembly module of this build's core. @param {URL} address */
 export async function downloadModule(address) {
+  // A playing run asks at every frame, and would download the other build's module again and again.
+  if (isOutdated && failed.has(address.href)) throw new BuildChangedError(`Failed to fetch ${address.pathname}`);
   for (const cache of ATTEMPTS) {
     try {
       const answer = await fetch(address, { cache });
@@ -26,6 +31,7 @@ export async function downloadModule(address) {
       if (cache === "reload" && !(error instanceof TypeError)) throw error;
     }
   }
+  failed.add(address.href);
   return failDownload(address.pathname);
 }
 

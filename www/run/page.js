@@ -71,7 +71,7 @@ export class Page extends Emitter {
 
   /**
    * @param {string} text
-   * @param {string} [kind] `info`; `bad`; or `offer`, which stays until it is closed
+   * @param {string} [kind] `info`; `bad`; or `offer` and `update`, which stay until they are closed
    * @param {ToastButton} [button]
    */
   toast(text, kind = "info", button) {

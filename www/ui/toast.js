@@ -1,4 +1,4 @@
-// Short messages at the edge of the page, spoken politely; all but an offer go by themselves.
+// Short messages at the edge of the page, spoken politely; all but offers go by themselves.
 
 import { fill, h, icon } from "../lib/dom.js";
 import { createProgress } from "./progress.js";
@@ -53,7 +53,7 @@ export function createToasts(host, page) {
     toast.classList.toggle("in-slot", kind !== "bad" && !host.querySelector(".in-slot"));
     host.append(toast);
     if (host.childElementCount > SHOWN_MAX) host.querySelector(".info,.bad")?.remove();
-    if (kind !== "offer")
+    if (kind !== "offer" && kind !== "update")
       window.setTimeout(close, button ? STAYS_WITH_BUTTON_MS : kind === "bad" ? STAYS_WHEN_BAD_MS : STAYS_MS);
   });
 }

@@ -8,5 +8,9 @@ export const reloadPage = (page) => reload(() => page.emit("reloading"));
 /** @param {import("../run/page.js").Page} page */
 export function offerUpdates(page) {
   const run = () => void reloadPage(page).catch(page.fail);
-  updateListeners.add(() => page.toast(page.t("error.updated"), "offer", { words: page.t("error.reload"), run }));
+  updateListeners.add(() => {
+    // A new toast would take the button away from under the pointer.
+    if (!document.querySelector(".toast.update"))
+      page.toast(page.t("error.updated"), "update", { words: page.t("error.reload"), run });
+  });
 }
