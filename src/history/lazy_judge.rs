@@ -8,7 +8,7 @@ use crate::lazy_modules::{NO_JUDGE, ask_for_judge};
 use crate::world::World;
 use consistency::{Limits, Model, Verdict, judge};
 
-/// The limits of checking a run's history: it is done whenever a scenario is opened.
+/// The limits of checking a run's history: the page waits for the result.
 const RUN_LIMITS: Limits = Limits { steps: 5_000_000, memory_bytes: 64 << 20 };
 
 /// The entry points of that code.

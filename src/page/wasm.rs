@@ -107,9 +107,9 @@ pub fn protocol_loaded(id: &str) {
 
 /// The parts of the module that are fetched when they are asked for, in the order of `PARTS` in
 /// xtask/src/pkg.rs.
-const PARTS: [&str; 17] = [
-    "more", "judge", "explore", "course", "why", "failures", "qr", "bands", "compare", "lanes",
-    "design", "code", "input", "sentence", "play", "sites", "render",
+const PARTS: [&str; 18] = [
+    "more", "link", "judge", "explore", "course", "why", "failures", "qr", "bands", "compare",
+    "lanes", "design", "code", "input", "sentence", "play", "sites", "render",
 ];
 
 /// Tells that the code that judges histories is there from now on.
@@ -140,6 +140,7 @@ pub fn part_missing(part: u32) {
 pub fn transcript_of(text: &str) -> Result<String, JsValue> {
     let scenario = crate::scenario::text::parse(text)
         .map_err(|error| thrown(SessionError::text(error.to_string())))?;
+    judging::require_checker(&scenario)?;
     let report = crate::scenario::transcript::report(&scenario);
     Ok(report.lines.join("\n") + "\n")
 }
@@ -499,6 +500,9 @@ impl Playground {
     /// The scenario's expectations. With a bound on `work`, some may stay open until a later call.
     #[wasm_bindgen(unchecked_return_type = "ExpectationView[]")]
     pub fn expectations(&self, work: Option<u32>) -> Result<JsValue, JsValue> {
+        if work != Some(0) {
+            judging::require_checker(self.session.timeline().scenario())?;
+        }
         plain(&self.session.expectations_within(work.map_or(u64::MAX, u64::from)))
     }
 

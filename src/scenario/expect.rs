@@ -1,10 +1,10 @@
 //! Expectations of a scenario at a moment, and the check of them. They read what a person sees
 //! (views, replies, verdicts), so they need no word of any protocol.
 
-use crate::history::earned_verdict;
+use crate::history::{earned_verdict, judge_is_ready};
 use crate::model::ids::{ClientId, NodeId, RuleId};
 use crate::model::view::{NodeView, Shape, WholeLog};
-use crate::scenario::{Selector, run};
+use crate::scenario::{Selector, Step, run};
 use crate::world::Status;
 use crate::world::World;
 use consistency::{Model, Verdict};
@@ -127,6 +127,13 @@ pub(crate) fn fact(sim: &World, node: NodeId, name: &str) -> Option<String> {
         .or_else(|| drawn(name))
         .or_else(|| sim.fact(node, name))
         .or_else(|| drawn(sim.config().present_name(name)))
+}
+
+/// Makes sure that the expectations among these steps can be checked. The page fetches the history checker
+/// only then, not when a run is opened.
+pub(crate) fn require_checker(steps: &[Step]) -> Result<(), &'static str> {
+    let is_about_history = |step: &Step| matches!(step, Step::Expect(Expectation::History(..)));
+    if steps.iter().any(is_about_history) { judge_is_ready() } else { Ok(()) }
 }
 
 fn history(sim: &World, model: Model, expected: bool) -> Result<(), String> {

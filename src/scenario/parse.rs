@@ -7,7 +7,6 @@ use super::header::{HeaderPlaces, finish, header};
 use super::line_reader::{Line, Parsed, client, language_of, node, rule, words};
 use super::program::{self, Program};
 use super::{MessageVerb, Pace, Scenario, Selector, Step, TextError, unknown_participant};
-use crate::history::judge_is_ready;
 use crate::model::action::{ACTION_FORMS, ActionForm, ActionKind, Input, Inputs};
 use crate::model::command::{Command, OUTCOMES_MAX};
 use crate::model::ids::{NodeId, NodeSet};
@@ -530,12 +529,7 @@ fn expectation(line: &mut Line<'_>, sheet: &Sheet, config: &Config) -> Parsed<Ex
             let holds = !line.accept("not");
             let name = line.word("a consistency model")?;
             match Model::of_id(name) {
-                Some(model) => {
-                    if let Err(missing) = judge_is_ready() {
-                        return line.error(missing.to_owned());
-                    }
-                    Expectation::History(model, holds)
-                }
+                Some(model) => Expectation::History(model, holds),
                 None => {
                     let names: Vec<&str> = MODELS.iter().map(|info| info.id).collect();
                     return line.error(worded!(

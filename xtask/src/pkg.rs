@@ -100,6 +100,8 @@ const PARTS: &[Part] = &[
             "transcriptOf",
         ],
     },
+    // A subset of `more`, whose exports are released: a link's first picture needs only these.
+    Part { id: "link", exports: &["playground_beginLink", "playground_divergence"] },
     Part {
         id: "judge",
         exports: &[

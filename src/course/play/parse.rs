@@ -6,6 +6,7 @@ use crate::course::condition::validate;
 use crate::course::goal::THEN;
 use crate::course::parse::{at_line, split_language, words};
 use crate::scenario::blocks::{BlockLine, Blocks, with_lines};
+use crate::scenario::expect::require_checker;
 use crate::scenario::line_reader::{Line, Parsed};
 use crate::scenario::{Scenario, Step, text};
 use stdx::worded;
@@ -132,9 +133,10 @@ impl Play {
         } else {
             step.clone()
         };
-        for parsed in
-            text::parse_steps(&self.start, &sample).or_else(|error| line.error(error.message))?
-        {
+        let steps =
+            text::parse_steps(&self.start, &sample).or_else(|error| line.error(error.message))?;
+        require_checker(&steps).or_else(|missing| line.error(missing))?;
+        for parsed in steps {
             match parsed {
                 Step::Act(_) | Step::Message(..) => {}
                 Step::Expect(_) if is_move => {}

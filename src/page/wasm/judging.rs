@@ -7,6 +7,7 @@ use wasm_bindgen::prelude::*;
 use super::{count, plain, thrown};
 use crate::page::history::history_files;
 use crate::page::session::SessionError;
+use crate::scenario::{Scenario, expect};
 
 /// Judges a history that others recorded, as `consensus-playground history` does. The words are those
 /// of its options; format and object are guessed where they are absent.
@@ -134,4 +135,10 @@ impl Judging {
     pub fn picture_markup(&self, model: &str) -> String {
         self.judging.picture(model).markup(false, &|_| None)
     }
+}
+
+/// Asks for this part if the scenario has an expectation about its history.
+pub(super) fn require_checker(scenario: &Scenario) -> Result<(), JsValue> {
+    expect::require_checker(&scenario.steps)
+        .map_err(|why| thrown(SessionError::text(why.to_owned())))
 }

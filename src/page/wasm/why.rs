@@ -51,6 +51,7 @@ pub fn why_answer(fields: &str, text: &str) -> Result<JsValue, JsValue> {
             options.seed = number(fields, "seed").unwrap_or(options.seed);
             let property = Some(fields.get("property")).filter(|id| !id.is_empty());
             let scenario = parse(text).map_err(refused)?;
+            super::judging::require_checker(&scenario)?;
             let analysis = Analysis::new(&scenario, property, options).map_err(refused)?;
             ANALYSIS.with_borrow_mut(|slot| plain(&slot.insert(analysis).report()))
         }

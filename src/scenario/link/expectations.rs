@@ -3,7 +3,6 @@
 use super::actions::{client, node, rule};
 use super::pack::{Read, Reader, Writer};
 use super::steps::{read_selector, unknown, write_selector};
-use crate::history::judge_is_ready;
 use crate::protocol::Sheet;
 use crate::scenario::Expectation;
 use crate::scenario::bounds::TEXT_BYTES_MAX;
@@ -103,7 +102,6 @@ pub(super) fn read_expectation(
         }
         HISTORY_IS_NOT | HISTORY_IS => {
             let place = reader.place("the consistency model", MODELS)?;
-            judge_is_ready()?;
             Expectation::History(MODELS[usize::from(place)].model, number == HISTORY_IS)
         }
         RULE_MISSED | RULE_APPLIED => {

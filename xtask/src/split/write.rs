@@ -35,7 +35,8 @@ pub struct Late {
     part: u32,
 }
 
-/// The exports that moved into the parts.
+/// The exports that moved into the parts. Of several parts with the same export each provides it, and the core
+/// asks for the first.
 pub fn late_exports(
     linked: &Linked<'_>,
     owned: &BTreeMap<&str, Own>,
@@ -45,7 +46,8 @@ pub fn late_exports(
     for (part, Part { id, exports }) in (0..).zip(parts) {
         for name in *exports {
             let function = linked.exported(name)?;
-            if owned.get(id).is_some_and(|own| own.functions.contains(&function)) {
+            let is_new = late.iter().all(|known| known.function != function);
+            if is_new && owned.get(id).is_some_and(|own| own.functions.contains(&function)) {
                 let place = u32::try_from(linked.table_size)? + late.len() as u32;
                 late.push(Late { function, place, part });
             }
