@@ -36,7 +36,9 @@ try {
   for (const [name, address] of Object.entries(ROUTES).filter(([route]) => route.includes(values.route))) {
     for (const checkout of checkouts) {
       const server = await serve(checkout);
-      const visit = await measure(`https://127.0.0.1:${server.address().port}/${address}`).finally(() => server.close());
+      const visit = await measure(`https://127.0.0.1:${server.address().port}/${address}`).finally(() =>
+        server.close(),
+      );
       report(checkouts.length > 1 ? `${name} (${checkout})` : name, visit);
     }
   }

@@ -1,10 +1,13 @@
 // Boot and wiring: loads the core, makes the parts of the page, opens what the address asks for.
 
-import { fetchProtocol, start } from "./core/engine.js";
+import { start } from "./core/engine.js";
+import { thumbnailTable } from "./core/json-files.js";
 import { engine } from "./core/playground.js";
+import { termTable } from "./core/search-terms.js";
 import { applyLanguage, attachTranslator, fetchWords } from "./i18n/i18n.js";
 import { takeDrops } from "./lib/drop.js";
 import { applyTheme, watchSystemTheme } from "./lib/theme.js";
+import { addStyles } from "./lib/workers.js";
 import { createCaption } from "./pages/main/caption.js";
 import { errorNotices } from "./pages/main/error-notices.js";
 import { createHeader } from "./pages/main/header.js";
@@ -14,7 +17,7 @@ import { prepareSide } from "./pages/main/side.js";
 import { watchSites } from "./pages/main/sites-watch.js";
 import { createTimeControls } from "./pages/main/time-controls.js";
 import { createTransport } from "./pages/main/transport.js";
-import { followAddress, likelyProtocol } from "./pages/main/url.js";
+import { asksForGallery, fetchForAddress, followAddress } from "./pages/main/url.js";
 import { watchViolations } from "./pages/main/violation-watch.js";
 import { App } from "./run/app.js";
 import { yieldToBrowser } from "./run/page.js";
@@ -38,6 +41,9 @@ const overlays = new OverlayLoader(
   ({ prepare }) => prepare(app),
 );
 applyTheme(app.theme);
+let noteOpened = () => {};
+/** Resolves when the address has been opened or refused. @type {Promise<void>} */
+const opened = new Promise((resolve) => (noteOpened = resolve));
 const booted = boot();
 // A file can be dropped anywhere and at any time.
 takeDrops(app, (dropped, { dataTransfer }) => {
@@ -56,16 +62,15 @@ async function boot() {
   const words = Promise.all([fetchWords(app.language).catch(() => {}), attachTranslator(app, app)]).then(() =>
     applyLanguage(app.language),
   );
+  const core = start();
+  // Its failure is reported below.
+  core.catch(() => {});
+  // The run behind the gallery must not take its bandwidth.
+  const hasShownGallery = asksForGallery() && (await showGallery(showError));
+  fetchForAddress(app);
   try {
-    const likely = likelyProtocol();
-    // All that is needed is fetched at once; what fails is told where it is used.
-    if (likely && /^\w+$/.test(likely)) {
-      fetchProtocol(likely).catch(() => {});
-      // Its words come along, for whoever will say them.
-      void attachTranslator(app, {}, likely);
-    }
     // Errors are told in the person's language, too.
-    await start().finally(() => words);
+    await core.finally(() => words);
   } catch (error) {
     showError(error);
     return;
@@ -86,7 +91,7 @@ async function boot() {
   // Whoever is sent a run that was changed is told so.
   app.on("undo", () => app.run.playground.setInterventions(app.undo.steps));
   document.addEventListener("visibilitychange", () => document.hidden && app.savedRuns.save());
-  loadOverlaysAtFirstSign();
+  loadOverlaysAhead();
   // The first run leaves a corner free for a hint; another run or a panel may need it.
   part("hint").hidden = Boolean(location.search + location.hash);
   for (const event of ["pointerdown", "keydown", "popstate", "drop"])
@@ -101,14 +106,35 @@ async function boot() {
     part("bar").focus();
   });
   await yieldToBrowser();
-  followAddress(app, overlays, showError);
+  void followAddress(app, overlays, showError, hasShownGallery).then(noteOpened);
 }
 
-function loadOverlaysAtFirstSign() {
-  const load = () => {
-    for (const sign of FIRST_SIGNS) document.removeEventListener(sign, load, true);
+/** @param {(error: unknown) => void} showError @returns {Promise<boolean>} false if the gallery could not be fetched */
+async function showGallery(showError) {
+  try {
+    const [{ default: open }] = await Promise.all([
+      import("./pages/main/first-gallery.js"),
+      addStyles("pages/main/overlays.css"),
+      termTable(),
+      thumbnailTable(),
+    ]);
+    await open(app, showError, opened);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/** Fetches the overlays before they are asked for, but not while the first picture needs the network. */
+function loadOverlaysAhead() {
+  const isWanted = new Promise((resolve) => {
+    for (const sign of FIRST_SIGNS) document.addEventListener(sign, resolve, { capture: true, once: true });
+    // They bring the buttons for a protocol's source, and for a failing run, which a link may hold.
+    app.on("open", () => (app.run.frame.figure.hasSource || location.hash) && resolve(null));
+  });
+  const off = app.on("layout", () => {
+    off();
     // A failure is reported when an overlay is asked for.
-    overlays.load().catch(() => {});
-  };
-  for (const sign of FIRST_SIGNS) document.addEventListener(sign, load, { capture: true, passive: true });
+    isWanted.then(() => overlays.load()).catch(() => {});
+  });
 }

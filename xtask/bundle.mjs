@@ -12,6 +12,7 @@ import { basename, dirname, join, posix } from "node:path";
 import { build } from "esbuild";
 import { surroundings, withHashedNames } from "./hashed-names.mjs";
 import { forBundlers } from "./npm-assets.mjs";
+import { importInParallel } from "./parallel-imports.mjs";
 import { EMBEDDED, LAZY_STYLES, glue, licensed, replacing, root, shared } from "./replace.mjs";
 
 const [gluePath, out, what = "page", site = ""] = process.argv.slice(2);
@@ -34,32 +35,6 @@ const replace = replacing({
   ...((isEmbed || npm) && EMBEDDED),
   ...npm?.replacements,
 });
-
-/**
- * Lazy scripts depend on all that the page has from the start. Saying so makes that one file,
- * where esbuild would make one for every set of users: fewer requests,
- * and they pack better.
- */
-const LATER = [
-  ...["overlays", "panels", "forms", "modules", "caption-details"].map((name) => `pages/main/${name}`),
-  ...["explore", "share", "course", "editor"].map((name) => `features/${name}/${name}`),
-  "features/scenarios/scenario",
-  "features/code/code",
-  "pages/main/open-by-kind",
-  "stage/input/inbox-buttons",
-  "features/why/why",
-  "features/why/words",
-  "run/narrator",
-].map((name) => join(root, `www/${name}.js`));
-const later = {
-  name: "later",
-  setup({ onLoad }) {
-    onLoad({ filter: /\.js$/ }, ({ path }) => {
-      if (!LATER.includes(path)) return null;
-      return { contents: `${readFileSync(path, "utf8")}\nimport ${JSON.stringify(join(root, "www/main.js"))};` };
-    });
-  },
-};
 
 /** Each library is a file of its own, which stays as it is when the page changes, and which `serve --sources` needs. */
 const VENDOR = readdirSync(join(root, "www/vendor")).map((name) => `www/vendor/${name}`);
@@ -105,7 +80,7 @@ const bundle = (...more) =>
     format: "esm",
     splitting: true,
     chunkNames: "[name]-[hash]",
-    plugins: [...(isPage ? [beside, replace, later] : [replace]), ...more],
+    plugins: [...(isPage ? [beside, replace] : [replace]), ...more],
   });
 const scripts = await bundle(keepingStageWhole((await bundle()).metafile.inputs));
 // Whole in itself, so that what the page shares does not fall into more pieces for its sake.
@@ -135,6 +110,8 @@ for (const [path, { entryPoint }] of isEmbed || npm ? [] : Object.entries(output
   delete outputs[path];
   files.delete(basename(path));
 }
+// A user's bundler divides the npm package anew.
+if (!npm) importInParallel(files, outputs);
 const names = newNames(outputs);
 if (isEmbed) nameAhead();
 const renamed = (text) => [...names].reduce((all, [from, to]) => all.replaceAll(from, to), text);
@@ -154,8 +131,8 @@ mkdirSync(out, { recursive: true });
 for (const [name, text] of [...hashed, ...(npm?.files ?? [])]) writeFileSync(join(out, name), text);
 
 /**
- * Like `later`, for the stage's lazy drawing code: it is said to depend on all that comes with the stage on every
- * page that has one. Else the first load would fall into a file for each set of users.
+ * Lazy scripts are said to depend on all that comes with the stage on every page that has one. Else the first load
+ * would fall into a file for each set of users: more requests, which pack worse.
  */
 function keepingStageWhole(inputs) {
   const reached = (path, seen = new Set()) => {
@@ -175,6 +152,10 @@ function keepingStageWhole(inputs) {
     .map(({ path }) => join(root, path));
   lazy.push(join(root, "www/run/narrator.js"));
   lazy.push(join(root, "www/embed/code.js"), join(root, "www/stage/input/inbox-buttons.js"));
+  // The main page always has its stage, so this holds for each of its lazy scripts that uses any of that code.
+  const usesCommon = (path) => [...reached(path)].some((other) => common.includes(other));
+  for (const { kind, path } of isPage ? Object.values(inputs).flatMap((input) => input.imports) : [])
+    if (kind === "dynamic-import" && usesCommon(path)) lazy.push(join(root, path));
   return {
     name: "stage",
     setup({ onLoad }) {

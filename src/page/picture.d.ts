@@ -337,6 +337,10 @@ hasGroups: boolean,
  */
 hasSites: boolean,
 /**
+ * True if the protocol is defined by source code.
+ */
+hasSource: boolean,
+/**
  * The cut links from and to clients.
  */
 clientCuts: Array<Link>,

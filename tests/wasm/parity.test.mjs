@@ -110,16 +110,15 @@ for (const id of protocols) {
     const error = thrown(() => core.Playground.fromText(`protocol ${id}\n`));
     assert.deepEqual([error.kind, error.code], ["protocol", id]);
     install(core, id);
-    const missing = new Map(Object.entries({ sites: /^site /m, judge: /^expect history/m }));
+    let hasSites = false;
     const own = sample(files).filter((file) => file.id.startsWith(`${id}/`));
     for (const file of own) {
-      // A part is asked for by the first scenario that has its line, and by no earlier one.
-      for (const [part, line] of missing) {
-        if (!line.test(file.text)) continue;
+      // This part is asked for by the first scenario that has sites, and by no earlier one.
+      if (!hasSites && /^site /m.test(file.text)) {
         const asked = thrown(() => core.Playground.fromText(file.text));
-        assert.deepEqual([asked.kind, asked.code], ["part", part], file.id);
-        install(core, part);
-        missing.delete(part);
+        assert.deepEqual([asked.kind, asked.code], ["part", "sites"], file.id);
+        install(core, "sites");
+        hasSites = true;
       }
       const playground = core.Playground.fromText(file.text);
       playground.seek(0, 1e9);
@@ -136,7 +135,17 @@ for (const id of protocols) {
       }
       playground.free();
     }
+    // The part `link` alone opens a link.
+    install(core, "link");
+    const linked = core.Playground.beginLink(Playground.fromText(`protocol ${id}\n`).link(true));
+    assert.deepEqual([linked.replay(), linked.divergence()], [1000, undefined]);
     install(core, "more");
+    const judged = own.find(({ text }) => /^expect history/m.test(text));
+    if (judged) {
+      for (const check of [core.transcriptOf, (text) => core.Playground.fromText(text).expectations()])
+        assert.equal(thrown(() => check(judged.text)).code, "judge", judged.id);
+      install(core, "judge");
+    }
     for (const file of own) {
       assert.equal(core.transcriptOf(file.text), read(`tests/golden/${file.id}.txt`), file.id);
       const playground = core.Playground.fromText(file.text);

@@ -36,11 +36,34 @@ export async function fetchProtocol(id) {
   if (/^\w+$/.test(id)) await fetchModule(`protocol_${id}`);
 }
 
+/**
+ * Begins to fetch what a run is known to need, so that it comes along with the core. Opening the run reports a failure.
+ * @param {{id?: string, text?: string | null, link?: string}} source a built-in scenario's id, a scenario's text, or a link
+ * @returns {Promise<string | null>} the scenario's text, if it has one
+ */
+export async function fetchAhead({ id, text = null, link }) {
+  const ignore = () => null;
+  if (link) fetchPart("link").catch(ignore);
+  if (id) {
+    fetchProtocol(id.split("/")[0]).catch(ignore);
+    text = await scenarioText(id).catch(ignore);
+  }
+  fetchProtocol(text?.match(/^protocol (\w+)/m)?.[1] ?? "").catch(ignore);
+  if (text?.match(/^site /m)) fetchPart("sites").catch(ignore);
+  return text;
+}
+
 const MORE = "part_more";
 
 /** Fetches what makes and reads links and texts, and compares. */
 export async function fetchMore() {
   await fetchModule(MORE);
+}
+
+/** Provides the small subset of that part which opens a link, unless the whole is on its way. The core must have started. */
+export async function fetchLinkReader() {
+  if (isMoreThere()) return;
+  if (fetching.has("part_link") || !fetching.has(MORE)) install("part_link", await fetchPart("link"));
 }
 
 /**

@@ -1,4 +1,4 @@
-// The site's JSON files, none of which the first load needs.
+// The site's JSON files.
 
 import { textOf } from "../lib/files.js";
 
@@ -28,3 +28,6 @@ export function keptJson(path) {
  * @type {() => Promise<import("./types.js").ScenarioEntry[]>}
  */
 export const scenarioList = keptJson("pkg/scenarios.json");
+
+/** The gallery's pictures as SVG, by subject. @type {() => Promise<Record<string, string>>} */
+export const thumbnailTable = keptJson("pkg/thumbnails.json");

@@ -22,7 +22,7 @@ else {
   const scenario = query.get("scenario") ?? "";
   const [, folder] = /^([\w-]+)\/[\w-]+$/.exec(scenario) ?? [];
   ahead("preload", new URL("pkg/consensus_playground_bg.wasm", root));
-  if (/^#?v\d+\./.test(location.hash || scenario)) ahead("preload", new URL("pkg/part_more.wasm", root));
+  if (/^#?v\d+\./.test(location.hash || scenario)) ahead("preload", new URL("pkg/part_link.wasm", root));
   else if (folder) {
     // With a hyphen it is named after a node module, not after a protocol.
     if (!folder.includes("-")) ahead("preload", new URL(`pkg/protocol_${folder}.wasm`, root));

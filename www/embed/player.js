@@ -2,7 +2,7 @@
 // what is known while the core is on its way. Fetched when the first element of a page comes into view.
 
 import { repairAddress } from "../core/address.js";
-import { fetchProtocol, scenarioText, start } from "../core/engine.js";
+import { fetchAhead, start } from "../core/engine.js";
 import { addWords, fetchWords } from "../i18n/i18n.js";
 import english from "../locale/en.embed.js";
 import { yieldToBrowser } from "../run/page.js";
@@ -37,19 +37,6 @@ function fetchStyles() {
 }
 
 /**
- * Begins to fetch what will be shown while the core is on its way.
- * @param {EmbedOptions} options
- * @returns {Promise<string | null>} the scenario's text, where it has one that can be had now
- */
-async function fetchShown({ source }) {
-  const text = source?.kind === "text" ? source.text : null;
-  const protocol = source?.kind === "built-in" ? source.id.split("/")[0] : /^protocol (\w+)$/m.exec(text ?? "")?.[1];
-  // A failure is told at the next request.
-  if (protocol) fetchProtocol(protocol).catch(() => {});
-  return source?.kind === "built-in" ? scenarioText(source.id).catch(() => null) : text;
-}
-
-/**
  * @param {HTMLElement} element
  * @param {HTMLElement} frame in its shadow root
  * @param {EmbedOptions} options
@@ -58,7 +45,7 @@ async function fetchShown({ source }) {
  * @returns {Promise<Player | null>}
  */
 export async function createPlayer(element, frame, options, isOver, take) {
-  const [coreComes, textComes] = [fetchCore(), fetchShown(options)];
+  const [coreComes, textComes] = [fetchCore(), fetchAhead(options.source ?? {})];
   // The page around may draw and answer between the steps.
   const [sheet] = await Promise.all([fetchStyles(), fetchWords(options.language).catch(() => {}), yieldToBrowser()]);
   if (isOver()) return null;

@@ -123,7 +123,7 @@ export class Player {
     addInteraction(this.stage, app, /** @type {ShadowRoot} */ (frame.getRootNode()));
     app.on("draw", () => this.stage.layout && this.#drawn());
     createBar(this.bar, app);
-    createProgress(frame, app);
+    createProgress(frame, app, this.#closing.signal);
     app.on("omitted", () => {
       this.#showMoment();
       app.changed();

@@ -79,6 +79,7 @@ export default {
   "checks.expectationsHint": "by the scenario",
   "checks.expectation.ok": "As expected, after step {index}.",
   "checks.expectation.bad": "Not as expected, after step {index}.",
+  "checks.expectation.unchecked": "Not checked yet: the history checker has not arrived.",
   "checks.expectation.pending": "Not reached yet (step {index}).",
   "checks.bounds": "Bounds that were reached",
 

@@ -4,6 +4,7 @@
 export default {
   "page.lost": "下载失败",
   "page.updated": "有新版本，请刷新页面",
+  "page.loading": "正在加载…",
   "error.lost": "下载失败",
   "error.lostWhat": "演练场未能取得所需的内容：网络或服务器不可用，或者正在更新版本。什么都没有丢失。",
   "error.updated": "有新版本",

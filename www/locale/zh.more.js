@@ -80,6 +80,7 @@ export default {
   "checks.expectationsHint": "由场景给出",
   "checks.expectation.ok": "第 {index} 步之后，符合预期。",
   "checks.expectation.bad": "第 {index} 步之后，不符合预期。",
+  "checks.expectation.unchecked": "尚未检查：历史检查器还没有加载完。",
   "checks.expectation.pending": "尚未到达（第 {index} 步）。",
   "checks.bounds": "已达到的上限",
 

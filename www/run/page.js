@@ -67,6 +67,11 @@ export class Page extends Emitter {
     return this.runs().length === 0;
   }
 
+  /** True while the user waits for a run. */
+  get isWaiting() {
+    return this.isEmpty;
+  }
+
   // ---- messages and errors
 
   /**

@@ -45,6 +45,10 @@ export class RunPage extends Page {
     this.engine = engine;
   }
 
+  get isWaiting() {
+    return this.isEmpty || this.run.isOpening;
+  }
+
   runs() {
     return this.run.playground ? [this.run] : [];
   }

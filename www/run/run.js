@@ -1,6 +1,6 @@
 // The run that a user works with: opening it, acting in it, and rebuilding it after a panic of the core.
 
-import { fetchMore, fetchProtocol, isMoreThere, scenarioText } from "../core/engine.js";
+import { fetchLinkReader, fetchMore, fetchPart, fetchProtocol, isMoreThere, scenarioText } from "../core/engine.js";
 import { isCoreError, reasonWords, withRetry } from "../core/errors.js";
 import { attachTranslator } from "../i18n/i18n.js";
 import { Simulation } from "./simulation.js";
@@ -43,12 +43,18 @@ export class Run extends Simulation {
   view = "figure";
   /** Counts requests to open a run: only the last one opens. */
   #ticket = 0;
+  /** The ticket of the run that is being opened. */
+  #opening = -1;
   /** Returns true if it asks the user for the outcome of a choice, and acts after that. @type {(action: Action) => boolean} */
   #chooser = () => false;
 
   /** True if the protocol is user-defined. */
   get hasSource() {
     return isMoreThere() && this.playground?.program() !== undefined;
+  }
+
+  get isOpening() {
+    return this.#opening === this.#ticket;
   }
 
   /** True at the end of a manual run, where a further step changes the run. */
@@ -105,7 +111,7 @@ export class Run extends Simulation {
   async openLink(link, options) {
     const { page } = this;
     const make = () => page.engine.Playground.beginLink(link);
-    if (!(await this.#open(make, { ...options, plays: false }, () => this.openLink(link, options)))) return false;
+    if (!(await this.#open(make, { ...options, link, plays: false }, () => this.openLink(link, options)))) return false;
     const divergence = this.playground.divergence();
     if (divergence) page.toast(divergence, "bad");
     if (this.frame.cursor.index === 0 && !this.isCut) page.playback.autoplay();
@@ -145,14 +151,15 @@ export class Run extends Simulation {
 
   /**
    * @param {() => Playground} make
-   * @param {OpenOptions & {text?: string}} options
+   * @param {OpenOptions & {text?: string, link?: string}} options
    * @param {() => unknown} retry
    */
-  async #open(make, { scenarioId = null, isModified = false, replaces, isPreview, text, plays = true }, retry) {
+  async #open(make, { scenarioId = null, isModified = false, replaces, isPreview, text, link, plays = true }, retry) {
     const { page } = this;
-    const ticket = ++this.#ticket;
+    const ticket = (this.#opening = ++this.#ticket);
     let playground, cut;
     try {
+      if (link) await fetchLinkReader();
       ({ playground, cut } = await replayed(page, make, () => ticket !== this.#ticket));
       await attachTranslator(page, playground, playground.about().protocol);
     } catch (error) {
@@ -160,6 +167,8 @@ export class Run extends Simulation {
       withRetry(error, retry);
       if (!isCoreError(error)) page.fail(error);
       throw error;
+    } finally {
+      if (ticket === this.#opening) this.#opening = -1;
     }
     if (ticket !== this.#ticket) {
       playground.free();
@@ -170,6 +179,8 @@ export class Run extends Simulation {
     this.setOrigin({ scenarioId, isModified });
     this.scenarioText = text ?? this.scenarioText;
     this.isCut = cut !== null;
+    // The code that makes a recovery point may come later.
+    if (link) [this.recoveryLink, this.recoveryText] = [link, ""];
     this.#show(playground, { replaces, isPreview });
     if (cut !== null) reportCut(page, cut);
     else if (plays) page.playback.autoplay();
@@ -204,6 +215,8 @@ export class Run extends Simulation {
     page.lesson.leave();
     if (this.about.openAt > 0 && playground.cursor().index === 0) playground.seek(0, this.about.openAt);
     page.playback.jump();
+    // The layout would ask for this part only after its own arrival.
+    if ([this.view, this.frame.figure.arrangement].includes("lanes")) fetchPart("lanes").catch(() => {});
     if (saves && !this.saveRecoveryPoint())
       fetchMore().then(
         () => this.saveRecoveryPoint(),

@@ -83,8 +83,8 @@ pub fn run(project: &Project, options: &Options) -> Result<()> {
     println!("\n== WebAssembly in Node ==");
     collect(cmd!(shell, "node benches/wasm.mjs").env("ACTIONS_BINARY", actions), &mut figures)?;
     println!("\n== the page in Chromium ==");
-    for script in ["benches/page.mjs", "benches/embeds.mjs", "benches/writing.mjs"] {
-        let page = cmd!(shell, "node {script}")
+    for script in ["page", "loading", "embeds", "writing"] {
+        let page = cmd!(shell, "node benches/{script}.mjs")
             .env("CHROMIUM_PATH", &chromium)
             .env("PLAYGROUND_BINARY", project.binary("release"));
         collect(page, &mut figures)?;

@@ -11,6 +11,7 @@ use anyhow::{Context, Result, bail};
 use std::collections::BTreeMap;
 use std::path::Path;
 use wasm_bindgen_cli_support::Bindgen;
+use wasm_encoder::{CustomSection, Section};
 use wasmparser::{Parser, Payload, Validator};
 use xshell::cmd;
 
@@ -470,13 +471,23 @@ fn optimised(project: &Project, folder: &Path) -> Result<Files> {
     cmd!(shell, "node xtask/optimise.mjs {cache}").args(&paths).quiet().run()?;
     let mut files = Files::new();
     for path in paths {
-        let module = shell.read_binary_file(&path)?;
+        let module = with_length(&shell.read_binary_file(&path)?)?;
         let valid = Validator::new().validate_all(&module);
         valid.with_context(|| format!("{} is no module", path.display()))?;
         let name = path.file_name().unwrap_or_default().to_string_lossy();
         files.insert(name.into_owned(), module);
     }
     Ok(files)
+}
+
+/// The module with its length in a first custom section, by which www/lib/download-progress.js shows progress.
+fn with_length(module: &[u8]) -> Result<Vec<u8>> {
+    let (header, sections) = module.split_at(wasm_encoder::Module::HEADER.len());
+    let data = u32::try_from(module.len())?.to_le_bytes().to_vec().into();
+    let mut marked = header.to_vec();
+    CustomSection { name: "size".into(), data }.append_to(&mut marked);
+    marked.extend(sections);
+    Ok(marked)
 }
 
 /// Makes one of the bundles with the glue in `bound`.

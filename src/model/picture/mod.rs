@@ -56,6 +56,8 @@ picture_types! {
         pub(crate) has_groups: bool,
         /// True if the run has sites, whose boxes replace the arrangement.
         pub(crate) has_sites: bool,
+        /// True if the protocol is defined by source code.
+        pub(crate) has_source: bool,
         /// The cut links from and to clients.
         pub(crate) client_cuts: Vec<Link>,
         /// The present state in a sentence.

@@ -95,6 +95,7 @@ impl Session {
             picture.blamed.push(node.0);
         }
         picture.has_sites = !world.sites().is_empty();
+        picture.has_source = world.config().source().is_some();
         picture.client_cuts = client_cuts(world);
         self.add_callouts(&mut picture);
         picture

@@ -1,5 +1,7 @@
 // The panel of invariants: whether each holds, and if not, since when and why; and the scenario's own expectations.
 
+import { fetchPart } from "../../core/engine.js";
+import { fetchCode } from "../../stage/lazy-code.js";
 import { formatMs } from "../../lib/duration.js";
 import { reasonWords } from "../../i18n/reasons.js";
 import { button, buttons, heading, icon, quiet } from "../../ui/components.js";
@@ -39,16 +41,33 @@ export function create(host, app) {
     const state = ok === null ? "pending" : ok ? "ok" : "bad";
     const content = html`
       <p class="state"><code>${text}</code></p>
-      ${quiet(app.t(`checks.expectation.${state}`, { index }))}
+      ${quiet(app.t(isChecking ? `checks.expectation.${state}` : "checks.expectation.unchecked", { index }))}
       ${why && html`<p class="why">${reasonWords(app, why)}</p>`}
       ${ok === false && goTo(index)}`;
     return row(state, content);
   }
 
+  /** False while the history checker, which an expectation needs, is missing. */
+  let isChecking = true;
+
+  function readExpectations() {
+    const { playground } = app.run;
+    try {
+      const expectations = playground.expectations(WORK_MAX);
+      isChecking = true;
+      return expectations;
+    } catch (error) {
+      if (Object(error).kind !== "part") throw error;
+      isChecking = false;
+      fetchCode("history checker", () => fetchPart("judge"));
+      return playground.expectations(0);
+    }
+  }
+
   function update() {
     const invariants = invariantsOf(app);
     const count = invariants.filter(({ violated }) => violated).length;
-    const expectations = app.run.playground.expectations(WORK_MAX).map(expectationRow);
+    const expectations = readExpectations().map(expectationRow);
     const bounds = app.run.playground.bounds().map((/** @type {string} */ text) => html`<li class="warn">${text}</li>`);
     const caveats = app.run.playground.caveats();
     const { verdict, summary } = app.run.playground.invariantsConclusion();

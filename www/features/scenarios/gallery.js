@@ -2,7 +2,7 @@
 // search over all of them; and the user's saved runs.
 
 import { isCoreError, withRetry } from "../../core/errors.js";
-import { jsonOf, scenarioList } from "../../core/json-files.js";
+import { keptJson, scenarioList, thumbnailTable } from "../../core/json-files.js";
 import { termTable } from "../../core/search-terms.js";
 import { pageSettings } from "../../lib/query.js";
 import { SITE } from "../../lib/root.js";
@@ -22,6 +22,8 @@ import { showThumbnails } from "./thumbnails.js";
 /** Saved runs beyond this number are folded away. */
 const SAVED_SHOWN = 3;
 
+const lessonList = keptJson("pkg/lessons.json");
+
 /** @type {HTMLDialogElement | null} */
 let openDialog = null;
 
@@ -33,18 +35,25 @@ let openDialog = null;
  * @param {(id: string) => unknown} options.lesson
  * @param {(subject?: string) => unknown} options.newRun
  * @param {boolean} [options.atSubject] whether to begin with the runs of the open run's subject
+ * @param {Promise<unknown>} [options.booted] resolves once the page can open a run
  */
 export async function openGallery(app, onError, options) {
   closePopover();
-  const fetched = await Promise.all([scenarioList(), termTable(), jsonOf("pkg/lessons.json")]).catch((error) =>
-    app.fail(withRetry(error, () => openGallery(app, onError, options))),
-  );
+  const fail = (/** @type {unknown} */ error) => app.fail(withRetry(error, () => openGallery(app, onError, options)));
+  const listing = Promise.all([scenarioList(), lessonList()]);
+  // The tiles are shown without these long lists. Their failure is reported by `addRuns`.
+  listing.catch(() => {});
+  thumbnailTable().catch(() => {});
+  const fetched = await Promise.all([termTable(), options.atSubject && listing]).catch(fail);
   if (!fetched) return;
-  const [scenarios, table, lessons] = fetched;
+  const [table] = fetched;
   // The single HTML file has other pages only if it knows a site.
-  const entries = catalogueOf(scenarios, lessons, SITE ? table.pages : []);
+  const sitePages = SITE ? table.pages : [];
+  let entries = catalogueOf([], [], sitePages);
+  let hasRuns = false;
   const subjects = table.families.flatMap((family) => family.subjects);
-  const present = entries.find(({ id }) => id === (app.lesson.id ? `lesson/${app.lesson.id}` : app.run.scenarioId));
+  /** The open run or lesson. @type {Entry | undefined} */
+  let present;
   /** Made at the first letter. @type {((query: string) => Entry[]) | null} */
   let find = null;
   let query = "";
@@ -64,6 +73,7 @@ export async function openGallery(app, onError, options) {
     resume();
     dialog.close();
     try {
+      if (options.booted) await options.booted;
       await open();
     } catch (error) {
       if (isCoreError(error)) onError(error);
@@ -175,10 +185,27 @@ export async function openGallery(app, onError, options) {
       ${list("run", app.t("gallery.runs"))}${list("lesson", app.t("gallery.lessons"))}`;
   }
 
+  const matches = () => (hasRuns ? (find ??= finder(entries, table))(query) : []);
+
+  /** @param {Entry[] | null} found */
+  function statusOf(found) {
+    if (!hasRuns) return (found || chosen) && app.t("page.loading");
+    return found && (found.length > 0 ? app.t("header.found", { count: found.length }) : app.t("header.noneFound"));
+  }
+
+  async function addRuns() {
+    entries = catalogueOf(...(await listing), sitePages);
+    hasRuns = true;
+    show();
+    const wanted = options.atSubject && (present?.subject ?? subjectOf(app.run, subjects));
+    const subject = chosen ?? subjects.find(({ id }) => id === wanted);
+    if (subject && !query) choose(subject);
+  }
+
   function show() {
-    const found = query ? (find ??= finder(entries, table))(query) : null;
-    const status =
-      found && (found.length > 0 ? app.t("header.found", { count: found.length }) : app.t("header.noneFound"));
+    present = entries.find(({ id }) => id === (app.lesson.id ? `lesson/${app.lesson.id}` : app.run.scenarioId));
+    const found = query ? matches() : null;
+    const status = statusOf(found);
     const body = found
       ? html`<div class="gallery-list found">${found.map(entryRow)}</div>`
       : chosen
@@ -197,7 +224,6 @@ export async function openGallery(app, onError, options) {
       </header>
       <div class="gallery-body"><p class="gallery-status" role="status">${status}</p>${body}</div>`;
     render(view, dialog);
-    dialog.scrollTop = 0;
     void showThumbnails(dialog);
   }
 
@@ -205,6 +231,7 @@ export async function openGallery(app, onError, options) {
   function search(text) {
     query = text.trim();
     show();
+    dialog.scrollTop = 0;
   }
 
   /** Lists a subject's runs, or returns to the tile of the one that was listed. @param {Subject | null} subject */
@@ -212,10 +239,18 @@ export async function openGallery(app, onError, options) {
     const former = chosen;
     chosen = subject;
     show();
+    dialog.scrollTop = 0;
     if (!subject) focus(`[data-tile="${former?.id}"]`);
+    else if (!hasRuns) focus(".gallery-back");
     else focus(subject.id === present?.subject ? "[aria-current]" : ".scenario-entry");
   }
 
+  const listed = addRuns().catch((error) => {
+    if (!dialog.open) return;
+    dialog.close();
+    fail(error);
+  });
+  void options.booted?.then(show);
   dialog.addEventListener("keydown", (event) => {
     if (event.isComposing) return;
     if (event.key === "Escape" && chosen && !query) {
@@ -223,7 +258,10 @@ export async function openGallery(app, onError, options) {
       choose(null);
     } else if (event.key === "Enter" && query && event.target instanceof HTMLInputElement) {
       event.preventDefault();
-      /** @type {HTMLElement | null} */ (dialog.querySelector(".scenario-entry"))?.click();
+      void listed.then(
+        () =>
+          dialog.open && /** @type {HTMLElement | null} */ (dialog.querySelector(".found .scenario-entry"))?.click(),
+      );
     } else moveFocus(event, dialog, "input, summary, .scenario-entry, .tile");
   });
   show();
@@ -233,7 +271,4 @@ export async function openGallery(app, onError, options) {
   dialog.addEventListener("close", () => app.changed());
   // On a touch screen the keyboard would cover half of the gallery.
   if (matchMedia("(pointer: coarse)").matches) focus("header .square");
-  const wanted = options.atSubject && (present?.subject ?? subjectOf(app.run, subjects));
-  const subject = subjects.find(({ id }) => id === wanted);
-  if (subject) choose(subject);
 }

@@ -1,6 +1,6 @@
 // The pictures on the gallery's tiles. Those of subjects are real steps of runs, drawn by the build (xtask/gallery.mjs).
 
-import { jsonOf } from "../../core/json-files.js";
+import { thumbnailTable } from "../../core/json-files.js";
 
 /** The size in which every picture is drawn, so that all have lines of one width. */
 export const EMBLEM = { width: 144, height: 70 };
@@ -34,17 +34,13 @@ const SIGNS = {
     line("M17 32l5 3-5 3z", "ink", 2.5),
 };
 
-/** @type {Promise<Record<string, string>> | null} */
-let coming = null;
-
 /**
  * Fills the empty `<svg data-picture>` elements below a host.
  * Without the file the tiles keep their names, and the next call asks again.
  * @param {HTMLElement} host
  */
 export async function showThumbnails(host) {
-  coming ??= jsonOf("pkg/thumbnails.json");
-  const drawn = await coming.catch(() => ((coming = null), {}));
+  const drawn = await thumbnailTable().catch(() => ({}));
   /** @type {Record<string, string>} */
   const pictures = { ...drawn, ...SIGNS };
   const empty = [...host.querySelectorAll("svg")].filter((svg) => svg.dataset.picture && !svg.firstChild);

@@ -34,7 +34,8 @@ export function createCaption(host, log, app, overlays) {
     caption.className = `sentence-words ${content.mood ?? ""}`;
     fit();
   };
-  app.on("open", () => app.run.scenarioId === DEFAULT_SCENARIO || app.caption.load());
+  // The figure comes first.
+  app.on("layout", () => app.run.scenarioId === DEFAULT_SCENARIO || app.caption.load());
   app.on(["open", "language"], () => (pen.title = pen.ariaLabel = app.t("sentence.write")));
   app.on(["change", "headline"], update);
   app.on("omitted", (text) => {

@@ -25,13 +25,13 @@ export const newRun = (app, onError, subject) =>
  * @param {App} app
  * @param {HTMLElement | null} opener null where the address asks for the gallery
  * @param {OnError} onError
- * @param {{atSubject?: boolean}} [options]
+ * @param {{atSubject?: boolean, booted?: Promise<unknown>}} [options]
  */
 export function gallery(app, opener, onError, options) {
-  const anchor = opener ?? /** @type {HTMLElement} */ (document.querySelector("#gallery"));
+  const anchor = () => opener ?? /** @type {HTMLElement} */ (document.querySelector("#gallery"));
   return openGallery(app, onError, {
     ...options,
-    course: () => openCourse(app, anchor, onError),
+    course: () => openCourse(app, anchor(), onError),
     lesson: (id) => openLesson(app, id),
     newRun: (subject) => newRun(app, onError, subject),
   });

@@ -1,7 +1,6 @@
 // The buttons beside the run's name that open the source of a user-defined protocol.
 
 import { h, icon } from "../../lib/dom.js";
-import { fetchMore } from "../../core/engine.js";
 
 /** @typedef {import("../../run/app.js").App} App */
 
@@ -29,9 +28,9 @@ function sourceButton(app, panel, iconName, key) {
   const show = () => {
     words.textContent = button.title = app.t(key);
     button.setAttribute("aria-label", button.title);
-    button.hidden = !app.run.hasSource || app.panels.current === panel;
+    button.hidden = !app.run.frame?.figure.hasSource || app.panels.current === panel;
   };
   app.on(["open", "language", "panel"], show);
-  fetchMore().then(show, () => {});
+  show();
   return button;
 }

@@ -2,7 +2,9 @@
 // link otherwise. So a reload, the browser's back button and a copied address all lead to the run.
 
 import { repairAddress } from "../../core/address.js";
+import { fetchAhead, fetchMore, fetchPart } from "../../core/engine.js";
 import { isCoreError } from "../../core/errors.js";
+import { attachTranslator } from "../../i18n/i18n.js";
 import { isPlainAddress, pageSettings } from "../../lib/query.js";
 import { prefersReducedMotion } from "../../lib/theme.js";
 
@@ -14,11 +16,18 @@ export const DEFAULT_SCENARIO = "raft/who-leads";
 const FOLLOWS_MS = 400;
 const FOLLOWS_PLAYING_MS = 1000;
 
-/** The protocol that the address probably needs, so that it can be fetched early. */
-export function likelyProtocol() {
-  if (location.hash.length > 1) return null;
+export const asksForGallery = () => /[?&]gallery\b/.test(location.search);
+
+/** Begins to fetch what the address probably needs, while the core is on its way. @param {App} app */
+export function fetchForAddress(app) {
+  if (location.hash.length > 1) return void fetchAhead({ link: location.hash });
   const query = new URLSearchParams(location.search);
-  return query.get("protocol") ?? (query.get("scenario") ?? DEFAULT_SCENARIO).split("/")[0];
+  if (query.has("lesson")) return void fetchPart("course").catch(() => {});
+  if (query.has("protocol")) fetchMore().catch(() => {});
+  const id = query.get("protocol") ?? query.get("scenario") ?? DEFAULT_SCENARIO;
+  void fetchAhead({ id });
+  const [protocol] = id.split("/");
+  if (/^\w+$/.test(protocol)) void attachTranslator(app, {}, protocol);
 }
 
 /**
@@ -81,8 +90,9 @@ function addressOf({ run: { view }, lesson, panels: { why } }, run) {
  * @param {App} app
  * @param {import("./overlays.js").Overlays} overlays
  * @param {(error: import("../../core/types.js").CoreError) => void} onError
+ * @param {boolean} hasShownGallery whether the gallery that the present address asks for has been opened
  */
-export function followAddress(app, overlays, onError) {
+export function followAddress(app, overlays, onError, hasShownGallery) {
   const { run, playback, panels } = app;
   /** The address that was last opened or written. */
   let known = "";
@@ -156,16 +166,16 @@ export function followAddress(app, overlays, onError) {
         .then((all) => all.repeatActions(app, unsaved))
         .catch(app.fail);
     navigations--;
-    if (/[?&]gallery\b/.test(location.search)) overlays.open((all) => all.gallery(app, null, onError));
+    if (asksForGallery() && !hasShownGallery) overlays.open((all) => all.gallery(app, null, onError));
+    hasShownGallery = false;
     const property = new URLSearchParams(location.search).get("why");
     if (property !== null) overlays.open(() => app.emit("why", { property }));
-    // A link may hold a failing run, whose button comes with the overlays.
-    else if (location.hash) overlays.load().catch(() => {});
     // The link of a task is about its source.
-    if (/\n#: (task|checksum) /.test(run.recoveryText)) app.panels.show("protocol");
+    const showTask = () => /\n#: (task|checksum) /.test(run.recoveryText) && app.panels.show("protocol");
+    if (run.frame?.figure.hasSource && !run.scenarioId) fetchMore().then(showTask, () => {});
   };
   // A link that is pasted into the address bar fires both.
   addEventListener("popstate", navigate);
   addEventListener("hashchange", navigate);
-  void navigate();
+  return navigate();
 }

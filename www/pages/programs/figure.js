@@ -26,6 +26,7 @@ export const figureOf = ({ nodes, clients }) => ({
   summary: "",
   clientCuts: [],
   hasSites: false,
+  hasSource: false,
   hasGroups: false,
   isDesign: false,
   isDeclared: false,

@@ -1,9 +1,6 @@
 // The stage's menus and forms, with their catalogue: all that an embedded run loads at the first touch.
 
-import { addWords } from "../../i18n/i18n.js";
-import english from "../../locale/en.overlays.js";
-
-addWords(english, () => import("../../locale/zh.overlays.js"));
+import "../../ui/overlay-words.js";
 
 export { closePopover, moveFocus, openPanel, popoverIsOpen, standIn } from "../../ui/popover.js";
 export { openClientForm } from "./client-form.js";
