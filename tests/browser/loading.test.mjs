@@ -20,7 +20,7 @@ const ROUNDS = {
   gallery: [PAGE, "first-gallery.js overlays.css terms.json thumbnails.json"],
   "chain replication": [PAGE, `${CORE} ${CHAIN}`, "line.js lazy-parts.js"],
   "chain replication, embedded": [FRAME, `frame.js player.js ${CORE} ${CHAIN}`, "line.js lazy-parts.js"],
-  "raft-rs": [PAGE, "election-and-write.txt", `${CORE} protocol_wasm.wasm`, "rows.js lazy-parts.js"],
+  "raft-rs": [PAGE, "election-and-write.txt", `${CORE} protocol_wasm.wasm`, "rows.js"],
 };
 
 const nameOf = (address) => new URL(address).pathname.split("/").pop();

@@ -21,6 +21,7 @@ const CEILINGS = {
   "part_input.wasm": 72,
   "part_judge.wasm": 332,
   "part_lanes.wasm": 31,
+  "part_link.wasm": 72,
   "part_explore.wasm": 192,
   "part_more.wasm": 196,
   "part_play.wasm": 42,
