@@ -122,7 +122,10 @@ export function installProbe() {
 }
 
 /** Waits until the main page has opened a run. */
-export const ready = (page) => page.waitForFunction(() => probe.frame);
+export const ready = (page) => page.waitForFunction(() => probe.frame).then(() => linkCodeReady(page));
+/** A link is drawn before the code for its text and fingerprint arrives, which tests read at once. */
+export const linkCodeReady = (page) =>
+  page.evaluate(() => location.hash && probe.frame && globalThis.consensusPlayground?.engine.fetchMore());
 /** Waits until the comparison has opened both runs. */
 export const comparisonReady = (page) => page.locator("[data-run=second] h2").waitFor();
 

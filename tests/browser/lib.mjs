@@ -8,7 +8,7 @@ import { createInterface } from "node:readline";
 import { after, before } from "node:test";
 import { BINARY, binaryEnvironment, checkServer } from "./files.mjs";
 import { idle, trackWork, until } from "./idle.mjs";
-import { installProbe } from "./internals.mjs";
+import { installProbe, linkCodeReady } from "./internals.mjs";
 import { addLag, laggingServer } from "./lag.mjs";
 
 // An `import` would first scan megabytes of Playwright for the names of its exports, in every test file.
@@ -129,6 +129,7 @@ export async function open(browser, address, query = "", { clock = false, landin
   await page.addInitScript(skipFrames);
   await page.goto(address + (landing || /[?#]/.test(address) ? query : withRun(query)));
   await page.waitForSelector("body.ready, #error:not([hidden])", { state: "attached" });
+  await linkCodeReady(page);
   return { page, complaints, calm: () => assert.deepEqual(complaints, []) };
 }
 

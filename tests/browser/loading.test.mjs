@@ -23,7 +23,8 @@ const ROUNDS = {
   "raft-rs": [PAGE, "election-and-write.txt", `${CORE} protocol_wasm.wasm`, "rows.js"],
 };
 
-const nameOf = (address) => new URL(address).pathname.split("/").pop();
+const unhashed = (name) => name.replace(/\.[\da-f]{8}\./, ".");
+const nameOf = (address) => unhashed(new URL(address).pathname.split("/").pop());
 
 /** Holds every file, and returns the function that answers a round once all of its files have been requested. */
 async function holdAll(page) {
@@ -38,7 +39,7 @@ async function holdAll(page) {
       }
       const script = name.endsWith(".js") ? await (await fetch(held.get(name).request().url())).text() : "";
       for (const [, chunk] of script.matchAll(/(?:from|import)"\.\/([\w.-]+)/g))
-        if (!answered.has(chunk)) names.add(chunk);
+        if (!answered.has(unhashed(chunk))) names.add(unhashed(chunk));
     }
     for (const name of names) {
       answered.add(name);
@@ -87,7 +88,7 @@ test("an expectation has no verdict until the history checker has run @short", a
 
 test("a search in the gallery waits for the list of runs, and its choice for the core", async () => {
   const [page, [list, core]] = await visit(server.address + ROUTES.gallery, (blank) =>
-    Promise.all([hold(blank, "scenarios.json"), hold(blank, CORE)]),
+    Promise.all([hold(blank, "scenarios.json*"), hold(blank, CORE)]),
   );
   await page.locator(".gallery-search").fill("from head to tail");
   assert.equal(await page.locator(".gallery-status").textContent(), "Loading…");
