@@ -23,13 +23,16 @@ const ROUNDS = {
   "raft-rs": [PAGE, "election-and-write.txt", `${CORE} protocol_wasm.wasm`, "rows.js"],
 };
 
-const unhashed = (name) => name.replace(/\.[\da-f]{8}\./, ".");
+/** Shared chunks differ only by their hashes. */
+const unhashed = (name) => name.replace(/(?<!^shared)\.[\da-f]{8}\./, ".");
 const nameOf = (address) => unhashed(new URL(address).pathname.split("/").pop());
 
 /** Holds every file, and returns the function that answers a round once all of its files have been requested. */
 async function holdAll(page) {
   const [held, answered] = [new Map(), new Set()];
-  await page.route(nameOf, (route) => held.set(nameOf(route.request().url()), route));
+  // The build's name is requested along with each text.
+  const isHeld = (address) => !["", "build.txt"].includes(nameOf(address));
+  await page.route(isHeld, (route) => held.set(nameOf(route.request().url()), route));
   return async (round) => {
     const names = new Set(round.split(" "));
     for (const name of names) {

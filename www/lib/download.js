@@ -1,6 +1,7 @@
 // Downloads that accept only files of this build. A cache may hold an older file, and the server a newer one.
 
 import { BuildChangedError, build, failDownload, hasChanged, isOutdated, siteVersion } from "./build.js";
+import { measureDownload } from "./download-progress.js";
 
 /** A cache may hold another build's file, or remember that a file was missing. @type {RequestCache[]} */
 const ATTEMPTS = ["default", "reload"];
@@ -22,6 +23,7 @@ export async function downloadModule(address) {
     try {
       const answer = await fetch(address, { cache });
       if (!isFile(answer)) continue;
+      void measureDownload(answer);
       const module = await (typeOf(answer) === "application/wasm"
         ? WebAssembly.compileStreaming(answer)
         : WebAssembly.compile(await answer.arrayBuffer()));
