@@ -72,7 +72,7 @@ pub(crate) fn of_name(name: &str, scenarios: &str) -> Result<RenderInput, Sessio
     Ok(RenderInput::Subject(if files::opens_scenario(name) {
         Subject::new(SubjectKind::Text, format!("{name}\n"))
     } else if name.contains("://")
-        || name.starts_with("compare.html")
+        || ["compare.html", "consistency.html"].iter().any(|page| name.starts_with(page))
         || matches!(files::classify("", name.as_bytes()), Kind::Link | Kind::Document)
     {
         Subject::linked(Kind::Link, name)?

@@ -8,6 +8,7 @@ import { test } from "node:test";
 import { gzipSync } from "node:zlib";
 import { createCanvas, loadImage } from "@napi-rs/canvas";
 import { Playground } from "../../pkg/node.js";
+import { replayPage } from "../../www/features/share/replay-page.js";
 import { Fonts } from "../../xtask/render/fonts.js";
 import { BINARY } from "../browser/files.mjs";
 
@@ -47,7 +48,9 @@ test("the manual's commands work", (context) => {
 
 test("every form of one run gives the same picture", (context) => {
   const link = execFileSync(BINARY, ["link", "-"], { input: RUN, encoding: "utf8" }).trim();
+  const page = { title: "", protocol: "", language: "en", colours: { light: {}, dark: {} }, t: String };
   const files = {
+    "replay.html": replayPage({ steps: [] }, { ...page, link: `https://example.org/${link}` }),
     "wide.txt": Buffer.from(`\ufeff${RUN.replaceAll("\n", "\r\n")}`, "utf16le"),
     "western.txt.gz": gzipSync(Buffer.from(RUN, "latin1")),
     "link.txt": `https://example.org/${link}\n`,
@@ -152,7 +155,7 @@ test("bad input and options that do not apply write nothing", (context) => {
     ["raft -o b.md", /no Markdown/],
     ["raft -o missing/a.svg", /no folder missing/],
     ["quorums -o a.svg --view lanes", /--view/],
-    ["raft/figure-9 -o a.svg", /raft\/figure-8/],
+    ["raft/figur-8 -o a.svg", /raft\/figure-8/],
     ["raft/figure-8 -o a.svg --at 9999", /no step 9999/],
     ["history.jsonl -o a.svg", /found a history/],
     ["empty.txt -o a.svg", /empty.txt.*protocol/],

@@ -32,7 +32,7 @@ pub struct RenderArguments {
     /// The step, or a time such as 300ms; by default the step that the title is about.
     #[arg(long, value_name = "STEP")]
     at: Option<OsString>,
-    /// The picture: figure (the default), circle or lanes.
+    /// The picture: figure, circle or lanes.
     #[arg(long)]
     view: Option<OsString>,
     /// The language: en (the default) or zh.
