@@ -195,6 +195,6 @@ test("where it cannot be had the page says so, goes on, and asks again", async (
   await page.locator("#header [aria-haspopup=dialog]").last().click();
   await page.getByRole("menuitem", { name: "Help and keys" }).click();
   await page.locator(".pop-help").waitFor();
-  for (const complaint of complaints) assert.match(complaint, /overlays\.js|ERR_FAILED/, complaint);
+  for (const complaint of complaints) assert.match(complaint, /overlays\.\w+\.js|ERR_FAILED/, complaint);
   await close();
 });
