@@ -36,7 +36,14 @@ function folderWith(context, files = {}, [program, ...first] = NPM) {
     assert.match(ends(2, words, options).stderr, message);
     assert.deepEqual(contents(), before, words);
   };
-  return { path, read, render, refuses, svg: (words, options) => read(render(`${words} -o out.svg`, options)[0]) };
+  return {
+    path,
+    ends,
+    read,
+    render,
+    refuses,
+    svg: (words, options) => read(render(`${words} -o out.svg`, options)[0]),
+  };
 }
 
 test("the manual's commands work", (context) => {
@@ -75,7 +82,8 @@ test("protocols, lessons, modules and comparisons are drawn", (context) => {
 });
 
 test("each option changes the picture, and wins over the address", (context) => {
-  const { svg } = folderWith(context);
+  const { svg, ends } = folderWith(context);
+  assert.match(ends(0, "raft/figure-8 --at 300ms -o a.svg").stderr, /not paced by time/);
   const options = ["", " --at 2", " --at 300ms", " --view lanes", " --lang zh", " --theme dark", " --width 500"];
   const pictures = options.map((option) => svg(`raft/leader-election${option}`));
   assert.equal(new Set(pictures).size, options.length);

@@ -91,8 +91,7 @@ async function openRun({ kind, value }, { at, ...look }) {
 function checkReached(at, { frame: { cursor }, byHand }) {
   if ("index" in at && cursor.index < at.index)
     throw new InputError(`there is no step ${at.index}; the run ends at step ${cursor.index}`);
-  if ("ms" in at && byHand && cursor.nowMs < at.ms)
-    throw new InputError(`the run does not reach ${at.ms} ms, because it is not paced by time; expected a step`);
+  if ("ms" in at && byHand) warn(`this run is not paced by time; ${at.ms} ms selects step ${cursor.index}`);
 }
 
 /** @param {Subject} subject @param {Style} style @returns {Promise<Figure>} */
