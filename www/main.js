@@ -82,7 +82,7 @@ async function boot() {
   const { more } = createHeader(part("header"), app, overlays, showError);
   const controls = new StageControls(new Stage(part("stage"), app, app.run), app, overlays);
   createRunName(part("name"), app, overlays, controls, showError);
-  createCaption(part("sentence"), part("log"), app, overlays);
+  createCaption(part("sentence"), part("log"), app);
   createTransport(part("bar"), app, overlays, createTimeControls(part("time"), app, overlays));
   prepareSide(part("side"), app, overlays);
   watchViolations(part("card"), app, overlays);

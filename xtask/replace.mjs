@@ -23,7 +23,7 @@ export const shared = {
 
 /** The style sheets that `addStyles` loads, below www/. In a bundle they keep only their file names. */
 export const LAZY_STYLES = [
-  ...["history", "course", "explore", "editor", "modules"].map((name) => `features/${name}/${name}.css`),
+  ...["history", "course", "explore", "editor", "modules", "steps"].map((name) => `features/${name}/${name}.css`),
   "ui/caption.css",
   "ui/search-report.css",
   "features/code/code.css",

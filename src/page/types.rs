@@ -104,6 +104,14 @@ fn the_types_of_the_inputs_of_render_are_those_of_rust() {
 }
 
 #[test]
+fn the_types_of_the_steps_panel_are_those_of_rust() {
+    let mut types = Declared::default();
+    types.visit::<session::steps::rows::StepRow>();
+    types.visit::<session::steps::remarks::ListedNote>();
+    types.check("src/page/steps.d.ts");
+}
+
+#[test]
 fn the_types_of_sites_are_those_of_rust() {
     let mut types = Declared::default();
     types.visit::<session::sites::SitesView>();

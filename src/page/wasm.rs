@@ -21,6 +21,7 @@ mod play;
 mod render;
 mod sentence;
 mod sites;
+mod steps;
 mod why;
 mod writing;
 

@@ -3,7 +3,7 @@
 
 use std::ops::Range;
 
-use super::{BranchId, Moment, Note, Timeline};
+use super::{BranchId, Moment, Timeline};
 use crate::model::action::{Action, ActionKind};
 use crate::model::command::Command;
 use crate::model::ids::NodeId;
@@ -30,9 +30,9 @@ impl Timeline {
         scenario
     }
 
-    /// As [`Timeline::export`], with `notes` in the place of the scenario's own. They are sorted by index. A
-    /// step with a note in its middle is split there.
-    pub(crate) fn export_with_notes(&self, moment: Moment, notes: &[Note]) -> Scenario {
+    /// As [`Timeline::export`], with `notes` in the place of the scenario's own. They are sorted by index,
+    /// and may include further expectations. A step with a note in its middle is split there.
+    pub(crate) fn export_with_notes(&self, moment: Moment, notes: &[(u64, Step)]) -> Scenario {
         let mut steps = Vec::new();
         let mut notes = notes.iter().peekable();
         let mut index = 0;
@@ -42,18 +42,16 @@ impl Timeline {
         for (end, step) in [(0, None)].into_iter().chain(own).chain([(moment.index, None)]) {
             match step {
                 Some(Step::Note(..)) => continue,
-                Some(step) if notes.peek().is_none_or(|note| note.index >= end) => {
+                Some(step) if notes.peek().is_none_or(|(at, _)| *at >= end) => {
                     steps.push(step.clone());
                     index = end;
                 }
                 _ => {}
             }
-            while let Some(note) = notes.next_if(|note| note.index <= end) {
-                self.write_actions(moment.branch, index..note.index, &mut steps);
-                steps.extend(
-                    note.words.iter().map(|(language, text)| Step::Note(*language, text.clone())),
-                );
-                index = note.index;
+            while let Some((at, note)) = notes.next_if(|(at, _)| *at <= end) {
+                self.write_actions(moment.branch, index..*at, &mut steps);
+                steps.push(note.clone());
+                index = *at;
             }
             self.write_actions(moment.branch, index..end, &mut steps);
             index = end;
@@ -92,7 +90,12 @@ impl Timeline {
     }
 
     /// The number of the first actions that the `fail` or `recover` after them stands for.
-    fn prelude_length(&self, world: &World, branch: BranchId, actions: Range<u64>) -> u64 {
+    pub(super) fn prelude_length(
+        &self,
+        world: &World,
+        branch: BranchId,
+        actions: Range<u64>,
+    ) -> u64 {
         let commands = (0..world.sites().len() as u8)
             .flat_map(|site| [Command::Fail(site), Command::Recover(site)]);
         let mut lengths = commands.filter_map(|command| {

@@ -5,6 +5,8 @@
 
 mod checkpoints;
 mod diagram;
+#[cfg(any(test, target_arch = "wasm32"))]
+pub(crate) mod edit;
 mod expectations;
 mod export;
 mod failing_goal;
@@ -350,6 +352,18 @@ impl Timeline {
             end_ms: self.world.now_ms(),
         });
         self.cursor.branch = id;
+        Ok(())
+    }
+
+    /// Goes on with a new branch that ends at the present moment.
+    #[cfg(target_arch = "wasm32")]
+    pub(crate) fn end_here(&mut self) -> Result<(), Refusal> {
+        let Moment { branch, index } = self.cursor;
+        self.start_branch()?;
+        // As a child, and not a sibling, the new branch has the notes of a branch that is left at its start.
+        if self.branch(branch).start() == index {
+            self.branches[self.cursor.branch.0 as usize].parent = Some((branch, index));
+        }
         Ok(())
     }
 

@@ -15,6 +15,14 @@ import { fieldsOf } from "./fields.js";
  * @property {() => number} titleStep
  * @property {() => string} nextClause
  * @property {() => import("../../src/page/sites.js").SitesView} sites
+ * @property {(from: number, to: number) => import("../../src/page/steps.js").StepRow[]} stepRows
+ * @property {() => import("../../src/page/steps.js").ListedNote[]} listedNotes
+ * @property {(branch: number, index: number) => void} keepLaterSteps
+ * @property {(step: number) => void} deleteStep
+ * @property {(step: number, after: number) => void} moveStep
+ * @property {(branch: number, index: number, position: number, to: number, form: string) => void} writeNote
+ * @property {(branch: number, index: number, form: string) => void} restoreNotes
+ * @property {() => void} endHere
  * @property {() => boolean} hasPlay
  * @property {() => import("../../src/page/play.js").PlayView} play
  * @property {(id: string) => void} makeMove

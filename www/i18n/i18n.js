@@ -12,7 +12,7 @@ import { recall, remember } from "../lib/storage.js";
 
 /** @typedef {() => Promise<{default: Record<string, string>}>} Load */
 
-const CALLOUT_START = / @n[1-9]\d*(?:\[\d+\])?(?:: |：)/;
+const CAPTION_END = /(?:^| )@(?:answer: |n[1-9]\d*(?:\[\d+\])?(?:: |：))/;
 
 const TABLES = {
   en: /** @type {Record<string, string>} */ (en),
@@ -164,5 +164,6 @@ export function lookUp(language, key, parameters) {
  */
 export function pick(language, words) {
   // The callouts at the end of a note, such as ` @n5: It has the newest entry.`, belong to the figure.
-  return (words?.[language] ?? words?.en ?? words?.zh ?? "").split(CALLOUT_START)[0];
+  // A note's question is part of the text, but its answer is not.
+  return (words?.[language] ?? words?.en ?? words?.zh ?? "").split(CAPTION_END)[0].replace(/(^| )@ask: /, "$1");
 }

@@ -83,6 +83,7 @@ export const ICON_PATHS = {
   restart: "M13 8a5 5 0 1 1-1.6-3.7M13 2v3h-3",
   more: "M3 8h.2M8 8h.2M13 8h.2",
   pen: "M3 13l.8-3.2 6.8-6.8 2.4 2.4-6.8 6.8zM9.4 4.2l2.4 2.4",
+  list: "M6 4h8M6 8h8M6 12h8M2 4h.5M2 8h.5M2 12h.5",
   branch: "M2 5h12M4.5 5c3 0 2 6 5.5 6h4",
   copy: "M6 6h7.5v7.5H6zM3.5 10h-1V2.5H10v1",
   hourglass: "M4 2.5h8l-8 11h8z",

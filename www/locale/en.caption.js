@@ -3,6 +3,7 @@
 export default {
   "caption.violation": "Invariant violated: {why}",
   "caption.note": "Note at step {index}: {text}",
+  "caption.answer": "Show the answer",
   "caption.held": "at step {index}",
   "caption.rule": "rule {name}",
   "caption.missedRule": "rule {name} is off",

@@ -69,7 +69,6 @@ export default {
   "userAction.undo": "Undo",
   "userAction.undoHint": "Take back the last thing done (Ctrl Z)",
 
-  "sentence.write": "Write a note for this step, or the title",
   "sentence.section": "What to watch",
 
   "node.down": "crashed",
@@ -97,6 +96,7 @@ export default {
   "a11y.client": "Client {name}",
 
   "tabs.label": "Panels",
+  "tabs.steps": "Steps",
   "tabs.rules": "Rules",
   "tabs.off": "{count} off",
 

@@ -1,6 +1,7 @@
 // The words of moves and goals, in English.
 
 export default {
+  "play.insert": "Insert after step {index}",
   "play.moves": "Your move",
   "play.more": "More",
   "play.impossible": "Not possible at this step",

@@ -27,6 +27,7 @@
  *   | keyof typeof import("./en.editor.js").default
  *   | keyof typeof import("./en.share.js").default
  *   | keyof typeof import("./en.steps.js").default
+ *   | keyof typeof import("./en.talk.js").default
  *   | keyof typeof import("./en.why.js").default
  *   | keyof typeof import("./en.workloads.js").default
  * )} Key

@@ -4,6 +4,7 @@
 export default {
   "caption.violation": "不变式被违反：{why}",
   "caption.note": "第 {index} 步的旁白：{text}",
+  "caption.answer": "显示答案",
   "caption.held": "第 {index} 步",
   "caption.rule": "规则：{name}",
   "caption.missedRule": "规则已关闭：{name}",

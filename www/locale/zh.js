@@ -66,7 +66,6 @@ export default {
   "userAction.undo": "撤销",
   "userAction.undoHint": "撤销最近一步（Ctrl Z）",
 
-  "sentence.write": "为这一步写旁白，或改标题",
   "sentence.section": "看点",
 
   "node.down": "已崩溃",
@@ -94,6 +93,7 @@ export default {
   "a11y.client": "客户端 {name}",
 
   "tabs.label": "面板",
+  "tabs.steps": "步骤",
   "tabs.rules": "规则",
   "tabs.off": "关闭 {count} 条",
 

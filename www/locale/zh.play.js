@@ -2,6 +2,7 @@
 
 /** @satisfies {import("./keys.js").Chinese<typeof import("./en.play.js").default>} */
 export default {
+  "play.insert": "在第 {index} 步后插入",
   "play.moves": "轮到你",
   "play.more": "更多",
   "play.impossible": "在这一步无法执行",

@@ -13,6 +13,7 @@ import { authorText } from "./notes.js";
  * @property {string} [aside] follows the text: the step of a held sentence, or a hint
  * @property {{id: string, label: string, text: string, isMissed: boolean}} [rule] the rule that decided the step
  * @property {import("../drawing/changes.js").Change[]} [changes] the cells that `marked` names
+ * @property {{label: string, text: string}} [answer] to a note's question, behind a button with this label
  * @property {string} [pattern] equal for significant steps that repeat each other, such as the votes of an election
  * @property {"bad" | "ok"} [mood]
  */
@@ -61,7 +62,7 @@ export class Caption {
     if (run.headline) return { text: run.headline.words, mood: run.headline.mood };
     if (this.narrator) return this.narrator.read();
     const text = authorText(run, page);
-    if (!text || run.failure) void this.load();
+    if (!text || run.failure || run.isAtQuestion) void this.load();
     const heldNote = page.playback.playing ? page.words(run.note) : "";
     return { text: text || (this.#hasFailed ? run.frame.last.text : heldNote) };
   }

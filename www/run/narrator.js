@@ -8,6 +8,7 @@ import { clamp, range } from "../drawing/geometry.js";
 import { markChanges } from "../drawing/changes.js";
 import { authorText, readingMs } from "./notes.js";
 import { RATE } from "./playback.js";
+import { questionOf } from "./question.js";
 import { joinSentences, noteHeading, sentenceCaption } from "./step-caption.js";
 import "./sentences.js";
 
@@ -112,6 +113,7 @@ export class Narrator {
     if (this.#move?.atMs === this.#clockMs) this.#lookAhead(this.#move.from);
     this.#clockMs += passedMs;
     if (this.#isInLesson) return this.#holdPresent();
+    if (this.#stopAtQuestion()) return;
     if (playback.isWaiting) this.#significant.leftMs = this.#clockMs;
     if (run.note && run.note.index > this.#held.index && this.page.words(run.note)) this.#hold(run.note.index);
     if (!this.isPacing) this.#stops = [];
@@ -122,6 +124,24 @@ export class Narrator {
     if (!isRead || index <= this.#held.index) return;
     this.#hold(index, this.#sentence(index).changes?.[0]?.id);
     this.#wait(WAIT_MS.repeated);
+  }
+
+  /** A fast run may have passed the question's step already. */
+  #stopAtQuestion() {
+    const { run, playback, language } = this.page;
+    const { note } = run;
+    if (!this.#isInteractive || !note || note.index <= this.#held.index || !questionOf(note, language)) return false;
+    playback.seek(run.frame.cursor.branch, note.index);
+    return true;
+  }
+
+  /** @param {number} index @returns {Partial<CaptionContent>} */
+  #questionAt(index) {
+    const { page } = this;
+    const found = page.run.note?.index === index && questionOf(page.run.note, page.language);
+    if (!found) return {};
+    const answer = found.answer ? { label: page.t("caption.answer"), text: found.answer } : undefined;
+    return { marked: found.question, answer };
   }
 
   /** Called in the first frame that plays after a move, so a paused run pays nothing. @param {number} from */
@@ -214,7 +234,7 @@ export class Narrator {
     const { page } = this;
     const { run } = page;
     const text = authorText(run, page, index);
-    if (text) return { text };
+    if (text) return { text, ...this.#questionAt(index) };
     if (index === 0) return { text: run.frame.remark || this.#invitation() };
     const summary = page.undo.last ? "" : page.words(run.about.about);
     return { ...this.#sentence(index), heading: run.frame.remark || noteHeading(run.note, page) || summary };

@@ -20,6 +20,13 @@ import { DONE, inSlices, replayed, reportCut } from "./slices.js";
  * @property {boolean} [plays] false if it must not start to play
  */
 
+/**
+ * @typedef {object} RunEditor the open Steps panel, with which an action at an earlier step is an insertion
+ * @property {() => boolean} finishTyping false if a text cannot be saved
+ * @property {(before: import("../core/types.js").Cursor) => boolean} keepLaterSteps false if the action was taken back
+ * @property {(target: import("../drawing/scene.js").Target | undefined) => boolean} takeClick true if it uses the click
+ */
+
 /** @extends {Simulation<import("./run-page.js").RunPage>} */
 export class Run extends Simulation {
   /** The built-in scenario that is open, if it is one. @type {string | null} */
@@ -41,6 +48,8 @@ export class Run extends Simulation {
   failure = null;
   /** The picture that the user has chosen. @type {"figure" | "circle" | "lanes" | "protocol"} */
   view = "figure";
+  /** @type {RunEditor | null} */
+  editor = null;
   /** Counts requests to open a run: only the last one opens. */
   #ticket = 0;
   /** The ticket of the run that is being opened. */
@@ -63,9 +72,19 @@ export class Run extends Simulation {
     return this.about.pace === "by-hand" && index >= length;
   }
 
-  /** In a lesson the next action is to be guessed. */
+  /** True at the step of a note with a question. */
+  get isAtQuestion() {
+    const { note, cursor } = this.frame;
+    return note?.index === cursor.index && ` ${note.en} ${note.zh}`.includes(" @ask: ");
+  }
+
+  /** In a lesson and at a question, the next action is to be guessed. */
+  get hidesNext() {
+    return this.page.lesson.revealedUntil <= this.frame.cursor.index || this.isAtQuestion;
+  }
+
   get next() {
-    return this.page.lesson.revealedUntil <= this.frame.cursor.index ? null : super.next;
+    return this.hidesNext ? null : super.next;
   }
 
   /** The note of the moment, unless the user has changed the run since. */
@@ -241,6 +260,12 @@ export class Run extends Simulation {
 
   // ---- acting
 
+  /** @param {RunEditor | null} editor */
+  setEditor(editor) {
+    this.editor = editor;
+    this.page.changed();
+  }
+
   /** @param {(action: Action) => boolean} chooser */
   setChooser(chooser) {
     this.#chooser = chooser;
@@ -253,7 +278,8 @@ export class Run extends Simulation {
    * @returns {boolean} whether it was applied
    */
   act(action, apply = () => this.playground.act(action)) {
-    const { page, isModified } = this;
+    if (this.editor?.finishTyping() === false) return false;
+    const { page, isModified, editor } = this;
     const before = this.frame.cursor;
     try {
       if (!this.byHand) this.playground.setNow(Math.floor(page.playback.simMs));
@@ -265,9 +291,11 @@ export class Run extends Simulation {
       else page.fail(error);
       return false;
     }
+    if (editor?.keepLaterSteps(before) === false) return false;
     this.markModified();
     this.refresh("act");
-    page.undo.record(action, before, isModified);
+    // An author's action does not outdate the notes.
+    page.undo.record(editor ? null : action, before, isModified);
     page.playback.settle();
     page.emit("act", before);
     return true;

@@ -81,6 +81,7 @@ export class UndoStack {
   /** Takes back the last change. @returns {Promise<boolean>} whether there was one */
   async pop() {
     const { page } = this;
+    page.run.editor?.finishTyping();
     const last = this.#entries.pop();
     if (!last) return false;
     await last.undo();
@@ -144,7 +145,7 @@ export class UndoStack {
       }
     }
     // Nothing was recorded after that step: the run continues from there on a new branch.
-    run.playground.act({ type: "wait", ms: 1 });
+    this.page.guard(run.playground.endHere);
     playback.jump();
   }
 }

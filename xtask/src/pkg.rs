@@ -194,6 +194,18 @@ const PARTS: &[Part] = &[
         id: "play",
         exports: &["playground_makeMove", "playground_play", "playground_solution"],
     },
+    Part {
+        id: "steps",
+        exports: &[
+            "playground_deleteStep",
+            "playground_keepLaterSteps",
+            "playground_listedNotes",
+            "playground_moveStep",
+            "playground_restoreNotes",
+            "playground_stepRows",
+            "playground_writeNote",
+        ],
+    },
     Part { id: "sites", exports: &["playground_sites", "sitesLoaded"] },
     Part { id: "render", exports: &["renderFile", "renderName"] },
 ];

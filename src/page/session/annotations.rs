@@ -7,8 +7,8 @@ use stdx::worded;
 
 use super::{Session, SessionError};
 use crate::scenario::bounds::WORDS_BYTES_MAX;
-use crate::scenario::{Language, Scenario, Words};
-use crate::timeline::{BranchId, Moment, Note};
+use crate::scenario::{Expectation, Language, Scenario, Step, Words};
+use crate::timeline::{BranchId, Moment, Note, Timeline};
 
 /// Tells the reader of a shared run that the notes before it were written for another run.
 const DEPARTURE: [&str; 2] =
@@ -23,6 +23,24 @@ pub(super) struct Annotations {
     notes: Option<Vec<(BranchId, Note)>>,
     /// The moment after each action by which a person changed the run, oldest first.
     interventions: Vec<Moment>,
+    /// The scenario's expectations that edits have carried over to their branches.
+    pub(super) expectations: Vec<(Moment, Expectation)>,
+}
+
+impl Annotations {
+    /// Forgets what belongs to any but the first `count` branches.
+    pub(super) fn discard_branches(&mut self, count: usize) {
+        self.expectations.retain(|(at, _)| (at.branch.0 as usize) < count);
+        if let Some(notes) = &mut self.notes {
+            notes.retain(|(owner, _)| (owner.0 as usize) < count);
+        }
+    }
+
+    fn notes_mut(&mut self, timeline: &Timeline) -> &mut Vec<(BranchId, Note)> {
+        self.notes.get_or_insert_with(|| {
+            timeline.notes(BranchId(0)).into_iter().map(|note| (BranchId(0), note)).collect()
+        })
+    }
 }
 
 impl Session {
@@ -38,9 +56,7 @@ impl Session {
         let note = Note { index: at.index, words: words([en, zh])? };
         let timeline = &self.timeline;
         let branch = BranchId(at.branch.0.min(timeline.branches().len() as u32 - 1));
-        let notes = self.annotations.notes.get_or_insert_with(|| {
-            timeline.notes(BranchId(0)).into_iter().map(|note| (BranchId(0), note)).collect()
-        });
+        let notes = self.annotations.notes_mut(timeline);
         let is_shown = |(owner, old): &(BranchId, Note)| {
             old.index == at.index
                 && timeline.passes(branch, Moment { branch: *owner, index: old.index })
@@ -51,6 +67,32 @@ impl Session {
                 .insert(notes.partition_point(|(_, old)| old.index <= at.index), (branch, note)),
         }
         Ok(())
+    }
+
+    /// Replaces all notes of a step, for a branch and its descendants.
+    pub(super) fn replace_notes(&mut self, Moment { branch, index }: Moment, mut all: Vec<Words>) {
+        let notes = self.annotations.notes_mut(&self.timeline);
+        notes.retain(|(owner, note)| (note.index, *owner) != (index, branch));
+        all.retain(|words| !words.is_empty());
+        // A copy of the inherited notes would stay when Undo changes the originals.
+        if self.notes_of(branch).iter().filter(|it| it.index == index).map(|it| &it.words).eq(&all)
+        {
+            return;
+        }
+        let notes = self.annotations.notes_mut(&self.timeline);
+        let position =
+            notes.partition_point(|(owner, note)| (note.index, *owner) < (index, branch));
+        for words in all.into_iter().rev().chain([Words::new()]) {
+            notes.insert(position, (branch, Note { index, words }));
+        }
+    }
+
+    pub(super) fn carried_expectations(
+        &self,
+        branch: BranchId,
+    ) -> impl Iterator<Item = (u64, &Expectation)> {
+        let all = self.annotations.expectations.iter();
+        all.filter(move |(at, _)| self.timeline.passes(branch, *at)).map(|(at, it)| (at.index, it))
     }
 
     /// Names the actions by which a person changed the run, by the moment after each, oldest first. Texts and
@@ -78,17 +120,29 @@ impl Session {
 
     /// The run up to a moment as a scenario, with its annotations.
     pub(super) fn export(&self, until: Moment) -> Scenario {
-        let Annotations { title, notes: edited, interventions } = &self.annotations;
+        let Annotations { title, notes: edited, interventions, .. } = &self.annotations;
         let mut notes = self.notes_of(until.branch);
         let is_exported =
             |at: &&Moment| at.index <= until.index && self.timeline.passes(until.branch, **at);
         let first = interventions.iter().find(is_exported);
-        // A scenario with moves is meant to be changed.
-        let has_departure = first
-            .filter(|_| self.blocks.is_empty())
-            .is_some_and(|first| add_departure(&mut notes, first.index));
-        let mut scenario = match edited.is_some() || has_departure {
-            true => self.timeline.export_with_notes(until, &notes),
+        // A scenario with moves is meant to be changed, and a user who writes notes is the author.
+        if let Some(first) = first.filter(|_| self.blocks.is_empty() && edited.is_none()) {
+            add_departure(&mut notes, first.index);
+        }
+        let mut lines = Vec::new();
+        for Note { index, words } in &notes {
+            lines.extend(
+                words.iter().map(|(language, text)| (*index, Step::Note(*language, text.clone()))),
+            );
+        }
+        for (index, expectation) in self.carried_expectations(until.branch) {
+            let position = lines.partition_point(|(at, _)| *at <= index);
+            lines.insert(position, (index, Step::Expect(expectation.clone())));
+        }
+        let is_annotated = notes != self.timeline.notes(until.branch)
+            || self.carried_expectations(until.branch).next().is_some();
+        let mut scenario = match is_annotated {
+            true => self.timeline.export_with_notes(until, &lines),
             false => self.timeline.export(until),
         };
         if let Some(title) = title {
@@ -103,14 +157,13 @@ pub(super) fn is_departure(note: &Note) -> bool {
 }
 
 /// Adds [`DEPARTURE`] before the action that leads to `index`, if it ends some narration.
-fn add_departure(notes: &mut Vec<Note>, index: u64) -> bool {
+fn add_departure(notes: &mut Vec<Note>, index: u64) {
     let before = notes.partition_point(|note| note.index < index);
     let is_needed = notes[..before].last().is_some_and(|last| !is_departure(last));
     if is_needed {
         notes
             .insert(before, Note { index: index - 1, words: words(DEPARTURE).unwrap_or_default() });
     }
-    is_needed
 }
 
 /// The texts that are not blank, each made to fit on one line of a scenario.

@@ -41,6 +41,8 @@ pub(super) mod sites;
 pub(super) mod slides;
 mod stage;
 #[cfg(any(test, target_arch = "wasm32"))]
+pub(super) mod steps;
+#[cfg(any(test, target_arch = "wasm32"))]
 mod template;
 #[cfg(any(test, target_arch = "wasm32"))]
 mod typing;
@@ -76,6 +78,9 @@ pub struct Session {
     /// The state of `play.rs`. Its type is hidden, so that the code which drops it is not in the first load.
     #[cfg(any(test, target_arch = "wasm32"))]
     play: Option<Box<dyn std::any::Any>>,
+    /// The marks of `steps/`, hidden likewise.
+    #[cfg(any(test, target_arch = "wasm32"))]
+    edits: Option<Box<dyn std::any::Any>>,
     annotations: annotations::Annotations,
     leaders: Option<leaders::LeaderScan>,
     opening: opening::Opening,
@@ -94,6 +99,8 @@ impl Session {
             blocks: Blocks::default(),
             #[cfg(any(test, target_arch = "wasm32"))]
             play: None,
+            #[cfg(any(test, target_arch = "wasm32"))]
+            edits: None,
             annotations,
             leaders: None,
             opening,

@@ -7,7 +7,7 @@ use crate::page::fields::Fields;
 use crate::page::session::setup::described;
 use crate::timeline::{BranchId, Moment};
 
-fn moment(branch: u32, index: u32) -> Moment {
+pub(super) fn moment(branch: u32, index: u32) -> Moment {
     Moment { branch: BranchId(branch), index: index.into() }
 }
 

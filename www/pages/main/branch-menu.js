@@ -21,7 +21,7 @@ export function openBranchMenu(app, button) {
 export function announceFirstBranch(app) {
   const off = app.on("act", (before) => {
     const { branches, branch } = app.run.frame.cursor;
-    if (branches <= before.branches) return;
+    if (branches <= before.branches || app.run.editor) return;
     off();
     app.toast(app.t("toast.newBranch", { branch: branch + 1 }));
   });

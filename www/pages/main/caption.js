@@ -1,6 +1,6 @@
 // The caption above the stage.
 
-import { fill, h, icon } from "../../lib/dom.js";
+import { fill, h } from "../../lib/dom.js";
 import { fitCaption } from "../../ui/fit-caption.js";
 import { DEFAULT_SCENARIO } from "./url.js";
 
@@ -8,13 +8,10 @@ import { DEFAULT_SCENARIO } from "./url.js";
  * @param {HTMLElement} host
  * @param {HTMLElement} log an element with role="log"
  * @param {import("../../run/app.js").App} app
- * @param {import("./overlays.js").Overlays} overlays
  */
-export function createCaption(host, log, app, overlays) {
+export function createCaption(host, log, app) {
   const body = h("span");
-  const pen = h("button", { type: "button", class: "plain square pen" }, icon("pen", 15));
-  pen.addEventListener("click", () => overlays.open(({ openNotesForm }) => openNotesForm(app)));
-  const caption = h("p", { class: "sentence-words" }, body, " ", pen);
+  const caption = h("p", { class: "sentence-words" }, body);
   fill(host, caption);
   const fit = () => fitCaption(caption, host);
   let omitted = "";
@@ -36,7 +33,6 @@ export function createCaption(host, log, app, overlays) {
   };
   // The figure comes first.
   app.on("layout", () => app.run.scenarioId === DEFAULT_SCENARIO || app.caption.load());
-  app.on(["open", "language"], () => (pen.title = pen.ariaLabel = app.t("sentence.write")));
   app.on(["change", "headline"], update);
   app.on("omitted", (text) => {
     omitted = text;

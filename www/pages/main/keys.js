@@ -131,7 +131,7 @@ function needNode(app, state, run) {
 function selectNode(app, node) {
   if (node < 0 || node >= app.run.frame.nodes.length) return;
   app.run.select({ type: "node", node });
-  app.panels.show("inspector");
+  if (!app.run.editor) app.panels.show("inspector");
   const button = document.querySelector(`[data-endpoint="${node}"]`);
   if (button instanceof HTMLElement && document.activeElement?.matches("[data-endpoint]"))
     button.focus({ preventScroll: true });

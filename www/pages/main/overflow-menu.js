@@ -43,6 +43,7 @@ export function openOverflowMenu(app, button, onError) {
     },
     ...manualRows(app),
     { heading: app.t("header.run") },
+    { label: app.t("more.steps"), icon: "list", run: () => app.panels.show("steps") },
     ...diagramRows(app),
     { label: app.t("more.nodes"), icon: "search", run: () => app.panels.show("inspector") },
     {

@@ -40,7 +40,6 @@ export async function requestModule(app, missing) {
 export * from "../../stage/input/menus-and-forms.js";
 export { openBranchMenu } from "./branch-menu.js";
 export { createDiagramDrawer } from "./diagram-drawer.js";
-export { openNotesForm } from "../../features/scenarios/notes-form.js";
 export { openCourse, openLesson } from "./course-loader.js";
 export { forms, gallery } from "./dialogs.js";
 export { openRunMenu } from "./run-menu.js";

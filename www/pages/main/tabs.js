@@ -18,6 +18,23 @@ import { html, render } from "../../ui/html.js";
 
 const more = async () => (await Promise.all([import("./panels.js"), fetchMore()]))[0].panels;
 
+/** @type {TabModule["load"]} */
+async function steps() {
+  const [{ StepsPanel }] = await Promise.all([
+    import("../../features/steps/steps.js"),
+    import("../../run/sentences.js"),
+    addStyles("features/steps/steps.css"),
+    ...["steps", "sentence", "more"].map(fetchPart),
+  ]);
+  return (host, app) =>
+    new StepsPanel(host, app, () =>
+      import("../../features/share/slides-export.js").then(
+        ({ exportSlides }) => exportSlides(app),
+        (error) => app.reportNotFetched(error),
+      ),
+    );
+}
+
 /** @type {TabModule[]} */
 const TABS = [
   { id: "inspector", group: "node", load: async () => inspector },
@@ -38,6 +55,7 @@ const TABS = [
     group: "run",
     load: async () => (await Promise.all([import("../../features/editor/editor.js"), more()]))[0].create,
   },
+  { id: "steps", group: "steps", load: steps },
   { id: "settings", group: "run", load: async () => (await more()).settings },
   { id: "rules", group: "rules", load: async () => (await more()).rules },
   { id: "checks", group: "rules", load: async () => (await more()).checks },

@@ -39,7 +39,10 @@ export function createTransport(host, app, overlays, timeControls) {
   const off = h("span", { class: "off-count" });
   const rules = h("button", { type: "button", id: "rules", class: "edge with-icon", "aria-haspopup": "dialog" });
   rules.addEventListener("click", () => app.panels.show("rules"));
-  fill(host, back, play, forward, pace, now, timeControls, rules);
+  const steps = h("button", { type: "button", id: "steps", class: "edge with-icon wide-only" });
+  steps.addEventListener("click", () => app.panels.show(app.panels.current === "steps" ? "" : "steps"));
+  app.on("panel", (id) => (steps.ariaExpanded = String(id === "steps")));
+  fill(host, back, play, forward, pace, now, timeControls, steps, rules);
 
   const relabel = () => {
     for (const [element, key] of /** @type {const} */ ([
@@ -49,6 +52,7 @@ export function createTransport(host, app, overlays, timeControls) {
       element.setAttribute("aria-label", app.t(key));
       element.title = app.t(key);
     }
+    fill(steps, icon("list"), app.t("tabs.steps"));
     fill(rules, icon("rule"), app.t("tabs.rules"), off);
     told = "";
     showPlaying();
@@ -78,7 +82,7 @@ export function createTransport(host, app, overlays, timeControls) {
     if (clock.textContent !== time) clock.textContent = time;
     if (moment.textContent !== words) moment.textContent = words;
     back.disabled = index === 0;
-    const key = `${branch} ${index} ${length} ${app.caption.isLoaded}`;
+    const key = `${branch} ${index} ${length} ${app.caption.isLoaded} ${app.run.hidesNext}`;
     if (key === told || (app.playback.playing && performance.now() - toldAt < TOLD_EVERY_MS)) return;
     told = key;
     toldAt = performance.now();
@@ -101,10 +105,9 @@ export function createTransport(host, app, overlays, timeControls) {
 
 /** The next step in a few words; empty if there is none. @param {App} app */
 function wordsAhead(app) {
-  const { run, lesson, caption, playback } = app;
+  const { run, caption, playback } = app;
   const [{ index }, { loop }] = [run.frame.cursor, playback];
-  // In a lesson, the student is to guess the next step.
-  if (lesson.revealedUntil <= index) return "";
+  if (run.hidesNext) return "";
   if (loop?.end === index && loop.start < index) return app.t("design.again", { step: loop.start + 1 });
   try {
     return caption.isLoaded ? run.playground.nextClause() : "";

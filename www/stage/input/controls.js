@@ -68,6 +68,7 @@ export class StageControls {
   /** Handles a click. @param {Target | undefined} target @param {boolean} isByKeyboard */
   activate(target, isByKeyboard) {
     const { run, panels } = this.app;
+    if (run.editor?.takeClick(target)) return;
     if (!target) {
       this.overlays.close();
       if (run.selection) run.select(null);
@@ -77,7 +78,7 @@ export class StageControls {
       if (!target.isChosen) this.overlays.open(({ openLevel }) => openLevel(this.app, target.level));
     } else if (target.type === "state") {
       this.stage.setFocus({ state: target.state });
-    } else if (target.type === "node" && panels && !isByKeyboard) {
+    } else if (target.type === "node" && panels && !run.editor && !isByKeyboard) {
       // The first click inspects a node, and the second opens its menu.
       const isInspected =
         panels.current === "inspector" && run.selection?.type === "node" && run.selection.node === target.node;

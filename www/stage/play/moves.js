@@ -30,7 +30,7 @@ export function createMoves(app, host) {
     const staysPaused =
       run.byHand || playback.isPausedByUser || prefersReducedMotion() || run.frame.last.violated.length > 0;
     // In a challenge of the course, the student decides when time passes.
-    if (!staysPaused && !app.lesson.id && run.frame.next) playback.play();
+    if (!staysPaused && !run.editor && !app.lesson.id && run.frame.next) playback.play();
   }
 
   function addButton() {
@@ -43,8 +43,8 @@ export function createMoves(app, host) {
   function update(moves, isHidden) {
     element.hidden = isHidden || moves.length === 0;
     host.classList.toggle("has-moves", moves.length > 0);
-    element.ariaLabel = app.t("play.moves");
-    setText(label, app.t("play.moves") + app.t("page.colon"));
+    element.ariaLabel = app.t(run.editor ? "play.insert" : "play.moves", { index: run.frame.cursor.index });
+    setText(label, element.ariaLabel + app.t("page.colon"));
     setText(more, app.t("play.more"));
     for (const button of buttons.splice(moves.length)) button.remove();
     moves.forEach(({ id, title, isPossible }, index) => {

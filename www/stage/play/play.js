@@ -44,7 +44,8 @@ export function addPlay(controls) {
     setText(mistake, problem);
     setText(setback, solution.isOpen ? "" : app.words(view.setback));
     moves.update(view.moves, solution.isOpen);
-    card.update(ticks.update(view.goals, !solution.isOpen));
+    // An author earns no ticks, and needs the room.
+    card.update(run.editor ? [] : ticks.update(view.goals, !solution.isOpen));
     if (!view.isPending) return;
     // The core checks the goals of a long run in several calls.
     shown = [];
@@ -66,7 +67,7 @@ export function addPlay(controls) {
 
   function update() {
     const { playground, frame } = run;
-    const state = [frame, stage.watched, app.language];
+    const state = [frame, stage.watched, app.language, run.editor];
     if (playground === waiting || state.every((value, index) => value === shown[index])) return;
     shown = state;
     try {

@@ -156,9 +156,11 @@ pub(crate) fn parse(note: &NoteView, nodes: u16) -> Vec<Callout> {
     for (language, own, other) in [("en", &note.en, &note.zh), ("zh", &note.zh, &note.en)] {
         let whole = own.as_ref().or(other.as_ref()).map_or("", |text| text);
         let (mut end, position) = (whole.len(), callouts.len());
-        for (start, _) in whole.rmatch_indices('@').filter(|(at, _)| whole[..*at].ends_with(' ')) {
+        for (start, _) in
+            whole.rmatch_indices('@').filter(|(at, _)| *at == 0 || whole[..*at].ends_with(' '))
+        {
             let Some((node, index, body)) = address(&whole[start..end]) else { continue };
-            end = start - 1;
+            end = start.saturating_sub(1);
             if node < nodes.into() {
                 let (title, text) = titled(body);
                 let (title, text) = (title.to_owned(), text.to_owned());
@@ -174,7 +176,7 @@ pub(crate) fn parse(note: &NoteView, nodes: u16) -> Vec<Callout> {
 }
 
 /// Reads `@n5[2]: text` as node, index and text.
-fn address(callout: &str) -> Option<(u64, Option<u64>, &str)> {
+pub(crate) fn address(callout: &str) -> Option<(u64, Option<u64>, &str)> {
     let (target, rest) = callout.split_at(callout.find([':', '：'])?);
     let text = rest.strip_prefix(": ").or(rest.strip_prefix('：'))?;
     let target =

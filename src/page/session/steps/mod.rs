@@ -1,0 +1,131 @@
+//! The Steps panel: the run as a list, and its editing. Notes and expectations follow their steps.
+
+pub(crate) mod remarks;
+pub(crate) mod rows;
+#[cfg(test)]
+mod tests;
+
+use super::{Session, SessionError};
+use crate::scenario::bounds::{STEPS_MAX, TEXT_BYTES_MAX};
+use crate::scenario::{Expectation, Step, Words, expect};
+use crate::timeline::edit::{Edit, EditReport, Obstacle};
+use crate::timeline::{BranchId, Moment, Note};
+
+/// So many edits keep their marks, which the list shows again after Undo.
+const MARKED_EDITS_MAX: usize = 20;
+
+/// All that the list says about an edit.
+struct EditMarks {
+    report: EditReport,
+    /// The notes whose steps were left out.
+    orphans: Vec<Note>,
+    /// The expectations that the edit has made false: index, line and actual state.
+    unmet: Vec<(u64, String, String)>,
+}
+
+impl Session {
+    /// After an error the run is as before, also without the action that was to be inserted.
+    pub(crate) fn edit_steps(&mut self, edit: Edit) -> Result<(), SessionError> {
+        let (cursor, branches) = (self.timeline.cursor(), self.timeline.branches().len());
+        let (before, branches) = match edit {
+            // The action was recorded anyway, or was added at the end.
+            Edit::Insert { former } if former.branch == cursor.branch => return Ok(()),
+            Edit::Insert { former } => (former, branches - 1),
+            _ => (cursor, branches),
+        };
+        self.try_edit(edit).map_err(|obstacle| {
+            self.timeline.discard_branches(branches, before);
+            self.annotations.discard_branches(branches);
+            error_of(&obstacle)
+        })
+    }
+
+    fn try_edit(&mut self, edit: Edit) -> Result<(), Obstacle> {
+        let report = self.timeline.edit(edit)?;
+        let (orphans, unmet) = (self.carry_notes(&report), self.carry_expectations(&report));
+        // A run that no text holds could not be saved.
+        let scenario = self.export(self.branch_end());
+        if scenario.steps.len() > STEPS_MAX || self.text_of(&scenario).len() > TEXT_BYTES_MAX {
+            return Err(Obstacle::TooLong);
+        }
+        let earlier = self.edits.take().and_then(|it| it.downcast().ok());
+        let mut edits: Box<Vec<EditMarks>> = earlier.unwrap_or_default();
+        edits.truncate(MARKED_EDITS_MAX - 1);
+        edits.insert(0, EditMarks { report, orphans, unmet });
+        self.edits = Some(edits);
+        Ok(())
+    }
+
+    /// The marks of the edit that made the present branch.
+    fn edit_marks(&self) -> Option<&EditMarks> {
+        let edits: &Vec<EditMarks> = self.edits.as_ref()?.downcast_ref()?;
+        edits.iter().find(|it| it.report.edited == self.timeline.cursor().branch)
+    }
+
+    /// Returns the notes whose steps were left out. Each stays at its gap, behind that step's own note.
+    fn carry_notes(&mut self, report: &EditReport) -> Vec<Note> {
+        let present = self.notes_of(report.edited);
+        // An inserted move may have brought a note.
+        let mut kept: Vec<Note> =
+            present.iter().filter(|it| it.index > report.fork).cloned().collect();
+        let mut orphans = Vec::new();
+        for note in self.notes_of(report.former) {
+            let fate = report.fate(note.index);
+            let list = if fate.obstacle.is_some() { &mut orphans } else { &mut kept };
+            list.push(Note { index: fate.index, ..note });
+        }
+        let wanted = [&orphans[..], &kept].concat();
+        for &Note { index, .. } in present.iter().chain(&wanted) {
+            let words = words_at(&wanted, index);
+            if words != words_at(&present, index) {
+                self.replace_notes(Moment { branch: report.edited, index }, words);
+            }
+        }
+        orphans
+    }
+
+    /// Returns those that the edit has made false. An expectation that was false before stays.
+    fn carry_expectations(&mut self, report: &EditReport) -> Vec<(u64, String, String)> {
+        let (inherited, mut unmet) = (self.expected_on(report.edited), Vec::new());
+        for (former, expectation) in self.expected_on(report.former) {
+            let at = Moment { branch: report.edited, index: report.fate(former).index };
+            if former <= report.fork && inherited.contains(&(former, expectation.clone())) {
+                continue;
+            }
+            let check =
+                |branch, index| expect::check(&self.timeline.world_at(branch, index), &expectation);
+            match check(at.branch, at.index) {
+                Err(actual) if check(report.former, former).is_ok() => {
+                    let line = self.timeline.scenario().step_text(&Step::Expect(expectation));
+                    unmet.push((at.index, line, actual));
+                }
+                _ => self.annotations.expectations.push((at, expectation)),
+            }
+        }
+        unmet
+    }
+
+    fn expected_on(&self, branch: BranchId) -> Vec<(u64, Expectation)> {
+        let shared = self.timeline.shared_until(branch);
+        let own = self.timeline.expected().filter(|(index, _)| *index <= shared);
+        own.chain(self.carried_expectations(branch)).map(|(at, it)| (at, it.clone())).collect()
+    }
+}
+
+fn words_at(notes: &[Note], index: u64) -> Vec<Words> {
+    notes.iter().filter(|it| it.index == index).map(|it| it.words.clone()).collect()
+}
+
+/// The page has the texts for the codes of the kind `edit`.
+fn error_of(obstacle: &Obstacle) -> SessionError {
+    let code = match obstacle {
+        Obstacle::Refused(refusal) => return refusal.clone().into(),
+        Obstacle::Deleted => "deleted",
+        Obstacle::NotSent => "notSent",
+        Obstacle::NotLost => "notLost",
+        Obstacle::NotDue => "notDue",
+        Obstacle::Loop => "loop",
+        Obstacle::TooLong => "tooLong",
+    };
+    SessionError::new("edit", code, code.to_owned())
+}

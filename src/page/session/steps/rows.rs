@@ -1,0 +1,88 @@
+//! The rows of the list. Sentences are costly, so the page asks only for the rows in sight.
+
+use serde::Serialize;
+
+use super::error_of;
+#[cfg(test)]
+use crate::model::phrase::declared;
+use crate::page::session::opening::SLICE_WORK;
+use crate::page::session::{Session, SessionError};
+use crate::sentence::Transition;
+use crate::sentence::upcoming::upcoming;
+use crate::timeline::edit::StepOrigin;
+use stdx::Phrase;
+
+/// The most steps that are listed in one gap.
+const STRUCK_MAX: usize = 8;
+
+#[derive(Debug, Default, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct StepRow {
+    pub index: u64,
+    /// Null for the start of the run.
+    #[cfg_attr(test, ts(as = "Option<declared::Phrase>"))]
+    pub text: Option<Phrase>,
+    pub is_routine: bool,
+    pub is_violation: bool,
+    /// Null before the place of the last edit.
+    pub origin: Option<StepOrigin>,
+    /// The first of the steps that the edit has left out after this one.
+    pub struck: Vec<StruckStep>,
+    pub unlisted: usize,
+    /// The line and the actual state of each expectation that the edit has made false here.
+    pub unmet: Vec<(String, String)>,
+}
+
+#[derive(Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub(crate) struct StruckStep {
+    #[cfg_attr(test, ts(as = "declared::Phrase"))]
+    pub text: Phrase,
+    pub reason: SessionError,
+}
+
+impl Session {
+    /// The rows `from..=to` of the present branch. If steps are costly, only the first of those rows.
+    pub(crate) fn step_rows(&self, from: u64, to: u64) -> Vec<StepRow> {
+        let end = self.branch_end();
+        let mut world = self.timeline.world_at(end.branch, from.saturating_sub(1).min(end.index));
+        let (work_max, mut rows) = (world.work() + SLICE_WORK, Vec::new());
+        for index in from..=to.min(end.index) {
+            let mut row = StepRow { index, ..StepRow::default() };
+            if let Some(action) =
+                index.checked_sub(1).and_then(|it| self.timeline.action(end.branch, it))
+            {
+                let after = self.timeline.world_from(&world, end.branch, index);
+                let step =
+                    Transition { before: &world, action: &action.kind, after: &after }.worded();
+                (row.text, row.is_routine) = (Some(step.sentence().body), !step.is_significant());
+                drop(step);
+                world = after;
+            }
+            row.is_violation = world.violations().iter().any(|it| it.step == index);
+            self.add_marks(&mut row);
+            rows.push(row);
+            if world.work() > work_max {
+                break;
+            }
+        }
+        rows
+    }
+
+    fn add_marks(&self, row: &mut StepRow) {
+        let Some(marks) = self.edit_marks() else { return };
+        let (report, index) = (&marks.report, row.index);
+        row.origin = report.origin(index);
+        let here = (report.fork..).zip(&report.fates).filter(|(_, fate)| fate.index == index);
+        let mut left_out = here.filter_map(|(at, fate)| Some((at, fate.obstacle.as_ref()?)));
+        for (at, obstacle) in left_out.by_ref().take(STRUCK_MAX) {
+            let Some(action) = self.timeline.action(report.former, at) else { continue };
+            let text = upcoming(&self.timeline.world_at(report.former, at), &action.kind);
+            row.struck.push(StruckStep { text, reason: error_of(obstacle) });
+        }
+        row.unlisted = left_out.count();
+        let unmet = marks.unmet.iter().filter(|(at, ..)| *at == index);
+        row.unmet = unmet.map(|(_, line, actual)| (line.clone(), actual.clone())).collect();
+    }
+}
