@@ -189,18 +189,6 @@ test("the button of the rules counts what the user switched off or an invariant 
   await page.close();
 });
 
-test("the pencil leaves the lines of a phone's sentence evenly spaced", async () => {
-  const options = { ...PHONE, reducedMotion: "reduce" };
-  const { page } = await open(browser, server.address, "?lang=en&scenario=paxos/chosen-but-nobody-knows&at=1", options);
-  const [taken, line] = await page.locator(".pen").evaluate((pen) => {
-    const { marginTop, marginBottom } = getComputedStyle(pen);
-    const margins = parseFloat(marginTop) + parseFloat(marginBottom);
-    return [pen.offsetHeight + margins, parseFloat(getComputedStyle(pen.parentNode).lineHeight)];
-  });
-  assert.ok(taken <= line + 4, `${taken} px on a line of ${line}`);
-  await page.close();
-});
-
 test("a client that has asked nothing shows only while the pointer is on the stage", async () => {
   const options = { ...LAPTOP, reducedMotion: "reduce" };
   const { page } = await open(browser, server.address, "?scenario=primary_backup/five-steps&at=32", options);

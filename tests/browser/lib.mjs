@@ -260,6 +260,7 @@ export const keptWorks = (page, count = 1) =>
 
 /** The way to each panel: by a button, or by a row of the menu for what is rare. */
 const WAYS = {
+  steps: ["#more", /^(Steps|步骤)/],
   inspector: ["#header [aria-haspopup=dialog] >> nth=-1", /^(Nodes, logs|节点、日志)/],
   settings: ["#header [aria-haspopup=dialog] >> nth=-1", /^(Settings|设置)/],
   scenario: ["#header [aria-haspopup=dialog] >> nth=-1", /^(This run as text|本次运行的文本)/],
@@ -289,6 +290,13 @@ export async function showPanel(page, id) {
   }
   if ((await tab.getAttribute("aria-selected")) !== "true") await tab.click();
   return page.locator(`#panel-${id}`);
+}
+
+/** Opens a form of the Steps panel by its button, and saves these texts. */
+export async function writeInSteps(panel, name, ...texts) {
+  await panel.getByRole("button", { name }).click();
+  for (const [index, text] of texts.entries()) await panel.locator("textarea").nth(index).fill(text);
+  await panel.page().keyboard.press("Enter");
 }
 
 /** Drops a file onto the page, as a hand does; its content is a text, or a list of bytes. */

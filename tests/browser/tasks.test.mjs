@@ -6,7 +6,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { opened, stateOf, useHost, visit } from "./host.mjs";
 import { idle } from "./idle.mjs";
-import { browser, fromRunMenu, open, openGallery, openNewRun, server } from "./lib.mjs";
+import { browser, fromRunMenu, open, openGallery, openNewRun, server, writeInSteps } from "./lib.mjs";
 
 useHost();
 
@@ -141,10 +141,10 @@ for (const [screen, options] of Object.entries(SCREENS)) {
         await page.keyboard.press("ArrowLeft");
         await idle(page);
       }
-      await page.getByRole("button", { name: /^Write a note/ }).click();
-      if (place === 0) await page.getByLabel("Title of this run").fill("A stale read");
-      await page.locator(".write-words").fill(words);
-      await page.getByRole("button", { name: "Add" }).click();
+      const panel = await showPanel(page, "steps");
+      if (place === 0) await writeInSteps(panel, "Change the title", "A stale read");
+      await writeInSteps(panel, /^(Add a|Change the) note/, words);
+      await page.keyboard.press("Escape");
       await page.locator("#sentence").getByText(words).waitFor();
     }
 

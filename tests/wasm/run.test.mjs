@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { animate, files, frames, newApp } from "./app.mjs";
 
 const { retry } = await import("../../www/core/errors.js");
-const { annotate } = await import("../../www/run/annotations.js");
+const { writeNote, writeTitle } = await import("../../www/features/steps/edits.js");
 const { changeSetup, takeBack } = await import("../../www/run/change-setup.js");
 const { RATE } = await import("../../www/run/playback.js");
 
@@ -218,14 +218,18 @@ test("a written note is moved and undone, also after the run was rebuilt", async
   await run.openText(`${TIMED}title Old\n\nnote First\nstep 3\n`);
   const notes = () => run.playground.notes().map(({ index, en }) => `${index} ${en}`);
   playback.seek(0, 3);
-  await annotate(app, { en: "New" }, { index: 3, en: "Moved" }, run.frame.note);
+  await Promise.all(["steps", "more"].map((await import("../../www/core/engine.js")).fetchPart));
+  const write = (index, en) => writeNote(app, { branch: 0, index, position: 0 }, [{ label: "", texts: [en, ""] }], 3);
+  writeTitle(app, ["New", ""]);
+  write(0, "Moved");
   assert.deepEqual([run.about.title.en, notes()], ["New", ["3 Moved"]]);
-  await assert.rejects(annotate(app, {}, { index: 3, en: "a".repeat(2001) }, run.frame.note), { kind: "text" });
+  assert.throws(() => write(3, "a".repeat(2001)), { kind: "text" });
   const { playground } = run;
   run.act(CRASH);
   await undo.pop();
   assert.notEqual(run.playground, playground);
   assert.deepEqual([run.about.title.en, notes()], ["New", ["3 Moved"]]);
+  await undo.pop();
   await undo.pop();
   assert.deepEqual([run.about.title.en, notes(), undo.count], ["Old", ["0 First"], 0]);
 });

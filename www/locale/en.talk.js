@@ -29,7 +29,7 @@ export default {
   "talk.why.loop": "the edited run may not repeat",
   "talk.why.tooLong": "too many steps follow this one to replay and save them",
   "talk.orphan": "This note’s step is gone. Check that the note is still true.",
-  "talk.hidden": "Not shown, because step {index} has another note. Click to move or remove it.",
+  "talk.hidden": "The caption of step {index} shows only its last note. Click this one to move it.",
   "talk.note": "Note",
   "talk.callout": "Callout",
   "talk.ask": "Question",

@@ -30,7 +30,7 @@ export default {
   "talk.why.loop": "编辑后的运行不一定循环",
   "talk.why.tooLong": "后续步骤太多，无法重放并保存",
   "talk.orphan": "这条旁白所在的步骤已不存在，请检查它是否仍然成立。",
-  "talk.hidden": "第 {index} 步另有旁白，所以这条不显示。点击可移动或移除。",
+  "talk.hidden": "第 {index} 步只显示最后一条旁白。点击这一条可以移动它。",
   "talk.note": "旁白",
   "talk.callout": "标注",
   "talk.ask": "问题",

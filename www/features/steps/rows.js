@@ -19,7 +19,7 @@ const remarkOf = (note, label) => note?.remarks.find((remark) => remark.label ==
 /** The headings above a row, if a slide's steps begin there. @param {StepsPanel} panel @param {number} index */
 function headings(panel, index) {
   const { app, notes, slides } = panel;
-  const slide = index === 0 ? 0 : slides.indexOf(index - 1) + 1;
+  const slide = index === 0 ? 0 : slides.lastIndexOf(index - 1) + 1;
   if (slides.length === 0 || (slide === 0 && index > 0)) return null;
   if (slide === slides.length) return html`<p class="talk-rest">${app.t("talk.rest")}</p>`;
   return notes
@@ -27,7 +27,7 @@ function headings(panel, index) {
     .map((note, position, all) => {
       const isShown = position === all.length - 1;
       const text = textOf(panel, remarkOf(note, "") ?? note.remarks[0]);
-      const content = html`<span>${text}</span><small>${isShown && app.t("talk.slide", { number: slide + 1 })}</small>`;
+      const content = html`<span>${text}</span><small>${app.t("talk.slide", { number: slide + position + 1 })}</small>`;
       const warnings = [note.isOrphan && app.t("talk.orphan"), !isShown && app.t("talk.hidden", { index: note.index })];
       const edit = () => panel.write(note.index, note.remarks[0]?.label ?? "", note);
       return html`

@@ -1,5 +1,6 @@
 // The Steps panel: the run as a list, in which steps are inserted, moved and deleted, and notes are written.
 
+import { callCoreAsync } from "../../core/engine.js";
 import { clamp, range } from "../../drawing/geometry.js";
 import { addWords } from "../../i18n/i18n.js";
 import { h, ICON_PATHS } from "../../lib/dom.js";
@@ -196,15 +197,11 @@ export class StepsPanel {
 
   /** @param {KeyboardEvent} event */
   #onKey(event) {
-    const { index, length } = this.app.run.frame.cursor;
+    const { index } = this.app.run.frame.cursor;
     const go = (/** @type {1 | -1} */ by) => () => (event.altKey ? this.shift(by) : this.select(index + by));
     const command = {
       ArrowUp: go(-1),
       ArrowDown: go(1),
-      ArrowLeft: () => this.select(index - 1),
-      ArrowRight: () => this.app.playback.step(1),
-      Home: () => this.select(0),
-      End: () => this.select(length),
       Delete: () => this.remove(),
       Backspace: () => this.remove(),
       Enter: () => this.write(index, ""),
@@ -251,6 +248,7 @@ export class StepsPanel {
     this.#head.hidden = this.#scroller.hidden = this.#isInLesson;
     render(app.t(this.#isInLesson ? "talk.lesson" : "talk.hint"), this.#foot);
     if (this.#isInLesson) return;
+    if (this.#branch < 0) this.#fetchChecker();
     if (branch !== this.#branch) [this.#branch, this.#rows, this.#revealed] = [branch, new Map(), -1];
     this.notes = playground.listedNotes();
     this.slides = this.notes.length > 0 ? playground.slides().map(({ step }) => step) : [];
@@ -258,6 +256,11 @@ export class StepsPanel {
     const wanted = index === this.#revealed ? undefined : index;
     this.#window.update(length + 1, (...shown) => this.#drawList(...shown), wanted);
     if (wanted !== undefined) this.#find(".is-current")?.scrollIntoView({ block: "nearest" });
+  }
+
+  /** An edit checks expectations again, which may need the history checker. Without the checker it keeps them. */
+  #fetchChecker() {
+    callCoreAsync(() => this.app.run.playground.expectations(1)).catch(() => {});
   }
 
   #headView() {

@@ -46,7 +46,7 @@ function ownsKeys(event) {
       event.key === " " || event.key === "Enter" || (target.matches("[role=tab]") && event.key.startsWith("Arrow"))
     );
   }
-  return target.closest("[role=tabpanel]") !== null && /^(Arrow|Home|End|Page)/.test(event.key);
+  return target.closest("[role=tabpanel]:not(#panel-steps)") !== null && /^(Arrow|Home|End|Page)/.test(event.key);
 }
 
 /**
