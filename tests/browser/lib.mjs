@@ -260,7 +260,7 @@ export const keptWorks = (page, count = 1) =>
 
 /** The way to each panel: by a button, or by a row of the menu for what is rare. */
 const WAYS = {
-  steps: ["#more", /^(Steps|步骤)/],
+  steps: ["#header [aria-haspopup=dialog] >> nth=-1", /^(Steps|步骤)/],
   inspector: ["#header [aria-haspopup=dialog] >> nth=-1", /^(Nodes, logs|节点、日志)/],
   settings: ["#header [aria-haspopup=dialog] >> nth=-1", /^(Settings|设置)/],
   scenario: ["#header [aria-haspopup=dialog] >> nth=-1", /^(This run as text|本次运行的文本)/],

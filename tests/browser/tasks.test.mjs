@@ -6,7 +6,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { opened, stateOf, useHost, visit } from "./host.mjs";
 import { idle } from "./idle.mjs";
-import { browser, fromRunMenu, open, openGallery, openNewRun, server, writeInSteps } from "./lib.mjs";
+import { browser, fromRunMenu, open, openGallery, openNewRun, server, showPanel, writeInSteps } from "./lib.mjs";
 
 useHost();
 
