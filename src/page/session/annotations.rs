@@ -23,14 +23,20 @@ pub(super) struct Annotations {
     notes: Option<Vec<(BranchId, Note)>>,
     /// The moment after each action by which a person changed the run, oldest first.
     interventions: Vec<Moment>,
-    /// The scenario's expectations that edits have carried over to their branches.
-    pub(super) expectations: Vec<(Moment, Expectation)>,
+    pub(super) expectations: Vec<CarriedExpectation>,
+}
+
+/// An expectation of the scenario that an edit has carried over to its branch, and checked there.
+pub(super) struct CarriedExpectation {
+    pub at: Moment,
+    pub expectation: Expectation,
+    pub failure: Option<String>,
 }
 
 impl Annotations {
     /// Forgets what belongs to any but the first `count` branches.
     pub(super) fn discard_branches(&mut self, count: usize) {
-        self.expectations.retain(|(at, _)| (at.branch.0 as usize) < count);
+        self.expectations.retain(|it| (it.at.branch.0 as usize) < count);
         if let Some(notes) = &mut self.notes {
             notes.retain(|(owner, _)| (owner.0 as usize) < count);
         }
@@ -90,9 +96,8 @@ impl Session {
     pub(super) fn carried_expectations(
         &self,
         branch: BranchId,
-    ) -> impl Iterator<Item = (u64, &Expectation)> {
-        let all = self.annotations.expectations.iter();
-        all.filter(move |(at, _)| self.timeline.passes(branch, *at)).map(|(at, it)| (at.index, it))
+    ) -> impl Iterator<Item = &CarriedExpectation> {
+        self.annotations.expectations.iter().filter(move |it| self.timeline.passes(branch, it.at))
     }
 
     /// Names the actions by which a person changed the run, by the moment after each, oldest first. Texts and
@@ -135,9 +140,9 @@ impl Session {
                 words.iter().map(|(language, text)| (*index, Step::Note(*language, text.clone()))),
             );
         }
-        for (index, expectation) in self.carried_expectations(until.branch) {
-            let position = lines.partition_point(|(at, _)| *at <= index);
-            lines.insert(position, (index, Step::Expect(expectation.clone())));
+        for CarriedExpectation { at, expectation, .. } in self.carried_expectations(until.branch) {
+            let position = lines.partition_point(|(index, _)| *index <= at.index);
+            lines.insert(position, (at.index, Step::Expect(expectation.clone())));
         }
         let is_annotated = notes != self.timeline.notes(until.branch)
             || self.carried_expectations(until.branch).next().is_some();

@@ -1,6 +1,7 @@
 //! The scenario's expectations at the present step.
 
 use super::{ExpectationView, Session};
+use crate::scenario::Step;
 use crate::timeline::{ExpectationResult, Moment};
 
 impl Session {
@@ -19,6 +20,22 @@ impl Session {
             let ok = is_known.then_some(failure.is_none());
             ExpectationView { index, text, ok, why: failure.filter(|_| is_known) }
         };
-        results.into_iter().enumerate().map(view).collect()
+        let mut views: Vec<ExpectationView> = results.into_iter().enumerate().map(view).collect();
+        if self.carried_expectations(branch).next().is_some() {
+            views.retain(|it| it.index <= self.timeline.shared_until(branch));
+        }
+        for carried in self.carried_expectations(branch) {
+            let is_known = carried.at.index <= index;
+            views.push(ExpectationView {
+                index: carried.at.index,
+                text: self
+                    .timeline
+                    .scenario()
+                    .step_text(&Step::Expect(carried.expectation.clone())),
+                ok: is_known.then_some(carried.failure.is_none()),
+                why: carried.failure.clone().filter(|_| is_known),
+            });
+        }
+        views
     }
 }

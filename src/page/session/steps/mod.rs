@@ -5,6 +5,7 @@ pub(crate) mod rows;
 #[cfg(test)]
 mod tests;
 
+use super::annotations::CarriedExpectation;
 use super::{Session, SessionError};
 use crate::scenario::bounds::{STEPS_MAX, TEXT_BYTES_MAX};
 use crate::scenario::{Expectation, Step, Words, expect};
@@ -99,7 +100,10 @@ impl Session {
                     let line = self.timeline.scenario().step_text(&Step::Expect(expectation));
                     unmet.push((at.index, line, actual));
                 }
-                _ => self.annotations.expectations.push((at, expectation)),
+                result => {
+                    let carried = CarriedExpectation { at, expectation, failure: result.err() };
+                    self.annotations.expectations.push(carried);
+                }
             }
         }
         unmet
@@ -108,7 +112,8 @@ impl Session {
     fn expected_on(&self, branch: BranchId) -> Vec<(u64, Expectation)> {
         let shared = self.timeline.shared_until(branch);
         let own = self.timeline.expected().filter(|(index, _)| *index <= shared);
-        own.chain(self.carried_expectations(branch)).map(|(at, it)| (at, it.clone())).collect()
+        let carried = self.carried_expectations(branch).map(|it| (it.at.index, &it.expectation));
+        own.chain(carried).map(|(at, it)| (at, it.clone())).collect()
     }
 }
 

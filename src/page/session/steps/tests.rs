@@ -47,6 +47,9 @@ fn an_inserted_crash_strikes_out_only_the_steps_that_need_the_node() {
     let orphans: Vec<bool> = session.listed_notes().iter().map(|it| it.is_orphan).collect();
     assert_eq!(orphans, [false, true, false]);
     assert_eq!(session.step_rows(4, 4)[0].unmet[0].0, "expect n2 up");
+    session.timeline.forward();
+    let expected: Vec<_> = session.expectations().into_iter().map(|it| (it.text, it.ok)).collect();
+    assert_eq!(expected, [("expect n3 up".to_owned(), Some(true))]);
     // Another promise now makes n1 send the last message.
     let end = "note Three\nexpect n3 up\ndeliver n3->n1 Promise\ndeliver n1->n3 Accept\n";
     assert!(session.text().ends_with(end), "{}", session.text());
