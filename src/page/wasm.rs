@@ -108,9 +108,9 @@ pub fn protocol_loaded(id: &str) {
 
 /// The parts of the module that are fetched when they are asked for, in the order of `PARTS` in
 /// xtask/src/pkg.rs.
-const PARTS: [&str; 18] = [
+const PARTS: [&str; 19] = [
     "more", "link", "judge", "explore", "course", "why", "failures", "qr", "bands", "compare",
-    "lanes", "design", "code", "input", "sentence", "play", "sites", "render",
+    "lanes", "design", "code", "input", "sentence", "play", "steps", "sites", "render",
 ];
 
 /// Tells that the code that judges histories is there from now on.

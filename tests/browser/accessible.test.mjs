@@ -9,7 +9,18 @@ import { browser, hold, open, server, showPanel, toggleDiagram, useBrowser } fro
 const AXE = readFileSync("node_modules/axe-core/axe.min.js", "utf8");
 const SCENARIO = "?scenario=raft/leader-election";
 const LOOKS = { light: { colorScheme: "light" }, dark: { colorScheme: "dark" }, forced: { forcedColors: "active" } };
-const TABS = ["inspector", "settings", "rules", "checks", "consistency", "explore", "scenario", "share", "code"];
+const TABS = [
+  "steps",
+  "inspector",
+  "settings",
+  "rules",
+  "checks",
+  "consistency",
+  "explore",
+  "scenario",
+  "share",
+  "code",
+];
 
 useBrowser();
 
@@ -35,7 +46,7 @@ for (const [look, options] of Object.entries(LOOKS)) {
     await page.keyboard.press("Shift");
     for (const tab of TABS) {
       await showPanel(page, tab);
-      await page.locator(`#panel-${tab} :is(.panel, .code-viewer)`).first().waitFor();
+      await page.locator(`#panel-${tab} :is(.panel, .code-viewer, .talk-step)`).first().waitFor();
       await idle(page);
       found.push(...(await faults(page, tab)));
     }

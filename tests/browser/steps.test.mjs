@@ -42,7 +42,8 @@ test("ten Paxos steps are narrated and exported in at most 30 clicks from the la
   const { page, calm } = await open(browser, server.address, "", { ...DESKTOP, landing: true });
   await page.evaluate(() => addEventListener("pointerdown", () => (window.clicks = (window.clicks ?? 0) + 1), true));
   await openGallery(page);
-  await page.getByRole("dialog").getByText("Paxos", { exact: true }).first().click();
+  await page.locator("[data-tile=paxos]").click();
+  await page.locator(".gallery-start .scenario-entry").first().click();
   await page.waitForFunction(() => probe.about.protocol === "paxos");
   await press(page, "Steps");
   const written = await notes(page);
@@ -138,7 +139,7 @@ for (const [name, options] of Object.entries({ desktop: DESKTOP, phone: PHONE })
     assert.equal((await state(page)).index, 1, "playback stops at the question");
     assert.equal(await page.evaluate(() => probe.frame.figure.callouts[0].text), "<b>&] 还没有");
     await showPanel(page, "steps");
-    for (const remark of ["Question Who is first?", "n2 <b>&] 还没有"]) {
+    for (const remark of ["Question: Who is first?", "n2: <b>&] 还没有"]) {
       await press(panel, remark);
       await press(panel, "Remove");
     }

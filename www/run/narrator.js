@@ -236,7 +236,7 @@ export class Narrator {
     const text = authorText(run, page, index);
     if (text) return { text, ...this.#questionAt(index) };
     if (index === 0) return { text: run.frame.remark || this.#invitation() };
-    const summary = page.undo.last ? "" : page.words(run.about.about);
+    const summary = page.undo.last || run.editor ? "" : page.words(run.about.about);
     return { ...this.#sentence(index), heading: run.frame.remark || noteHeading(run.note, page) || summary };
   }
 

@@ -67,10 +67,16 @@ export function writeTitle(page, texts) {
  * @param {NotePlace} place
  * @param {Remark[]} remarks none to delete the note
  * @param {number} [to] the step to which the note moves
+ * @param {import("../../core/types.js").Note[]} [before] the notes of that branch, if the user may have left the branch
  */
-export function writeNote(page, { branch, index, position }, remarks, to = index) {
+export function writeNote(
+  page,
+  { branch, index, position },
+  remarks,
+  to = index,
+  before = page.run.playground.notes(),
+) {
   const { run } = page;
-  const before = run.playground.notes();
   const [en, zh] = [0, 1].map((column) => remarks.map(({ texts }) => texts[column].replaceAll("\0", " ")));
   const form = fieldsOf({ label: remarks.map(({ label }) => label), en, zh });
   const restore = () => {

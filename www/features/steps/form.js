@@ -34,6 +34,7 @@ export class TextForm {
     this.remarks = remarks;
     this.fields = fields;
     this.listener = listener;
+    this.formerNotes = app.run.playground.notes();
     this.step = place?.index ?? 0;
     const own = Number(app.language === "zh");
     // Equal texts are one text that stands in for its translation.
@@ -54,7 +55,7 @@ export class TextForm {
     this.#isFinished = true;
     try {
       const isChanged = this.#state() !== this.initial;
-      if (isChanged && place) writeNote(app, place, this.remarks, this.step);
+      if (isChanged && place) writeNote(app, place, this.remarks, this.step, this.formerNotes);
       else if (isChanged) writeTitle(app, this.fields[0].texts);
     } catch (error) {
       if (!isCoreError(error)) throw error;

@@ -42,7 +42,7 @@ function remarks(panel, note) {
   return note.remarks.map((remark) => {
     const { label } = remark;
     const name = label === "ask" || label === "answer" ? app.t(`talk.${label}`) : label;
-    const content = html`<b>${name}</b> ${textOf(panel, remark)}`;
+    const content = html`<b>${name}${app.t("page.colon")}</b>${textOf(panel, remark)}`;
     const edit = () => panel.write(note.index, label, note, remark);
     return label && button(content, edit, { look: "talk-remark", title: app.t("talk.change") });
   });

@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 
-use super::error_of;
+use super::{EditMarks, error_of};
 #[cfg(test)]
 use crate::model::phrase::declared;
 use crate::page::session::opening::SLICE_WORK;
@@ -61,28 +61,33 @@ impl Session {
                 world = after;
             }
             row.is_violation = world.violations().iter().any(|it| it.step == index);
-            self.add_marks(&mut row);
             rows.push(row);
             if world.work() > work_max {
                 break;
             }
         }
+        self.add_marks(&mut rows, from);
         rows
     }
 
-    fn add_marks(&self, row: &mut StepRow) {
-        let Some(marks) = self.edit_marks() else { return };
-        let (report, index) = (&marks.report, row.index);
-        row.origin = report.origin(index);
-        let here = (report.fork..).zip(&report.fates).filter(|(_, fate)| fate.index == index);
-        let mut left_out = here.filter_map(|(at, fate)| Some((at, fate.obstacle.as_ref()?)));
-        for (at, obstacle) in left_out.by_ref().take(STRUCK_MAX) {
-            let Some(action) = self.timeline.action(report.former, at) else { continue };
-            let text = upcoming(&self.timeline.world_at(report.former, at), &action.kind);
-            row.struck.push(StruckStep { text, reason: error_of(obstacle) });
+    fn add_marks(&self, rows: &mut [StepRow], from: u64) {
+        let Some(EditMarks { report, unmet, .. }) = self.edit_marks() else { return };
+        let mut world = self.timeline.world_at(report.former, 0);
+        for (at, fate) in (report.fork..).zip(&report.fates) {
+            let row = fate.index.checked_sub(from).and_then(|it| rows.get_mut(it as usize));
+            let Some((row, obstacle)) = row.zip(fate.obstacle.as_ref()) else { continue };
+            if row.struck.len() == STRUCK_MAX {
+                row.unlisted += 1;
+            } else if let Some(action) = self.timeline.action(report.former, at) {
+                world = self.timeline.world_from(&world, report.former, at);
+                let text = upcoming(&world, &action.kind);
+                row.struck.push(StruckStep { text, reason: error_of(obstacle) });
+            }
         }
-        row.unlisted = left_out.count();
-        let unmet = marks.unmet.iter().filter(|(at, ..)| *at == index);
-        row.unmet = unmet.map(|(_, line, actual)| (line.clone(), actual.clone())).collect();
+        for row in rows {
+            row.origin = report.origin(row.index);
+            let here = unmet.iter().filter(|(at, ..)| *at == row.index);
+            row.unmet = here.map(|(_, line, actual)| (line.clone(), actual.clone())).collect();
+        }
     }
 }
