@@ -115,7 +115,7 @@ test("without notes, the sentences of the main steps are the headlines", () => {
   assert.match(headlines.join(), /crashes.*leader/);
 });
 
-test("the longest texts leave room for the figure, and a note's question is never cut", () => {
+test("the longest texts leave room for the figure and for the note's question", () => {
   for (const text of ["word ".repeat(350), "很长".repeat(300), "<b>&]".repeat(350)]) {
     const playground = openText(
       `protocol raft\ntitle ${text}\nnodes 3\ncrash n1\nnote ${text} @ask: Who leads? @answer: Nobody\n`,

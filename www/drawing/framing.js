@@ -22,8 +22,15 @@ const LINE_HEIGHT_EM = 1.35;
 const PADDING = 10;
 
 /** These sizes are for a slide of this width, and grow with the width. */
-const SLIDE = { width: 960, margin: 24, headlineHeight: 96, headlineSizes: [30, 27, 24, 21, 18], remarkSize: 18 };
-const SLIDE_LINES_MAX = { headline: 7, remark: 2 };
+const SLIDE = {
+  width: 960,
+  margin: 24,
+  headlineHeight: 96,
+  headlineSizes: [30, 27, 24, 21, 18],
+  questionSize: 24,
+  remarkSize: 18,
+};
+const SLIDE_LINES_MAX = { headline: 7, question: 3, remark: 3 };
 
 /** @param {string} language */
 export const languageTag = (language) => (language === "zh" ? "zh-Hans" : "en");
@@ -80,10 +87,10 @@ export const titleBlock = (title, subject, column) =>
 
 /**
  * The parts of a 16:9 slide above and below its figure, and the height that remains between them.
- * @param {{headline: string, isBad?: boolean, remarks: string[], source: string, number: string}} texts
+ * @param {{headline: string, isBad?: boolean, question?: string, remark?: string, source: string, number: string}} texts
  * @param {Column} column
  */
-export function slideFrame({ headline, isBad, remarks, source, number }, column) {
+export function slideFrame({ headline, isBad, question = "", remark = "", source, number }, column) {
   const scale = column.width / SLIDE.width;
   const [margin, minHeight] = [SLIDE.margin * scale, Math.ceil(SLIDE.headlineHeight * scale)];
   /** @type {Omit<Paragraph, "size">} */
@@ -93,8 +100,16 @@ export function slideFrame({ headline, isBad, remarks, source, number }, column)
   );
   // Headlines of equal height keep the figure still from slide to slide.
   const head = heads.find(({ height }) => height === minHeight) ?? heads[heads.length - 1];
+  /** @type {Paragraph[]} */
   const paragraphs = [
-    ...remarks.map((text) => ({ text, size: SLIDE.remarkSize * scale, linesMax: SLIDE_LINES_MAX.remark })),
+    { text: remark, size: SLIDE.remarkSize * scale, linesMax: SLIDE_LINES_MAX.remark },
+    {
+      text: question,
+      size: SLIDE.questionSize * scale,
+      weight: 600,
+      colour: "client",
+      linesMax: SLIDE_LINES_MAX.question,
+    },
     { ...smallPrint(source, SMALL_SIZE * scale), linesMax: 1 },
   ];
   const aside = { text: number, size: CAPTION_SIZE * scale, weight: 600 };

@@ -101,7 +101,7 @@ export const bandsPicture = (page, style, nowMs = page.playback.simMs) => framed
 export function bandsSlides(page, { measurer }) {
   const about = describe(page);
   const source = [about.title, ...page.footnotes()].join(" · ");
-  const texts = { headline: about.description, remarks: [], source, number: "1 / 1" };
+  const texts = { headline: about.description, source, number: "1 / 1" };
   for (let width = SLIDE_WIDTH.min; ; width += SLIDE_WIDTH.step) {
     const { head, foot, figureHeight: height } = slideFrame(texts, { width, measurer });
     if (height < minHeightOf(page.figure, figureWidth(width)) && width < SLIDE_WIDTH.max) continue;

@@ -2,6 +2,7 @@
 
 import { slideFrame, stack } from "../../drawing/framing.js";
 import { sum } from "../../drawing/geometry.js";
+import { questionOf } from "../../run/question.js";
 import { cheapest, defectsOf, lossOf } from "./fit.js";
 import { captionOf, describe, fillFrame, momentOf, momentWords, spreadOver, titleOf } from "./picture.js";
 
@@ -49,14 +50,18 @@ const costOf = ({ figure }) => lossOf(figure) + COST_PER_PIXEL * figure.scene.wi
 function slideLayout(moment, style, number) {
   const { text, changes } = captionOf(moment, style);
   const title = titleOf(moment, style.words);
+  // A caption ends with its question. The question moves below the figure, unless it is the whole caption.
+  const { question = "" } = questionOf(moment.frame.note, style.language) ?? {};
+  const statement = text.slice(0, text.length - question.length).trim();
   const texts = {
-    headline: text || title,
+    headline: statement || question || title,
+    question: statement && question,
     isBad: moment.frame.last.violated.length > 0,
     source: `${title} · ${momentWords(moment, style.t, style.language)}`,
     number,
   };
   return (/** @type {number} */ width) =>
     fillFrame({ ...moment, changes }, { ...style, width }, (omitted) =>
-      slideFrame({ ...texts, remarks: [omitted] }, { ...style, width }),
+      slideFrame({ ...texts, remark: omitted }, { ...style, width }),
     );
 }
