@@ -1,7 +1,7 @@
 // Links as they are opened: nobody loses work by one, and what chats and mail programs do to it is undone, or said.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { act, ready, state } from "./internals.mjs";
+import { act, ready, state, linkCodeReady } from "./internals.mjs";
 import { browser, keptWorks, open, openGallery, server, useBrowser, works } from "./lib.mjs";
 
 const SCENARIO = "?scenario=raft/figure-8";
@@ -80,6 +80,7 @@ test("what chats and mail programs do to a link is undone, or said", async () =>
     await page.goto("about:blank");
     await page.goto(`${server.address}#${hash}`);
     await page.waitForFunction(() => probe.frame || document.querySelector("#error:not([hidden])"));
+    await linkCodeReady(page);
     assert.equal(
       await page.evaluate(() => probe.core?.fingerprint()),
       fingerprint,

@@ -36,6 +36,7 @@ test("the gallery shows every subject's picture, opens a subject to its runs, an
   const viewport = { width: 1280, height: 720 };
   const { page, calm } = await open(browser, server.address, "?scenario=quorum/stale-read", { viewport });
   await openGallery(page);
+  await idle(page);
   await page.waitForFunction(() => document.querySelectorAll(".tile svg[viewBox]").length === 45);
   assert.ok(await page.locator(".gallery").evaluate((all) => all.scrollHeight <= all.clientHeight), "all is in sight");
   assert.match(
