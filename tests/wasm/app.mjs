@@ -18,7 +18,7 @@ Object.assign(globalThis, {
   localStorage: stored,
   async fetch(address) {
     if (files.isOffline) throw new TypeError("Failed to fetch");
-    return readFile(address).then(
+    return readFile(new URL(address)).then(
       (bytes) => new Response(bytes),
       () => new Response("", { status: 404 }),
     );

@@ -54,7 +54,7 @@ export class BandsPlayer {
   #isVisible = true;
   /** True if it plays again when it is seen again. */
   #waits = false;
-  #isClosed = false;
+  #closing = new AbortController();
 
   /** @param {import("../features/bands/page.js").BandsPage} page @param {HTMLElement} element @param {HTMLElement} frame @param {() => void} whenOpen called before listeners hear of it */
   constructor(page, element, frame, whenOpen) {
@@ -64,7 +64,7 @@ export class BandsPlayer {
     this.#page = page;
     const toasts = h("div", { id: "toasts", role: "status" });
     this.removePoster = fillBehindPoster(frame, [this.#alert, this.#body, toasts]);
-    createToasts(toasts, page);
+    createToasts(toasts, page, this.#closing.signal);
     createBands(this.#body, page);
     // Another element of the page may have opened a menu last.
     const claimMenus = () => standIn(/** @type {ShadowRoot} */ (frame.getRootNode()), page.playback);
@@ -114,7 +114,7 @@ export class BandsPlayer {
   }
 
   play() {
-    if (this.#isClosed) return;
+    if (this.#closing.signal.aborted) return;
     if (this.#isVisible) this.#page.playback.play();
     else this.#waits = true;
   }
@@ -182,7 +182,7 @@ export class BandsPlayer {
   }
 
   close() {
-    this.#isClosed = true;
+    this.#closing.abort();
     this.pause();
     this.unwatch();
     if (this.frame.parentNode?.querySelector(".pop")) closePopover();
@@ -202,6 +202,7 @@ export class BandsPlayer {
 
   /** @param {string} name @param {unknown} detail */
   #send(name, detail) {
-    if (!this.#isClosed) this.element.dispatchEvent(new CustomEvent(name, { detail, bubbles: true, composed: true }));
+    if (!this.#closing.signal.aborted)
+      this.element.dispatchEvent(new CustomEvent(name, { detail, bubbles: true, composed: true }));
   }
 }

@@ -12,9 +12,10 @@ const SHOWN_MAX = 3;
 /**
  * @param {HTMLElement} host an element with role="status"
  * @param {import("../run/page.js").Page} page
+ * @param {AbortSignal} [closing] for a page that ends before its document
  */
-export function createToasts(host, page) {
-  createProgress(host, page);
+export function createToasts(host, page, closing) {
+  createProgress(host, page, closing);
   offerUpdates(page);
   page.on("toast", ({ text, kind, button }) => {
     for (const other of host.children) if (other.getAttribute("data-text") === text) other.remove();
