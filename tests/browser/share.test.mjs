@@ -633,7 +633,7 @@ test("a picture has the palette's colours for everybody, also where the person h
   ]) {
     await panel.getByRole("radio", { name: theme }).check();
     const svg = (await save(page, panel.getByRole("button", { name: "Save SVG" }).last())).content.toString();
-    assert.match(svg, new RegExp(`<rect x="0" y="0" width="800" height="\d+" fill="${paper}"/>`));
+    assert.match(svg, new RegExp(`<rect x="0" y="0" width="800" height="[0-9]+" fill="${paper}"/>`));
     assert.doesNotMatch(svg, /="undefined"/);
   }
   calm();

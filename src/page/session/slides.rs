@@ -95,7 +95,7 @@ impl Session {
         self.significant_steps().last().map_or(self.branch_end().index, |(step, _)| *step)
     }
 
-    /// The most important steps, in order. If too many are equally important, the chosen ones are evenly spaced.
+    /// The most important steps, in order. Among equally important steps, the choice is evenly spaced.
     fn key_steps(&self) -> Vec<u64> {
         use Importance::{Change, Operation, Outcome, Turn};
         let mut steps = self.significant_steps();
