@@ -2,6 +2,9 @@
 //! protocol's code is a module of its own, fetched when the first scenario asks for it, and so is the code
 //! that judges histories or reads sites.
 
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod frozen;
+
 use std::cell::Cell;
 use std::sync::atomic::{AtomicU64, Ordering};
 

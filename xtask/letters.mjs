@@ -20,6 +20,9 @@ export function scenarioTexts() {
   return Object.fromEntries(files("scenarios", ".txt").map((path) => [path, readFileSync(join(root, path), "utf8")]));
 }
 
+/** The paths of the files that short links need. */
+export const frozenRuns = () => files("scenarios/frozen", ".json");
+
 /** The paths of what the core says in other languages. */
 export const wordTables = () => files("words/zh", ".json");
 
@@ -30,7 +33,7 @@ export function packedFiles() {
   const modules = files("pkg", ".wasm").filter((path) => !/^pkg\/(programs\/|modules\/|part_render)/.test(path));
   const packed = new Map(modules.map((path) => [path, readFileSync(join(root, path))]));
   const lists = ["words/terms.json", "pkg/scenarios.json", "pkg/lessons.json", "pkg/thumbnails.json"];
-  const others = [...files("course", ""), ...wordTables(), ...lists, LICENCES];
+  const others = [...files("course", ""), ...wordTables(), ...frozenRuns(), ...lists, LICENCES];
   const texts = Object.fromEntries(others.map((path) => [path, readFileSync(join(root, path), "utf8")]));
   packed.set("texts.json", JSON.stringify({ ...scenarioTexts(), ...texts }));
   return packed;

@@ -2,7 +2,7 @@
 // which they follow. The addresses are relative to pkg/npm/.
 
 import { readFileSync, readdirSync } from "node:fs";
-import { scenarioTexts, wordTables } from "./letters.mjs";
+import { frozenRuns, scenarioTexts, wordTables } from "./letters.mjs";
 import { linksTo } from "./replace.mjs";
 
 /** Searching and the course belong to the page. The checkers stay, for `expect history`. @param {string} path */
@@ -27,7 +27,10 @@ export function forBundlers(folder, site) {
   // A comparison offers the subjects by their names.
   const terms = JSON.parse(readFileSync(new URL("../words/terms.json", import.meta.url), "utf8"));
   const subjects = JSON.stringify(terms, ["families", "subjects", "id", "protocol", "name", "en", "zh"]);
-  const words = [...wordTables().map((path) => [path, `../../${path}`]), ["words/terms.json", "./terms.json"]];
+  const words = [
+    ...[...wordTables(), ...frozenRuns()].map((path) => [path, `../../${path}`]),
+    ["words/terms.json", "./terms.json"],
+  ];
   const assets = `
     export const MODULES = {${table(modules.map((name) => [`pkg/${name}`, `../${name}`]))}};
     export const SCENARIOS = {${table([...scenarios.keys()].map((protocol) => [protocol, `./${protocol}.json`]))}};

@@ -15,6 +15,7 @@ mod failures;
 mod input;
 mod judging;
 mod lanes;
+mod links;
 mod modules;
 mod opening;
 mod play;
@@ -179,6 +180,9 @@ fn thrown(mut error: SessionError) -> JsValue {
     }
     if lazy_modules::take_missing_sites() {
         (error.kind, error.code) = ("part", "sites".to_owned());
+    }
+    if let Some(names) = lazy_modules::frozen::take_missing() {
+        (error.kind, error.code) = ("frozen", names);
     }
     if let Some(reference) = lazy_modules::take_missing_file() {
         (error.kind, error.code) = ("module", reference);

@@ -26,7 +26,7 @@
 //! | bytes of the payload | what |
 //! |---|---|
 //! | length | how many bytes follow it, LEB128 |
-//! | flags | bit 0: the content is deflated (RFC 1951) |
+//! | flags | bit 0: the content is deflated (RFC 1951); bit 1: the content is a delta, see `frozen.rs` |
 //! | content | see `content.rs` and `steps.rs` |
 //!
 //! Beside it there is a form that people write, for scenarios without steps: [`from_query`].
@@ -41,8 +41,10 @@ use super::{Scenario, text};
 mod actions;
 pub(crate) mod address;
 mod content;
+mod delta;
 mod error;
 mod expectations;
+mod frozen;
 mod pack;
 mod query;
 pub(crate) mod script;
@@ -50,6 +52,7 @@ mod steps;
 mod strip;
 
 pub use error::LinkError;
+pub use frozen::shorten;
 pub use query::{from_query, to_query};
 pub(crate) use strip::is_versioned;
 
@@ -59,6 +62,7 @@ use stdx::worded;
 const PREFIX: &str = "v1.";
 const VERSION: u32 = 1;
 const DEFLATED: u8 = 1;
+const DELTA: u8 = 2;
 const CHECKSUM_CHARS: usize = 6;
 /// The best that miniz_oxide does; links are short.
 const DEFLATE_LEVEL: u8 = 10;
@@ -103,9 +107,13 @@ pub fn encode_with_blocks(link: &Link, blocks: &Blocks) -> String {
 
 /// Any content in a link's envelope: version, length, compression and checksum.
 pub(super) fn sealed(packed: Vec<u8>) -> String {
+    sealed_with(packed, 0)
+}
+
+fn sealed_with(packed: Vec<u8>, flags: u8) -> String {
     let deflated = miniz_oxide::deflate::compress_to_vec(&packed, DEFLATE_LEVEL);
     let pays = deflated.len() * 10 <= packed.len() * 9;
-    let (flags, content) = if pays { (DEFLATED, deflated) } else { (0, packed) };
+    let (flags, content) = if pays { (flags | DEFLATED, deflated) } else { (flags, packed) };
     let mut payload = Writer::default();
     payload.count(content.len() + 1);
     payload.byte(flags);
@@ -216,16 +224,18 @@ fn checked_payload(link: &str, body: &str) -> Result<Vec<u8>, LinkError> {
 
 fn unpack(payload: &[u8]) -> Read<Vec<u8>> {
     let mut reader = Reader::new(payload);
-    match reader.byte("the flags")? {
-        0 => Ok(reader.rest().to_vec()),
+    let flags = reader.byte("the flags")?;
+    let content = match flags & !DELTA {
+        0 => reader.rest().to_vec(),
         DEFLATED => {
             let inflate = miniz_oxide::inflate::decompress_to_vec_with_limit;
             inflate(reader.rest(), CONTENT_BYTES_MAX).map_err(|_| {
                 format!("its content does not unfold to {CONTENT_BYTES_MAX} bytes or fewer")
-            })
+            })?
         }
-        flags => Err(format!("its flags are {flags}, expected 0 or 1")),
-    }
+        _ => return Err(format!("its flags are {flags}, expected 0 to 3")),
+    };
+    if flags & DELTA == 0 { Ok(content) } else { frozen::expand(&content) }
 }
 
 /// Checks that the scenario is one that its text can say.

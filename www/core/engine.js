@@ -2,6 +2,7 @@
 // and parts are fetched on demand, so a call that may need one goes through `callCoreAsync`.
 
 import init, {
+  addFrozen,
   coreExports,
   judgeLoaded,
   protocolLoaded,
@@ -126,10 +127,20 @@ export async function callCoreAsync(make) {
       return callCore(make);
     } catch (error) {
       const name = missing(error);
-      if (name === null) throw error;
-      await fetchModule(name);
+      const { kind, code } = Object(error);
+      if (kind === "frozen") await Promise.all(code.split(" ").map(fetchFrozen));
+      else if (name === null) throw error;
+      else await fetchModule(name);
     }
   }
+}
+
+/** Gives the core a file that short links need. The core reports an empty one as missing. @param {string} name */
+async function fetchFrozen(name) {
+  // An archive is named after its protocol, whose code is needed next.
+  fetchProtocol(name.replace(/-?\w+$/, "")).catch(() => {});
+  const content = JSON.parse((await cachedText(`scenarios/frozen/${name}.json`)) ?? "[]");
+  await callCoreAsync(() => addFrozen(name, content));
 }
 
 /**
@@ -164,11 +175,16 @@ const texts = new Map();
 export async function scenarioText(id) {
   // Nothing else is asked of the server, whatever an address says.
   if (!/^[\w-]+\/[\w-]+$/.test(id)) return null;
-  const text = texts.get(id) ?? textOf(`scenarios/${id}.txt`);
-  texts.set(id, text);
+  return cachedText(`scenarios/${id}.txt`);
+}
+
+/** @param {string} path */
+function cachedText(path) {
+  const text = texts.get(path) ?? textOf(path);
+  texts.set(path, text);
   text.then(
-    (found) => found === null && texts.delete(id),
-    () => texts.delete(id),
+    (found) => found === null && texts.delete(path),
+    () => texts.delete(path),
   );
   return text;
 }

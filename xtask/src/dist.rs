@@ -124,7 +124,7 @@ fn make(
                 || below.starts_with("pkg/render/")
                 || below == "pkg/index.html"
                 || below.starts_with("pkg/modules/") && below.ends_with(".wasm")
-                || below.starts_with("scenarios/") && !below.ends_with(".txt");
+                || below.starts_with("scenarios/") && !below.contains('.');
             if !is_for_others {
                 parts.insert(below, shell.read_binary_file(&path)?);
             }

@@ -11,7 +11,7 @@ use crate::cli::{Diagnostic, Ending, output, report, say};
 
 const AFTER_HELP: &str = "\
 Examples:
-  consensus-playground link raft/figure-8
+  consensus-playground link raft/figure-8 --short
   consensus-playground link design.py --nodes 3";
 
 #[derive(Args)]
@@ -19,6 +19,9 @@ Examples:
 pub struct LinkArguments {
     #[command(flatten)]
     run: RunOptions,
+    /// Name a frozen version of a built-in run instead of holding that run and its source code.
+    #[arg(long)]
+    short: bool,
     /// Print one JSON object instead of text.
     #[arg(long, help_heading = output::HEADING)]
     json: bool,
@@ -37,8 +40,12 @@ pub fn execute(arguments: &LinkArguments) -> Result<Ending, Diagnostic> {
         )
         .into());
     }
+    let link = match arguments.short {
+        true => link::shorten(&link).map_err(|error| format!("{name}: {error}"))?,
+        false => link,
+    };
     match arguments.json {
-        true => report::json(json!({ "link": link, "characters": length }), None),
+        true => report::json(json!({ "link": link, "characters": link.len() }), None),
         false => say!("#{link}"),
     }
     Ok(Ending::Done)

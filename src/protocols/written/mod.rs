@@ -40,6 +40,7 @@ pub(crate) use check::blamed_in;
 use event::happen;
 pub use examples::{DESIGNS, EXAMPLES, UNLISTED};
 pub use read::faults;
+pub(crate) use sheet::ID;
 
 pub use state::{Code, Disk, Message, Node};
 

@@ -2,6 +2,7 @@
 // run; nothing is stored on a server.
 
 import { whyOf } from "../../core/errors.js";
+import { shortLink } from "../../core/short-link.js";
 import { nameOf, referenceIn } from "../../core/user-modules.js";
 import { altText } from "../../drawing/framing.js";
 import { SITE, pageAddress } from "../../lib/root.js";
@@ -72,23 +73,26 @@ export function create(host, app) {
       // A part of the run may end before its violation.
       ...(app.panels.why && isWhole && { why: app.panels.why.property }),
     }).toString();
-    const encoded = link && `${pageAddress()}${shown && `?${shown}`}#${link}`;
+    const addressOf = (/** @type {string} */ fragment) =>
+      fragment && `${pageAddress()}${shown && `?${shown}`}#${fragment}`;
+    const encoded = addressOf(link);
     // Others cannot open a page that was read from a disk.
     const isPublic = pageAddress() !== "";
     // An unchanged built-in scenario has a short name, which stands for the whole run.
     const id = app.run.isModified || !isWhole ? null : app.run.scenarioId;
+    // A copy of the page may have other scenarios than the site that its links lead to.
+    const isNamed = id !== null && SITE?.origin === location.origin;
+    const short = isNamed ? link : shortLink(link, show);
     const { index } = app.run.frame.cursor;
     const name = nameOf(referenceIn(app.run.recoveryText));
     const source = {
-      scenario: id ?? link,
+      scenario: id ?? short,
       at: id === null ? null : index,
       view: app.run.view === "protocol" ? "figure" : app.run.view,
       module: name && `${name}.wasm`,
     };
     const step = index > 0 || app.run.about.openAt > 0 ? `&at=${index}` : "";
-    // A copy of the page may have other scenarios than the site that its links lead to.
-    const isNamed = id !== null && SITE?.origin === location.origin;
-    const url = isNamed ? `${pageAddress()}?scenario=${id}${step}${shown && `&${shown}`}` : encoded;
+    const url = isNamed ? `${pageAddress()}?scenario=${id}${step}${shown && `&${shown}`}` : addressOf(short);
     const isLinked = isPublic && link !== "";
     const view = html`
       <div class="panel share">
@@ -100,7 +104,7 @@ export function create(host, app) {
         ${isLinked && qrSection(url)}
         ${isLinked && heading(app.t("share.embed"), app.t("share.embedHint"))}
         ${isLinked && field("element", app.t("share.element"), elementMarkup(source))}
-        ${fold("links", [extentChoice(), quiet(app.t("share.hint")), isNamed ? encodedLink(encoded) : isPublic && readableLink()])}
+        ${fold("links", [extentChoice(), quiet(app.t("share.hint")), url !== encoded && encodedLink(encoded), !isNamed && isPublic && readableLink()])}
         ${isLinked && fold("documents", documents(source, url))}
         ${fold("picture", pictures())}
         ${fold("slides", slides())}
@@ -139,7 +143,7 @@ export function create(host, app) {
       <p class=${length > LONG ? "warn" : "quiet verdict"}>${app.t("share.length", { count: number(length) })} · ${words}</p>`;
   }
 
-  /** @param {string} address which holds the run itself, and so outlasts a change of the built-in scenario */
+  /** @param {string} address which holds the run itself, and needs none of the built-in scenarios */
   function encodedLink(address) {
     const label = app.t("share.encoded");
     return address && [heading(label, app.t("share.encodedHint")), field("encoded", label, address)];

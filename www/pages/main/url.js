@@ -4,6 +4,7 @@
 import { repairAddress } from "../../core/address.js";
 import { fetchAhead, fetchMore, fetchPart } from "../../core/engine.js";
 import { isCoreError } from "../../core/errors.js";
+import { shortLink } from "../../core/short-link.js";
 import { attachTranslator } from "../../i18n/i18n.js";
 import { isPlainAddress, pageSettings } from "../../lib/query.js";
 import { prefersReducedMotion } from "../../lib/theme.js";
@@ -66,8 +67,12 @@ async function openFromAddress(app, overlays) {
   else await run.openScenario(DEFAULT_SCENARIO);
 }
 
-/** @param {App} app @param {Omit<import("../../run/panels.js").AddressedRun, "work">} run */
-function addressOf({ run: { view }, lesson, panels: { why } }, run) {
+/**
+ * @param {App} app
+ * @param {Omit<import("../../run/panels.js").AddressedRun, "work">} run
+ * @param {() => void} onShorter
+ */
+function addressOf({ run: { view }, lesson, panels: { why } }, run, onShorter) {
   const { index } = run.frame.cursor;
   const query = new URLSearchParams(pageSettings());
   let hash = "";
@@ -77,7 +82,7 @@ function addressOf({ run: { view }, lesson, panels: { why } }, run) {
   } else if (run.scenarioId && !run.isModified) {
     query.set("scenario", run.scenarioId);
     if (index !== run.about.openAt) query.set("at", String(index));
-  } else hash = `#${run.recoveryLink.replace(/^#/, "")}`;
+  } else hash = `#${shortLink(run.recoveryLink, onShorter)}`;
   if (view !== "figure") query.set("view", view);
   if (document.querySelector(".gallery[open]")) query.set("gallery", "1");
   if (why) query.set("why", why.property);
@@ -103,6 +108,9 @@ export function followAddress(app, overlays, onError, hasShownGallery) {
   let isOriginal = false;
   let showsPreview = false;
 
+  const writeSoon = () => {
+    timer ||= window.setTimeout(write, playback.playing ? FOLLOWS_PLAYING_MS : FOLLOWS_MS);
+  };
   const write = (isNew = false) => {
     clearTimeout(timer);
     // The former run must not replace an address whose replay takes a while.
@@ -113,7 +121,11 @@ export function followAddress(app, overlays, onError, hasShownGallery) {
     /** @type {State} */
     const state = { work: named.isModified ? named.work : "", plays: playback.playing };
     try {
-      history[isNew || (isOriginal && !panels.why) ? "pushState" : "replaceState"](state, "", addressOf(app, named));
+      history[isNew || (isOriginal && !panels.why) ? "pushState" : "replaceState"](
+        state,
+        "",
+        addressOf(app, named, writeSoon),
+      );
       isOriginal = !isNew && named === panels.why?.original;
       known = location.href;
     } catch {
@@ -130,9 +142,7 @@ export function followAddress(app, overlays, onError, hasShownGallery) {
   });
   // A reload must find this tab's entry, also right after it has parted from another tab's.
   app.on("saved", () => app.savedRuns.name && app.savedRuns.name !== history.state?.work && write());
-  app.on(["change", "play", "saved"], () => {
-    timer ||= window.setTimeout(write, playback.playing ? FOLLOWS_PLAYING_MS : FOLLOWS_MS);
-  });
+  app.on(["change", "play", "saved"], writeSoon);
   /** By their place on the undo stack. @type {import("./repeat-actions.js").UnsavedAction[]} */
   const actions = [];
   app.on("act", ({ index: from }) => {

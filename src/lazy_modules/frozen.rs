@@ -1,0 +1,31 @@
+//! The files of `scenarios/frozen/` that the page has fetched, and the names of those that a call lacked.
+
+use std::cell::RefCell;
+
+thread_local! {
+    static FILES: RefCell<Vec<(String, Vec<String>)>> = const { RefCell::new(Vec::new()) };
+    static MISSING: RefCell<String> = const { RefCell::new(String::new()) };
+}
+
+pub(crate) fn add(name: String, lines: Vec<String>) {
+    FILES.with_borrow_mut(|files| {
+        files.retain(|(known, _)| *known != name);
+        files.push((name, lines));
+    });
+}
+
+/// The strings of a file. A file that has not been added is noted.
+pub(crate) fn file(name: &str) -> Option<Vec<String>> {
+    let found = FILES.with_borrow(|files| files.iter().find(|(known, _)| known == name).cloned());
+    if found.is_none() {
+        MISSING.with_borrow_mut(|names| {
+            names.extend([if names.is_empty() { "" } else { " " }, name]);
+        });
+    }
+    found.map(|(_, lines)| lines)
+}
+
+/// The names that were noted since the last call, separated by spaces.
+pub(crate) fn take_missing() -> Option<String> {
+    Some(MISSING.take()).filter(|names| !names.is_empty())
+}

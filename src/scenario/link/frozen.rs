@@ -1,0 +1,114 @@
+//! Short links, which hold only a run's differences from a frozen version of a shipped run.
+//!
+//! An *archive* in `scenarios/frozen/` holds the packed contents of a few shipped runs of one subject, source
+//! code included. Its name has the checksum of those bytes, so an archive never changes. A short link's
+//! content is the protocol (one byte), that checksum (four bytes, lowest first) and a [delta](super::delta).
+//!
+//! The archive is chosen by the run's bytes, not by its history. So a run gets a short link however it was
+//! reached: through a lesson, a saved run, another link, or with another title.
+//!
+//! Each file is a JSON array of strings. An archive lists its runs' ids, then their deflated bytes in base64url.
+//! `index.json` lists the archives that new links use, each as its [`subject_key`], a space and its name.
+
+use base64::Engine;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+
+use super::pack::{Read, Reader, Writer};
+use super::{CONTENT_BYTES_MAX, DELTA, LinkError, delta, sealed_with, unsealed};
+use crate::protocols::{REGISTRY, written};
+use stdx::worded;
+
+#[cfg(test)]
+mod tests;
+
+const INDEX: &str = "index";
+/// A link that fits an easy QR code stays self-contained, which saves both sides a download.
+const SHORT_ENOUGH_CHARS: usize = 250;
+
+/// The shortest link to the same run: a delta against a frozen run where that saves a quarter, else `link`.
+///
+/// # Errors
+/// `link` is damaged.
+pub fn shorten(link: &str) -> Result<String, LinkError> {
+    let content = unsealed(link)?;
+    if link.len() <= SHORT_ENOUGH_CHARS {
+        return Ok(link.to_owned());
+    }
+    let candidates = candidates(&content).map_err(|what| LinkError::Invalid { what })?;
+    let links = candidates.iter().map(|archive| delta_link(&content, archive));
+    let shortest = links.min_by_key(String::len).filter(|short| 4 * short.len() <= 3 * link.len());
+    Ok(shortest.unwrap_or_else(|| link.to_owned()))
+}
+
+/// The content that a short link stands for.
+pub(super) fn expand(bytes: &[u8]) -> Read<Vec<u8>> {
+    let reader = &mut Reader::new(bytes);
+    let protocol = reader.place("the protocol", REGISTRY)?;
+    let mut checksum = [0; 4];
+    checksum.copy_from_slice(reader.bytes("the archive's checksum", 4)?);
+    delta::read(reader, &archive(&archive_name(protocol, u32::from_le_bytes(checksum)))?)
+}
+
+fn delta_link(content: &[u8], archive: &[u8]) -> String {
+    let mut out = Writer::default();
+    out.byte(content[0]);
+    out.bytes(&crc32fast::hash(archive).to_le_bytes());
+    delta::write(&mut out, content, archive);
+    sealed_with(out.finish(), DELTA)
+}
+
+/// The archives of the content's subject.
+fn candidates(content: &[u8]) -> Read<Vec<Vec<u8>>> {
+    let prefix = subject_key(content)? + " ";
+    let index = file(INDEX).ok_or_else(|| unavailable(INDEX))?;
+    // Every archive is asked for before one fails, so that the page fetches them together.
+    let archives: Vec<_> =
+        index.iter().filter_map(|line| line.strip_prefix(&prefix)).map(archive).collect();
+    archives.into_iter().collect()
+}
+
+/// The protocol's id; for source code, the checksum of its first line, which most edits leave alone.
+fn subject_key(content: &[u8]) -> Read<String> {
+    let reader = &mut Reader::new(content);
+    let id = REGISTRY[usize::from(reader.place("the protocol", REGISTRY)?)].id();
+    if id != written::ID {
+        return Ok(id.to_owned());
+    }
+    reader.number32("the version of the protocol's language", u32::MAX)?;
+    let source = reader.lines("the protocol's source code", CONTENT_BYTES_MAX)?;
+    let first_line = source.trim_start().lines().next().unwrap_or_default();
+    Ok(format!("{:08x}", crc32fast::hash(first_line.as_bytes())))
+}
+
+fn archive_name(protocol: u8, checksum: u32) -> String {
+    format!("{}-{checksum:08x}", REGISTRY[usize::from(protocol)].id())
+}
+
+fn archive(name: &str) -> Read<Vec<u8>> {
+    file(name).and_then(|lines| unpack(name, &lines)).ok_or_else(|| unavailable(name))
+}
+
+/// `None` unless the file holds the bytes that its name stands for.
+fn unpack(name: &str, lines: &[String]) -> Option<Vec<u8>> {
+    let deflated = URL_SAFE_NO_PAD.decode(lines.last()?).ok()?;
+    let bytes =
+        miniz_oxide::inflate::decompress_to_vec_with_limit(&deflated, CONTENT_BYTES_MAX).ok()?;
+    name.ends_with(&format!("-{:08x}", crc32fast::hash(&bytes))).then_some(bytes)
+}
+
+fn unavailable(name: &str) -> String {
+    worded!(
+        "scenarios/frozen/{0}.json is missing or damaged; use a newer playground, or ask for the \
+         self-contained link",
+        name
+    )
+}
+
+#[cfg(not(target_arch = "wasm32"))]
+fn file(name: &str) -> Option<Vec<String>> {
+    let file = crate::scenario::presets::folder().get_file(format!("frozen/{name}.json"))?;
+    serde_json::from_slice(file.contents()).ok()
+}
+
+#[cfg(target_arch = "wasm32")]
+use crate::lazy_modules::frozen::file;

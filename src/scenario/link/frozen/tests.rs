@@ -1,0 +1,147 @@
+//! Checks the archives, and adds to them when shipped runs have changed.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use super::*;
+use crate::scenario::blocks::Blocks;
+use crate::scenario::link::{DEFLATE_LEVEL, Link, content, decode, sealed};
+use crate::scenario::{presets, text};
+use crate::timeline::Timeline;
+
+const FREEZE: &str = "UPDATE_GOLDENS=1 cargo test --lib every_shipped_run_is_frozen";
+/// A line for each version ever frozen: the run's id, its archive, its content's checksum and its link.
+const LEDGER: &str = "tests/links/frozen.txt";
+/// The reader of a link downloads one whole archive; the writer, all archives of the subject.
+const RUNS_PER_ARCHIVE: usize = 10;
+
+fn path(name: &str) -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join(name)
+}
+
+fn ledger() -> Vec<[String; 4]> {
+    let fields = |line: &str| line.split(' ').map(String::from).collect::<Vec<_>>().try_into();
+    fs::read_to_string(path(LEDGER)).unwrap().lines().map(|line| fields(line).unwrap()).collect()
+}
+
+fn packed(source: &str) -> Vec<u8> {
+    let link = Link { scenario: text::parse(source).unwrap(), recorded: None };
+    content::write(&link, &Blocks::of_text(source))
+}
+
+fn checksum(content: &[u8]) -> String {
+    format!("{:08x}", crc32fast::hash(content))
+}
+
+fn save(name: &str, lines: &[String]) {
+    let json = serde_json::to_string_pretty(lines).unwrap() + "\n";
+    fs::write(path(&format!("scenarios/frozen/{name}.json")), json).unwrap();
+}
+
+/// Writes an archive of these runs, enters them in the ledger, and returns the archive's name.
+fn freeze(runs: &[(&str, Vec<u8>)]) -> String {
+    let bytes: Vec<u8> = runs.iter().flat_map(|(_, content)| content).copied().collect();
+    let name = archive_name(bytes[0], crc32fast::hash(&bytes));
+    let deflated = miniz_oxide::deflate::compress_to_vec(&bytes, DEFLATE_LEVEL);
+    let ids = runs.iter().map(|(id, _)| (*id).to_owned());
+    save(&name, &Vec::from_iter(ids.chain([URL_SAFE_NO_PAD.encode(deflated)])));
+    let mut ledger = fs::read_to_string(path(LEDGER)).unwrap();
+    for (id, content) in runs {
+        ledger += &format!("{id} {name} {} {}\n", checksum(content), delta_link(content, &bytes));
+    }
+    fs::write(path(LEDGER), ledger).unwrap();
+    name
+}
+
+#[test]
+fn every_shipped_run_is_frozen() {
+    let frozen = BTreeMap::from_iter(ledger().into_iter().map(|[_, name, sum, _]| (sum, name)));
+    let (mut index, mut changed) = (BTreeSet::new(), BTreeMap::<_, Vec<_>>::new());
+    for preset in presets::all() {
+        let content = packed(preset.text);
+        let key = subject_key(&content).unwrap();
+        match frozen.get(&checksum(&content)) {
+            Some(name) => _ = index.insert(format!("{key} {name}")),
+            None => changed.entry(key).or_default().push((preset.id, content)),
+        }
+    }
+    if std::env::var_os("UPDATE_GOLDENS").is_some() {
+        for (key, runs) in changed {
+            index.extend(
+                runs.chunks(RUNS_PER_ARCHIVE).map(|runs| format!("{key} {}", freeze(runs))),
+            );
+        }
+        return save(INDEX, &Vec::from_iter(index));
+    }
+    let ids = Vec::from_iter(changed.values().flatten().map(|(id, _)| id));
+    assert!(ids.is_empty(), "{ids:?} have changed: run `{FREEZE}`");
+    assert_eq!(file(INDEX), Some(Vec::from_iter(index)), "run `{FREEZE}`");
+}
+
+#[test]
+fn every_version_that_a_link_can_name_is_kept() {
+    let mut names = BTreeSet::from([INDEX.to_owned()]);
+    for [id, name, sum, link] in ledger() {
+        assert_eq!(unsealed(&link).map(|content| checksum(&content)), Ok(sum), "{id}");
+        names.insert(name);
+    }
+    let files = presets::folder().get_dir("frozen").unwrap().files();
+    let stems = files.map(|file| file.path().file_stem().unwrap().to_string_lossy().into_owned());
+    assert_eq!(names, stems.collect(), "{LEDGER} names every archive");
+}
+
+#[test]
+#[ignore = "large"]
+fn every_frozen_version_replays() {
+    for [id, name, _, link] in ledger() {
+        assert!(Timeline::open(decode(&link).unwrap().scenario).is_ok(), "{id} in {name}");
+    }
+}
+
+#[test]
+fn an_edited_run_with_edited_source_is_short_and_loses_nothing() {
+    let shipped = presets::find("written/pbft-normal-case").unwrap().text;
+    let scenario = text::parse(shipped).unwrap();
+    let source =
+        scenario.config.definition.unwrap().source().replacen("\ndef ", "\n# 我的\ndef ", 3);
+    let steps = shipped.replace("protocol written pbft", "protocol written");
+    let content = packed(&format!("{}program\n{source}", steps.replace("\ntitle ", "\ntitle My ")));
+    let whole = sealed(content.clone());
+    let short = shorten(&whole).unwrap();
+    assert!(whole.len() > 4000 && short.len() < 200, "{} and {short}", whole.len());
+    assert_eq!(unsealed(&format!("(https://example.org/#{short}).")), Ok(content));
+}
+
+#[test]
+fn a_run_that_shares_little_stays_self_contained() {
+    let note: String = (0..200).map(|number| (number * 7919).to_string()).collect();
+    for source in [
+        "protocol raft\ncrash n1".to_owned(),
+        format!("protocol raft\nnote {}", &note[..900]),
+        format!("protocol written\nprogram\n# {note}\nmemory(n = 0)\n"),
+    ] {
+        let link = sealed(packed(&source));
+        assert_eq!(shorten(&link), Ok(link));
+    }
+}
+
+#[test]
+fn an_unknown_or_altered_archive_is_refused() {
+    let content = packed("protocol raft");
+    let error = decode(&delta_link(&content, b"123456789")).unwrap_err().to_string();
+    assert!(error.contains("scenarios/frozen/raft-cbf43926.json is missing"), "{error}");
+    let [_, name, ..] = &ledger()[0];
+    let lines = file(name).unwrap();
+    assert!(unpack(name, &lines).is_some() && unpack("raft-cbf43926", &lines).is_none());
+}
+
+#[test]
+fn a_delta_stays_within_its_dictionary_and_the_size_limit() {
+    let read = |bytes: &[u8]| delta::read(&mut Reader::new(bytes), &[7; 100]);
+    assert_eq!(read(&[1, 5, 2, 98, 0]), Ok(vec![5, 7, 7]));
+    let oversized = [[0, 100, 0].repeat(CONTENT_BYTES_MAX / 100 + 1), vec![0]].concat();
+    for wrong in [&[][..], &[0, 2, 99, 0], &[0, 101, 0, 0], &[0, 2, 0], &[3, 1], &oversized] {
+        assert!(read(wrong).is_err());
+    }
+}

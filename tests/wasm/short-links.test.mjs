@@ -1,0 +1,50 @@
+// Ten random actions at a random step of any shipped run give a link that fits in a chat, and opens the same run.
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { test } from "node:test";
+import { Playground, shortenLink } from "../../pkg/node.js";
+import { folder, ids } from "./drawn.mjs";
+import { randomBelow, randomFault } from "./subjects.mjs";
+import { sample } from "./tier.mjs";
+
+const ADDRESS = "https://a-rather-long-user-name.github.io/consensus-playground/#";
+
+/** Faults and the scenario's own kinds of request, with some steps of the run between them. */
+function interfere(run, text, below) {
+  const operations = [...text.matchAll(/^invoke \w+ (.+?)(?: to n\d+)?$/gm)].map(([, operation]) => operation);
+  const nodes = run.nodes().length;
+  for (let done = 0; done < 10;) {
+    const operation = below(4) === 0 && operations[below(operations.length || 1)];
+    const action = operation ? { type: "invoke", client: 0, operation } : randomFault(run, nodes, below);
+    try {
+      run.act(action);
+    } catch (error) {
+      assert.equal(error.kind, "refused", error.message);
+      continue;
+    }
+    done++;
+    for (let steps = below(4); steps > 0; steps--) run.forward();
+  }
+}
+
+test("ten actions in a shipped run take under 500 characters", (context) => {
+  const [below, lengths] = [randomBelow(1), []];
+  for (const id of sample(ids)) {
+    const text = readFileSync(new URL(`${id}.txt`, folder), "utf8");
+    for (const isAtEnd of [false, true]) {
+      const run = Playground.fromText(text);
+      const { length } = run.cursor();
+      run.setContinuing(true);
+      run.seek(0, isAtEnd ? length : below(length + 1));
+      interfere(run, text, below);
+      const link = ADDRESS + shortenLink(run.link(true));
+      assert.ok(link.length < 500, `${id}: ${link.length}`);
+      const opened = Playground.fromLink(link);
+      assert.equal(opened.divergence(), undefined, id);
+      assert.equal(opened.text(), Playground.fromLink(run.link(true)).text(), id);
+      lengths.push(link.length);
+    }
+  }
+  lengths.sort((one, other) => one - other);
+  context.diagnostic(`${lengths.length} links: median ${lengths[lengths.length >> 1]}, longest ${lengths.at(-1)}`);
+});
