@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { root } from "./replace.mjs";
 
-/** The licences of the libraries in the built-in node module and its interpreter. */
+/** The licences of all dependencies. */
 export const LICENCES = "pkg/modules/LICENSES.txt";
 
 /** Every file of a folder whose name ends so, by its path. */

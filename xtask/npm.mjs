@@ -6,7 +6,7 @@ import { execFileSync, execSync } from "node:child_process";
 import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { build } from "esbuild";
-import { LICENCES, lettersOf, packedFiles } from "./letters.mjs";
+import { lettersOf, packedFiles } from "./letters.mjs";
 import { isEmbedded } from "./npm-assets.mjs";
 import { EMBEDDED, glue, licensed, linksTo, replacing, root, shared } from "./replace.mjs";
 
@@ -18,7 +18,6 @@ const copy = (from, to = from) => cpSync(join(root, from), join(out, to));
 const [{ files }] = Object.values(JSON.parse(execSync("npm pack --dry-run --json", { cwd: root, encoding: "utf8" })));
 for (const { path } of files) copy(path);
 copy("xtask/npm/README.md", "README.md");
-copy(LICENCES, "LICENSE-THIRD-PARTY");
 
 const manifest = JSON.parse(readFileSync(join(root, "package.json"), "utf8"));
 delete manifest.private;

@@ -78,7 +78,7 @@ jobs:
           bin: consensus-playground
           target: ${{ matrix.target }}
           locked: true
-          include: README.md,LICENSE-MIT,LICENSE-APACHE,pkg/modules/LICENSES.txt
+          include: README.md,LICENSE-MIT,LICENSE-APACHE,LICENSE-THIRD-PARTY
           leading-dir: true
           checksum: sha256
           # Only the last job may write to the release.

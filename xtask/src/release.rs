@@ -4,21 +4,43 @@
 mod crates;
 mod wheel;
 
-use anyhow::{Context, Result};
+use anyhow::{Context, Result, ensure};
 use std::path::{Path, PathBuf};
 use xshell::cmd;
 
-use crate::project::Project;
+use crate::modules::{self, LICENCES};
+use crate::project::{Project, WASM};
 use crate::setup::{self, runs};
 
 const ACTIONLINT_VERSION: &str = "1.7.12";
 
 /// Fails if a release would. The cheapest check comes first.
 pub fn check(project: &Project) -> Result<()> {
+    licences(project)?;
     workflows(project)?;
     other_systems(project)?;
     wheel::check(project)?;
     crates::check(project)
+}
+
+/// Fails if a crate that is linked for any released system has no entry in the list of licences.
+fn licences(project: &Project) -> Result<()> {
+    let shell = &project.shell;
+    let workflow = shell.read_file(".github/workflows/release.yml")?;
+    let systems =
+        workflow.lines().filter_map(|line| line.split_once(", target: ")?.1.strip_suffix(" }"));
+    let targets = systems.chain([WASM]).map(|target| format!("--target={target}"));
+    let modules = modules::packages();
+    let tree = cmd!(shell, "cargo tree --locked -p consensus-playground {modules...} {targets...}")
+        .args(["--edges=normal,no-proc-macro", "--prefix=none"])
+        .read()?;
+    let listed = shell.read_file(LICENCES)?;
+    let is_listed = |name: &str| listed.lines().any(|line| line.split(',').next() == Some(name));
+    // Brackets follow a repeated crate, and the path of one of ours.
+    let missing =
+        Vec::from_iter(tree.lines().filter(|name| !name.contains('(') && !is_listed(name)));
+    ensure!(missing.is_empty(), "{LICENCES} lacks {missing:?}: see docs/releasing.md");
+    Ok(())
 }
 
 fn workflows(project: &Project) -> Result<()> {

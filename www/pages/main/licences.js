@@ -1,4 +1,4 @@
-// The licences of the libraries in the built-in node module and its interpreter, as a section of the help.
+// The licences of all dependencies, as a section of the help.
 
 import { whyOf } from "../../core/errors.js";
 import { h } from "../../lib/dom.js";

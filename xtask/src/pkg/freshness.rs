@@ -16,6 +16,7 @@ pub const CHECKSUM: &str = "checksum.txt";
 /// All that can change a compiled file, as pathspecs of git.
 const SOURCES: &[&str] = &[
     "Cargo.*",
+    crate::modules::LICENCES,
     "build.rs",
     "rust-toolchain.toml",
     "package-lock.json",

@@ -5,6 +5,7 @@ use anyhow::{Result, bail, ensure};
 use std::path::{Path, PathBuf};
 use xshell::{Shell, cmd};
 
+use crate::modules::LICENCES;
 use crate::project::Project;
 use crate::setup;
 
@@ -43,6 +44,8 @@ pub fn check(project: &Project) -> Result<()> {
     let pip = programs.join("pip");
     let wheel = build(project, &pip)?;
     cmd!(shell, "{pip} install --no-index {wheel}").run()?;
+    let installed = cmd!(shell, "{pip} show --files consensus-playground").read()?;
+    ensure!(installed.contains(LICENCES), "the wheel lacks {LICENCES}:\n{installed}");
     try_out(shell, &programs.join("consensus-playground"))
 }
 
