@@ -1,6 +1,6 @@
 // The core for Node, with every protocol and part of it: ready when it is imported.
 
-import { readFileSync, readdirSync } from "node:fs";
+import { existsSync, readFileSync, readdirSync } from "node:fs";
 import { addFrozen, coreExports, initSync, judgeLoaded, protocolLoaded, sitesLoaded } from "./consensus_playground.js";
 
 const CORE = "consensus_playground_bg.wasm";
@@ -17,7 +17,9 @@ for (const name of readdirSync(folder)) {
 }
 judgeLoaded();
 sitesLoaded();
-for (const name of readdirSync(new URL(FROZEN, folder)))
+// A copy of pkg/ alone does everything but short links.
+const frozen = new URL(FROZEN, folder);
+for (const name of existsSync(frozen) ? readdirSync(frozen) : [])
   if (name.endsWith(".json")) addFrozen(name.slice(0, -".json".length), JSON.parse(String(bytes(FROZEN + name))));
 
 export * from "./consensus_playground.js";

@@ -1,6 +1,6 @@
 // Opens a run or a comparison with the element's code, and gives both the same interface.
 
-import { assignmentOf } from "../../pkg/consensus_playground.js";
+import { assignmentOf, shortenLink } from "../../pkg/consensus_playground.js";
 import { callCoreAsync } from "../../www/core/engine.js";
 import { Embedded } from "../../www/embed/embedded.js";
 import { ComparisonPage } from "../../www/features/bands/compare/comparison.js";
@@ -71,9 +71,9 @@ async function openRun({ kind, value }, { at, ...look }) {
   return {
     async address() {
       const view = look.view === "figure" ? "" : `&view=${look.view}`;
-      const run =
-        kind === "built-in" ? `&scenario=${value}&at=${playground.cursor().index}` : `#${await page.momentLink()}`;
-      return `?lang=${look.language}${view}${run}`;
+      const query = `?lang=${look.language}${view}`;
+      if (kind === "built-in") return `${query}&scenario=${value}&at=${playground.cursor().index}`;
+      return `${query}#${await callCoreAsync(() => shortenLink(playground.link(true)))}`;
     },
     still: () => stillPicture(playground, style, { nowMs }),
     slides: () => slideScenes(playground, style),
