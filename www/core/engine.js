@@ -1,14 +1,8 @@
 // Loads the core: one module for all that is shown at first, one for each protocol, and parts for the rest. Protocols
 // and parts are fetched on demand, so a call that may need one goes through `callCoreAsync`.
 
-import init, {
-  addFrozen,
-  coreExports,
-  judgeLoaded,
-  protocolLoaded,
-  sitesLoaded,
-  wordingOf,
-} from "../../pkg/consensus_playground.js";
+// Not by name: a build loads this file beside the former glue, which may lack a new export.
+import init, * as glue from "../../pkg/consensus_playground.js";
 import { compiled, textOf } from "../lib/files.js";
 
 let isStarted = false;
@@ -27,7 +21,7 @@ export async function start() {
 }
 
 /** The template and the values of a text of the core; none before the core runs. @param {string} english */
-export const templateOf = (english) => (isStarted ? wordingOf(english) : []);
+export const templateOf = (english) => (isStarted ? glue.wordingOf(english) : []);
 
 /**
  * Begins to fetch a protocol's code, so that it is there when it is asked for.
@@ -100,10 +94,10 @@ function fetchModule(name) {
  * @param {WebAssembly.Module} module
  */
 function install(name, module) {
-  new WebAssembly.Instance(module, { core: coreExports() });
-  if (name.startsWith("protocol_")) protocolLoaded(name.slice("protocol_".length));
-  if (name === "part_judge") judgeLoaded();
-  if (name === "part_sites") sitesLoaded();
+  new WebAssembly.Instance(module, { core: glue.coreExports() });
+  if (name.startsWith("protocol_")) glue.protocolLoaded(name.slice("protocol_".length));
+  if (name === "part_judge") glue.judgeLoaded();
+  if (name === "part_sites") glue.sitesLoaded();
 }
 
 /**
@@ -140,7 +134,7 @@ async function fetchFrozen(name) {
   // An archive is named after its protocol, whose code is needed next.
   fetchProtocol(name.replace(/-?\w+$/, "")).catch(() => {});
   const content = JSON.parse((await cachedText(`scenarios/frozen/${name}.json`)) ?? "[]");
-  await callCoreAsync(() => addFrozen(name, content));
+  await callCoreAsync(() => glue.addFrozen(name, content));
 }
 
 /**

@@ -49,6 +49,7 @@ const PARTS: &[Part] = &[
     Part {
         id: "more",
         exports: &[
+            "addFrozen",
             "addModule",
             "benchmarkActions",
             "explorer_story",
@@ -70,7 +71,6 @@ const PARTS: &[Part] = &[
             "playground_forProtocol",
             "playground_formulas",
             "playground_fromLink",
-            "addFrozen",
             "playground_fromQuery",
             "playground_json",
             "playground_jsonActions",
@@ -104,7 +104,7 @@ const PARTS: &[Part] = &[
         ],
     },
     // A subset of `more`, whose exports are released: a link's first picture needs only these.
-    Part { id: "link", exports: &["playground_beginLink", "playground_divergence"] },
+    Part { id: "link", exports: &["addFrozen", "playground_beginLink", "playground_divergence"] },
     Part {
         id: "judge",
         exports: &[
