@@ -104,7 +104,7 @@ impl Blocks {
     }
 }
 
-fn start_block(scenario: &Scenario) -> String {
+pub(super) fn start_block(scenario: &Scenario) -> String {
     let (title, about) = Default::default();
     let mut bare = Scenario { title, about, open_at: 0, ..scenario.clone() };
     bare.steps.retain(|step| !matches!(step, Step::Note(..) | Step::Expect(_)));

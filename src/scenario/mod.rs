@@ -79,6 +79,10 @@ impl Language {
 /// A text in several languages.
 pub type Words = SortedMap<Language, String>;
 
+/// Tells the reader of a shared run that the notes before it were written for another run.
+pub(crate) const DEPARTURE: [&str; 2] =
+    ["From here on this run goes a way of its own.", "从这里起，这个运行走上了自己的路。"];
+
 /// The pace of a scenario after its steps.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, serde::Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]

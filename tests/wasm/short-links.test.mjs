@@ -22,7 +22,8 @@ function interfere(run, text, below) {
       assert.equal(error.kind, "refused", error.message);
       continue;
     }
-    done++;
+    // The page marks the first action, which adds a note to the link.
+    if (done++ === 0) run.setInterventions([run.cursor().branch, run.cursor().index]);
     for (let steps = below(4); steps > 0; steps--) run.forward();
   }
 }

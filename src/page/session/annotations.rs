@@ -7,12 +7,8 @@ use stdx::worded;
 
 use super::{Session, SessionError};
 use crate::scenario::bounds::WORDS_BYTES_MAX;
-use crate::scenario::{Expectation, Language, Scenario, Step, Words};
+use crate::scenario::{DEPARTURE, Expectation, Language, Scenario, Step, Words};
 use crate::timeline::{BranchId, Moment, Note, Timeline};
-
-/// Tells the reader of a shared run that the notes before it were written for another run.
-const DEPARTURE: [&str; 2] =
-    ["From here on this run goes a way of its own.", "从这里起，这个运行走上了自己的路。"];
 
 #[derive(Default)]
 pub(super) struct Annotations {

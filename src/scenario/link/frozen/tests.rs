@@ -5,9 +5,9 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use super::*;
-use crate::scenario::blocks::Blocks;
+use crate::scenario::blocks::{Blocks, start_block};
 use crate::scenario::link::{DEFLATE_LEVEL, Link, content, decode, sealed};
-use crate::scenario::{presets, text};
+use crate::scenario::{DEPARTURE, presets, text};
 use crate::timeline::Timeline;
 
 const FREEZE: &str = "UPDATE_GOLDENS=1 cargo test --lib every_shipped_run_is_frozen";
@@ -41,7 +41,14 @@ fn save(name: &str, lines: &[String]) {
 
 /// Writes an archive of these runs, enters them in the ledger, and returns the archive's name.
 fn freeze(runs: &[(&str, Vec<u8>)]) -> String {
-    let bytes: Vec<u8> = runs.iter().flat_map(|(_, content)| content).copied().collect();
+    let mut bytes: Vec<u8> = runs.iter().flat_map(|(_, content)| content).copied().collect();
+    // A run gains these texts as soon as the user changes it.
+    bytes.extend(DEPARTURE.concat().bytes());
+    for (link, blocks) in runs.iter().map(|(_, content)| content::read(content).unwrap()) {
+        if !blocks.is_empty() {
+            bytes.extend(start_block(&link.scenario).bytes());
+        }
+    }
     let name = archive_name(bytes[0], crc32fast::hash(&bytes));
     let deflated = miniz_oxide::deflate::compress_to_vec(&bytes, DEFLATE_LEVEL);
     let ids = runs.iter().map(|(id, _)| (*id).to_owned());
