@@ -345,6 +345,8 @@ test("a poster stays until the picture is drawn, and the focus is not lost", asy
   await run.getByRole("button", { name: "Play" }).press("Enter");
   await run.locator(".title").filter({ hasText: "Leader election" }).waitFor({ state: "attached" });
   assert.equal(await run.locator(".offer").isVisible(), true);
+  const layerOf = (part) => run.locator(part).evaluate((one) => Number(getComputedStyle(one).zIndex));
+  assert.ok((await layerOf(".offer")) > (await layerOf(".room")), "the caption covers the poster");
   assert.deepEqual(
     await run.locator(".offer").boundingBox(),
     await run.locator(".frame").evaluate((frame) => {

@@ -129,7 +129,7 @@ test("a picture in Markdown links to the run that it shows @short", (context) =>
     image,
     /^\[!\[Café &#60;b&#62;&#38;&#93; [^\]]+\]\(b%281%29-1\.svg\)\]\(https:\/\/example.org\/play\/\S+\)$/,
   );
-  assert.ok(element.startsWith(`${tag}<a href=`) && element.endsWith("</a></consensus-playground>\n"));
+  assert.ok(element.startsWith(`${tag}<a href=`) && element.endsWith("</a></consensus-playground>"));
   assert.equal(svg(/href="(.*?)"/.exec(element)[1]), read("b(1)-2.svg"));
   assert.equal(/<desc.*/.exec(svg(/(https.*)\)/.exec(image)[1]))[0], /<desc.*/.exec(read("b(1)-1.svg"))[0]);
 });
@@ -143,7 +143,9 @@ test("a copy keeps all other bytes in each encoding", (context) => {
     const around = (run) => `${mark}${run}\n\nété  \n\n${run}`.replaceAll("\n", "\r\n");
     const { render, read } = folderWith(context, { "a.md": Buffer.from(around(BLOCK), encoding) });
     render(`a.md -o b.md ${SITE}`);
-    assert.equal(read("b.md", encoding).replaceAll(/\[!\[Caf(é|&#233;).*\)/g, "X"), around("X"));
+    render(`a.md -o b.md ${SITE}`);
+    const copy = read("b.md", encoding).replace(/\r\n\r\n\[render-.*\r\n$/, "");
+    assert.equal(copy.replaceAll(/\[!\[Caf(é|&#233;).*\)/g, "X"), around("X"));
   }
 });
 
@@ -181,6 +183,41 @@ test("neither an input nor a foreign file is replaced", (context) => {
     refuses(words, /is an input/);
   refuses("- -o a.md", /is an input/, { stdio: [fs.openSync(path("a.md")), "pipe", "pipe"] });
   for (const words of ["a.md -o b.md", "raft -o paper.pdf"]) refuses(words, /no picture that this command drew/);
+});
+
+test("a Markdown file is replaced only if it is an unedited copy", (context) => {
+  const { render, refuses, read, path } = folderWith(context, { "a.md": BLOCK, "README.md": "Mine\n" });
+  refuses("a.md -o README.md", /did not write/);
+  render("a.md -o b.md");
+  refuses("b.md -o a.md", /did not write/);
+  const copy = read("b.md");
+  for (const edited of [`Mine\n${copy}`, `${copy}Mine\n`]) {
+    fs.writeFileSync(path("b.md"), edited);
+    refuses("a.md -o b.md", /did not write/);
+  }
+  fs.writeFileSync(path("b.md"), copy.replaceAll("\n", "\r\n"));
+  render("a.md -o b.md");
+  assert.equal(read("b.md"), copy);
+});
+
+test("a poster in Markdown fits its page, and is inside a self-closing element", (context) => {
+  const element = '\ufeff选 <consensus-playground scenario="raft/figure-8"/> end';
+  const { render, read } = folderWith(context, { "a.md": element, "a.mdx": element });
+  render("a.md -o b.md");
+  assert.match(read("b.md"), /figure-8"><a .*max-width: 100%" \/><\/a><\/consensus-playground> end/);
+  render("a.mdx -o b.md");
+  assert.doesNotMatch(read("b.md"), /style=/);
+});
+
+test("a protocol's name draws its first scenario", (context) => {
+  const { svg } = folderWith(context);
+  assert.equal(svg("paxos"), svg("paxos/one-value-is-chosen"));
+});
+
+test("a step beyond the end of a timed run gives a warning", (context) => {
+  const { ends } = folderWith(context, { "run.txt": RUN });
+  assert.match(ends(0, "run.txt --at 99 -o a.svg").stderr, /ends at step 29; it was continued to step 99/);
+  for (const at of ["29", "400ms"]) assert.equal(ends(0, `run.txt --at ${at} -o a.svg`).stderr, "");
 });
 
 test("the native command draws the same, and says what it lacks", (context) => {

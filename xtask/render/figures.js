@@ -59,13 +59,14 @@ async function openRun({ kind, value }, { at, ...look }) {
   if (kind === "query") await page.run.openQuery(value);
   else
     await page.openSource({ source: { kind, id: value, text: value, link: value.replace(/^[^#]*#/, "") }, at: null });
+  const recorded = page.run.playground.cursor().length;
   if (at) await page.playback.goTo(at, true);
   // Only now, so that the messages above are in the command's language.
   await page.useLanguage(look.language);
   const { playground } = page.run;
   const style = { ...look, t: page.t.bind(page), words: page.words.bind(page) };
   await preparePictures(playground, style);
-  if (at) checkReached(at, page.run);
+  if (at) checkReached(at, page.run, recorded);
   const isChosen = at || (kind === "link" && playground.cursor().index > 0);
   const nowMs = isChosen ? undefined : goToTitleStep(playground);
   return {
@@ -87,10 +88,12 @@ async function openRun({ kind, value }, { at, ...look }) {
   };
 }
 
-/** @param {NonNullable<Style["at"]>} at @param {Embedded["run"]} run */
-function checkReached(at, { frame: { cursor }, byHand }) {
+/** @param {NonNullable<Style["at"]>} at @param {Embedded["run"]} run @param {number} recorded steps */
+function checkReached(at, { frame: { cursor }, byHand }, recorded) {
   if ("index" in at && cursor.index < at.index)
     throw new InputError(`there is no step ${at.index}; the run ends at step ${cursor.index}`);
+  if (recorded > 0 && cursor.index > recorded)
+    warn(`the run ends at step ${recorded}; it was continued to step ${cursor.index}`);
   if ("ms" in at && byHand) warn(`this run is not paced by time; ${at.ms} ms selects step ${cursor.index}`);
 }
 

@@ -35,7 +35,11 @@ export async function readInput(argument) {
 /** @param {string} name @returns {Promise<{subject: Subject}>} */
 async function readName(name) {
   if ((await scenarioText(name)) !== null) return { subject: { kind: "built-in", value: name, options: [] } };
-  const known = (await scenarioList()).map(({ id }) => id).join("\n");
+  const scenarios = await scenarioList();
+  // Most protocols do nothing until a client asks.
+  const first = scenarios.find(({ subject }) => subject === name);
+  if (first) return { subject: { kind: "built-in", value: first.id, options: [] } };
+  const known = scenarios.map(({ id }) => id).join("\n");
   return callCoreAsync(() => renderName(name, known));
 }
 

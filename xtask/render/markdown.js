@@ -8,6 +8,7 @@ import { InputError, located, warn } from "./errors.js";
 import { draw } from "./formats.js";
 import { readModule } from "./input.js";
 import { numbered } from "./output.js";
+import { documentSignature } from "./signature.js";
 
 /**
  * @import { DocumentRun } from "../../src/page/render.js"
@@ -29,6 +30,8 @@ export async function copyWithPictures(markdown, options, format) {
   const site = options.site ?? SITE ?? LOCAL_SITE;
   // PDF is for LaTeX, whose converters drop HTML.
   const keepsHtml = options.format !== "pdf";
+  const isMdx = [input, output].some((path) => /\.mdx$/i.test(path));
+  const original = new TextDecoder(markdown.encoding).decode(markdown.bytes);
   const runs = markdown.document.filter((run) => !(keepsHtml && run.isElement && run.posterAt === null));
   const [files, edits, errors] = [[], [], []];
   for (const [index, run] of runs.entries()) {
@@ -39,7 +42,9 @@ export async function copyWithPictures(markdown, options, format) {
       const { contents, alt, address } = await located(place, () => draw(run.subject, options, format));
       const path = numbered(output, index + 1, options.format);
       files.push({ path, content: contents[0] });
-      edits.push(editOf(run, { alt, file: basename(path), link: new URL(address, site).href }, keepsHtml));
+      edits.push(
+        editOf(run, { alt, file: basename(path), link: new URL(address, site).href }, { original, keepsHtml, isMdx }),
+      );
     } catch (error) {
       if (!(error instanceof InputError)) throw error;
       errors.push(error.message);
@@ -48,7 +53,9 @@ export async function copyWithPictures(markdown, options, format) {
   if (errors.length > 0) throw new InputError(errors.join("\nerror: "));
   if (runs.length === 0) warn(`${input} has no \`consensus\` block, element or frame that needs a picture`);
   else if (site === LOCAL_SITE) warn(`the pictures link to ${site}; name a public playground with \`--site URL\``);
-  return [...files, { path: output, content: edited(markdown, edits), isDocument: true }];
+  const copy = edited(markdown, edits);
+  const signature = encoded(documentSignature(new TextDecoder(markdown.encoding).decode(copy)), markdown.encoding);
+  return [...files, { path: output, content: Buffer.concat([copy, signature]), isDocument: true }];
 }
 
 /** Reads the file that an element's `module` names, if it lies beside the document. @param {DocumentRun} run @param {string} input */
@@ -60,8 +67,13 @@ async function addOwnModule({ subject }, input) {
 
 const entity = (/** @type {string} */ character) => `&#${character.codePointAt(0)};`;
 
-/** @param {DocumentRun} run @param {Record<"alt" | "file" | "link", string>} image @param {boolean} keepsHtml @returns {Edit} */
-function editOf({ start, end, posterAt, isHtml, padding }, { alt, file, link }, keepsHtml) {
+/**
+ * @param {DocumentRun} run
+ * @param {Record<"alt" | "file" | "link", string>} image
+ * @param {{original: string, keepsHtml: boolean, isMdx: boolean}} document
+ * @returns {Edit}
+ */
+function editOf({ start, end, posterAt, isHtml, padding }, { alt, file, link }, { original, keepsHtml, isMdx }) {
   const line = alt.replaceAll(/[\s\p{Cc}]+/gu, " ");
   const [source, target] = [encodeURIComponent(file), link].map((url) =>
     url.replaceAll("(", "%28").replaceAll(")", "%29"),
@@ -72,7 +84,11 @@ function editOf({ start, end, posterAt, isHtml, padding }, { alt, file, link }, 
     return { start, end, text: padding.join(`[![${text}](${source})](${target})`) };
   }
   const text = escapeText(line).replaceAll(/[`|{}]/g, entity);
-  const html = `<a href="${escapeText(target)}"><img src="${source}" alt="${text}" /></a>`;
+  // MDX takes no text as a style.
+  const fit = isMdx ? "" : ' style="max-width: 100%"';
+  const html = `<a href="${escapeText(target)}"><img src="${source}" alt="${text}"${fit} /></a>`;
+  if (posterAt === end && original.endsWith("/>", end))
+    return { start: end - "/>".length, end, text: `>${html}</consensus-playground>` };
   return { start: posterAt ?? start, end: posterAt ?? end, text: html };
 }
 

@@ -5,7 +5,7 @@ import * as fs from "node:fs";
 import { basename, dirname, extname, join, resolve } from "node:path";
 import { InputError, located } from "./errors.js";
 import { kindOf } from "./input.js";
-import { isSigned } from "./signature.js";
+import { isSigned, isUneditedCopy } from "./signature.js";
 
 /** @typedef {{path: string, content: string | Buffer, isDocument?: boolean}} OutputFile */
 
@@ -59,7 +59,7 @@ async function conflict(target, { isDocument }) {
   fs.accessSync(target, fs.constants.W_OK);
   const bytes = fs.readFileSync(target);
   if (bytes.length === 0) return null;
+  if (isDocument) return isUneditedCopy(bytes) ? null : "has text that this command did not write";
   const kind = await kindOf(target, bytes);
-  if (isDocument) return kind === "document" ? null : "exists, and is no document";
   return kind === "picture" || isSigned(bytes) ? null : "exists, and is no picture that this command drew";
 }

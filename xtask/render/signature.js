@@ -1,4 +1,7 @@
-// Marks our PNG and PDF files, so that the command can tell them from the user's other files.
+// Marks our PNG, PDF and Markdown files, so that the command can tell them from the user's other files.
+
+import { createHash } from "node:crypto";
+import { encodingOf } from "../../www/lib/file-text.js";
 
 export const CREATOR = "Consensus Playground";
 /** A PNG chunk: length, type and content, and their CRC-32. */
@@ -18,4 +21,26 @@ export function isSigned(file) {
   if (file.indexOf(SOFTWARE) === PNG_HEADER_BYTES) return true;
   // Only the first object counts, because a paper that includes our figure repeats the mark further on.
   return file.subarray(0, file.indexOf("\nendobj") + 1).includes(`/Creator (${CREATOR})`);
+}
+
+const HASH_DIGITS = 12;
+
+/** An unused link definition: unlike an HTML comment, it is valid in MDX too. @param {string} text */
+function markOf(text) {
+  // Git and editors change line ends.
+  const hash = createHash("sha256").update(text.replaceAll("\r", "").trim()).digest("hex");
+  return `[render-${hash.slice(0, HASH_DIGITS)}]: # "Written by consensus-playground render. Edit the source file."`;
+}
+
+/** The lines to append to the copy of a Markdown file. @param {string} text */
+export function documentSignature(text) {
+  const lines = `${text.endsWith("\n") ? "" : "\n"}\n${markOf(text)}\n`;
+  return text.includes("\r\n") ? lines.replaceAll("\n", "\r\n") : lines;
+}
+
+/** @param {Buffer} file */
+export function isUneditedCopy(file) {
+  const text = new TextDecoder(encodingOf(file)).decode(file).trimEnd();
+  const lastLine = text.lastIndexOf("\n") + 1;
+  return text.slice(lastLine) === markOf(text.slice(0, lastLine));
 }
