@@ -2,7 +2,7 @@
 
 export type ListedNote = { index: number, remarks: Array<Remark>,
 /**
- * True if the last edit has left out the step for which the note was written.
+ * True if an edit has left out or changed the step for which the note was written.
  */
 isOrphan: boolean,
 };

@@ -95,6 +95,29 @@ test("steps are inserted, dragged, moved by keys, deleted and appended, and Undo
   await close();
 });
 
+test("the export names the slide whose step was deleted", async () => {
+  const { page, close } = await openSteps(RUN);
+  await row(page, 3).click();
+  await page.keyboard.press("Delete");
+  await Promise.all([page.waitForEvent("download"), press(page, "Export 2 slides")]);
+  await page.getByText("Slides to check: 1.").waitFor();
+  await close();
+});
+
+test("a note behind another one lists its callout and question, and one click removes its slide", async () => {
+  const { page, panel, close } = await openSteps(RUN.replace("Three", "Three @ask: Why? @n3: Here"));
+  await row(page, 4).click();
+  await page.keyboard.press("Delete");
+  await panel.getByText("Why?").waitFor();
+  await panel.getByRole("button", { name: /n3:\s*Here/ }).click();
+  await panel.getByRole("textbox").fill("There");
+  await press(panel, "Remove this slide");
+  assert.deepEqual(await notes(page), ["3 Two"]);
+  await page.keyboard.press("Control+z");
+  assert.deepEqual(await notes(page), ["3 Three @ask: Why? @n3: There", "3 Two"]);
+  await close();
+});
+
 test("a finger drags a row by its number", async () => {
   const { page, close } = await openSteps(RUN, PHONE);
   await row(page, 4).tap();

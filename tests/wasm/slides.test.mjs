@@ -92,6 +92,13 @@ test("a narrow picture grows until the acceptors show their state", () => {
   assert.ok(promises().length >= 3 && promises(450).length < 3);
 });
 
+test("each of several notes at one step has its own callouts on its slide", () => {
+  const playground = openText("protocol paxos\nnodes 3\n\ncrash n3\nnote One @n1: Apple\nnote Two @n2: Pear\n");
+  const slides = [...slideScenes(playground, styleOf(playground))];
+  const callouts = slides.map(({ scene }) => letters(textsOf(scene)).match(/Apple|Pear/g));
+  assert.deepEqual(callouts, [["Apple"], ["Pear"]]);
+});
+
 test("each note is the headline of a numbered 16:9 slide that has its callouts", async () => {
   for (const [index, id] of ["raft/figure-8", ...sample(ids).filter((_, nth) => nth % 4 === 0)].entries()) {
     const playground = index % 2 ? await inChinese(openPlayground(id)) : openPlayground(id);

@@ -12,6 +12,7 @@ import { fieldsOf } from "./fields.js";
  * @property {(from: number, to: number) => number | null} lastSignificant
  * @property {(from: number, stepsMax: number) => [index: number, ms: number][]} outlook
  * @property {() => import("../../src/page/sentence.js").Slide[]} slides
+ * @property {(noteIndex: number) => import("../../src/page/picture.js").Callout[]} noteCallouts
  * @property {() => number} titleStep
  * @property {() => string} nextClause
  * @property {() => import("../../src/page/sites.js").SitesView} sites

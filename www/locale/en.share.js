@@ -53,6 +53,7 @@ export default {
   "share.slidesHint": "numbered 16:9 pictures in a ZIP file",
   "share.slidesOfNotes": "{count|slide|slides}: one for each note, with the note as its headline.",
   "share.slidesOfSteps": "This run has no notes, so its most important steps become the slides.",
+  "share.checkSlides": "A note may be false if its step is gone or has changed. Slides to check: {numbers}.",
   "share.saveSlides": "Save slides",
   "share.animation": "Animation",
   "share.animationHint": "an SVG that plays in a README",

@@ -52,6 +52,7 @@ export default {
   "share.slidesHint": "带编号的 16:9 图片，打包为 ZIP 文件",
   "share.slidesOfNotes": "共 {count} 张：每条旁白一张，以旁白为标题。",
   "share.slidesOfSteps": "这个运行没有旁白，因此用其中最重要的步骤作为幻灯片。",
+  "share.checkSlides": "步骤已不存在或已改变，旁白可能不再成立。请检查第 {numbers} 张幻灯片。",
   "share.saveSlides": "保存幻灯片",
   "share.animation": "动画",
   "share.animationHint": "可在 README 中播放的 SVG",

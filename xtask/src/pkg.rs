@@ -187,6 +187,7 @@ const PARTS: &[Part] = &[
             "playground_lastSignificant",
             "playground_sentence",
             "playground_nextClause",
+            "playground_noteCallouts",
             "playground_outlook",
             "playground_slides",
             "playground_titleStep",

@@ -30,6 +30,12 @@ impl Playground {
         plain(&self.session.slides())
     }
 
+    /// The `Callout`s (see `picture.d.ts`) of a slide's note. For our page only.
+    #[wasm_bindgen(js_name = noteCallouts, skip_typescript)]
+    pub fn note_callouts(&mut self, note_index: f64) -> Result<JsValue, JsValue> {
+        plain(&self.session.note_callouts(count(note_index) as usize))
+    }
+
     /// The step that the title is about. For our page only.
     #[wasm_bindgen(js_name = titleStep, skip_typescript)]
     pub fn title_step(&self) -> f64 {

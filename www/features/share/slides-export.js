@@ -1,5 +1,6 @@
 // Saves the slides of the page's run as numbered pictures in one ZIP file.
 
+import { callCoreAsync } from "../../core/engine.js";
 import { DONE } from "../../run/slices.js";
 import { downloadZip } from "../../vendor/client-zip.js";
 import { makers, pngOf, reportNotMade, saveExport } from "./exports.js";
@@ -20,8 +21,11 @@ export async function exportSlides(app, theme) {
     app.playback.pause();
     const make = makers(app);
     await make.prepare();
+    const notes = await callCoreAsync(() => app.run.playground.listedNotes());
+    const orphans = notes.flatMap((note, index) => (note.isOrphan ? [index + 1] : []));
     const files = await slideFiles(app, make, theme ?? make.theme());
     saveExport(app, `${make.name()}-slides.zip`, await downloadZip(files).blob());
+    if (orphans.length > 0) app.toast(app.t("share.checkSlides", { numbers: orphans.join(", ") }), "bad");
   } catch (error) {
     reportNotMade(app, error);
   } finally {

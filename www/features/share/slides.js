@@ -29,6 +29,9 @@ export function* slideScenes(playground, style) {
     const { step, noteIndex } = slides[index];
     playground.seek(branch, step);
     const moment = momentOf(playground, style, { note: noteIndex === null ? null : notes[noteIndex] });
+    // A step's figure has the callouts of its last note only.
+    if (noteIndex !== null && slides[index + 1]?.step === step)
+      moment.frame.figure.callouts = playground.noteCallouts(noteIndex);
     return { moment, layOut: slideLayout(moment, style, `${index + 1} / ${count}`) };
   };
   const costs = spreadOver([...slides.keys()]).map((index) => WIDTHS.map(open(index).layOut).map(costOf));

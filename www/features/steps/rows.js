@@ -28,11 +28,15 @@ function headings(panel, index) {
       const isShown = position === all.length - 1;
       const text = textOf(panel, remarkOf(note, "") ?? note.remarks[0]);
       const content = html`<span>${text}</span><small>${app.t("talk.slide", { number: slide + position + 1 })}</small>`;
-      const warnings = [note.isOrphan && app.t("talk.orphan"), !isShown && app.t("talk.hidden", { index: note.index })];
+      const warning = note.isOrphan ? app.t("talk.orphan") : !isShown && app.t("talk.hidden", { index: note.index });
+      const remove = button(app.t("talk.removeSlide"), () => panel.removeNote(note.index, position), {
+        look: "talk-undo",
+      });
       const edit = () => panel.write(note.index, note.remarks[0]?.label ?? "", note);
       return html`
         ${button(content, edit, { look: "talk-note", title: app.t("talk.change") })}
-        ${warnings.map((warning) => warning && html`<p class="talk-warning">${warning}</p>`)}`;
+        ${!isShown && remarks(panel, note)}
+        ${warning && html`<p class="talk-warning">${warning} ${remove}</p>`}`;
     });
 }
 

@@ -8,7 +8,7 @@ import english from "../../locale/en.talk.js";
 import { button, icon } from "../../ui/components.js";
 import { html, render, repeat } from "../../ui/html.js";
 import { enableDragging } from "./drag.js";
-import { attempt, editSteps } from "./edits.js";
+import { attempt, editSteps, writeNote } from "./edits.js";
 import { TextForm } from "./form.js";
 import { rowView } from "./rows.js";
 import { RowWindow } from "./window.js";
@@ -129,6 +129,17 @@ export class StepsPanel {
   remove() {
     const { index } = this.app.run.frame.cursor;
     if (index > 0) this.#edit(() => this.app.run.playground.deleteStep(index));
+  }
+
+  /** Removes a note with its callouts and question. @param {number} index @param {number} position */
+  removeNote(index, position) {
+    const { run } = this.app;
+    const countHere = () => run.playground.notes().filter((note) => note.index === index).length;
+    const count = countHere();
+    // Saving an open form may move or remove a note, and `position` would then name another one.
+    if (!this.finishTyping() || countHere() < count) return;
+    writeNote(this.app, { branch: run.frame.cursor.branch, index, position }, []);
+    this.select(index);
   }
 
   async undo() {

@@ -21,6 +21,13 @@ pub(super) struct Snapshot {
 }
 
 impl Session {
+    /// The callouts of any note, anchored in the present picture, which has only those of the latest note.
+    pub(crate) fn note_callouts(&mut self, note_index: usize) -> Vec<Callout> {
+        let (picture, nodes) = (self.picture(), self.timeline.world().config().nodes);
+        let callouts = self.notes().get(note_index).map_or(Vec::new(), |it| parse(it, nodes));
+        callouts.into_iter().map(|it| Callout { tile: picture.anchor(it.node), ..it }).collect()
+    }
+
     pub(super) fn add_callouts(&mut self, picture: &mut Picture) {
         let (notes, cursor, world) = (self.notes(), self.timeline.cursor(), self.timeline.world());
         let count = notes.iter().take_while(|note| note.index <= cursor.index).count();

@@ -9,6 +9,7 @@ use super::annotations::CarriedExpectation;
 use super::{Session, SessionError};
 use crate::scenario::bounds::{STEPS_MAX, TEXT_BYTES_MAX};
 use crate::scenario::{Expectation, Step, Words, expect};
+use crate::sentence::Transition;
 use crate::timeline::edit::{Edit, EditReport, Obstacle};
 use crate::timeline::{BranchId, Moment, Note};
 
@@ -18,7 +19,7 @@ const MARKED_EDITS_MAX: usize = 20;
 /// All that the list says about an edit.
 struct EditMarks {
     report: EditReport,
-    /// The notes whose steps were left out.
+    /// The notes whose steps this edit or an earlier one has left out or changed.
     orphans: Vec<Note>,
     /// The expectations that the edit has made false: index, line and actual state.
     unmet: Vec<(u64, String, String)>,
@@ -59,23 +60,44 @@ impl Session {
 
     /// The marks of the edit that made the present branch.
     fn edit_marks(&self) -> Option<&EditMarks> {
-        let edits: &Vec<EditMarks> = self.edits.as_ref()?.downcast_ref()?;
-        edits.iter().find(|it| it.report.edited == self.timeline.cursor().branch)
+        self.marks_of(self.timeline.cursor().branch)
     }
 
-    /// Returns the notes whose steps were left out. Each stays at its gap, behind that step's own note.
+    fn marks_of(&self, branch: BranchId) -> Option<&EditMarks> {
+        let edits: &Vec<EditMarks> = self.edits.as_ref()?.downcast_ref()?;
+        edits.iter().find(|it| it.report.edited == branch)
+    }
+
+    fn step_text(&self, branch: BranchId, step: u64) -> Option<String> {
+        let action = self.timeline.action(branch, step.checked_sub(1)?)?;
+        let before = self.timeline.world_at(branch, step - 1);
+        let after = self.timeline.world_from(&before, branch, step);
+        let transition = Transition { before: &before, action: &action.kind, after: &after };
+        Some(transition.worded().sentence().body.english())
+    }
+
+    /// Returns the orphans. The note of a step that is left out stays at the gap, behind the note there.
     fn carry_notes(&mut self, report: &EditReport) -> Vec<Note> {
         let present = self.notes_of(report.edited);
         // An inserted move may have brought a note.
         let mut kept: Vec<Note> =
             present.iter().filter(|it| it.index > report.fork).cloned().collect();
-        let mut orphans = Vec::new();
+        let (mut orphans, mut at_gaps) = (Vec::new(), Vec::new());
         for note in self.notes_of(report.former) {
             let fate = report.fate(note.index);
-            let list = if fate.obstacle.is_some() { &mut orphans } else { &mut kept };
-            list.push(Note { index: fate.index, ..note });
+            let is_orphan = fate.obstacle.is_some()
+                || self.marks_of(report.former).is_some_and(|it| it.orphans.contains(&note))
+                || (note.index > report.fork
+                    && self.step_text(report.former, note.index)
+                        != self.step_text(report.edited, fate.index));
+            let note = Note { index: fate.index, ..note };
+            if is_orphan {
+                orphans.push(note.clone());
+            }
+            let list = if fate.obstacle.is_some() { &mut at_gaps } else { &mut kept };
+            list.push(note);
         }
-        let wanted = [&orphans[..], &kept].concat();
+        let wanted = [at_gaps, kept].concat();
         for &Note { index, .. } in present.iter().chain(&wanted) {
             let words = words_at(&wanted, index);
             if words != words_at(&present, index) {

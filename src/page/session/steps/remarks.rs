@@ -29,7 +29,7 @@ pub(crate) struct Remark {
 pub(crate) struct ListedNote {
     pub index: u64,
     pub remarks: Vec<Remark>,
-    /// True if the last edit has left out the step for which the note was written.
+    /// True if an edit has left out or changed the step for which the note was written.
     pub is_orphan: bool,
 }
 

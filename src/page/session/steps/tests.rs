@@ -90,6 +90,19 @@ fn the_note_of_a_deleted_step_does_not_hide_another() {
 }
 
 #[test]
+fn the_note_of_a_step_with_another_effect_stays_marked_through_later_edits() {
+    let mut session = open(&PAXOS.replace("deliver n1->n3 Accept", "note Needless promise"));
+    let orphans = |session: &Session| -> Vec<bool> {
+        session.listed_notes().iter().map(|it| it.is_orphan).collect()
+    };
+    // The second promise now completes the majority.
+    session.edit_steps(Edit::Delete { step: 5 }).unwrap();
+    assert_eq!(orphans(&session), [false, false, false, true]);
+    session.edit_steps(Edit::Move { step: 4, after: 2 }).unwrap();
+    assert_eq!(orphans(&session), [false, false, false, true]);
+}
+
+#[test]
 fn a_timed_run_elects_another_leader_after_an_inserted_crash() {
     let mut session = open(RAFT);
     let (index, original) = (session.notes()[0].index, actions(&session));
