@@ -203,9 +203,9 @@ const UPLOADS = {
     ...old,
     ...[...next].filter(([path]) => !path.startsWith("version-")),
   ],
-  "what scripts share is not there yet": (old, next) => [
+  "the page's script is not there yet": (old, next) => [
     ...old,
-    ...[...next].filter(([path]) => !path.includes("/shared")),
+    ...[...next].filter(([path]) => !path.endsWith("page/main.js")),
   ],
   "the core is not there yet": (old, next) => [...old, ...[...next].filter(([path]) => !path.endsWith(".wasm"))],
   "a part is cut off": (old, next) =>

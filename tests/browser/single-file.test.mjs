@@ -132,7 +132,9 @@ test("where no playground is named, a link is its text", async () => {
   await showPanel(page, "share");
   assert.match(await page.locator(SHARED).inputValue(), /^#v1\.[\w-]+$/);
   // Neither a short address nor Markdown would lead anywhere.
-  assert.equal(await page.locator("#panel-share .copy-field").count(), 1);
+  await page.getByText("short enough for a QR code").waitFor();
+  const fields = page.locator("#panel-share .copy-field input");
+  assert.deepEqual(await fields.evaluateAll((all) => all.map(({ value }) => value.slice(0, 4))), ["#v1.", "#v1."]);
   calm();
   await page.close();
 });

@@ -82,7 +82,7 @@ function addressOf({ run: { view }, lesson, panels: { why } }, run, onShorter) {
   } else if (run.scenarioId && !run.isModified) {
     query.set("scenario", run.scenarioId);
     if (index !== run.about.openAt) query.set("at", String(index));
-  } else hash = `#${shortLink(run.recoveryLink, onShorter)}`;
+  } else hash = `#${shortLink(run.recoveryLink.replace(/^#/, ""), onShorter)}`;
   if (view !== "figure") query.set("view", view);
   if (document.querySelector(".gallery[open]")) query.set("gallery", "1");
   if (why) query.set("why", why.property);
