@@ -3804,6 +3804,12 @@ export class Playground {
 declare function __wbg_reset_state(): void;
 
 /**
+ * Adds the parsed file `scenarios/frozen/NAME.json`. An error of the kind `frozen` has the names that a call
+ * lacks in its `code`, separated by spaces.
+ */
+export function addFrozen(name: string, content: string[]): void;
+
+/**
  * Lets scenarios and links name the module in this file. Returns the text of an empty scenario of it, whose
  * last word is the module's name with its hash.
  *
@@ -3972,6 +3978,14 @@ export function routeOf(name: string, text: string): string[];
 export function shippedText(name: string): string;
 
 /**
+ * The shortest link to the same run.
+ *
+ * # Errors
+ * A damaged link, or the files to give to `addFrozen`.
+ */
+export function shortenLink(link: string): string;
+
+/**
  * Tells that the code that reads `site` and `rtt` lines is there from now on.
  */
 export function sitesLoaded(): void;
@@ -4026,6 +4040,7 @@ export interface InitOutput {
     readonly __wbg_explorer_free: (a: number, b: number) => void;
     readonly __wbg_judging_free: (a: number, b: number) => void;
     readonly __wbg_playground_free: (a: number, b: number) => void;
+    readonly addFrozen: (a: number, b: number, c: number, d: number) => void;
     readonly addModule: (a: number, b: number) => [number, number, number, number];
     readonly assignmentOf: (a: number, b: number) => [number, number, number];
     readonly bandsOf: (a: number, b: number, c: number, d: number) => [number, number, number];
@@ -4085,6 +4100,7 @@ export interface InitOutput {
     readonly playground_code: (a: number, b: number, c: number) => [number, number, number];
     readonly playground_cursor: (a: number) => [number, number, number];
     readonly playground_cuts: (a: number) => [number, number, number];
+    readonly playground_deleteStep: (a: number, b: number) => [number, number];
     readonly playground_describe: (a: number, b: number, c: number) => [number, number];
     readonly playground_described: (a: number, b: number, c: number, d: number) => [number, number, number, number];
     readonly playground_design: (a: number) => [number, number, number];
@@ -4092,6 +4108,7 @@ export interface InitOutput {
     readonly playground_divergence: (a: number) => [number, number];
     readonly playground_doubt: (a: number) => [number, number];
     readonly playground_edit: (a: number, b: number, c: number, d: number, e: number) => [number, number];
+    readonly playground_endHere: (a: number) => [number, number];
     readonly playground_expectations: (a: number, b: number) => [number, number, number];
     readonly playground_figure: (a: number) => [number, number, number];
     readonly playground_figureFailure: (a: number, b: number, c: number) => [number, number, number];
@@ -4110,6 +4127,7 @@ export interface InitOutput {
     readonly playground_invariantsConclusion: (a: number) => [number, number, number];
     readonly playground_json: (a: number, b: number, c: number) => [number, number, number];
     readonly playground_jsonActions: (a: number, b: number) => [number, number, number];
+    readonly playground_keepLaterSteps: (a: number, b: number, c: number) => [number, number];
     readonly playground_knownCounterexamples: (a: number) => [number, number, number];
     readonly playground_label: (a: number, b: number, c: number) => [number, number, number];
     readonly playground_lanes: (a: number, b: number, c: number, d: number) => [number, number, number];
@@ -4120,6 +4138,7 @@ export interface InitOutput {
     readonly playground_lies: (a: number, b: number) => [number, number, number, number];
     readonly playground_limit: (a: number) => [number, number];
     readonly playground_link: (a: number, b: number) => [number, number, number, number];
+    readonly playground_listedNotes: (a: number) => [number, number, number];
     readonly playground_makeMove: (a: number, b: number, c: number) => [number, number];
     readonly playground_mermaid: (a: number, b: number, c: number) => [number, number];
     readonly playground_mermaidNotes: (a: number) => [number, number, number];
@@ -4127,6 +4146,7 @@ export interface InitOutput {
     readonly playground_meters: (a: number) => [number, number, number];
     readonly playground_metrics: (a: number) => [number, number, number];
     readonly playground_missed: (a: number) => [number, number, number];
+    readonly playground_moveStep: (a: number, b: number, c: number) => [number, number];
     readonly playground_newRun: (a: number, b: number, c: number) => [number, number, number, number];
     readonly playground_next: (a: number) => [number, number, number];
     readonly playground_nextClause: (a: number) => [number, number];
@@ -4134,6 +4154,7 @@ export interface InitOutput {
     readonly playground_nodes: (a: number) => [number, number, number];
     readonly playground_notableRulesOff: (a: number) => number;
     readonly playground_note: (a: number) => [number, number, number];
+    readonly playground_noteCallouts: (a: number, b: number) => [number, number, number];
     readonly playground_notes: (a: number) => [number, number, number];
     readonly playground_openChoice: (a: number, b: number, c: number) => [number, number, number];
     readonly playground_operations: (a: number, b: number) => [number, number, number];
@@ -4149,6 +4170,7 @@ export interface InitOutput {
     readonly playground_reached: (a: number, b: number, c: number, d: number) => [number, number, number];
     readonly playground_replay: (a: number) => [number, number, number];
     readonly playground_replayWith: (a: number, b: number, c: number, d: number) => [number, number];
+    readonly playground_restoreNotes: (a: number, b: number, c: number, d: number, e: number) => [number, number];
     readonly playground_rewrite: (a: number, b: number) => [number, number, number];
     readonly playground_rewritten: (a: number, b: number, c: number) => [number, number, number];
     readonly playground_rules: (a: number) => [number, number, number];
@@ -4169,25 +4191,32 @@ export interface InitOutput {
     readonly playground_setup: (a: number) => [number, number, number];
     readonly playground_sheet: (a: number) => [number, number, number];
     readonly playground_sites: (a: number) => [number, number, number];
+    readonly playground_slides: (a: number) => [number, number, number];
     readonly playground_snapshotCut: (a: number) => [number, number];
     readonly playground_solution: (a: number, b: number, c: number) => [number, number, number, number];
     readonly playground_spaceTime: (a: number, b: number, c: number, d: number) => [number, number, number];
     readonly playground_statuses: (a: number, b: number, c: number) => [number, number];
+    readonly playground_stepRows: (a: number, b: number, c: number) => [number, number, number];
     readonly playground_stop: (a: number) => void;
     readonly playground_text: (a: number) => [number, number];
+    readonly playground_titleStep: (a: number) => number;
     readonly playground_tradeoff: (a: number, b: number) => [number, number, number];
     readonly playground_transcript: (a: number, b: number, c: number) => [number, number];
     readonly playground_upcoming: (a: number) => [number, number];
     readonly playground_versions: (a: number) => [number, number, number];
     readonly playground_withSetup: (a: number, b: number, c: number, d: number, e: number) => [number, number, number, number];
+    readonly playground_writeNote: (a: number, b: number, c: number, d: number, e: number, f: number, g: number) => [number, number];
     readonly protocolLoaded: (a: number, b: number) => void;
     readonly protocolProblems: (a: number, b: number) => [number, number, number];
     readonly protocolText: (a: number, b: number) => [number, number, number];
     readonly reasonsOf: (a: number, b: number, c: number, d: number, e: number) => [number, number, number];
+    readonly renderFile: (a: number, b: number, c: number, d: number, e: number) => [number, number, number];
+    readonly renderName: (a: number, b: number, c: number, d: number) => [number, number, number];
     readonly repairedAddress: (a: number, b: number) => [number, number];
     readonly requirementRequest: (a: number, b: number, c: number) => [number, number, number, number];
     readonly routeOf: (a: number, b: number, c: number, d: number) => [number, number, number, number];
     readonly shippedText: (a: number, b: number) => [number, number, number, number];
+    readonly shortenLink: (a: number, b: number) => [number, number, number, number];
     readonly sitesLoaded: () => void;
     readonly start: () => void;
     readonly surveyOf: (a: number, b: number, c: number) => [number, number, number];
@@ -4201,8 +4230,8 @@ export interface InitOutput {
     readonly __wbindgen_exn_store: (a: number) => void;
     readonly __externref_table_alloc: () => number;
     readonly __wbindgen_externrefs: WebAssembly.Table;
-    readonly __externref_table_dealloc: (a: number) => void;
     readonly __externref_drop_slice: (a: number, b: number) => void;
+    readonly __externref_table_dealloc: (a: number) => void;
     readonly __wbindgen_start: () => void;
 }
 

@@ -852,6 +852,21 @@ export class Playground {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
+     * Deletes a step, counted from one.
+     * @param {number} step
+     */
+    deleteStep(step) {
+        if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
+            throw new Error('Invalid stale object from previous Wasm instance');
+        }
+        let ret;
+        __wbg_call_guard();
+        ret = wasm.playground_deleteStep(this.__wbg_ptr, step);
+        if (ret[1]) {
+            throw takeFromExternrefTable0(ret[0]);
+        }
+    }
+    /**
      * The action that leads from a moment to the next, in one line.
      * @param {number} branch
      * @param {number} index
@@ -998,6 +1013,20 @@ export class Playground {
         let ret;
         __wbg_call_guard();
         ret = wasm.playground_edit(this.__wbg_ptr, val2, ptr0, len0, val3);
+        if (ret[1]) {
+            throw takeFromExternrefTable0(ret[0]);
+        }
+    }
+    /**
+     * Goes on with a branch that ends at the present step.
+     */
+    endHere() {
+        if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
+            throw new Error('Invalid stale object from previous Wasm instance');
+        }
+        let ret;
+        __wbg_call_guard();
+        ret = wasm.playground_endHere(this.__wbg_ptr);
         if (ret[1]) {
             throw takeFromExternrefTable0(ret[0]);
         }
@@ -1343,6 +1372,22 @@ export class Playground {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
+     * Makes an insertion of the action that was just applied at this moment.
+     * @param {number} branch
+     * @param {number} index
+     */
+    keepLaterSteps(branch, index) {
+        if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
+            throw new Error('Invalid stale object from previous Wasm instance');
+        }
+        let ret;
+        __wbg_call_guard();
+        ret = wasm.playground_keepLaterSteps(this.__wbg_ptr, branch, index);
+        if (ret[1]) {
+            throw takeFromExternrefTable0(ret[0]);
+        }
+    }
+    /**
      * The known counterexamples of the protocol, each with its filled form.
      * @returns {KnownCounterexample[]}
      */
@@ -1532,6 +1577,22 @@ export class Playground {
         }
     }
     /**
+     * The `ListedNote`s of the present branch.
+     * @returns {any}
+     */
+    listedNotes() {
+        if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
+            throw new Error('Invalid stale object from previous Wasm instance');
+        }
+        let ret;
+        __wbg_call_guard();
+        ret = wasm.playground_listedNotes(this.__wbg_ptr);
+        if (ret[2]) {
+            throw takeFromExternrefTable0(ret[1]);
+        }
+        return takeFromExternrefTable0(ret[0]);
+    }
+    /**
      * Makes the move of this name at the present moment.
      * @param {string} id
      */
@@ -1652,6 +1713,22 @@ export class Playground {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
+     * Moves a step so that it follows another.
+     * @param {number} step
+     * @param {number} after
+     */
+    moveStep(step, after) {
+        if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
+            throw new Error('Invalid stale object from previous Wasm instance');
+        }
+        let ret;
+        __wbg_call_guard();
+        ret = wasm.playground_moveStep(this.__wbg_ptr, step, after);
+        if (ret[1]) {
+            throw takeFromExternrefTable0(ret[0]);
+        }
+    }
+    /**
      * The scenario that the page's form for a new run describes.
      * @param {string} fields
      * @returns {string}
@@ -1761,6 +1838,23 @@ export class Playground {
         __wbg_call_guard();
         ret = wasm.playground_notableRulesOff(this.__wbg_ptr);
         return ret >>> 0;
+    }
+    /**
+     * The `Callout`s (see `picture.d.ts`) of a slide's note. For our page only.
+     * @param {number} note_index
+     * @returns {any}
+     */
+    noteCallouts(note_index) {
+        if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
+            throw new Error('Invalid stale object from previous Wasm instance');
+        }
+        let ret;
+        __wbg_call_guard();
+        ret = wasm.playground_noteCallouts(this.__wbg_ptr, note_index);
+        if (ret[2]) {
+            throw takeFromExternrefTable0(ret[1]);
+        }
+        return takeFromExternrefTable0(ret[0]);
     }
     /**
      * The narration at this moment, or null.
@@ -2040,6 +2134,27 @@ export class Playground {
             throw takeFromExternrefTable0(ret[1]);
         }
         return ret[0] >>> 0;
+    }
+    /**
+     * Replaces all notes of a step.
+     * @param {number} branch
+     * @param {number} index
+     * @param {string} form
+     */
+    restoreNotes(branch, index, form) {
+        if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
+            throw new Error('Invalid stale object from previous Wasm instance');
+        }
+        const val2 = +branch;
+        const val3 = +index;
+        const ptr0 = passStringToWasm0(form, wasm.__wbindgen_malloc, wasm.__wbindgen_realloc);
+        const len0 = WASM_VECTOR_LEN;
+        let ret;
+        __wbg_call_guard();
+        ret = wasm.playground_restoreNotes(this.__wbg_ptr, val2, val3, ptr0, len0);
+        if (ret[1]) {
+            throw takeFromExternrefTable0(ret[0]);
+        }
     }
     /**
      * As `replay`, for the result of `before.beginRewriting`.
@@ -2400,6 +2515,22 @@ export class Playground {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
+     * The `Slide`s (see `sentence.d.ts`) of the present branch. For our page only.
+     * @returns {any}
+     */
+    slides() {
+        if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
+            throw new Error('Invalid stale object from previous Wasm instance');
+        }
+        let ret;
+        __wbg_call_guard();
+        ret = wasm.playground_slides(this.__wbg_ptr);
+        if (ret[2]) {
+            throw takeFromExternrefTable0(ret[1]);
+        }
+        return takeFromExternrefTable0(ret[0]);
+    }
+    /**
      * For each node the moment at which it records its part of a snapshot, or 0; empty without snapshots.
      * @returns {Uint32Array}
      */
@@ -2482,6 +2613,24 @@ export class Playground {
         return v1;
     }
     /**
+     * The `StepRow`s `from..=to`, or the first of them.
+     * @param {number} from
+     * @param {number} to
+     * @returns {any}
+     */
+    stepRows(from, to) {
+        if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
+            throw new Error('Invalid stale object from previous Wasm instance');
+        }
+        let ret;
+        __wbg_call_guard();
+        ret = wasm.playground_stepRows(this.__wbg_ptr, from, to);
+        if (ret[2]) {
+            throw takeFromExternrefTable0(ret[1]);
+        }
+        return takeFromExternrefTable0(ret[0]);
+    }
+    /**
      * Ends a replay that is not over, or has thrown the code `bound`. The run keeps its actions so far.
      */
     stop() {
@@ -2512,6 +2661,19 @@ export class Playground {
             __wbg_call_guard();
             wasm.__wbindgen_free(deferred1_0, deferred1_1, 1);
         }
+    }
+    /**
+     * The step that the title is about. For our page only.
+     * @returns {number}
+     */
+    titleStep() {
+        if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
+            throw new Error('Invalid stale object from previous Wasm instance');
+        }
+        let ret;
+        __wbg_call_guard();
+        ret = wasm.playground_titleStep(this.__wbg_ptr);
+        return ret;
     }
     /**
      * The cost of cutting the first `cut` nodes off.
@@ -2627,6 +2789,31 @@ export class Playground {
             wasm.__wbindgen_free(deferred4_0, deferred4_1, 1);
         }
     }
+    /**
+     * Writes one note from its remarks.
+     * @param {number} branch
+     * @param {number} index
+     * @param {number} position
+     * @param {number} to
+     * @param {string} form
+     */
+    writeNote(branch, index, position, to, form) {
+        if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
+            throw new Error('Invalid stale object from previous Wasm instance');
+        }
+        const val2 = +branch;
+        const val3 = +index;
+        const val4 = +position;
+        const val5 = +to;
+        const ptr0 = passStringToWasm0(form, wasm.__wbindgen_malloc, wasm.__wbindgen_realloc);
+        const len0 = WASM_VECTOR_LEN;
+        let ret;
+        __wbg_call_guard();
+        ret = wasm.playground_writeNote(this.__wbg_ptr, val2, val3, val4, val5, ptr0, len0);
+        if (ret[1]) {
+            throw takeFromExternrefTable0(ret[0]);
+        }
+    }
 }
 if (Symbol.dispose) Playground.prototype[Symbol.dispose] = Playground.prototype.free;
 
@@ -2642,6 +2829,28 @@ function __wbg_reset_state () {
     wasmInstance = new WebAssembly.Instance(wasmModule, __wbg_get_imports());
     wasm = wasmInstance.exports;
     wasm.__wbindgen_start();
+}
+
+/**
+ * Adds the parsed file `scenarios/frozen/NAME.json`. An error of the kind `frozen` has the names that a call
+ * lacks in its `code`, separated by spaces.
+ * @param {string} name
+ * @param {string[]} content
+ */
+export function addFrozen(name, content) {
+    let ptr0, len0, ptr1, len1;
+    try {
+        ptr0 = passStringToWasm0(name, wasm.__wbindgen_malloc, wasm.__wbindgen_realloc);
+        len0 = WASM_VECTOR_LEN;
+        ptr1 = passArrayJsValueToWasm0(content, wasm.__wbindgen_malloc);
+        len1 = WASM_VECTOR_LEN;
+    } catch (e) {
+        if (ptr1) { wasm.__externref_drop_slice(ptr1, len1); wasm.__wbindgen_free(ptr1, len1 * 4, 4); }
+        if (ptr0) { wasm.__wbindgen_free(ptr0, len0 * 1, 1); }
+        throw e;
+    }
+    __wbg_call_guard();
+    wasm.addFrozen(ptr0, len0, ptr1, len1);
 }
 
 /**
@@ -3178,6 +3387,62 @@ export function reasonsOf(start, found, count) {
 }
 
 /**
+ * The same for the content of a file.
+ * @param {string} name
+ * @param {string} content
+ * @param {boolean} is_module
+ * @returns {any}
+ */
+export function renderFile(name, content, is_module) {
+    const val3 = +is_module;
+    let ptr0, len0, ptr1, len1;
+    try {
+        ptr0 = passStringToWasm0(name, wasm.__wbindgen_malloc, wasm.__wbindgen_realloc);
+        len0 = WASM_VECTOR_LEN;
+        ptr1 = passStringToWasm0(content, wasm.__wbindgen_malloc, wasm.__wbindgen_realloc);
+        len1 = WASM_VECTOR_LEN;
+    } catch (e) {
+        if (ptr1) { wasm.__wbindgen_free(ptr1, len1 * 1, 1); }
+        if (ptr0) { wasm.__wbindgen_free(ptr0, len0 * 1, 1); }
+        throw e;
+    }
+    let ret;
+    __wbg_call_guard();
+    ret = wasm.renderFile(ptr0, len0, ptr1, len1, val3);
+    if (ret[2]) {
+        throw takeFromExternrefTable0(ret[1]);
+    }
+    return takeFromExternrefTable0(ret[0]);
+}
+
+/**
+ * The `RenderInput` of `render.d.ts` for an argument that is no file.
+ * @param {string} name
+ * @param {string} scenarios
+ * @returns {any}
+ */
+export function renderName(name, scenarios) {
+    let ptr0, len0, ptr1, len1;
+    try {
+        ptr0 = passStringToWasm0(name, wasm.__wbindgen_malloc, wasm.__wbindgen_realloc);
+        len0 = WASM_VECTOR_LEN;
+        ptr1 = passStringToWasm0(scenarios, wasm.__wbindgen_malloc, wasm.__wbindgen_realloc);
+        len1 = WASM_VECTOR_LEN;
+    } catch (e) {
+        if (ptr1) { wasm.__wbindgen_free(ptr1, len1 * 1, 1); }
+        if (ptr0) { wasm.__wbindgen_free(ptr0, len0 * 1, 1); }
+        throw e;
+    }
+    let ret;
+    __wbg_call_guard();
+    ret = wasm.renderName(ptr0, len0, ptr1, len1);
+    if (ret[2]) {
+        throw takeFromExternrefTable0(ret[1]);
+    }
+    return takeFromExternrefTable0(ret[0]);
+}
+
+/**
  * The query and the fragment of an address, without the additions of chat and mail programs.
  * @param {string} address
  * @returns {string}
@@ -3284,6 +3549,38 @@ export function shippedText(name) {
         let ret;
         __wbg_call_guard();
         ret = wasm.shippedText(ptr0, len0);
+        var ptr2 = ret[0];
+        var len2 = ret[1];
+        if (ret[3]) {
+            ptr2 = 0; len2 = 0;
+            throw takeFromExternrefTable0(ret[2]);
+        }
+        deferred3_0 = ptr2;
+        deferred3_1 = len2;
+        return getStringFromWasm0(ptr2, len2);
+    } finally {
+        __wbg_call_guard();
+        wasm.__wbindgen_free(deferred3_0, deferred3_1, 1);
+    }
+}
+
+/**
+ * The shortest link to the same run.
+ *
+ * # Errors
+ * A damaged link, or the files to give to `addFrozen`.
+ * @param {string} link
+ * @returns {string}
+ */
+export function shortenLink(link) {
+    let deferred3_0;
+    let deferred3_1;
+    try {
+        const ptr0 = passStringToWasm0(link, wasm.__wbindgen_malloc, wasm.__wbindgen_realloc);
+        const len0 = WASM_VECTOR_LEN;
+        let ret;
+        __wbg_call_guard();
+        ret = wasm.shortenLink(ptr0, len0);
         var ptr2 = ret[0];
         var len2 = ret[1];
         if (ret[3]) {
@@ -3710,7 +4007,7 @@ function __wbg_get_imports() {
             const ret = BigInt.asUintN(64, arg0);
             return ret;
         },
-        __wbindgen_init_externref_table: function() {
+        build_f656254b4d00fcb722d3c8b5f: function() {
             const table = wasm.__wbindgen_externrefs;
             table.set(0, undefined);
             table.set(1024, undefined);
@@ -3907,6 +4204,16 @@ function passArray8ToWasm0(arg, malloc) {
     const ptr = malloc(arg.length * 1, 1) >>> 0;
     getUint8ArrayMemory0().set(arg, ptr / 1);
     WASM_VECTOR_LEN = arg.length;
+    return ptr;
+}
+
+function passArrayJsValueToWasm0(array, malloc) {
+    const ptr = malloc(array.length * 4, 4) >>> 0;
+    for (let i = 0; i < array.length; i++) {
+        const add = addToExternrefTable0(array[i]);
+        getDataViewMemory0().setUint32(ptr + 4 * i, add, true);
+    }
+    WASM_VECTOR_LEN = array.length;
     return ptr;
 }
 

@@ -66,6 +66,8 @@ test("reveal.js: clicks on a scaled slide, keys, a remote, and a block in Markdo
   await second.locator(".sentence").click();
   await page.keyboard.press("PageDown");
   await second.getByText("One node has won the election.").waitFor();
+  const { y, height } = await second.boundingBox();
+  assert.ok(y >= 0 && y + height <= 1080, "the whole run is on the screen");
   assert.equal(await page.locator("code.consensus").isVisible(), false);
   calm();
   await page.close();

@@ -67,16 +67,16 @@ test("an export is updated, and the user's files stay", (context) => {
 
 test("nothing is written if a user's file, an edit or a link is in the way", (context) => {
   const { cwd, write, run, refuses } = workspace(context);
-  write("home/index.html", "mine");
-  refuses(["home"], /home.index\.html\nMove them/);
+  write("blog/index.html", "mine");
+  refuses(["blog"], /blog.index\.html\nMove them/);
   fs.mkdirSync(join(cwd, "linked"));
-  fs.symlinkSync(join(cwd, "home"), join(cwd, "linked/pkg"), "junction");
+  fs.symlinkSync(join(cwd, "blog"), join(cwd, "linked/pkg"), "junction");
   refuses(["linked"], /linked.pkg.a\.wasm/);
   run("site");
   write("site/compare.html", "edited");
   write("package/pkg/a.wasm", "2");
   refuses(["site"], /site.compare\.html/);
-  for (const text of ["notes", "{}", '{"sha256": {"../home/index.html": []}}']) {
+  for (const text of ["notes", "{}", '{"sha256": {"../blog/index.html": []}}']) {
     write(MANIFEST, text);
     refuses(["site"], /export\.json/);
   }

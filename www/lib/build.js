@@ -1,5 +1,4 @@
 // The build that this script belongs to, and whether the server still has that build.
-/* global $build */
 
 /**
  * What a bundle's entry script knows of its build (xtask/hashed-names.mjs).

@@ -495,7 +495,7 @@ fn optimised(project: &Project, folder: &Path) -> Result<Files> {
     Ok(files)
 }
 
-/// The module with its length in a first custom section, by which www/lib/download-progress.js shows progress.
+/// The module with its length in a first custom section, which www/lib/download-progress.js reads.
 fn with_length(module: &[u8]) -> Result<Vec<u8>> {
     let (header, sections) = module.split_at(wasm_encoder::Module::HEADER.len());
     let data = u32::try_from(module.len())?.to_le_bytes().to_vec().into();

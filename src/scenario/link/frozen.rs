@@ -7,7 +7,7 @@
 //! The archive is chosen by the run's bytes, not by its history. So a run gets a short link however it was
 //! reached: through a lesson, a saved run, another link, or with another title.
 //!
-//! Each file is a JSON array of strings. An archive lists its runs' ids, then their deflated bytes in base64url.
+//! Each file is a JSON array of strings. An archive has run ids, then its deflated bytes in base64url.
 //! `index.json` lists the archives that new links use, each as its [`subject_key`], a space and its name.
 
 use base64::Engine;

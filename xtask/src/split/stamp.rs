@@ -1,6 +1,6 @@
 //! Makes the WebAssembly linker refuse modules of different builds.
 //!
-//! The core exports its table under a name with the hash of the build, and the other modules import it by that
+//! The core exports its table under a name with the hash of the build, and other modules import it by that
 //! name. The core imports one function from the glue by the same name. The name replaces others of its
 //! length, after optimising, so a module whose code has not changed is not optimised again.
 

@@ -35,7 +35,7 @@ pub struct Late {
     part: u32,
 }
 
-/// The exports that moved into the parts. Of several parts with the same export each provides it, and the core
+/// The exports that moved into parts. Of several parts with the same export each provides it, and the core
 /// asks for the first.
 pub fn late_exports(
     linked: &Linked<'_>,

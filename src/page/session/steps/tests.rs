@@ -51,7 +51,9 @@ fn an_inserted_crash_strikes_out_only_the_steps_that_need_the_node() {
     let expected: Vec<_> = session.expectations().into_iter().map(|it| (it.text, it.ok)).collect();
     assert_eq!(expected, [("expect n3 up".to_owned(), Some(true))]);
     // Another promise now makes n1 send the last message.
-    let end = "note Three\nexpect n3 up\ndeliver n3->n1 Promise\ndeliver n1->n3 Accept\n";
+    let end = "note Three\nexpect n3 up\n\
+        deliver n3->n1 Promise\n\
+        deliver n1->n3 Accept\n";
     assert!(session.text().ends_with(end), "{}", session.text());
 }
 
@@ -91,7 +93,7 @@ fn the_note_of_a_deleted_step_does_not_hide_another() {
 
 #[test]
 fn the_note_of_a_step_with_another_effect_stays_marked_through_later_edits() {
-    let mut session = open(&PAXOS.replace("deliver n1->n3 Accept", "note Needless promise"));
+    let mut session = open(&PAXOS.replace("deliver n1->n3 Accept", "note Needless reply"));
     let orphans = |session: &Session| -> Vec<bool> {
         session.listed_notes().iter().map(|it| it.is_orphan).collect()
     };

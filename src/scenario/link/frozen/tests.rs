@@ -112,7 +112,7 @@ fn an_edited_run_with_edited_source_is_short_and_loses_nothing() {
     let scenario = text::parse(shipped).unwrap();
     let source =
         scenario.config.definition.unwrap().source().replacen("\ndef ", "\n# 我的\ndef ", 3);
-    let steps = shipped.replace("protocol written pbft", "protocol written");
+    let steps = shipped.replace("protocol written pbft-log", "protocol written");
     let content = packed(&format!("{}program\n{source}", steps.replace("\ntitle ", "\ntitle My ")));
     let whole = sealed(content.clone());
     let short = shorten(&whole).unwrap();

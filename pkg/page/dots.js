@@ -1,1 +1,0 @@
-import{a}from"./shared-dots-share.js";import"./main.js";import"./shared.js";export{a as default};

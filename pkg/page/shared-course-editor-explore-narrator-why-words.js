@@ -1,1 +1,0 @@
-import{G as o,H as r,r as a,x as e}from"./shared.js";o({},async()=>{let{addFallback:t,tableOf:c}=await import("./messages.js");return t(await c("sentence",a)),{default:{}}});async function s({language:t}){await Promise.all([e("sentence"),r(t).catch(()=>{})])}export{s as a};

@@ -1,1 +1,0 @@
-import{r as n}from"./shared.js";async function e(o){let t=await n(o);if(t===null)throw new Error(`${o} is missing`);return JSON.parse(t)}function r(o){let t=null;return()=>(t??=e(o),t.catch(()=>t=null),t)}var c=r("pkg/scenarios.json");var u=r("words/terms.json"),f=({id:o,protocol:t})=>o===t?"":o;export{e as a,c as b,u as c,f as d};

@@ -1,1 +1,0 @@
-import{w as e}from"./shared-course-editor-explore-failures-forms-modules-open-by-kind-overlays-panels-scenario-share-why.js";import{X as t}from"./shared.js";function c(r,n=document.body){let o=t("dialog",{...r,onkeydown:e,onclose:()=>o.remove()});return n.appendChild(o)}export{c as a};

@@ -1,1 +1,0 @@
-async function n({module:a,name:r,text:e,option:s}){try{let t=await import(a);return await t.default(),{text:t[r](e,s)}}catch(t){return typeof t=="string"?{refusal:t}:{failure:t instanceof Error?t.message:String(t)}}}globalThis.onmessage=async a=>postMessage(await n(a.data));
