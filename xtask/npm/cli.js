@@ -7,7 +7,7 @@ import { fail } from "./command.js";
 
 /** @type {Record<string, {summary: string, load: () => Promise<{run: (words: string[]) => unknown}>}>} */
 const COMMANDS = {
-  serve: { summary: "Serves the page and the manual on this machine (the default)", load: () => import("./serve.js") },
+  serve: { summary: "Serves the page and the manual on this machine (the default)", load: () => import("./server.js") },
   export: { summary: "Writes the files that a site must host", load: () => import("./export.js") },
   render: { summary: "Draws a run as SVG, PNG or PDF", load: () => import("../../pkg/render/render.js") },
 };
