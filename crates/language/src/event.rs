@@ -145,6 +145,8 @@ pub struct Environment<'a> {
     pub restarts: u32,
     /// The nodes that have crashed.
     pub down: &'a [u16],
+    /// As [`crate::Snapshot::everyone`], for an action with that input.
+    pub everyone: &'a [(&'a Node, bool)],
     /// Picks one of so many options, at least one. Without it, [`Surroundings::random`] does.
     pub choose: Option<&'a mut dyn FnMut(usize) -> usize>,
     /// Asks for [`Step::lines`].
@@ -163,6 +165,10 @@ pub struct Step {
     pub is_failed_assert: bool,
     /// The history variables, if they have changed.
     pub ghost: Option<Graph>,
+    /// The other nodes whose fields an action accessed, in the order of their first access, each with its new
+    /// state if that differs. The step depends on the fields of no further node. If the handler failed, these
+    /// are the states at the failure.
+    pub others: Vec<(u16, Option<Node>)>,
     /// A text for each `print`.
     pub printed: Vec<String>,
     /// The first lines of the statements that ran, ascending.
@@ -316,19 +322,37 @@ impl Program {
         environment: Environment<'_>,
         observer: impl Observer,
     ) -> Step {
-        let Environment { ghost, now_ms, restarts, down, choose, traces_lines, names_options } =
-            environment;
+        let Environment {
+            ghost,
+            now_ms,
+            restarts,
+            down,
+            everyone,
+            choose,
+            traces_lines,
+            names_options,
+        } = environment;
         let ghost = ghost.or(self.design().ghost.as_ref());
         let choose = choose.map(|choose| choose as &mut dyn FnMut(usize) -> usize);
         let mut run = Run::observed(self, surroundings, observer);
-        run.environment =
-            Environment { ghost, now_ms, restarts, down, choose, traces_lines, names_options };
-        let result = self.handle(&mut run, node, event).map_err(|problem| *problem);
+        run.environment = Environment {
+            ghost,
+            now_ms,
+            restarts,
+            down,
+            everyone,
+            choose,
+            traces_lines,
+            names_options,
+        };
+        let mut others = Vec::new();
+        let result = self.handle(&mut run, node, event, &mut others).map_err(|problem| *problem);
         let trace = std::mem::take(&mut run.trace);
         Step {
             is_failed_assert: run.stop == Some(Stop::Assert),
             ghost: run.ghost.written.take().filter(|new| result.is_ok() && Some(new) != ghost),
             result,
+            others,
             printed: trace.printed,
             lines: trace.lines,
             choices: trace.choices,
@@ -340,6 +364,7 @@ impl Program {
         run: &mut Run<'_, impl Observer>,
         node: &Node,
         event: &Event<'_>,
+        others: &mut Vec<(u16, Option<Node>)>,
     ) -> Checked<Done> {
         run.my = run.heap.load(node);
         let numbers = |numbers: &[i64]| numbers.iter().copied().map(Value::Int).collect::<Vec<_>>();
@@ -363,6 +388,9 @@ impl Program {
                 let inputs = std::iter::once(client).chain(arguments.iter().cloned()).collect();
                 (self.operations[*operation].function, inputs)
             }
+            Event::Command { command, .. } if self.commands[*command].reads_everyone() => {
+                (self.commands[*command].function, vec![run.everyone()])
+            }
             Event::Command { command, node } => {
                 let command = &self.commands[*command];
                 (command.function, numbers(&[i64::from(*node)][..command.inputs.len()]))
@@ -371,17 +399,20 @@ impl Program {
         run.sees_world = true;
         run.is_starting = matches!(event, Event::Start);
         let result = run.call(function, inputs);
+        *others = run.accessed_nodes();
         let first_action = self.commands.len() - self.design().actions;
         if run.stop == Some(Stop::NoOption)
             && matches!(event, Event::Command { command, .. } if *command >= first_action)
         {
+            others.iter_mut().for_each(|(_, changed)| *changed = None);
             run.ghost.written = None;
             run.trace.printed.clear();
             return Ok(unchanged());
         }
         result?;
         let node = run.heap.graph(&run.my);
-        if node.size() > NODE_VALUES_MAX {
+        let changed = others.iter().filter_map(|(_, changed)| changed.as_ref());
+        if changed.chain([&node]).any(|node| node.size() > NODE_VALUES_MAX) {
             let function = &self.functions[usize::from(function)];
             let text = format!(
                 "after “{}” the node keeps more than {NODE_VALUES_MAX} values",

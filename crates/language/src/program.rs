@@ -129,12 +129,12 @@ pub struct Handler {
     pub name: Arc<str>,
     /// The words below its name.
     pub about: Option<Arc<str>>,
-    /// The names of its inputs.
+    /// The names of its inputs, without the `everyone` of an action.
     pub inputs: Vec<Arc<str>>,
     /// The line on which it begins.
     pub line: u32,
     pub(crate) function: u16,
-    /// What a property is given for each input.
+    /// What a property or an action is given for each input.
     pub(crate) given: Vec<Input>,
     /// True if a property can call `is_up`.
     pub(crate) detects_failures: bool,

@@ -37,7 +37,8 @@ impl Handler {
         self.given.contains(&Input::Before)
     }
 
-    /// True if it needs [`Snapshot::everyone`], as an input or for `is_up`.
+    /// True if it needs [`Snapshot::everyone`], as an input or for `is_up`; of an action, if it needs
+    /// [`crate::Environment::everyone`].
     pub fn reads_everyone(&self) -> bool {
         self.detects_failures || self.given.contains(&Input::Everyone)
     }

@@ -126,6 +126,12 @@ impl Scope<'_, '_> {
         Builtin::reserves(name) || self.known.functions.iter().any(|it| *it.name == *name)
     }
 
+    /// True if an action has the input `everyone`. Only then can a handler have a node as a value.
+    fn has_shared_actions(&self) -> bool {
+        let mut actions = self.known.functions.iter().filter(|it| it.name.starts_with("action_"));
+        actions.any(|it| matches!(&it.inputs[..], [input] if **input == *"everyone"))
+    }
+
     fn constant(&self, name: &str) -> Option<usize> {
         self.known.program.constants.iter().position(|(constant, _)| **constant == *name)
     }
@@ -203,6 +209,13 @@ impl Scope<'_, '_> {
         match target {
             Target::Name(name) | Target::Rest(name) => self.name(name),
             Target::Own(field) => self.own(field),
+            Target::Field(_, field) if !self.has_shared_actions() => {
+                problem(field.spot, crate::run::ONLY_OWN_FIELDS)
+            }
+            Target::Field(of, field) => {
+                self.expression(of)?;
+                self.field(field)
+            }
             Target::Ghost(field) => self.ghost(field),
             Target::Item(of, place, _) => {
                 self.expression(of)?;
@@ -311,6 +324,10 @@ impl Scope<'_, '_> {
             Expression::Me => {
                 self.known.mentions.has_me = true;
                 Ok(())
+            }
+            Expression::My(_) if self.has_shared_actions() => Ok(()),
+            Expression::My(spot) => {
+                problem(*spot, "“my” is the node: write “my.” and the name of a field")
             }
             Expression::Name(name) => self.name(name),
             Expression::Own(field) => self.own(field),

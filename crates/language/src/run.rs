@@ -8,6 +8,7 @@ mod chain;
 mod constant;
 mod cursor;
 mod design;
+mod everyone;
 mod method;
 mod observer;
 mod slice;
@@ -20,6 +21,7 @@ use crate::tree::{
 };
 use crate::value::{Heap, Object, Value};
 pub(crate) use design::{GHOST_IS_HIDDEN, Stop};
+pub(crate) use everyone::ONLY_OWN_FIELDS;
 pub(crate) use observer::{Observation, Observer};
 
 /// The most steps of one event.
@@ -42,6 +44,7 @@ pub(crate) struct Run<'a, O = ()> {
     pub heap: Heap,
     /// The node's fields, its number first.
     pub my: Vec<Value>,
+    pub others: everyone::Others,
     pub effects: Vec<Effect>,
     /// The rules that decided something, and those that would have.
     pub applied: u64,
@@ -106,6 +109,7 @@ impl<'a, O: Observer> Run<'a, O> {
             program,
             heap: Heap::default(),
             my: Vec::new(),
+            others: everyone::Others::default(),
             effects: Vec::new(),
             applied: 0,
             missed: 0,
@@ -380,6 +384,7 @@ impl<'a, O: Observer> Run<'a, O> {
                 self.set(all, *spot)
             }
             Expression::Dict(all, spot) => self.entries(all, *spot),
+            Expression::My(spot) => self.own_handle(*spot),
             Expression::Ghost(field) => self.ghost(field).cloned(),
             Expression::Format(pieces, spot) => self.f_string(pieces, *spot),
             Expression::Comparisons(first, rest) => self.comparisons(first, rest).map(Value::Bool),

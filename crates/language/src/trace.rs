@@ -100,7 +100,7 @@ pub struct Condition {
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Change {
-    /// Its name; that of a history variable begins with `ghost.`.
+    /// Its name; that of a history variable begins with `ghost.`, and that of another node's field as `n2.`.
     pub name: Arc<str>,
     /// The value before.
     pub old: String,

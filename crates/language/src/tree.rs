@@ -70,6 +70,8 @@ pub(crate) enum Expression {
     Name(Name),
     /// The node's own number.
     Me,
+    /// The node that runs: `my` without a field.
+    My(Spot),
     /// A field of the node that runs.
     Own(Field),
     Field(Box<Expression>, Field),
@@ -170,6 +172,7 @@ pub(crate) struct Clause {
 pub(crate) enum Target {
     Name(Name),
     Own(Field),
+    Field(Expression, Field),
     Item(Expression, Expression, Spot),
     Many(Vec<Target>, Spot),
     Ghost(Field),
@@ -346,6 +349,7 @@ impl Expression {
                 field.spot
             }
             Expression::Item(_, _, spot)
+            | Expression::My(spot)
             | Expression::Slice(_, _, spot)
             | Expression::Set(_, spot)
             | Expression::Format(_, spot)
@@ -387,7 +391,7 @@ impl Expression {
     pub fn operands(&self) -> Vec<&Expression> {
         use Expression as E;
         match self {
-            E::Constant(_) | E::Name(_) | E::Me | E::Own(_) | E::Ghost(_) => Vec::new(),
+            E::Constant(_) | E::Name(_) | E::Me | E::My(_) | E::Own(_) | E::Ghost(_) => Vec::new(),
             E::Field(one, _)
             | E::Minus(one, _)
             | E::Not(one)

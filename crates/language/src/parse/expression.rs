@@ -330,7 +330,7 @@ impl Parser<'_> {
         if **name == *"my" {
             self.next += 1;
             if !self.has(".") {
-                return problem(spot, "“my” is the node: write “my.” and the name of a field");
+                return Ok(Expression::My(spot));
             }
             return Ok(Expression::Own(self.field()?));
         }

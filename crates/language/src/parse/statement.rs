@@ -237,9 +237,7 @@ impl Parser<'_> {
                 _ => problem(spot, "expected a name"),
             },
             Expression::Field(of, field) if of.is_name("ghost") => Ok(Target::Ghost(field)),
-            Expression::Field(_, field) => {
-                problem(field.spot, "a node changes its own fields only, which are those of “my”")
-            }
+            Expression::Field(of, field) => Ok(Target::Field(*of, field)),
             Expression::Me => problem(self.spot(), "“me” is the number of this node and stays so"),
             _ => problem(
                 self.spot(),

@@ -97,14 +97,23 @@ impl Program {
     /// Takes `action_…` and `sometimes_…`. The first release gave those names no meaning, so a function
     /// stays a helper if its inputs do not fit, or if a source without the declarations of a design calls it.
     pub(super) fn take_new_kinds(&mut self, problems: &mut Problems) {
-        for (number, function) in (0..).zip(&self.functions) {
+        let (shared, mut functions): (Vec<_>, Vec<_>) =
+            (0..).zip(&self.functions).partition(|(_, it)| is_shared_action(it));
+        // Actions on `everyone` are newer still: they keep the indices of the other actions, and stay helpers
+        // if another kind of function calls them.
+        let is_helper = self.reached(functions.iter().map(|(number, _)| *number));
+        functions.extend(shared.into_iter().filter(|(number, _)| !is_helper[usize::from(*number)]));
+        for (number, function) in functions {
             let is_free = |_: &Handler| {
                 !self.is_shown(&function.name)
                     && (self.design.is_declared
                         || !self.mentions.iter().any(|it| it.functions.contains(&number)))
             };
             let handler = |prefix| Handler::of(prefix, number, function).filter(is_free);
-            let (action, sometimes) = (handler("action_"), handler("sometimes_"));
+            let (mut action, sometimes) = (handler("action_"), handler("sometimes_"));
+            if let Some(action) = action.as_mut().filter(|_| is_shared_action(function)) {
+                (action.inputs, action.given) = (Vec::new(), vec![Input::Everyone]);
+            }
             self.design.sometimes.extend(sometimes.and_then(|it| it.into_property(function).ok()));
             if let Some(action) = action
                 && action.inputs.is_empty()
@@ -120,6 +129,11 @@ impl Program {
                 ));
             }
         }
+    }
+
+    /// True if an action has the input `everyone`.
+    pub fn has_shared_actions(&self) -> bool {
+        self.commands.iter().any(Handler::reads_everyone)
     }
 
     /// All `always_`, `eventually_` and `sometimes_` functions.
@@ -179,6 +193,11 @@ impl Handler {
         }
         Ok(self)
     }
+}
+
+fn is_shared_action(function: &Function) -> bool {
+    function.name.starts_with("action_")
+        && matches!(&function.inputs[..], [input] if *input.text == *"everyone")
 }
 
 fn within(count: usize, most: usize, what: &str, spot: Spot) -> Checked<()> {

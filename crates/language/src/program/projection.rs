@@ -234,6 +234,10 @@ impl Pass {
                 self.all(ends.iter().flatten().map(|it| &**it).chain([of]).collect());
                 self.whole |= taint;
             }
+            Target::Field(of, _) => {
+                self.expression(of);
+                self.whole |= taint;
+            }
             Target::Own(_) | Target::Ghost(_) => self.whole |= taint,
         }
     }

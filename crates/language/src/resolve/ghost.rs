@@ -88,7 +88,7 @@ fn only_observes(statement: &Statement) -> bool {
 
 fn is_ghost_target(target: &Target) -> bool {
     match target {
-        Target::Item(of, ..) | Target::Slice(of, ..) => is_in_ghost(of),
+        Target::Field(of, _) | Target::Item(of, ..) | Target::Slice(of, ..) => is_in_ghost(of),
         other => matches!(other, Target::Ghost(_)),
     }
 }

@@ -39,6 +39,10 @@ impl<O: Observer> Run<'_, O> {
                 self.my[usize::from(place)] = value;
                 self.note(Observation::Write);
             }
+            Target::Field(of, field) => {
+                let of = self.value(of)?;
+                self.set_field(&of, field, value)?;
+            }
             Target::Item(of, place, spot) => {
                 let of = self.value(of)?;
                 let place = self.value(place)?;
@@ -137,6 +141,10 @@ impl<O: Observer> Run<'_, O> {
                 let place = self.value(place)?;
                 (self.item(&of, &place, *spot)?, Some((of, place)))
             }
+            Target::Field(of, field) => {
+                let of = self.value(of)?;
+                (self.field(&of, field)?, Some((of, Value::None)))
+            }
             Target::Ghost(field) => (self.ghost(field)?.clone(), None),
             _ => (Value::None, None),
         };
@@ -151,6 +159,9 @@ impl<O: Observer> Run<'_, O> {
         };
         self.note(Observation::Result(Some(target), None, &new));
         match item {
+            Some((of, _)) if let Target::Field(_, field) = target => {
+                self.set_field(&of, field, new)
+            }
             Some((of, place)) => self.set_item(&of, place, new, spot),
             None => self.assign(target, new, spot),
         }

@@ -77,13 +77,16 @@ impl<O: Observer> Run<'_, O> {
         self.value(operand).inspect(|value| self.note(Observation::Test(operand, value)))
     }
 
-    fn field(&mut self, of: &Value, field: &Field) -> Checked<Value> {
+    pub(super) fn field(&mut self, of: &Value, field: &Field) -> Checked<Value> {
         if let Value::Object(number) = of
-            && let Object::Record(kind, _) = self.heap.object(*number)
+            && let Object::Record(kind, fields) = self.heap.object(*number)
         {
             let place = self.program.places[usize::from(*kind)][usize::from(field.number)];
-            if place != ABSENT {
+            if usize::from(place) < fields.len() {
                 return Ok(self.heap.at(*number, usize::from(place)));
+            }
+            if place != ABSENT {
+                return self.member_field(*number, place, field.spot).cloned();
             }
             if let Some(value) = self.implied(*number, *kind, &field.text) {
                 return Ok(value);

@@ -309,7 +309,12 @@ impl<'a> Recorder<'a> {
             return;
         }
         let ghost = run.ghost.written.as_ref().or(run.environment.ghost);
-        let before = replace(&mut self.fields, self.printer.fields(&run.heap, &run.my, ghost));
+        let mut fields = self.printer.fields(&run.heap, &run.my, ghost);
+        for (number, roots) in (1..).zip(&run.others.fields) {
+            let named = |(name, value)| (format!("n{number}.{name}").into(), value);
+            fields.extend(self.printer.fields(&run.heap, roots, None).into_iter().map(named));
+        }
+        let before = replace(&mut self.fields, fields);
         for ((name, old), (_, new)) in before.iter().zip(&self.fields) {
             self.compared_bytes += name.len() + new.len();
             if old != new {

@@ -26,12 +26,13 @@ pub(crate) struct Inferred {
     variables: Vec<Vec<Type>>,
     /// The calls of `choose` among nodes.
     pub(super) node_choices: Vec<Spot>,
-    /// True if `a.field` has the type of the field. Only traces show the variables of properties.
+    /// True if `a.field` has the type of the field. Only traces and actions on `everyone` need that.
     follows_records: bool,
 }
 
 impl Inferred {
     pub(crate) fn of(program: &Program, follows_records: bool) -> Self {
+        let follows_records = follows_records || program.has_shared_actions();
         let mut types = Inferred { follows_records, ..Inferred::default() };
         let initial = program.node(0, None);
         for value in &initial.roots {
@@ -250,7 +251,7 @@ impl<'a> Pass<'a> {
     fn assign(&mut self, target: &Target, value: &Type) {
         match target {
             Target::Name(name) => self.widen(self.variable(name), value),
-            Target::Own(field) => self.widen(self.field(field), value),
+            Target::Own(field) | Target::Field(_, field) => self.widen(self.field(field), value),
             Target::Item(of, key, _) => self.put(of, key, value),
             Target::Ghost(_) => {}
             Target::Slice(of, ..) => self.change(of, &Type::collection(value.element())),
@@ -279,7 +280,9 @@ impl<'a> Pass<'a> {
     fn change(&mut self, collection: &Expression, by: &Type) {
         match collection {
             Expression::Name(name) => self.widen(self.variable(name), by),
-            Expression::Own(field) => self.widen(self.field(field), by),
+            Expression::Own(field) | Expression::Field(_, field) => {
+                self.widen(self.field(field), by)
+            }
             Expression::Item(of, key, _) => self.put(of, key, by),
             Expression::Method(of, Method::Get | Method::SetDefault, arguments, _) => {
                 if let Some(key) = arguments.first() {
@@ -308,7 +311,7 @@ impl<'a> Pass<'a> {
     fn visit(&mut self, expression: &Expression) -> Type {
         match expression {
             Expression::Me => Type::Node,
-            Expression::Ghost(_) | Expression::Lambda(..) => Type::Any,
+            Expression::My(_) | Expression::Ghost(_) | Expression::Lambda(..) => Type::Any,
             Expression::Star(of, _) => self.expression(of).element(),
             Expression::Walrus(name, value) => {
                 let value = self.expression(value);
