@@ -329,6 +329,10 @@ callouts: Array<Callout>,
  */
 blamed: Array<number>,
 /**
+ * The nodes that this step has changed beside the one that acted.
+ */
+changed: Array<number>,
+/**
  * True if space is kept for groups, also while there are none.
  */
 hasGroups: boolean,

@@ -48,6 +48,10 @@ pub(crate) struct Record {
     pub lines: Vec<u32>,
     /// The timers that source code set and stopped, in a search.
     pub timers: Vec<(NodeId, TimerChange)>,
+    /// The other nodes that an action on `everyone` has read or written, in the order of their first access.
+    pub accessed: Vec<NodeId>,
+    /// The new states of the other nodes that such an action has changed, ascending.
+    pub written: Vec<(NodeId, super::Opaque)>,
     /// The step of a WebAssembly module with its hash, in a search.
     pub module_step: Option<(u64, super::Opaque)>,
 }

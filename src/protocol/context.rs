@@ -23,6 +23,7 @@ pub(crate) struct Effects {
     pub(crate) witnessed: u16,
     pub(crate) refused: Option<Phrase>,
     pub(crate) outcomes_used: usize,
+    pub(crate) peers: Vec<source_code::Peer>,
     /// These two are the world's, lent for the call.
     pub(crate) record: Option<Arc<choice::Record>>,
     pub(crate) variables: source_code::GhostVariables,

@@ -57,6 +57,8 @@ pub(crate) struct Declarations {
     pub reads_clock: bool,
     /// True if it calls `is_up`.
     pub detects_failures: bool,
+    /// True if an action has the input `everyone`.
+    pub has_shared_actions: bool,
     /// True if it has an `eventually_` function.
     pub has_liveness: bool,
     /// True if it has an `obsolete_` function.

@@ -24,6 +24,14 @@ pub(crate) struct HashedValues {
     pub hash: u64,
 }
 
+/// A node as an action with the input `everyone` is given it.
+#[derive(Clone, Debug)]
+pub(crate) struct Peer {
+    /// The node, or its disk if it has crashed.
+    pub state: Opaque,
+    pub is_running: bool,
+}
+
 /// Runs handlers in place of [`Program::step`], with the same results. It is a trait so that tracing stays in
 /// a WebAssembly module of its own.
 pub(crate) trait Debugger: Send + Sync {
@@ -89,6 +97,11 @@ pub(crate) trait SourceCode: Send + Sync {
 impl<P: Protocol> Context<'_, P> {
     pub(crate) fn ghost_variables(&mut self) -> &mut GhostVariables {
         &mut self.effects.variables
+    }
+
+    /// All nodes in an action with the input `everyone`, and otherwise none.
+    pub(crate) fn take_peers(&mut self) -> Vec<Peer> {
+        std::mem::take(&mut self.effects.peers)
     }
 
     /// Sends a message, to the node itself too.

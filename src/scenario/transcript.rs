@@ -211,8 +211,8 @@ impl Driver for Writer {
             _ => {
                 self.lines.push(format!("{step:>5} {now_ms:>6} ms  {text}"));
                 self.output();
-                let touched = self.sim.last().touched;
-                self.node_changes(touched.as_slice());
+                let touched = Vec::from_iter(self.sim.touched_nodes());
+                self.node_changes(&touched);
                 self.messages(&self.sim.last().sent.clone(), |_| String::new());
                 self.effects();
             }

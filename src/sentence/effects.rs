@@ -21,6 +21,12 @@ pub(super) fn has_changed(transition: Transition<'_>, node: NodeId) -> bool {
     transition.before.fields_hash(node) != transition.after.fields_hash(node)
 }
 
+/// The other nodes that an action on `everyone` has changed.
+pub(super) fn at_others(transition: Transition<'_>) -> Option<Phrase> {
+    let others = Vec::from_iter(transition.after.changed_others());
+    (!others.is_empty()).then(|| phrase!("updates {0}", listed(others)))
+}
+
 /// At most two changes, the main one last.
 pub(super) fn clauses(transition: Transition<'_>, step: &NodeStep<'_>) -> Vec<Phrase> {
     let (Transition { before, after, .. }, node) = (transition, step.node);

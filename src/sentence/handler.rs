@@ -106,6 +106,7 @@ fn report(
     let opening = opening(transition, step, wording.has_event_details);
     let compose = |changes: &[Phrase], is_brief| {
         let mut clauses = changes.to_vec();
+        clauses.extend(effects::at_others(transition));
         clauses.extend(sends::clauses(transition, step.node, is_brief));
         if clauses.is_empty() {
             clauses.extend(effects::timer(transition, step));

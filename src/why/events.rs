@@ -31,7 +31,8 @@ pub(super) fn events(timeline: &Timeline, length: u64, roots: Vec<u32>) -> Event
         Endpoint::Client(client) => usize::from(nodes) + client.index(),
     };
     let mut ids: Vec<MessageId> = Vec::new();
-    // For each step, those that happened directly before it: on its lane, and at the sender of its message.
+    // For each step, those that happened directly before it: on its lane, at the sender of its message,
+    // and at the nodes that it reads.
     let (mut parents, mut latest) = (Vec::new(), vec![0; events.lanes.len()]);
     for step in 1..=length as u32 + 1 {
         let _meter = Meter::start(ACTION_WORK_MAX);
@@ -62,7 +63,11 @@ pub(super) fn events(timeline: &Timeline, length: u64, roots: Vec<u32>) -> Event
             sent = message.sent;
         }
         let actor = actor(&world, kind, &after);
-        parents.push([sent, actor.map_or(0, |it| std::mem::replace(&mut latest[lane(it)], step))]);
+        let read = after.accessed_others().iter().map(|node| latest[node.index()]);
+        parents.push(Vec::from_iter(read.chain([sent, actor.map_or(0, |it| latest[lane(it)])])));
+        for written in after.changed_others().map(Endpoint::Node).chain(actor) {
+            latest[lane(written)] = step;
+        }
         let transition = Transition { before: &world, action: kind, after: &after };
         let is_recent = length - u64::from(step) < LABELLED_STEPS;
         events.steps.push(Event {
@@ -88,7 +93,7 @@ pub(super) fn events(timeline: &Timeline, length: u64, roots: Vec<u32>) -> Event
         if let Some(place) = (step as usize).checked_sub(1)
             && !std::mem::replace(&mut events.steps[place].is_cause, true)
         {
-            open.extend(parents[place]);
+            open.extend(&parents[place]);
             // A choice is set just before the step that meets it.
             let previous =
                 (place as u64).checked_sub(1).and_then(|index| timeline.action(BranchId(0), index));

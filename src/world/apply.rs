@@ -313,6 +313,7 @@ impl World {
         let after = &self.nodes[node.index()];
         let is_same = before.hash(self.machine) == after.hash(self.machine)
             && before.timers == after.timers
+            && self.changed_others().next().is_none()
             && ghost_before == ghost(self)
             && self.last.sent.is_empty();
         if is_same && self.last.refused.is_none() {

@@ -27,6 +27,7 @@ impl World {
     pub(super) fn run(&mut self, id: NodeId, input: Input<'_>) {
         let machine = self.machine;
         self.cover(id, &input);
+        self.scratch.peers = self.peers_for(&input);
         self.run_with(id, |surroundings, node| match node {
             Some(node) => machine.handle(surroundings, node, input),
             None => unreachable!("check() lets only running nodes act"),
@@ -122,6 +123,7 @@ impl World {
         }
         slot.touch();
         self.swap_lent(effects);
+        self.write_others();
         self.last.applied.0 |= effects.applied.0;
         self.last.missed.0 |= effects.missed.0;
         self.coverage.miss(effects.missed);

@@ -28,6 +28,7 @@ mod refusal;
 pub mod repair;
 mod ruled;
 mod schedule;
+mod shared_actions;
 mod sites;
 mod timers;
 #[cfg(any(test, target_arch = "wasm32"))]

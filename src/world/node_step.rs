@@ -70,11 +70,11 @@ impl World {
         other.apply(action).is_err() || other.effect_hash() != actual.effect_hash()
     }
 
-    /// A hash of the node that acted last, with its timers, and of the messages in flight.
+    /// A hash of the nodes that the last step touched, with their timers, and of the messages in flight.
     fn effect_hash(&self) -> u64 {
         let mut hasher = StableHasher::default();
         hasher.write_u64(self.network.fingerprint());
-        if let Some(slot) = self.last.touched.map(|node| &self.nodes[node.index()]) {
+        for slot in self.touched_nodes().map(|node| &self.nodes[node.index()]) {
             hasher.write_u64(slot.hash(self.machine));
             std::hash::Hash::hash(slot.timers(), &mut hasher);
         }

@@ -15,6 +15,7 @@ mod lies;
 mod moves;
 mod reactions;
 mod replay;
+mod shared_actions;
 mod sharing;
 mod symmetry;
 mod values;

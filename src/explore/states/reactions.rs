@@ -7,11 +7,14 @@ use super::base_state::{BaseState, BaseStates, locked};
 use super::branch::Branches;
 use super::effect::Reaction;
 use super::moves::Move;
+use super::shared_actions::{DecisionTrees, Leaf, Outcomes};
 use super::sharing::Sharing;
 use crate::explore::request::Plan;
-use crate::world::{Envelope, GhostState, KnownNodes, Stimulus};
+use crate::model::command::OUTCOMES_MAX;
+use crate::model::ids::NodeId;
+use crate::world::{Envelope, GhostState, HandlerResult, KnownNodes, Stimulus};
 use stdx::fingerprint_table::FingerprintTable;
-use stdx::stable_hash::scramble;
+use stdx::stable_hash::{hash_of, scramble};
 
 /// A move, and the message that it is about.
 type Event<'a> = (&'a Move, Option<&'a Envelope>);
@@ -31,6 +34,10 @@ pub(super) struct Reactions {
     observing_key: OnceCell<Option<u64>>,
     pub sharing: Sharing,
     nodes: KnownNodes,
+    /// The results of actions on `everyone`.
+    trees: DecisionTrees,
+    /// The key and the branches of the last such action. They are valid for this base state only.
+    shared: Option<(u64, Arc<[Arc<Reaction>]>)>,
 }
 
 impl Reactions {
@@ -38,6 +45,7 @@ impl Reactions {
         self.handling_keys.clear();
         self.handling_keys.resize(nodes.into(), None);
         self.observing_key = OnceCell::new();
+        self.shared = None;
     }
 
     /// The stimulus of a move with its key, if it changes one node alone.
@@ -66,7 +74,8 @@ impl Reactions {
     /// What [`Reactions::of`] has returned for a key.
     #[inline]
     pub fn known(&self, key: u64) -> Option<&[Arc<Reaction>]> {
-        self.reactions.get(key).map(|all| &**all)
+        let shared = || self.shared.as_ref().filter(|it| it.0 == key).map(|it| &it.1);
+        self.reactions.get(key).or_else(shared).map(|all| &**all)
     }
 
     /// What [`Reactions::observed`] would return, if that is known to be a ghost state.
@@ -118,25 +127,76 @@ impl Reactions {
         if let Some(known) = self.reactions.get(key) {
             return Some(Arc::clone(known));
         }
+        if matches!(stimulus, Stimulus::Command(_, it, _) if base.split.config().is_shared_action(it))
+        {
+            return self.of_shared_action(bases, base, (key, stimulus), step, plan);
+        }
         let (mut all, mut branches) = (Vec::new(), Branches::new());
         while let Some(outcomes) = branches.take() {
-            let (mut handled, sent) =
-                base.split.handled(key, stimulus, &outcomes, &mut self.nodes)?;
-            let sent = bases.known(sent);
-            let lost = plan.loses_any().then(|| bases.lost_at(base.split.hash_after(&handled)));
-            let change = bases.node_change(base, &handled);
-            let is_idle = sent.is_empty() && change[0] == 0 && !handled.writes_ghost;
-            let (evidence, fixed) =
-                (&mut *locked(&bases.evidence), base.split.outcomes_set(handled.node));
-            let branch = branches.ran(handled.record.take().as_deref(), fixed, evidence);
-            if is_idle && branch.timers.is_empty() && step.is_action() {
-                evidence.coverage.miss(handled.coverage.missed());
-                continue;
-            }
-            evidence.coverage.add(handled.coverage);
-            evidence.offers |= step.offers(plan);
-            all.push(Arc::new(Reaction { handled, branch, is_idle, sent, change, lost }));
+            let result = base.split.handled(key, stimulus, &outcomes, &mut self.nodes)?;
+            all.extend(reaction(bases, base, step, plan, result, &mut branches));
         }
         Some(Arc::clone(self.reactions.get_or_make(key, || all.into())))
     }
+
+    /// The enabled branches of an action on `everyone`; see [`super::shared_actions`].
+    fn of_shared_action(
+        &mut self,
+        bases: &BaseStates,
+        base: &BaseState,
+        (key, stimulus): (u64, Stimulus<'_>),
+        step: &Move,
+        plan: &Plan,
+    ) -> Option<Arc<[Arc<Reaction>]>> {
+        let nodes: Vec<u64> = ((0..).map(NodeId).zip(&mut self.handling_keys))
+            .map(|(id, key)| *key.get_or_insert_with(|| base.split.handling_key(id)))
+            .collect();
+        let (mut all, mut next) = (Vec::new(), Some(Outcomes::default()));
+        for _ in 0..OUTCOMES_MAX {
+            let Some(outcomes) = next.take() else { break };
+            let root = key ^ outcomes.hash;
+            let leaf = if let Some(leaf) = self.trees.get(root, &nodes) {
+                leaf
+            } else {
+                let result = base.split.handled(key, stimulus, &outcomes.list, &mut self.nodes)?;
+                let (record, mut branches) = (result.0.record.clone(), Branches::new());
+                branches.take();
+                let reaction = reaction(bases, base, step, plan, result, &mut branches);
+                let next =
+                    branches.take().map(|it| Outcomes { hash: hash_of(&it), list: it.into() });
+                let accessed = record.as_ref().map_or(&[][..], |record| &record.accessed);
+                self.trees.insert(root, &nodes, accessed, Leaf { reaction, next })
+            };
+            all.extend(leaf.reaction.clone());
+            next.clone_from(&leaf.next);
+        }
+        if next.is_some() {
+            locked(&bases.evidence).has_large_choice = true;
+        }
+        Some(Arc::clone(&self.shared.insert((key, all.into())).1))
+    }
+}
+
+/// The transition for a handler's result and the messages that it sent; `None` for a disabled action.
+fn reaction(
+    bases: &BaseStates,
+    base: &BaseState,
+    step: &Move,
+    plan: &Plan,
+    (mut handled, sent): (HandlerResult, Vec<Arc<Envelope>>),
+    branches: &mut Branches,
+) -> Option<Arc<Reaction>> {
+    let sent = bases.known(sent);
+    let lost = plan.loses_any().then(|| bases.lost_at(base.split.hash_after(&handled)));
+    let change = bases.node_change(base, &handled);
+    let is_idle = sent.is_empty() && change[0] == 0 && !handled.writes_ghost;
+    let (evidence, fixed) = (&mut *locked(&bases.evidence), base.split.outcomes_set(handled.node));
+    let branch = branches.ran(handled.record.take().as_deref(), fixed, evidence);
+    if is_idle && branch.timers.is_empty() && step.is_action() {
+        evidence.coverage.miss(handled.coverage.missed());
+        return None;
+    }
+    evidence.coverage.add(handled.coverage);
+    evidence.offers |= step.offers(plan);
+    Some(Arc::new(Reaction { handled, branch, is_idle, sent, change, lost }))
 }

@@ -52,6 +52,8 @@ picture_types! {
         pub(crate) callouts: Vec<Callout>,
         /// The nodes at which this step has violated a property; by default the node that acted.
         pub(crate) blamed: Vec<u16>,
+        /// The nodes that this step has changed beside the one that acted.
+        pub(crate) changed: Vec<u16>,
         /// True if space is kept for groups, also while there are none.
         pub(crate) has_groups: bool,
         /// True if the run has sites, whose boxes replace the arrangement.

@@ -202,9 +202,10 @@ impl Session {
             self.timeline.seek(branch, step);
         }
         let view = self.code_view(tracing);
+        let qualified = format!("{node}.{field}");
         let mut writes = view.positions(&|trace, line| {
-            trace.node.is_some_and(|writer| summary::can_write(NodeId(writer), node, field))
-                && line.changes.iter().any(|change| change.name == field)
+            let is_own = trace.node.is_some_and(|it| summary::can_write(NodeId(it), node, field));
+            line.changes.iter().any(|it| it.name == if is_own { field } else { &qualified })
         });
         CodeView {
             search: Some(search),

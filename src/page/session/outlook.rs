@@ -36,7 +36,7 @@ impl FutureStep {
 
     fn changes_a_node(&self) -> bool {
         let FutureStep { before, after, .. } = self;
-        after.last().touched.is_some_and(|node| before.fields_hash(node) != after.fields_hash(node))
+        after.touched_nodes().any(|node| before.fields_hash(node) != after.fields_hash(node))
             && self.is_significant()
     }
 

@@ -162,6 +162,14 @@ impl Session {
     /// `None` also if several cells have changed, and the marked clause names none of them.
     fn cell_changes(&mut self, before: &World, marked: Option<&Phrase>) -> Option<Vec<CellChange>> {
         let after = self.world();
+        let change = |it: Difference| CellChange { id: it.id, old: it.old, new: it.new };
+        if after.changed_others().next().is_some() {
+            let nodes = Vec::from_iter(after.touched_nodes());
+            let [old, new] = self.last_two_pictures()?;
+            return Some(
+                nodes.iter().flat_map(|it| differences(&old, &new, *it)).map(change).collect(),
+            );
+        }
         let node = after.last().touched.filter(|node| {
             [before, after].iter().all(|world| world.status(*node) == Status::Up)
                 && before.fields_hash(*node) != after.fields_hash(*node)
@@ -176,12 +184,7 @@ impl Session {
             let main = found.iter().position(|it| score(it) == best)?;
             found.swap(0, main);
         }
-        Some(
-            found
-                .into_iter()
-                .map(|it| CellChange { id: it.id, old: it.old, new: it.new })
-                .collect(),
-        )
+        Some(found.into_iter().map(change).collect())
     }
 }
 

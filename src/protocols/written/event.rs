@@ -6,10 +6,10 @@ use std::sync::Arc;
 use language::{Effect, Environment, Event, Graph, Step, Surroundings, Value};
 
 use super::state::Setup;
-use super::{Code, Disk, Message, Node, Written};
+use super::{Code, Disk, Message, Node, Written, shared_actions};
 use crate::model::ids::{NodeId, RuleId, TimerId};
 use crate::model::operation::{OPERATION_KINDS, Outcome, Text};
-use crate::protocol::source_code::HashedValues;
+use crate::protocol::source_code::{HashedValues, Peer};
 use crate::protocol::{Answer, Context, TimerChange};
 use stdx::phrase;
 use stdx::stable_hash::hash_of;
@@ -26,7 +26,12 @@ fn key_of(event: &Event<'_>) -> u64 {
 }
 
 /// Runs a handler, with the world's outcomes for its choices, and leaves its record.
-fn step(context: &mut Context<'_, Written>, node: &Node, event: &Event<'_>) -> Step {
+fn step(
+    context: &mut Context<'_, Written>,
+    node: &Node,
+    event: &Event<'_>,
+    peers: &[Peer],
+) -> Step {
     let (oracle, rules, now_ms) = (context.oracle, context.rules.0, context.now_ms);
     let (me, variables) = (context.me, context.ghost_variables().clone());
     let (shared, key, draws) =
@@ -51,7 +56,10 @@ fn step(context: &mut Context<'_, Written>, node: &Node, event: &Event<'_>) -> S
         places.push((recorded() > place).then_some(place));
         taken as usize
     };
+    let states = shared_actions::states(node, peers);
+    let everyone: Vec<_> = states.iter().map(|(state, is_up)| (&**state, *is_up)).collect();
     let mut environment = Environment::default();
+    environment.everyone = &everyone;
     environment.ghost = node.code.ghost(&variables);
     environment.now_ms = now_ms as i64;
     environment.down = oracle.down;
@@ -70,6 +78,9 @@ fn step(context: &mut Context<'_, Written>, node: &Node, event: &Event<'_>) -> S
         if let Some(made) = place.map(|place| &mut context.record().choices[place]) {
             (made.line, made.value, made.options) = (choice.line, choice.value, choice.options);
         }
+    }
+    if !step.others.is_empty() {
+        context.record().accessed = step.others.iter().map(|(id, _)| NodeId(*id)).collect();
     }
     if oracle.is_searched {
         context.record().handler = Some(handler_of(&node.code.program, event) as u16);
@@ -133,11 +144,17 @@ fn hashed(values: Graph) -> Arc<HashedValues> {
 
 /// Lets an event happen to a node. One whose handler fails leaves the node as it was, and the reason in it.
 pub(super) fn happen(context: &mut Context<'_, Written>, node: &mut Node, event: &Event<'_>) {
+    let peers = context.take_peers();
     if node.is_liar {
         return;
     }
     let code = Arc::clone(&node.code);
-    let Step { result, is_failed_assert, ghost, .. } = step(context, node, event);
+    let Step { result, is_failed_assert, ghost, others, .. } = step(context, node, event, &peers);
+    if let Some(other) = shared_actions::unavailable(&peers, &others) {
+        context.record().timers.clear();
+        context.record().printed.clear();
+        return context.refuse(phrase!("it would change {0}, which is not running", other));
+    }
     node.is_failed_assert = is_failed_assert;
     let done = match result {
         Ok(done) => done,
@@ -157,7 +174,9 @@ pub(super) fn happen(context: &mut Context<'_, Written>, node: &mut Node, event:
     for rule in (0..64).filter(|rule| (done.applied | done.missed) >> rule & 1 == 1) {
         context.enforces(RuleId(rule));
     }
+    let has_changed_others = shared_actions::write(context, node, others);
     if matches!(event, Event::Command { .. })
+        && !has_changed_others
         && done.effects.is_empty()
         && ghost.is_none()
         && done.node == *node.state

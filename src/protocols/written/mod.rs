@@ -13,6 +13,7 @@ mod inspected;
 mod lies;
 mod node_names;
 mod read;
+mod shared_actions;
 mod sheet;
 mod source_code;
 mod state;

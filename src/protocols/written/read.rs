@@ -157,6 +157,7 @@ fn declarations(code: &Arc<Code>) -> Declarations {
         reads_before: properties().any(|property| property.reads_before()),
         reads_clock: design.reads_clock,
         detects_failures: design.detects_failures,
+        has_shared_actions: program.has_shared_actions(),
         has_liveness: !program.goals.is_empty(),
         has_obsolete: program.has_obsolete(),
         ..Declarations::default()

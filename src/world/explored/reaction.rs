@@ -2,9 +2,11 @@
 //!
 //! A handler sees its node, the message and the rules, and nothing else ([`crate::protocol::Context`]); so
 //! what it makes of them is the same in every world in which they are the same, and a search calls it once.
+//! (An action on `everyone` also sees the nodes that its record lists.)
 //! Checkers may look at all nodes, and look anew each time; but where they look at the node alone that
 //! acted, they make the same of it whatever the others are.
 
+use std::borrow::Cow;
 use std::sync::Arc;
 
 use super::renamed::{RenamedParts, RenamedSums};
@@ -24,7 +26,7 @@ use crate::world::{Coverage, NodeSlot, World};
 use stdx::fingerprint_table::FingerprintTable;
 use stdx::stable_hash::{hash_of, scramble};
 
-/// An event that changes one node, and nothing else.
+/// An event at a node that changes nothing but nodes and ghost state.
 #[derive(Clone, Copy)]
 pub(crate) enum Stimulus<'a> {
     Message(&'a Envelope),
@@ -73,6 +75,8 @@ pub(crate) struct HandlerResult {
     pub observing_key: u64,
     /// The node after it.
     slot: Arc<NodeSlot>,
+    /// The other nodes that an action on `everyone` has changed.
+    others: Box<[(NodeId, Arc<NodeSlot>)]>,
     executions: Vec<Execution>,
     replies: Vec<(ClientId, Reply)>,
     /// The rules that decided something, and those that would have, were they on.
@@ -87,6 +91,17 @@ pub(crate) struct HandlerResult {
     /// True if the invariants of source code see no difference.
     pub is_unseen: bool,
     pub record: Option<Arc<Record>>,
+}
+
+impl HandlerResult {
+    /// The nodes that it may have changed, with their new states.
+    fn slots(&self) -> impl Iterator<Item = (NodeId, &Arc<NodeSlot>)> {
+        std::iter::once((self.node, &self.slot)).chain(self.others.iter().map(|it| (it.0, &it.1)))
+    }
+
+    fn write_others(&self, nodes: &mut [Arc<NodeSlot>]) {
+        self.others.iter().for_each(|(id, slot)| nodes[id.index()] = Arc::clone(slot));
+    }
 }
 
 /// States of nodes by all that a handler can see of them.
@@ -127,6 +142,7 @@ impl World {
         let machine = self.machine;
         self.nodes[node.index()].node()?;
         self.cover(node, &input);
+        effects.peers = self.peers_for(&input);
         let call = |surroundings: Surroundings<'_>, held: &mut Option<_>| {
             if let Some(held) = held {
                 machine.handle(surroundings, held, input);
@@ -143,7 +159,7 @@ impl SplitWorld {
         let world = &self.rest.world;
         let (part, boots) = (self.node_part(node), self.slot(node).boots);
         let mut beyond = self.checked.variables.as_ref().map_or(0, |variables| variables.hash);
-        if world.config.declares(|it| it.detects_failures) {
+        if world.config.declares(|it| it.detects_failures || it.has_shared_actions) {
             beyond =
                 self.nodes.iter().fold(beyond, |hash, slot| scramble(!hash ^ slot.status as u64));
         }
@@ -170,19 +186,26 @@ impl SplitWorld {
         let decided = (world.last.applied, world.last.missed);
         let record = world.record.take();
         let sent = world.take_messages();
-        let mut slot = world.nodes.swap_remove(node.index());
-        if self.config().is_design() {
+        let mut interned = |id: NodeId| {
+            let slot = Arc::clone(&world.nodes[id.index()]);
+            if !self.config().is_design() {
+                return slot;
+            }
             // Many handlers lead to one state, and one copy of it stays in the processor's caches.
-            let part = world.node_part(node, &slot, slot.hash(world.machine));
-            slot = Arc::clone(
-                known.0.get_or_make(hash_of(&(part, slot.boots, world.now_ms)), || slot),
-            );
-        }
+            let part = world.node_part(id, &slot, slot.hash(world.machine));
+            Arc::clone(known.0.get_or_make(hash_of(&(part, slot.boots, world.now_ms)), || slot))
+        };
+        let slot = interned(node);
+        let written = record.iter().flat_map(|record| &record.written);
+        let others: Box<[_]> = written.map(|(id, _)| (*id, interned(*id))).collect();
+        let projected = |id, slot| {
+            self.projection_of(id, slot).wrapping_sub(self.projection_of(id, self.slot(id)))
+        };
+        let projection_change = (others.iter().map(|(id, slot)| projected(*id, slot)))
+            .fold(projected(node, &slot), u64::wrapping_add);
         let (coverage, variables) = (world.coverage, world.variables);
         let observing_key = match self.config().code() {
-            Some(_) => self
-                .projection_of(node, &slot)
-                .wrapping_sub(self.projection_of(node, self.slot(node)))
+            Some(_) => projection_change
                 .wrapping_add(variables.as_ref().map_or(0, |variables| variables.hash)),
             None => hash_of(&(key, outcomes)),
         };
@@ -191,7 +214,7 @@ impl SplitWorld {
             != self.checked.variables.as_ref().map(|it| it.hash);
         let is_unseen = !writes_ghost
             && self.config().declares(|it| it.code.is_some() && !it.reads_before)
-            && self.projection_of(node, &slot) == self.projection_of(node, self.slot(node));
+            && projection_change == 0;
         Some((
             HandlerResult {
                 keeps_outline,
@@ -199,6 +222,7 @@ impl SplitWorld {
                 node,
                 observing_key,
                 slot,
+                others,
                 executions,
                 replies,
                 decided,
@@ -238,9 +262,13 @@ impl SplitWorld {
             let mut known = world.violations.iter();
             is_clean &= known.any(|violation| violation.invariant == invariant);
         };
+        let mut nodes = Cow::Borrowed(&*self.nodes);
+        if !handled.others.is_empty() {
+            handled.write_others(nodes.to_mut());
+        }
         let members = WorldMembers {
-            nodes: &self.nodes,
-            before: &[],
+            nodes: &nodes,
+            before: &self.nodes,
             tracker: Some(&tracker),
             ..world.members()
         };
@@ -259,15 +287,19 @@ impl SplitWorld {
 
     /// The world after a node has handled a message and the checkers made this of it, without what it sent.
     pub fn adopted(&self, handled: &HandlerResult, checked: &GhostState) -> Self {
-        self.after((handled.node, &handled.slot), checked, handled.decided)
+        let mut after = self.after((handled.node, &handled.slot), checked, handled.decided);
+        handled.write_others(&mut after.nodes);
+        after
     }
 
     /// The change of a world's sum ([`World::core_sum`](World::core_sum)) when the node has
     /// handled the message.
     pub fn node_change(&self, handled: &HandlerResult) -> u64 {
         let world = &self.rest.world;
-        let after = world.node_part(handled.node, &handled.slot, self.hash_after(handled));
-        after.wrapping_sub(self.node_part(handled.node))
+        let changes = handled.slots().map(|(id, slot)| {
+            world.node_part(id, slot, slot.hash(world.machine)).wrapping_sub(self.node_part(id))
+        });
+        changes.fold(0, u64::wrapping_add)
     }
 
     /// The change of the sum by this ghost state.
@@ -282,11 +314,11 @@ impl SplitWorld {
         all: &[Renaming],
         known: &mut RenamedParts,
     ) -> Vec<u64> {
-        let (world, node) = (&self.rest.world, handled.node);
+        let world = &self.rest.world;
         let mut sums = RenamedSums::new(all, known);
-        world.renamed_node(node, self.slot(node), &mut sums);
+        handled.slots().for_each(|(id, _)| world.renamed_node(id, self.slot(id), &mut sums));
         sums.negate();
-        world.renamed_node(node, &handled.slot, &mut sums);
+        handled.slots().for_each(|(id, slot)| world.renamed_node(id, slot, &mut sums));
         sums.sums
     }
 

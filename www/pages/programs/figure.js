@@ -22,6 +22,7 @@ export const figureOf = ({ nodes, clients }) => ({
   clients: [],
   callouts: [],
   blamed: [],
+  changed: [],
   commands: [],
   summary: "",
   clientCuts: [],

@@ -13,8 +13,8 @@ use stdx::worded;
 const NODES_MAX: u16 = 1000;
 /// The longest name of a role, in characters.
 const ROLE_MAX: usize = 40;
-const CLUSTER: [&str; 6] =
-    ["nodes", "ordered", "may_crash", "restarts", "crash_loses_messages", "timers"];
+const CLUSTER: [&str; 7] =
+    ["nodes", "ordered", "may_crash", "restarts", "symmetric", "crash_loses_messages", "timers"];
 
 /// The declarations of a design that is to be checked.
 #[derive(Clone, Debug, Default)]
@@ -26,6 +26,8 @@ pub struct Design {
     pub nodes: Option<u16>,
     /// The role of each node, or nothing.
     pub roles: Vec<Arc<str>>,
+    /// The place of `symmetric=True`.
+    pub(super) symmetric: Option<Spot>,
     /// True if each link delivers in order.
     pub is_ordered: bool,
     /// The nodes that may crash, ascending; `None` for all.
@@ -113,6 +115,7 @@ impl Design {
             }
             ("may_crash", _) => self.take_may_crash(name, graph)?,
             ("ordered", Value::Bool(value)) => self.is_ordered = *value,
+            ("symmetric", Value::Bool(value)) => self.symmetric = value.then_some(name.spot),
             ("restarts", Value::Bool(value)) => self.stays_down = !value,
             ("crash_loses_messages", Value::Bool(value)) => {
                 self.crash_loses_messages = Some(*value)
@@ -125,6 +128,11 @@ impl Design {
             _ => return unknown_keyword("cluster", name, &CLUSTER),
         }
         Ok(())
+    }
+
+    /// True if the nodes are declared to be interchangeable.
+    pub fn is_symmetric(&self) -> bool {
+        self.symmetric.is_some()
     }
 
     fn take_nodes(&mut self, graph: &Graph) -> Option<()> {

@@ -39,6 +39,14 @@ pub(super) fn of(before: &World, action: Option<&Action>, after: &World) -> Code
     view.fields =
         new.iter().map(|it| Field { name: it.name.clone(), value: abridged(&it.value) }).collect();
     view.changes.splice(0..0, differences(&[old, new]));
+    for other in after.changed_others() {
+        let mut fields = source_fields([before, after], other).unwrap_or_default();
+        for all in &mut fields {
+            all.retain(|field| !field.name.starts_with("ghost."));
+            all.iter_mut().for_each(|field| field.name = format!("{other}.{}", field.name));
+        }
+        view.changes.extend(differences(&fields));
+    }
     view.effects.extend(timer_changes(before, &action.kind, after, node));
     view
 }
@@ -76,7 +84,7 @@ pub(super) fn has_changed(
 ) -> bool {
     let starts_anew =
         matches!(action.and_then(|it| Command::of(&it.kind)), Some(Command::InitialChoice(_)));
-    if !starts_anew && !after.last().touched.is_some_and(|writer| can_write(writer, node, field)) {
+    if !starts_anew && !after.touched_nodes().any(|writer| can_write(writer, node, field)) {
         return false;
     }
     let _meter = Meter::start(ACTION_WORK_MAX);
