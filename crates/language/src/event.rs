@@ -265,7 +265,7 @@ impl Program {
     /// # Errors
     /// They cannot be read, or name no field that survives a crash.
     pub fn disk_with(&self, values: &str) -> Result<Node, Problem> {
-        let given = Program::read(&format!("disk({values})\n"))?;
+        let given = Program::read(&format!("disk({values})\n{}", self.class_declarations()))?;
         let mut heap = crate::value::Heap::default();
         let mut roots = heap.load(&self.initial);
         roots.truncate(self.durable());
@@ -474,8 +474,11 @@ impl Program {
         for (key, value) in pairs {
             items.push((key.as_ref().map(&mut print), print(&value), value));
         }
+        let is_entry = |it: &Value| {
+            matches!(run.object(it), Some(Object::Tuple(_))) || run.class_of(it).is_some()
+        };
         let first = |value: &Value| match value {
-            Value::Object(of) if matches!(run.heap.object(*of), Object::Tuple(all) if !all.is_empty()) => {
+            Value::Object(of) if is_entry(value) && !run.heap.object(*of).is_empty() => {
                 run.heap.at(*of, 0).number()
             }
             Value::Int(number) => Some(*number),

@@ -2,7 +2,9 @@
 //! what to write in its place; nothing is read as something else.
 
 mod call;
+mod class;
 mod expression;
+mod import;
 mod statement;
 
 use std::sync::Arc;
@@ -10,6 +12,7 @@ use std::sync::Arc;
 use crate::problem::{Checked, Problems, Spot, perhaps, problem};
 use crate::token::{Token, split};
 use crate::tree::{Expression, Field, Function, Name, Statement, Target};
+pub(crate) use class::{Class, FieldDefault};
 use stdx::worded;
 
 /// The deepest nesting of blocks and expressions: beyond it a hostile text would exhaust the stack.
@@ -27,6 +30,7 @@ pub(crate) enum Line {
     /// An `assert`: its condition and its reason.
     Requirement([Function; 2]),
     Function(Function),
+    Class(Class),
 }
 
 /// The words that declare something outside the functions.
@@ -48,9 +52,12 @@ const EXTENSIONS: [&str; 19] = [
 /// Words of Python that mean nothing here, and what to write in their place.
 const REFUSED: [(&str, &str); 12] = [
     ("lambda", "write a function with “def”; only “key=” takes a lambda"),
-    ("class", "write functions; the node is “my”"),
-    ("import", "everything that there is, is there already"),
-    ("from", "everything that there is, is there already"),
+    (
+        "class",
+        "write “@dataclass” above a class of fields, outside the functions; the node is “my”",
+    ),
+    ("import", "an import is a statement of its own"),
+    ("from", "an import is a statement of its own"),
     ("try", "a handler that fails shows where; test before you act"),
     ("raise", "write “assert False, reason”"),
     ("with", "leave it out"),
@@ -101,6 +108,7 @@ pub(crate) fn parse(source: &str, fields: &mut Vec<Arc<str>>, problems: &mut Pro
         fields,
         problems,
         defined,
+        imports: Vec::new(),
         bound: Vec::new(),
         generator_at: 0,
         loops: 0,
@@ -117,6 +125,7 @@ pub(crate) fn parse(source: &str, fields: &mut Vec<Arc<str>>, problems: &mut Pro
     while *parser.peek() != Token::End {
         parser.recovering(|parser| parser.line(&mut lines));
     }
+    parser.match_handlers(&mut lines);
     Parsed { lines, is_extended: parser.is_extended, largest_number }
 }
 
@@ -132,6 +141,7 @@ struct Parser<'a> {
     problems: &'a mut Problems,
     /// The names of the source's functions.
     defined: Vec<Arc<str>>,
+    imports: Vec<import::Import>,
     /// The names before `:=` in the present function.
     bound: Vec<Name>,
     /// The place of the word at which a generator in round brackets may begin.
@@ -358,26 +368,16 @@ impl Parser<'_> {
             lines.push(Line::Requirement([condition, reason].map(Function::of)));
             return self.end_statement();
         }
-        // These modules serve annotations only.
-        if self.has("from") && (self.has("typing") || self.has("__future__")) {
-            self.expect("import")?;
-            self.next = self.line_end();
+        if self.has_import()? {
             return self.end_statement();
         }
-        self.next = first;
+        if self.has_extension("@") {
+            return self.class(lines);
+        }
         let name = self.name("“def”, “disk(…)”, “memory(…)” or a constant")?;
         let words = || DECLARATIONS.into_iter().chain(DESIGN_DECLARATIONS).chain(ASSUMPTIONS);
         if words().any(|word| *word == *name.text) && self.has("(") {
-            let mut all = Vec::new();
-            while !self.has(")") {
-                let name = self.name("a name")?;
-                self.expect("=")?;
-                all.push((name, self.expression()?));
-                if !self.has(",") {
-                    self.expect(")")?;
-                    break;
-                }
-            }
+            let all = self.keywords()?;
             self.end_statement()?;
             lines.push(Line::Declared(name.text, all));
             return Ok(());
@@ -387,8 +387,11 @@ impl Parser<'_> {
             return problem(spot, perhaps(&name.text, words()).after(expected.into()));
         }
         self.next = first;
-        let Statement::Assign(target, value, at) = self.plain()? else {
-            return problem(spot, expected);
+        let (target, value, at) = match self.plain()? {
+            Statement::Assign(target, value, at) => (target, value, at),
+            // `wait: int` tells an editor about a setting.
+            Statement::Pass => return self.end_statement(),
+            _ => return problem(spot, expected),
         };
         self.end_statement()?;
         if let Target::Name(name) = target {
@@ -407,6 +410,21 @@ impl Parser<'_> {
             lines.push(Line::Constant(name.clone(), function));
         }
         Ok(())
+    }
+
+    /// `name=value, …)`.
+    fn keywords(&mut self) -> Checked<Vec<(Name, Expression)>> {
+        let mut all = Vec::new();
+        while !self.has(")") {
+            let name = self.name("a name")?;
+            self.expect("=")?;
+            all.push((name, self.expression()?));
+            if !self.has(",") {
+                self.expect(")")?;
+                break;
+            }
+        }
+        Ok(all)
     }
 
     fn function(&mut self) -> Checked<Function> {

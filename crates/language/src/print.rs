@@ -3,9 +3,9 @@
 use std::sync::Arc;
 
 use crate::problem::{Checked, Spot, problem};
-use crate::program::Program;
+use crate::program::{NODE, Program};
 use crate::run::{Observer, Run};
-use crate::value::{Object, Value};
+use crate::value::{FROZENSET, Object, Value};
 use crate::work::TEXT_BYTES_MAX;
 
 impl<O: Observer> Run<'_, O> {
@@ -99,6 +99,7 @@ impl<O: Observer> Run<'_, O> {
             if place > 0 {
                 *text += ", ";
             }
+            self.program.print_field_name(self.heap.object(number), place, text);
             let (key, value) = self.heap.pair(number, place);
             self.print_into(&key, text, spot, depth + 1)?;
             if is_dict {
@@ -121,6 +122,8 @@ impl Program {
             Object::Tuple(_) => ("(".to_owned(), if len == 1 { ",)" } else { ")" }),
             Object::Set(_) if len == 0 => ("set(".to_owned(), ")"),
             Object::Set(_) | Object::Dict(_) => ("{".to_owned(), "}"),
+            Object::Record(FROZENSET, _) if len == 0 => ("frozenset(".to_owned(), ")"),
+            Object::Record(FROZENSET, _) => ("frozenset({".to_owned(), "})"),
             Object::Record(kind, _) => (format!("{}(", self.record_name(*kind)), ")"),
             Object::Range(from, to, step) => {
                 let step = if *step == 1 { String::new() } else { format!(", {step}") };
@@ -132,10 +135,21 @@ impl Program {
         Some(end)
     }
 
+    /// Prints `name=` before a field of a dataclass.
+    pub(crate) fn print_field_name(&self, object: &Object, index: usize, text: &mut String) {
+        if let Object::Record(kind, _) = object
+            && let Some(class) = self.class(*kind)
+        {
+            text.extend([&class.fields[index], "="]);
+        }
+    }
+
     pub(crate) fn record_name(&self, kind: u16) -> Arc<str> {
-        match kind.checked_sub(1) {
-            Some(kind) => Arc::clone(&self.messages[usize::from(kind)].name),
-            None => "node".into(),
+        match (kind, self.class(kind)) {
+            (_, Some(class)) => Arc::clone(&class.name.text),
+            (NODE, _) => "node".into(),
+            (FROZENSET, _) => "frozenset".into(),
+            _ => Arc::clone(&self.messages[usize::from(kind) - 1].name),
         }
     }
 }

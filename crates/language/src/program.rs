@@ -1,6 +1,7 @@
 //! A program: what its text declares, checked as a whole.
 
 mod assumptions;
+mod classes;
 mod design;
 mod handlers;
 mod labels;
@@ -13,6 +14,7 @@ mod usage;
 
 use std::sync::{Arc, OnceLock};
 
+use crate::parse::Class;
 use crate::problem::{Problem, Problems};
 use crate::tree::Function;
 use crate::tree::Input;
@@ -74,6 +76,8 @@ pub struct Program {
     /// What each function names; after them, what the lines outside the functions do.
     mentions: Vec<Mentions>,
     pub(crate) names: Vec<Arc<str>>,
+    /// For each kind of record its dataclass, if it has one.
+    classes: Vec<Option<Class>>,
     /// For each kind of record the place of each field.
     pub(crate) places: Vec<Vec<u16>>,
     pub(crate) constants: Vec<(Arc<str>, Value)>,
@@ -181,6 +185,7 @@ impl Program {
             ["on_", "timeout_", "client_", "command_", "always_", "eventually_"];
         let is_own = |function: &&Function| {
             !CALLED.iter().any(|beginning| function.name.starts_with(beginning))
+                && !function.is_factory()
                 && !self
                     .commands
                     .iter()

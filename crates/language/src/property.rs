@@ -5,7 +5,7 @@ use crate::problem::Problem;
 use crate::program::{Handler, Program};
 use crate::run::{Observer, Run, Stop};
 use crate::tree::Input;
-use crate::value::{Graph, Object, Value};
+use crate::value::{FROZENSET, Graph, Object, Value};
 use stdx::worded;
 
 /// A state of the cluster. Parts that a property does not read may be left empty.
@@ -173,7 +173,10 @@ fn detected_failures(property: &Handler, snapshot: &Snapshot<'_>) -> Vec<u16> {
 fn contains_false(object: &Object) -> bool {
     let is_false = |value: &Value| matches!(value, Value::Bool(false));
     match object {
-        Object::List(all) | Object::Tuple(all) | Object::Set(all) => all.iter().any(is_false),
+        Object::List(all)
+        | Object::Tuple(all)
+        | Object::Set(all)
+        | Object::Record(FROZENSET, all) => all.iter().any(is_false),
         Object::Dict(all) => all.iter().any(|(_, value)| is_false(value)),
         Object::Record(..) | Object::Range(..) => false,
     }

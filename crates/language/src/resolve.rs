@@ -14,18 +14,20 @@ use crate::tree::{
     Place, Statement, Target,
 };
 use crate::value::Value;
-pub(crate) use call::unknown_keyword;
+pub(crate) use call::{no_handler, unknown_keyword};
 use stdx::worded;
 
 /// Fields that properties see beside those that a source declares.
 const IMPLIED_FIELDS: [&str; 4] = ["up", "kind", "sender", "receiver"];
 
-/// What a call needs to know of a function.
+/// What a call needs to know of a function or a dataclass.
 pub(crate) struct Signature {
     pub name: Arc<str>,
     pub inputs: Vec<Arc<str>>,
-    /// The constants that are the defaults of the last inputs.
-    pub defaults: std::ops::Range<usize>,
+    /// The defaults of the last inputs: constants, or calls of factories.
+    pub defaults: Vec<Expression>,
+    /// See [`Function::takes_record`].
+    pub takes_record: bool,
 }
 
 /// Names that the resolver looks up, and its findings so far.
@@ -60,6 +62,10 @@ impl Function {
 pub(crate) fn resolve(function: &mut Function, known: &mut Known<'_>) {
     let mut scope = Scope { known, names: Vec::new(), variables: 0, walrus: None };
     for input in &mut function.inputs {
+        if input.place != Place::Unknown {
+            scope.variables += 1;
+            continue;
+        }
         if Builtin::reserves(&input.text) {
             scope.known.problems.note(taken(input));
         }
@@ -209,7 +215,14 @@ impl Scope<'_, '_> {
         match target {
             Target::Name(name) | Target::Rest(name) => self.name(name),
             Target::Own(field) => self.own(field),
-            Target::Field(_, field) if !self.has_shared_actions() => {
+            Target::Field(_, field)
+                if !self.has_shared_actions()
+                    && !self.known.program.is_dataclass_field(&field.text) =>
+            {
+                if self.known.program.dataclasses().next().is_some() {
+                    self.field(field)?;
+                }
+                self.known.problems.unless_doubtful(&field.text)?;
                 problem(field.spot, crate::run::ONLY_OWN_FIELDS)
             }
             Target::Field(of, field) => {
@@ -233,10 +246,11 @@ impl Scope<'_, '_> {
         ends.iter_mut().flatten().try_for_each(|end| self.expression(end))
     }
 
-    /// True if the source gives this field to its nodes or to a message.
+    /// True if the source gives this field to its nodes, a message or a dataclass.
     fn is_declared(&self, field: &Field) -> bool {
         self.known.node.contains(&field.number)
             || self.known.program.messages.iter().any(|kind| kind.fields.contains(&field.text))
+            || self.known.program.is_dataclass_field(&field.text)
     }
 
     /// Checks the name of a field that is read of a node or a message.
@@ -249,10 +263,23 @@ impl Scope<'_, '_> {
             self.known.mentions.has_implied_field = true;
             return Ok(());
         }
-        self.own(field)
+        if self.known.program.dataclasses().next().is_none() {
+            return self.own(field);
+        }
+        self.known.problems.unless_doubtful(&field.text)?;
+        let program = self.known.program;
+        let known = program
+            .dataclasses()
+            .flat_map(|it| it.2)
+            .chain(program.fields.iter().map(|it| &it.name));
+        let text = worded!("no node, message or dataclass has a field “{0}”", field.text);
+        problem(field.spot, perhaps(&field.text, known.map(|it| &**it)).after(text))
     }
 
     fn name(&mut self, name: &mut Name) -> Checked<()> {
+        if name.place != Place::Unknown {
+            return Ok(());
+        }
         if let Some(place) = self.local(&name.text) {
             name.place = Place::Local(place);
             return Ok(());

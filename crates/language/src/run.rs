@@ -9,8 +9,10 @@ mod constant;
 mod cursor;
 mod design;
 mod everyone;
+mod itertools;
 mod method;
 mod observer;
+mod record;
 mod slice;
 
 use crate::event::{Effect, Environment, Surroundings};

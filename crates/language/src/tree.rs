@@ -127,6 +127,8 @@ pub(crate) enum Callee {
     Function(u16),
     /// A message of this kind is made.
     Message(u16),
+    /// An instance of a dataclass that declares no message is made.
+    Record(u16),
     Builtin(Builtin),
     /// A rule is asked for, by its number.
     Rule(u8),
@@ -256,6 +258,8 @@ words!(
         Choose "choose", IsUp "is_up", Now "now", Chr "chr", DivMod "divmod", IsInstance "isinstance",
         Iter "iter", Next "next", Ord "ord", Pow "pow", Print "print", Repr "repr",
         IsRestart "is_restart", Redirect "redirect", Nonce "nonce",
+        Frozenset "frozenset", Replace "replace", Combinations "combinations", Permutations "permutations",
+        Product "product", CombinationsWithReplacement "combinations_with_replacement",
     }
 );
 
@@ -283,6 +287,12 @@ impl Builtin {
     /// True if the first release lacks it, so that a source may use its name for something else.
     pub fn is_extension(self) -> bool {
         self as u8 > Builtin::Random as u8
+    }
+
+    /// True for the functions of `itertools`.
+    pub fn is_combinatoric(self) -> bool {
+        use Builtin::{Combinations, CombinationsWithReplacement, Permutations, Product};
+        matches!(self, Combinations | CombinationsWithReplacement | Permutations | Product)
     }
 
     /// True if nothing else may have this name.
@@ -443,12 +453,10 @@ impl Expression {
     /// True if it gives an iterator in Python, which is neither a list nor compared as one.
     pub fn is_iterator(&self) -> bool {
         match self {
-            Expression::Call(call) => matches!(
-                call.callee,
-                Callee::Builtin(
-                    Builtin::Enumerate | Builtin::Reversed | Builtin::Zip | Builtin::Iter
-                )
-            ),
+            Expression::Call(Call { callee: Callee::Builtin(it), .. }) => {
+                matches!(it, Builtin::Enumerate | Builtin::Reversed | Builtin::Zip | Builtin::Iter)
+                    || it.is_combinatoric()
+            }
             Expression::Method(_, method, ..) => {
                 matches!(method, Method::Keys | Method::Values | Method::Items)
             }

@@ -37,11 +37,15 @@ pub enum Object {
     Set(Vec<Value>),
     /// A dictionary, in the order of insertion.
     Dict(Vec<(Value, Value)>),
-    /// A message or a node: the number of its kind, and its fields.
+    /// A node, a message or an instance of a dataclass: the number of its kind, and its fields. A frozen set
+    /// has this form too; see [`Object::is_set`].
     Record(u16, Vec<Value>),
     /// Numbers from the first on, below the second, by steps of the third.
     Range(i64, i64, i64),
 }
+
+/// The kind of a record that is a frozen set. [`Object`] is released, and gains no variant.
+pub(crate) const FROZENSET: u16 = u16::MAX;
 
 /// The objects that some values reach, in canonical order.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -87,6 +91,16 @@ impl Object {
     /// True if nothing is in it.
     pub fn is_empty(&self) -> bool {
         self.len() == 0
+    }
+
+    /// True for a set or a frozen set. The members of both are sorted.
+    pub fn is_set(&self) -> bool {
+        matches!(self, Object::Set(_) | Object::Record(FROZENSET, _))
+    }
+
+    /// True for a node, a message or an instance of a dataclass.
+    pub fn is_record(&self) -> bool {
+        matches!(self, Object::Record(kind, _) if *kind != FROZENSET)
     }
 
     fn each(&self, visit: &mut dyn FnMut(&Value)) {
@@ -281,13 +295,18 @@ impl Heap {
         Graph { roots: roots.iter().map(|root| renumber(root, 0)).collect(), objects }
     }
 
-    /// The order in which sets and keys are kept: numbers, texts, tuples, then `None`. `None` where
-    /// a value cannot be in a set, or lies too deep.
+    /// The order in which sets and keys are kept: numbers, texts, tuples, `None`, sets, then records by kind.
+    /// `None` where a value cannot be in a set, or lies too deep.
     pub fn order(&self, one: &Value, other: &Value, depth: u32) -> Option<Ordering> {
         let rank = |value: &Value| match value {
             Value::Bool(_) | Value::Int(_) => Some(0),
             Value::Text(_) => Some(1),
-            Value::Object(number) => matches!(self.object(*number), Object::Tuple(_)).then_some(2),
+            Value::Object(number) => match self.object(*number) {
+                Object::Tuple(_) => Some(2),
+                set if set.is_set() => Some(4),
+                Object::Record(kind, _) => Some(5 + u32::from(*kind)),
+                _ => None,
+            },
             Value::None => Some(3),
         };
         self.charge(one.weight());

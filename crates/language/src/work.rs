@@ -6,7 +6,7 @@ use crate::deadline::Compared;
 use crate::problem::{Checked, Spot, problem};
 use crate::run::{Observer, Run};
 use crate::tree::{Comparison, Operator};
-use crate::value::{Object, Value};
+use crate::value::{FROZENSET, Object, Value};
 
 /// The longest text that a program may make, in bytes.
 pub const TEXT_BYTES_MAX: usize = 10_000;
@@ -31,7 +31,9 @@ impl<O: Observer> Run<'_, O> {
                 Object::Set(_) => "a set",
                 Object::Dict(_) => "a dictionary",
                 Object::Record(0, _) => "a node",
-                Object::Record(..) => "a message",
+                Object::Record(FROZENSET, _) => "a frozenset",
+                Object::Record(kind, _) if self.program.is_message(*kind) => "a message",
+                Object::Record(..) => "a record",
                 Object::Range(..) => "a range",
             },
         }
@@ -48,10 +50,10 @@ impl<O: Observer> Run<'_, O> {
             Value::Bool(value) => *value,
             Value::Int(number) => *number != 0,
             Value::Text(text) => !text.is_empty(),
-            Value::Object(number) => match self.heap.object(*number) {
-                Object::Record(..) => true,
-                object => !object.is_empty(),
-            },
+            Value::Object(number) => {
+                let object = self.heap.object(*number);
+                object.is_record() || !object.is_empty()
+            }
         }
     }
 
@@ -74,7 +76,7 @@ impl<O: Observer> Run<'_, O> {
             (Object::Set(_), Object::Set(_)) | (Object::Dict(_), Object::Dict(_)) => true,
             (Object::Record(kind, _), Object::Record(other, _)) => kind == other,
             (Object::Range(..), Object::Range(..)) => true,
-            _ => false,
+            (one, other) => one.is_set() && other.is_set(),
         };
         if !is_like || len != other_len {
             return Ok(false);
@@ -101,10 +103,14 @@ impl<O: Observer> Run<'_, O> {
 
     /// The place of a key in a dictionary, or of a value in a set.
     pub fn find(&mut self, number: u32, key: &Value, spot: Spot) -> Checked<Option<usize>> {
-        self.hashable(key, spot)?;
+        let is_set = self.heap.object(number).is_set();
+        // Python looks a set up as the equal frozenset.
+        if !(is_set && matches!(self.object(key), Some(Object::Set(_)))) {
+            self.hashable(key, spot)?;
+        }
         let len = self.heap.object(number).len();
         self.spend(len / 8, spot)?;
-        if matches!(self.heap.object(number), Object::Set(_)) {
+        if is_set {
             let (mut low, mut high) = (0, len);
             while low < high {
                 let middle = usize::midpoint(low, high);
@@ -134,7 +140,13 @@ impl<O: Observer> Run<'_, O> {
             return Ok(());
         }
         let kind = self.kind(key);
-        let instead = if kind == "a list" { ": write “tuple(…)” around it" } else { "" };
+        let instead = match (kind, self.class_of(key)) {
+            ("a list", _) => ": write “tuple(…)” around it",
+            ("a set", _) => ": write “frozenset(…)” around it",
+            (_, Some(class)) if class.is_frozen => ": give its fields tuples and frozensets",
+            (_, Some(_)) => ": write “@dataclass(frozen=True)”",
+            _ => "",
+        };
         problem(spot, format!("{kind} can be neither in a set nor a key{instead}"))
     }
 
@@ -143,7 +155,11 @@ impl<O: Observer> Run<'_, O> {
     fn is_hashable(&self, key: &Value, spot: Spot, depth: u32) -> Checked<bool> {
         self.work(key.weight(), spot)?;
         let Value::Object(number) = key else { return Ok(true) };
-        let Object::Tuple(all) = self.heap.object(*number) else { return Ok(false) };
+        let all = match self.heap.object(*number) {
+            Object::Tuple(all) | Object::Record(FROZENSET, all) => all,
+            Object::Record(_, all) if self.class_of(key).is_some_and(|it| it.is_frozen) => all,
+            _ => return Ok(false),
+        };
         if depth == 0 {
             return Ok(false);
         }
@@ -173,7 +189,7 @@ impl<O: Observer> Run<'_, O> {
             (Value::Object(left), Value::Object(right)) => {
                 let (left, right) = (*left, *right);
                 match (self.heap.object(left), self.heap.object(right)) {
-                    (Object::List(_), Object::List(_)) | (Object::Tuple(_), Object::Tuple(_)) => {
+                    (one, other) if self.are_sequences(one, other) => {
                         self.nested(depth, spot)?;
                         let (len, other_len) =
                             (self.heap.object(left).len(), self.heap.object(right).len());
@@ -187,7 +203,7 @@ impl<O: Observer> Run<'_, O> {
                         }
                         return Ok(len < other_len);
                     }
-                    (Object::Set(_), Object::Set(_)) if !sorts => {
+                    (one, other) if one.is_set() && other.is_set() && !sorts => {
                         let is_smaller =
                             self.heap.object(left).len() < self.heap.object(right).len();
                         return Ok(is_smaller && self.is_part(left, right, spot)?);
@@ -197,10 +213,28 @@ impl<O: Observer> Run<'_, O> {
             }
             _ => {}
         }
+        let is_unordered =
+            [one, other].iter().all(|it| self.class_of(it).is_some_and(|it| !it.is_ordered));
+        let instead = if is_unordered { ": write “@dataclass(order=True)”" } else { "" };
         problem(
             spot,
-            format!("there is no order between {} and {}", self.kind(one), self.kind(other)),
+            format!(
+                "there is no order between {} and {}{instead}",
+                self.kind(one),
+                self.kind(other)
+            ),
         )
+    }
+
+    /// True if `<` compares two objects member by member.
+    fn are_sequences(&self, one: &Object, other: &Object) -> bool {
+        match (one, other) {
+            (Object::List(_), Object::List(_)) | (Object::Tuple(_), Object::Tuple(_)) => true,
+            (Object::Record(kind, _), Object::Record(other, _)) => {
+                kind == other && self.program.class(*kind).is_some_and(|it| it.is_ordered)
+            }
+            _ => false,
+        }
     }
 
     /// True if all that is in one set is in the other.
@@ -249,9 +283,12 @@ impl<O: Observer> Run<'_, O> {
                 Value::Text(part) => Ok(all.contains(&**part)),
                 _ => problem(spot, format!("a text holds texts only, not {}", self.kind(value))),
             },
-            Value::Object(number) if !matches!(self.heap.object(*number), Object::Record(..)) => {
+            Value::Object(number) if !self.heap.object(*number).is_record() => {
                 let number = *number;
-                if matches!(self.heap.object(number), Object::Set(_) | Object::Dict(_)) {
+                if matches!(
+                    self.heap.object(number),
+                    Object::Set(_) | Object::Record(FROZENSET, _) | Object::Dict(_)
+                ) {
                     return Ok(self.find(number, value, spot)?.is_some());
                 }
                 if let (Object::Range(from, to, step), Some(value)) =
@@ -436,11 +473,10 @@ impl<O: Observer> Run<'_, O> {
                 }
                 return Ok(Some(copy));
             }
-            (
-                Operator::Subtract | Operator::Or | Operator::And | Operator::Either,
-                Object::Set(_),
-                Object::Set(_),
-            ) => {
+            (Operator::Subtract | Operator::Or | Operator::And | Operator::Either, left, right)
+                if left.is_set() && right.is_set() =>
+            {
+                let is_frozen = matches!(left, Object::Record(..));
                 let mut kept = Vec::new();
                 for value in self.heap.members(one) {
                     let is_in_both = self.find(other, &value, spot)?.is_some();
@@ -455,7 +491,8 @@ impl<O: Observer> Run<'_, O> {
                         }
                     }
                 }
-                return self.set(kept, spot).map(Some);
+                let set = self.set(kept, spot)?;
+                return Ok(Some(if is_frozen { self.frozen(set) } else { set }));
             }
             _ => return Ok(None),
         };

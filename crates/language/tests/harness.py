@@ -4,6 +4,7 @@ import json
 import sys
 import warnings
 from collections import namedtuple
+from dataclasses import is_dataclass
 
 
 def ranked(value):
@@ -14,12 +15,18 @@ def ranked(value):
         return (1, value)
     if isinstance(value, tuple):
         return (2, [ranked(one) for one in value])
+    if isinstance(value, frozenset):
+        return (4, sorted(map(ranked, value)))
+    if is_dataclass(value):
+        return (5, [ranked(one) for one in vars(value).values()])
     return (3, 0)
 
 
 def printed(value):
     if isinstance(value, set):
         return "{" + ", ".join(printed(one) for one in sorted(value, key=ranked)) + "}" if value else "set()"
+    if isinstance(value, frozenset) and value:
+        return f"frozenset({printed(set(value))})"
     if isinstance(value, list):
         return "[" + ", ".join(map(printed, value)) + "]"
     if isinstance(value, tuple):
@@ -64,7 +71,7 @@ def load(source):
     names = {"my": my, "me": 0, "disk": declare, "memory": declare, "print": lambda *values, sep=" ": None}
     exec(compile(source, "program", "exec"), names)
     for name, handler in list(names.items()):
-        if name.startswith("on_"):
+        if name.startswith("on_") and name[3:] not in names:
             fields = handler.__code__.co_varnames[1 : handler.__code__.co_argcount]
             names[name[3:]] = namedtuple(name[3:], fields, defaults=handler.__defaults__)
     return names

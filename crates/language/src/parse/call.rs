@@ -6,6 +6,7 @@ use super::Parser;
 use crate::problem::{Checked, Spot, perhaps, problem};
 use crate::token::Token;
 use crate::tree::{Builtin, Call, Callee, Expression, Method, Name, Shape};
+use crate::value::Value;
 use stdx::worded;
 
 /// Methods that the language lacks, and what to write in their place.
@@ -19,14 +20,13 @@ const REFUSED: [(&str, &str); 6] = [
 ];
 
 /// The same for functions.
-const REFUSED_FUNCTIONS: [(&str, &str); 14] = [
+const REFUSED_FUNCTIONS: [(&str, &str); 13] = [
     ("Counter", "write “counts[key] = counts.get(key, 0) + 1”"),
     ("defaultdict", "write “.setdefault(key, …)” or “.get(key, …)”"),
     ("deque", "write a list, and “.pop(0)”"),
     ("exec", "leave it out"),
     ("filter", "write “[… for … in … if …]”"),
     ("float", "there are whole numbers only; for infinity write None or a large number"),
-    ("frozenset", "write “set(…)”, or “tuple(sorted(…))” for a key"),
     ("getattr", "write the field's name after a dot, or keep a dictionary"),
     ("hasattr", "test the message's “.kind”"),
     ("hash", "compute a number, as in “sum(ord(c) for c in key)”"),
@@ -46,30 +46,35 @@ enum Accepts {
 }
 
 impl Parser<'_> {
-    fn callee(&self, name: &Arc<str>) -> Callee {
+    pub(super) fn callee(&self, name: &Arc<str>) -> Callee {
         let builtin =
             Builtin::of(name).filter(|it| !(it.is_extension() && self.defined.contains(name)));
         builtin.map_or(Callee::Unknown, Callee::Builtin)
     }
 
     /// A call, after its opening bracket.
-    pub(super) fn call(&mut self, name: Arc<str>, spot: Spot) -> Checked<Expression> {
+    pub(super) fn call(
+        &mut self,
+        name: Arc<str>,
+        callee: Callee,
+        spot: Spot,
+    ) -> Checked<Expression> {
         use Builtin::{
-            All, Any, Choose, Dict, Enumerate, Iter, Len, List, Max, Min, Next, Set, Sorted, Sum,
-            Tuple, Zip,
+            All, Any, Choose, Dict, Enumerate, Frozenset, Iter, Len, List, Max, Min, Next, Set,
+            Sorted, Sum, Tuple, Zip,
         };
         if let Some((word, instead)) = REFUSED_FUNCTIONS.iter().find(|it| *it.0 == *name)
             && !self.defined.iter().any(|it| it.strip_prefix("on_").unwrap_or(it) == *word)
         {
             return problem(spot, worded!("there is no “{0}”: {1}", word, instead));
         }
-        let callee = self.callee(&name);
         let mut call = Call::new(name, spot, callee, Vec::new());
         let (accepts, fold) = match callee {
-            Callee::Builtin(it @ (All | Any | List | Max | Min | Set | Sorted | Sum | Tuple)) => {
-                (Accepts::Generators, Some(it))
-            }
+            Callee::Builtin(
+                it @ (All | Any | Frozenset | List | Max | Min | Set | Sorted | Sum | Tuple),
+            ) => (Accepts::Generators, Some(it)),
             Callee::Builtin(Choose | Dict | Next) => (Accepts::Generators, None),
+            Callee::Builtin(it) if it.is_combinatoric() => (Accepts::Generators, None),
             Callee::Builtin(Enumerate | Iter | Len | Zip) => (Accepts::Iterators, None),
             _ => (Accepts::Values, None),
         };
@@ -78,6 +83,7 @@ impl Parser<'_> {
             (fold, &mut call.arguments[..], &call.named[..])
             && only.shape == Shape::Generator
         {
+            self.is_extended |= fold.is_extension();
             only.shape = Shape::Into(fold);
             return Ok(call.arguments.remove(0));
         }
@@ -116,6 +122,9 @@ impl Parser<'_> {
             Some(_) if method == Sort && call.arguments.is_empty() => {
                 call.arguments.push(of);
                 Ok(Expression::Call(call))
+            }
+            Some(_) if method == Update => {
+                Ok(Expression::Method(Box::new(of), method, vec![as_dictionary(call)], spot))
             }
             Some((name, _)) => {
                 problem(name.spot, "arguments have no names here: give them in their order")
@@ -205,6 +214,20 @@ impl Parser<'_> {
         };
         Ok(Expression::Lambda(input, Box::new(body)))
     }
+}
+
+/// The arguments of `.update(other, key=value)` as `{**dict(other), "key": value}`, at the method's position.
+fn as_dictionary(Call { spot, arguments, named, .. }: Call) -> Expression {
+    let mut entries = Vec::new();
+    if !arguments.is_empty() {
+        let star = Expression::Star(Box::new(Expression::Constant(Value::None)), spot);
+        let other = Call::new("update".into(), spot, Callee::Builtin(Builtin::Dict), arguments);
+        entries.push((star, Expression::Call(other)));
+    }
+    entries.extend(
+        named.into_iter().map(|(key, value)| (Expression::Constant(Value::text(&key.text)), value)),
+    );
+    Expression::Dict(entries, spot)
 }
 
 fn method_named(word: &str, spot: Spot) -> Checked<Method> {

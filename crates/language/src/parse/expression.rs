@@ -7,7 +7,9 @@ use std::sync::Arc;
 use crate::format::Format;
 use crate::problem::{Checked, Spot, problem};
 use crate::token::Token;
-use crate::tree::{Clause, Comparison, Comprehension, Expression, Name, Operator, Shape};
+use crate::tree::{
+    Builtin, Callee, Clause, Comparison, Comprehension, Expression, Name, Operator, Shape,
+};
 use crate::value::Value;
 use stdx::worded;
 
@@ -337,11 +339,16 @@ impl Parser<'_> {
         if is_reserved(name) {
             return self.unexpected("a value");
         }
+        if let Some(member) = self.imported(true)? {
+            self.expect("(")?;
+            let callee = Builtin::of(&member).map_or(Callee::Unknown, Callee::Builtin);
+            return self.call(member, callee, spot);
+        }
         self.next += 1;
         if !self.has("(") {
             return Ok(Expression::Name(Name::new(Arc::clone(name), spot)));
         }
-        self.call(Arc::clone(name), spot)
+        self.call(Arc::clone(name), self.callee(name), spot)
     }
 
     fn in_round(&mut self) -> Checked<Expression> {

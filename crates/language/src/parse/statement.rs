@@ -82,6 +82,9 @@ impl Parser<'_> {
                 worded!("there is no “{0}”: {1}", "match", "write “if” and “elif”"),
             );
         }
+        if *self.peek() == Token::Mark("@") {
+            return problem(spot, "a dataclass stands outside the functions");
+        }
         if self.is_name("def") {
             return problem(spot, "functions stand outside others");
         }
@@ -151,7 +154,7 @@ impl Parser<'_> {
             }
             return Ok(Statement::Delete(target, spot));
         }
-        if self.has("pass") || self.has_extension("...") {
+        if self.has("pass") || self.has_extension("...") || self.has_import()? {
             return Ok(Statement::Pass);
         }
         if self.has("return") {

@@ -141,7 +141,7 @@ impl Design {
         };
         let count = match graph.roots[0] {
             Value::Int(count) => count,
-            _ if matches!(**graph.objects.first()?, Object::Set(_)) => return None,
+            _ if graph.objects.first()?.is_set() => return None,
             _ => {
                 for member in members(graph)? {
                     match member {
@@ -182,8 +182,9 @@ fn members(graph: &Graph) -> Option<Vec<Value>> {
     let mut heap = Heap::default();
     let Value::Object(number) = heap.load(graph)[0] else { return None };
     let object = heap.object(number);
-    let fits =
-        object.len() <= NODES_MAX.into() && !matches!(object, Object::Dict(_) | Object::Record(..));
+    let fits = object.len() <= NODES_MAX.into()
+        && !matches!(object, Object::Dict(_))
+        && !object.is_record();
     fits.then(|| heap.members(number))
 }
 

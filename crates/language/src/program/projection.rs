@@ -369,6 +369,7 @@ impl Pass {
         match builtin {
             All | Any | Bool | IsInstance | Len => 0,
             Enumerate | Iter | List | Next | Reversed | Tuple | Zip => taint,
+            _ if builtin.is_combinatoric() => taint,
             _ => self.consume(taint),
         }
     }

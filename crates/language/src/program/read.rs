@@ -5,10 +5,10 @@ use std::mem::take;
 use std::sync::{Arc, OnceLock};
 
 use super::{ABSENT, Computed, Design, Mentions, NAMES_MAX, NodeField, Program, SOURCE_BYTES_MAX};
-use crate::parse::{DECLARATIONS, DESIGN_DECLARATIONS, Line, parse};
+use crate::parse::{Class, DECLARATIONS, DESIGN_DECLARATIONS, FieldDefault, Line, parse};
 use crate::problem::{Checked, Problems, Spot, problem};
 use crate::resolve::{Known, Signature, resolve};
-use crate::tree::{Builtin, Expression, Function, Name, Statement};
+use crate::tree::{Builtin, Expression, Function, Name, Place, Statement};
 use crate::value::{Graph, Value};
 use stdx::worded;
 
@@ -107,6 +107,7 @@ impl Program {
             show_calls: Vec::new(),
             functions: Vec::new(),
             mentions: Vec::new(),
+            classes: Vec::new(),
             places: Vec::new(),
             constants: Vec::new(),
             computed: Vec::new(),
@@ -148,6 +149,7 @@ impl Program {
                 problems.note(self.take_obsolete(number, function));
             }
         }
+        self.take_classes(&reading.classes, problems);
         let mut number_of = |name: &Arc<str>| {
             let known = self.names.iter().position(|other| other == name);
             known.unwrap_or_else(|| {
@@ -158,6 +160,8 @@ impl Program {
         let node = std::iter::once(0).chain(self.fields.iter().map(|it| number_of(&it.name)));
         let mut kinds: Vec<Vec<u16>> = vec![node.collect()];
         kinds.extend(self.messages.iter().map(|it| it.fields.iter().map(&mut number_of).collect()));
+        let records = self.classes[kinds.len()..].iter().flatten();
+        kinds.extend(records.map(|it| it.fields.iter().map(&mut number_of).collect()));
         self.places = kinds.iter().map(|kind| places(kind, self.names.len())).collect();
         kinds.swap_remove(0)
     }
@@ -285,6 +289,7 @@ struct Reading {
     /// True if the first release would refuse them.
     is_extended: bool,
     functions: Vec<Function>,
+    classes: Vec<Class>,
     /// The place at which each name outside the functions was defined.
     taken: BTreeMap<Arc<str>, Spot>,
 }
@@ -297,6 +302,11 @@ impl Reading {
             Line::Constant(name, value) => {
                 problems.note(self.claim(&name.text, name.spot));
                 self.constants.push((name, value));
+            }
+            Line::Class(class) => {
+                if problems.note(self.claim(&class.name.text, class.name.spot)).is_some() {
+                    self.classes.push(class);
+                }
             }
             Line::Function(function) => {
                 problems.note(self.claim(&function.name, function.spot));
@@ -347,21 +357,41 @@ impl Reading {
         Ok(())
     }
 
-    /// Each default becomes a constant without a name: as in Python, it is computed once.
+    /// Those of the functions, and then those of the dataclasses.
     fn signatures(&mut self) -> Vec<Signature> {
-        let signature = |function: &mut Function| {
-            let first = self.constants.len();
-            for default in take(&mut function.defaults) {
-                self.constants.push((Name::new("".into(), function.spot), Function::of(default)));
-            }
-            let inputs = function.inputs.iter().map(|input| Arc::clone(&input.text)).collect();
-            Signature {
-                name: Arc::clone(&function.name),
-                inputs,
-                defaults: first..self.constants.len(),
-            }
+        // Each default becomes a constant without a name: as in Python, it is computed once.
+        let mut constant = |value, spot| {
+            let (name, place) =
+                (Name::new("".into(), spot), Place::Constant(self.constants.len() as u16));
+            self.constants.push((name.clone(), Function::of(value)));
+            Expression::Name(Name { place, ..name })
         };
-        self.functions.iter_mut().map(signature).collect()
+        let mut all = Vec::new();
+        for function in &mut self.functions {
+            all.push(Signature {
+                name: Arc::clone(&function.name),
+                inputs: function.inputs.iter().map(|input| Arc::clone(&input.text)).collect(),
+                defaults: function
+                    .defaults
+                    .drain(..)
+                    .map(|it| constant(it, function.spot))
+                    .collect(),
+                takes_record: function.takes_record(),
+            });
+        }
+        for Class { name, fields, defaults, .. } in &mut self.classes {
+            let defaults = defaults.drain(..).map(|default| match default {
+                FieldDefault::Constant(value) => constant(value, name.spot),
+                FieldDefault::Factory(call) => Expression::Call(call),
+            });
+            all.push(Signature {
+                name: Arc::clone(&name.text),
+                inputs: fields.clone(),
+                defaults: defaults.collect(),
+                takes_record: false,
+            });
+        }
+        all
     }
 
     fn claim(&mut self, name: &Arc<str>, spot: Spot) -> Checked<()> {

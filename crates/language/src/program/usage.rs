@@ -148,7 +148,7 @@ impl Program {
         let is_called = self.reached(handlers.chain(others).chain(outside));
         let mut uncalled = Vec::new();
         for (number, function) in (0..).zip(&self.functions) {
-            if !is_called[usize::from(number)] {
+            if !is_called[usize::from(number)] && !function.is_factory() {
                 let reads_nodes = || !self.fields_of(&self.reached([number])).is_empty();
                 let is_property = match &function.inputs[..] {
                     [input] if *input.text == *"nodes" || reads_nodes() => true,

@@ -4,12 +4,12 @@ use std::sync::Arc;
 
 use super::Scope;
 use crate::problem::{Checked, perhaps, problem};
-use crate::tree::{Builtin, Call, Callee, Expression, Name, Place};
+use crate::tree::{Builtin, Call, Callee, Expression, Name};
 use crate::value::Value;
 use stdx::worded;
 
-/// The types that `isinstance` knows beside the kinds of message.
-const TYPES: [&str; 7] = ["bool", "dict", "int", "list", "set", "str", "tuple"];
+/// The types that `isinstance` knows beside the kinds of record.
+const TYPES: [&str; 8] = ["bool", "dict", "frozenset", "int", "list", "set", "str", "tuple"];
 
 impl Scope<'_, '_> {
     pub(super) fn call(&mut self, call: &mut Call) -> Checked<()> {
@@ -32,12 +32,24 @@ impl Scope<'_, '_> {
             }
             return Ok(());
         }
-        let messages = &self.known.program.messages;
+        let program = self.known.program;
+        if let Some((kind, ..)) = program.dataclasses().find(|it| *it.1 == **name)
+            && let Some(signature) = self.known.functions.iter().rposition(|it| it.name == *name)
+        {
+            call.callee =
+                if program.is_message(kind) { Callee::Message(kind) } else { Callee::Record(kind) };
+            return self.bind(call, signature, 0);
+        }
+        let messages = &program.messages;
         if let Some(place) = messages.iter().position(|kind| kind.name == *name) {
             call.callee = Callee::Message(place as u16 + 1);
             return self.bind(call, messages[place].function.into(), 1);
         }
         if let Some(place) = self.known.functions.iter().position(|it| it.name == *name) {
+            if self.known.functions[place].takes_record {
+                let text = "a handler that takes a whole record cannot be called: move its body to a function";
+                return problem(spot, text);
+            }
             call.callee = Callee::Function(place as u16);
             self.known.mentions.functions.push(place as u16);
             self.known.mentions.open_calls.push(place as u16);
@@ -46,17 +58,17 @@ impl Scope<'_, '_> {
         self.known.problems.unless_doubtful(name)?;
         self.known.problems.unless_doubtful(&format!("on_{name}"))?;
         if name.starts_with(|c: char| c.is_ascii_uppercase()) {
-            let near = perhaps(name, self.known.program.messages.iter().map(|kind| &*kind.name));
-            let text = near.after(worded!(
-                "no node would understand “{0}”: there is no “def on_{1}(sender, …)”",
-                name,
-                name
-            ));
-            return problem(spot, text);
+            return problem(spot, perhaps(name, self.record_names()).after(no_handler(name)));
         }
         let functions = self.known.functions.iter().map(|it| &*it.name);
         let near = perhaps(name, functions.chain(Builtin::WORDS.iter().copied()));
         problem(spot, near.after(worded!("there is no function “{0}”", name)))
+    }
+
+    fn record_names(&self) -> impl Iterator<Item = &str> {
+        let program = self.known.program;
+        let others = program.dataclasses().filter(|it| !program.is_message(it.0));
+        program.messages.iter().map(|kind| &*kind.name).chain(others.map(|it| it.1))
     }
 
     /// Gives each input of a function from `first` on its argument or its default.
@@ -81,12 +93,17 @@ impl Scope<'_, '_> {
             call.arguments.push(value);
         }
         let count = order.len();
-        for (place, constant) in (0..inputs.len()).rev().zip(signature.defaults.clone().rev()).rev()
-        {
+        for (place, default) in (0..inputs.len()).rev().zip(signature.defaults.iter().rev()).rev() {
             if !order.contains(&place) {
                 order.push(place);
-                let (text, place) = (Arc::clone(&inputs[place]), Place::Constant(constant as u16));
-                call.arguments.push(Expression::Name(Name { text, spot, place }));
+                let mut default = default.clone();
+                match &mut default {
+                    Expression::Name(name) => {
+                        (name.text, name.spot) = (Arc::clone(&inputs[place]), spot)
+                    }
+                    factory => self.expression(factory)?,
+                }
+                call.arguments.push(default);
             }
         }
         if order.len() != inputs.len() {
@@ -112,8 +129,7 @@ impl Scope<'_, '_> {
             *types = Expression::Tuple(vec![types.clone()]);
         }
         let Expression::Tuple(all) = types else { return Ok(()) };
-        let kinds = self.known.program.messages.iter().map(|kind| &*kind.name);
-        let known: Vec<&str> = TYPES.into_iter().chain(kinds).collect();
+        let known: Vec<&str> = TYPES.into_iter().chain(self.record_names()).collect();
         for one in all {
             match one {
                 Expression::Name(name) if known.contains(&&*name.text) => {
@@ -147,10 +163,14 @@ impl Scope<'_, '_> {
             Print => (0, 20, "a, b, …"),
             Choose => (1, 1, "[a, b, …]"),
             IsUp => (1, 1, "node"),
-            Bool | Dict | Int | List | Set | Str | Tuple => (0, 1, "value"),
+            Bool | Dict | Builtin::Frozenset | Int | List | Set | Str | Tuple => (0, 1, "value"),
             Max | Min => (1, 20, "a, b, …"),
             Range => (1, 3, "from, below, step"),
             Zip => (2, 20, "a, b, …"),
+            Builtin::Combinations | Builtin::CombinationsWithReplacement => (2, 2, "values, r"),
+            Builtin::Permutations => (1, 2, "values, r"),
+            Builtin::Product => (0, 20, "a, b, …"),
+            Builtin::Replace => (1, 1, "record, field=value"),
             Send => (2, 2, "node, message"),
             Broadcast => (1, 1, "message"),
             Reply => (2, 2, "client, answer"),
@@ -162,7 +182,12 @@ impl Scope<'_, '_> {
             Random => (2, 2, "least, most"),
         };
         match (builtin, call.arguments.len()) {
-            (Dict, _) => {}
+            (Dict | Builtin::Replace, _) => {}
+            (Builtin::Product, _) => check_keywords(call, &["repeat"])?,
+            (_, 1) if builtin.is_combinatoric() => {
+                check_keywords(call, &["r"])?;
+                call.arguments.extend(call.named.pop().map(|it| it.1));
+            }
             (Sorted, _) => check_keywords(call, &["key", "reverse"])?,
             (Min | Max, 1) => check_keywords(call, &["key", "default"])?,
             (Min | Max, _) => check_keywords(call, &["key"])?,
@@ -183,7 +208,8 @@ impl Scope<'_, '_> {
                 ),
             );
         }
-        let may_unpack = builtin == Print || (matches!(builtin, Min | Max) && arguments.len() > 1);
+        let may_unpack = matches!(builtin, Print | Builtin::Product)
+            || (matches!(builtin, Min | Max) && arguments.len() > 1);
         if !may_unpack && arguments.iter().any(Expression::is_star) {
             return problem(*spot, "say each argument by itself");
         }
@@ -203,6 +229,12 @@ impl Scope<'_, '_> {
         }
         if let (Send | IsUp, [node, ..]) = (builtin, &arguments[..]) {
             self.check_node(node, *spot)?;
+        }
+        if let (Send | Broadcast, Some(Expression::Call(sent))) = (builtin, arguments.last())
+            && matches!(sent.callee, Callee::Record(_))
+        {
+            self.known.problems.unless_doubtful(&format!("on_{}", sent.name))?;
+            return problem(sent.spot, no_handler(&sent.name));
         }
         self.known.mentions.builtins |= 1 << builtin as u8;
         self.known.mentions.is_extended |= builtin.is_extension()
@@ -250,6 +282,10 @@ impl Scope<'_, '_> {
             }
         }
     }
+}
+
+pub(crate) fn no_handler(message: &str) -> String {
+    worded!("no node would understand “{0}”: there is no “def on_{1}(sender, …)”", message, message)
 }
 
 fn check_keywords(call: &Call, known: &[&str]) -> Checked<()> {

@@ -12,6 +12,7 @@ impl<O: Observer> Run<'_, O> {
             Builtin::List => Ok(self.heap.make(Object::List(all))),
             Builtin::Tuple => Ok(self.heap.make(Object::Tuple(all))),
             Builtin::Set => self.set(all, spot),
+            Builtin::Frozenset => self.set(all, spot).map(|set| self.frozen(set)),
             Builtin::Any => Ok(Value::Bool(all.iter().any(|value| self.is_true(value)))),
             Builtin::All => Ok(Value::Bool(all.iter().all(|value| self.is_true(value)))),
             Builtin::Sum => {

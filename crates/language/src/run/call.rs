@@ -4,7 +4,7 @@ use super::{Observation, Observer, Run};
 
 use crate::event::{Effect, Message};
 use crate::problem::{Checked, Spot, problem};
-use crate::program::NODE;
+use crate::resolve::no_handler;
 use crate::tree::{Builtin, Call, Callee, Expression, Operator};
 use crate::value::{Object, Value};
 use stdx::worded;
@@ -41,6 +41,11 @@ impl<O: Observer> Run<'_, O> {
             Callee::Message(kind) => {
                 let fields =
                     self.inputs(call, self.program.messages[usize::from(kind) - 1].fields.len())?;
+                Ok(self.heap.make(Object::Record(kind, fields)))
+            }
+            Callee::Record(kind) => {
+                let fields =
+                    self.inputs(call, self.program.class(kind).map_or(0, |it| it.fields.len()))?;
                 Ok(self.heap.make(Object::Record(kind, fields)))
             }
             Callee::Rule(rule) => {
@@ -138,11 +143,13 @@ impl<O: Observer> Run<'_, O> {
     }
 
     fn builtin(&mut self, builtin: Builtin, call: &Call) -> Checked<Value> {
-        use Builtin::{All, Any, Choose, Dict, Len, List, Max, Min, Next, Set, Sorted, Sum, Tuple};
+        use Builtin::{
+            All, Any, Choose, Dict, Frozenset, Len, List, Max, Min, Next, Set, Sorted, Sum, Tuple,
+        };
         let spot = call.spot;
         match (builtin, &call.arguments[..]) {
-            (List | Tuple | Set, []) => self.fold(builtin, Vec::new(), spot),
-            (List | Tuple | Set | Sum | Any | All, [of]) => {
+            (List | Tuple | Set | Frozenset, []) => self.fold(builtin, Vec::new(), spot),
+            (List | Tuple | Set | Frozenset | Sum | Any | All, [of]) => {
                 self.note(Observation::Fold(builtin, of));
                 let all = self.gathered(of, spot)?;
                 self.fold(builtin, all, spot)
@@ -197,6 +204,7 @@ impl<O: Observer> Run<'_, O> {
             IsUp => {
                 Ok(Value::Bool(!self.environment.down.contains(&self.node_number(&first, spot)?)))
             }
+            Builtin::Replace => self.replaced(&first, call),
             Print => self.print_line(values, call),
             Builtin::IsRestart | Builtin::Nonce if !self.is_starting => {
                 problem(spot, format!("only “on_start” can call “{}”", call.name))
@@ -242,9 +250,7 @@ impl<O: Observer> Run<'_, O> {
             },
             Len => match &first {
                 Value::Text(_) => Ok(Value::Int(self.len_of(&first) as i64)),
-                Value::Object(number)
-                    if !matches!(self.heap.object(*number), Object::Record(..)) =>
-                {
+                Value::Object(number) if !self.heap.object(*number).is_record() => {
                     Ok(Value::Int(self.len_of(&first) as i64))
                 }
                 _ => problem(spot, format!("{} has no length", self.kind(&first))),
@@ -339,7 +345,9 @@ impl<O: Observer> Run<'_, O> {
             if is_pairs { self.cursor(of, spot)? } else { self.cursor_of(&given, spot)? };
         while let Some(pair) = self.next(&mut cursor, spot)? {
             match &pair {
-                Value::Object(pair) if self.heap.object(*pair).len() == 2 => {
+                entry @ Value::Object(pair)
+                    if self.heap.object(*pair).len() == 2 && self.class_of(entry).is_none() =>
+                {
                     let (key, value) = (self.heap.at(*pair, 0), self.heap.at(*pair, 1));
                     self.put(*number, key, value, spot)?;
                 }
@@ -353,11 +361,14 @@ impl<O: Observer> Run<'_, O> {
     pub(crate) fn message(&self, value: &Value, spot: Spot) -> Checked<Message> {
         if let Value::Object(number) = value
             && let Object::Record(kind, fields) = self.heap.object(*number)
-            && *kind != NODE
+            && self.program.is_message(*kind)
         {
             let fields: Vec<Value> =
                 (0..fields.len()).map(|place| self.heap.at(*number, place)).collect();
             return Ok(Message { kind: kind - 1, fields: self.heap.graph(&fields) });
+        }
+        if let Some(class) = self.class_of(value) {
+            return problem(spot, no_handler(&class.name.text));
         }
         problem(spot, format!("expected a message such as “Vote(…)”, found {}", self.kind(value)))
     }

@@ -4,7 +4,7 @@ use super::{Observation, Observer, Run};
 use crate::problem::{Checked, Spot, problem};
 use crate::program::ABSENT;
 use crate::tree::{Expression, Field};
-use crate::value::{Object, Value};
+use crate::value::{FROZENSET, Object, Value};
 
 /// Up to so many links are computed by recursion, which needs no list.
 const SHORT_MAX: usize = 16;
@@ -80,6 +80,7 @@ impl<O: Observer> Run<'_, O> {
     pub(super) fn field(&mut self, of: &Value, field: &Field) -> Checked<Value> {
         if let Value::Object(number) = of
             && let Object::Record(kind, fields) = self.heap.object(*number)
+            && *kind != FROZENSET
         {
             let place = self.program.places[usize::from(*kind)][usize::from(field.number)];
             if usize::from(place) < fields.len() {

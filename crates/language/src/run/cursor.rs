@@ -1,5 +1,6 @@
 //! Going through values one by one, as they are at each turn.
 
+use super::itertools::Tuples;
 use super::{Observation, Observer, Run};
 use std::sync::Arc;
 
@@ -20,6 +21,7 @@ pub(super) enum Cursor {
     Enumerate(i64, Box<Cursor>),
     Zip(Vec<Cursor>),
     Reversed(u32, usize),
+    Tuples(Box<Tuples>),
 }
 
 /// The part of an entry that a dictionary's cursor gives.
@@ -104,6 +106,11 @@ impl<O: Observer> Run<'_, O> {
                     ),
                 }
             }
+            Expression::Call(call @ Call { callee: Callee::Builtin(it), .. })
+                if it.is_combinatoric() =>
+            {
+                Ok(Cursor::Tuples(Box::new(self.inside(|run| run.tuples(*it, call))?)))
+            }
             _ => {
                 let value = self.value(of)?;
                 self.cursor_of(&value, spot)
@@ -118,7 +125,7 @@ impl<O: Observer> Run<'_, O> {
                 let object = self.heap.object(*number);
                 let size = match object {
                     Object::Set(_) | Object::Dict(_) => Some(object.len()),
-                    Object::Record(..) => {
+                    _ if object.is_record() => {
                         return problem(
                             spot,
                             format!("{} holds nothing to go through", self.kind(value)),
@@ -168,6 +175,7 @@ impl<O: Observer> Run<'_, O> {
                 *count = next;
                 Ok(Some(self.heap.make(Object::Tuple(vec![Value::Int(*count - 1), value]))))
             }
+            Cursor::Tuples(tuples) => self.next_tuple(tuples, spot),
             Cursor::Zip(all) => {
                 let mut values = Vec::with_capacity(all.len());
                 for cursor in all {

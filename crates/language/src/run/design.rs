@@ -103,9 +103,7 @@ impl<O: Observer> Run<'_, O> {
     pub(super) fn choose(&mut self, options: &Value, spot: Spot) -> Checked<Value> {
         self.acting(spot)?;
         let number = match options {
-            Value::Object(number) if !matches!(self.heap.object(*number), Object::Record(..)) => {
-                *number
-            }
+            Value::Object(number) if !self.heap.object(*number).is_record() => *number,
             _ => {
                 return problem(
                     spot,
@@ -188,7 +186,9 @@ impl<O: Observer> Run<'_, O> {
             "up" if kind == NODE && self.sees_world => {
                 Some(Value::Bool(!self.crashed.contains(&number)))
             }
-            "kind" if kind != NODE => Some(Value::Text(self.program.record_name(kind))),
+            "kind" if self.program.is_message(kind) => {
+                Some(Value::Text(self.program.record_name(kind)))
+            }
             "sender" | "receiver" => {
                 let place = self.envelopes.binary_search_by_key(&number, |it| it.0).ok()?;
                 Some(Value::Int(self.envelopes[place].1[usize::from(field == "receiver")].into()))

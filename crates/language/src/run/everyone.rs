@@ -71,6 +71,9 @@ impl<O: Observer> Run<'_, O> {
 
     /// `of.field = value`.
     pub(super) fn set_field(&mut self, of: &Value, field: &Field, value: Value) -> Checked<()> {
+        if let (Value::Object(number), Some(class)) = (of, self.class_of(of)) {
+            return self.set_record_field(*number, class, field, value);
+        }
         let (Value::Object(handle), Some(Object::Record(NODE, _))) = (of, self.object(of)) else {
             return problem(field.spot, ONLY_OWN_FIELDS);
         };

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use crate::problem::{Checked, Spot, problem};
 use crate::tree::{Expression, Method, Operator};
-use crate::value::{Object, Value};
+use crate::value::{FROZENSET, Object, Value};
 
 impl<O: Observer> Run<'_, O> {
     pub(super) fn method_call(
@@ -28,6 +28,12 @@ impl<O: Observer> Run<'_, O> {
             return Ok(Value::None);
         }
         let given = match arguments {
+            // Keyword arguments, which the parser has made a dictionary.
+            [Expression::Dict(_, at)]
+                if *at == spot && !matches!(self.object(of), Some(Object::Dict(_))) =>
+            {
+                return problem(spot, "arguments have no names here: give them in their order");
+            }
             [only] if only.is_iterator() => vec![self.listed(only, spot)?],
             _ => self.values(arguments)?,
         };
@@ -180,6 +186,10 @@ impl<O: Observer> Run<'_, O> {
                 problem(spot, format!("{value} is not in it"))
             }
             (Object::Set(_), Method::Add, 1) => {
+                // `find` accepts a set, which cannot be a member.
+                if let Some(Object::Set(_)) = self.object(&given[0]) {
+                    self.hashable(&given[0], spot)?;
+                }
                 if self.find(number, &given[0], spot)?.is_none() {
                     self.spend(1 + len / 8, spot)?;
                     let (mut place, mut high) = (0, len);
@@ -277,6 +287,9 @@ impl<O: Observer> Run<'_, O> {
             }
             (Object::Dict(_), Method::Keys | Method::Values | Method::Items, 0) => {
                 problem(spot, format!("write “list(…)” or “set(…)” around “.{}()”", method.word()))
+            }
+            (Object::Record(FROZENSET, _), ..) => {
+                self.method_of_frozenset(number, method, given, spot)
             }
             (Object::Set(_), ..) => {
                 self.method_of_set(number, method, &given, spot)?.map_or_else(|| unknown(self), Ok)

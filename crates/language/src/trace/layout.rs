@@ -27,6 +27,10 @@ struct LogicalLine {
     tokens: std::ops::Range<usize>,
 }
 
+fn is_keyword(word: &str) -> bool {
+    matches!(word, "class" | "from" | "import") || is_reserved(word) && !matches!(word, "me" | "my")
+}
+
 fn is_word(token: &Token, word: &str) -> bool {
     matches!(token, Token::Name(name) if **name == *word)
 }
@@ -127,9 +131,7 @@ impl Layout {
             while let Some((token, start)) = tokens.next_if(|it| it.1.line == line) {
                 let kind = match token {
                     Token::Text(_) | Token::FormatStart => "string",
-                    Token::Name(word) if is_reserved(word) && !matches!(&**word, "me" | "my") => {
-                        "keyword"
-                    }
+                    Token::Name(word) if is_keyword(word) => "keyword",
                     _ => continue,
                 };
                 end = self.token_end(*start).unwrap_or(*start);

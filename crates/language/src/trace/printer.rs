@@ -168,12 +168,13 @@ impl<'a> Printer<'a> {
             }
             let ((first, second), limits) = (heap.pair(number, index), (bytes, levels - 1));
             let inner = match object {
-                Object::Record(kind @ 1.., _) => {
+                Object::Record(kind, _) if self.program.is_message(*kind) => {
                     self.program.nodes_in_message(usize::from(kind - 1), index)
                 }
                 Object::Dict(_) => numbers.key(),
                 _ => numbers.member(index),
             };
+            self.program.print_field_name(object, index, text);
             self.print(heap, (&first, &inner), text, limits);
             if let Object::Dict(_) = object {
                 *text += ": ";

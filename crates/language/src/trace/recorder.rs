@@ -287,7 +287,7 @@ impl<'a> Recorder<'a> {
 
     fn variables_of(&self, run: &Run, target: &Target) -> Vec<Variable> {
         let names = target.leaves().into_iter().filter_map(|leaf| match leaf {
-            Target::Item(of, ..) | Target::Slice(of, ..) => root_of(of),
+            Target::Field(of, _) | Target::Item(of, ..) | Target::Slice(of, ..) => root_of(of),
             other => other.name(),
         });
         self.variables(run, &names.collect::<Vec<_>>())
@@ -434,7 +434,7 @@ impl<'a> Recorder<'a> {
             if index == 0 {
                 text = self.printer.value(&run.heap, &sides[0], &numbers[0]);
             }
-            let are_sets = matches!(run.object(&sides[0]), Some(Object::Set(_)));
+            let are_sets = run.object(&sides[0]).is_some_and(Object::is_set);
             let sign = relation(*how, holds || index + 1 < operands.len(), are_sets);
             text += &format!(" {sign} {}", self.printer.value(&run.heap, &sides[1], &numbers[1]));
         }

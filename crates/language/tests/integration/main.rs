@@ -4,4 +4,5 @@ mod bounds;
 mod designs;
 mod programs;
 mod python;
+mod records;
 mod refused;

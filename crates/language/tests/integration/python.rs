@@ -192,6 +192,9 @@ fn what_it_does_python_does() {
 }
 
 const OUTSIDE: &str = "from typing import Optional
+import dataclasses, itertools, itertools as it
+from dataclasses import dataclass, field, replace
+from itertools import combinations, permutations, product, product as cross
 LOW, HIGH = 0, 1
 LIMIT: int = 10
 RED, GREEN, BLUE = range(3)
@@ -201,9 +204,52 @@ WEIGHTS = {name: len(name) for name in NAMES}
 QUORUM = {1, 2}
 def scaled(x: int, by: Optional[int] = LIMIT, plus=0) -> int: return x * by + plus
 def on_Vote(sender, term, granted=True): pass
+@dataclass
+class Entry:
+    'A docstring.'
+    term: int
+    value: Optional[str] = None
+    acks: list[int] = field(default_factory=list)
+    seen: dict = dataclasses.field(default_factory=lambda: {'x': [LIMIT]})
+@dataclasses.dataclass(frozen=True, order=True)
+class Ballot: round: int; node: int = field(default=HIGH)
+@dataclass()
+class Empty: pass
+def on_Ballot(sender, round, node): pass
+ZERO = Ballot(0)
 ";
 const SETUP: &str = "n = 3\nxs = [3, 1, 2]\ns = {1, 2, 4}\nd = {'a': 1, 'b': 2}\n\
     pairs = [(1, 'b'), (2, 'c'), (2, 'a')]";
+
+#[test]
+fn records_and_frozen_sets_fail_where_python_does() {
+    let cases = [
+        ("Ballot(1).node = 2", "replace(record, node=…)"),
+        ("{Entry(1)}", "frozen=True"),
+        ("{Ballot([])}", "tuples and frozensets"),
+        ("Entry(1) < Entry(2)", "order=True"),
+        ("Ballot(1) < (2, 1)", "no order"),
+        ("Entry(1).node", "no field"),
+        ("replace(ZERO, term=1)", "no field “term”"),
+        ("replace((1,))", "expected a record"),
+        ("a, b = ZERO", "go through"),
+        ("dict([ZERO])", "pairs"),
+        ("len(ZERO)", "no length"),
+        ("frozenset().add(1)", "new one"),
+        ("frozenset([1]).term", "no field"),
+        ("frozenset([1])[0]", "no places"),
+        ("set().add({1})", "frozenset(…)"),
+        ("{1} in {}", "frozenset(…)"),
+        ("set().update(a=1)", "no names"),
+        ("list(combinations([1], -1))", "found -1"),
+    ];
+    let sources = cases.map(|(body, _)| format!("{OUTSIDE}{}", program(body)));
+    assert_eq!(compare(&sources), (0, cases.len()));
+    for (source, (body, says)) in sources.iter().zip(cases) {
+        let problem = here(source).unwrap_err();
+        assert!(problem.contains(says), "{body}: {problem}");
+    }
+}
 
 #[test]
 fn everyday_constructs_work_as_in_python_or_name_an_alternative() {

@@ -32,7 +32,7 @@ fn what_python_would_do_otherwise_is_refused_with_its_remedy() {
         ("send(1, Vtoe())", 13, "def on_Vtoe"),
         ("set_timer(\"elction\", 1)", 5, "timeout_elction"),
         ("rule(\"One vote\")", 5, "small letters"),
-        ("import os", 5, "import"),
+        ("import os", 12, "import"),
         ("x = rnage(3)", 9, "did you mean “range”"),
         ("client.term = 1", 12, "own fields"),
         ("break", 5, "no loop"),

@@ -8,7 +8,7 @@ use crate::tree::{
     Block, Builtin, Call, Callee, Comprehension, Expression, Field, Method, Name, Operator, Place,
     Shape, Statement, Target,
 };
-use crate::value::{Graph, Object, Value};
+use crate::value::{FROZENSET, Graph, Object, Value};
 
 /// The most expressions that are visited in all passes. A program that needs more gets no names.
 const VISITS_MAX: u32 = 100_000;
@@ -84,13 +84,14 @@ fn of_value(graph: &Graph, value: &Value, depth: u8) -> Type {
     match &*graph.objects[*number as usize] {
         object if depth == 0 || object.len() > MEMBERS_MAX => Type::Any,
         Object::Tuple(all) => Type::tuple(all.iter().map(inner).collect()),
-        Object::List(all) | Object::Set(all) => {
+        Object::List(all) | Object::Set(all) | Object::Record(FROZENSET, all) => {
             Type::collection(all.iter().fold(Type::Neutral, |joined, it| joined.join(&inner(it))))
         }
         Object::Dict(all) => all.iter().fold(empty_dictionary(), |joined, (key, value)| {
             joined.join(&Type::dictionary(inner(key), inner(value)))
         }),
-        _ => Type::Any,
+        Object::Record(_, all) => Type::tuple(all.iter().map(inner).collect()),
+        Object::Range(..) => Type::Any,
     }
 }
 
@@ -111,12 +112,30 @@ fn of_builtin(builtin: Builtin, arguments: &[Type]) -> Type {
         }
         Builtin::Iter => first,
         Builtin::Choose | Builtin::Next => first.element().join(&Type::join_all(&arguments[1..])),
-        List | Reversed | Set | Sorted | Tuple => Type::collection(first.element()),
+        List | Reversed | Set | Sorted | Tuple | Builtin::Frozenset => {
+            Type::collection(first.element())
+        }
+        Builtin::Combinations | Builtin::CombinationsWithReplacement | Builtin::Permutations => {
+            Type::collection(Type::collection(first.element()))
+        }
         Dict => first.join(&empty_dictionary()),
         Max | Min if arguments.len() == 1 => first.element(),
         Max | Min => Type::join_all(arguments),
         _ => Type::Any,
     }
+}
+
+/// An instance of a dataclass has the type of the tuple of its fields.
+fn of_record(call: &Call, arguments: &[Type]) -> Type {
+    if call.arguments.iter().any(Expression::is_star) {
+        return Type::Any;
+    }
+    let mut fields = arguments.to_vec();
+    call.order
+        .iter()
+        .zip(arguments)
+        .for_each(|(index, argument)| fields[*index] = argument.clone());
+    Type::tuple(fields)
 }
 
 /// A place that has a type.
@@ -168,6 +187,33 @@ impl<'a> Pass<'a> {
         }
         all.extend(matches!(&*field.text, "sender" | "receiver").then_some(Type::Node));
         Type::join_all(&all)
+    }
+
+    /// The index of a field in each dataclass that a record of this type can belong to.
+    fn field_indices(&self, record: &[Type], field: &str) -> Vec<usize> {
+        let classes = self.program.dataclasses().filter(|it| it.2.len() == record.len());
+        classes.filter_map(|it| it.2.iter().position(|name| **name == *field)).collect()
+    }
+
+    /// The type of a record whose field may also have this value.
+    fn with_field(&self, record: &Type, field: &str, value: &Type) -> Type {
+        let Type::Tuple(fields) = record else {
+            return if *record == Type::Neutral { Type::Neutral } else { Type::Any };
+        };
+        let mut fields = fields.to_vec();
+        for index in self.field_indices(&fields, field) {
+            fields[index] = fields[index].join(value);
+        }
+        Type::tuple(fields)
+    }
+
+    /// `of.field = value`, of a node or a dataclass.
+    fn put_field(&mut self, of: &Expression, field: &Field, value: &Type) {
+        self.widen(self.field(field), value);
+        if self.program.is_dataclass_field(&field.text) {
+            let record = self.expression(of);
+            self.change(of, &self.with_field(&record, &field.text, value));
+        }
     }
 
     fn known(&mut self, slot: Option<Slot>) -> Option<&mut Type> {
@@ -251,7 +297,8 @@ impl<'a> Pass<'a> {
     fn assign(&mut self, target: &Target, value: &Type) {
         match target {
             Target::Name(name) => self.widen(self.variable(name), value),
-            Target::Own(field) | Target::Field(_, field) => self.widen(self.field(field), value),
+            Target::Own(field) => self.widen(self.field(field), value),
+            Target::Field(of, field) => self.put_field(of, field, value),
             Target::Item(of, key, _) => self.put(of, key, value),
             Target::Ghost(_) => {}
             Target::Slice(of, ..) => self.change(of, &Type::collection(value.element())),
@@ -280,9 +327,8 @@ impl<'a> Pass<'a> {
     fn change(&mut self, collection: &Expression, by: &Type) {
         match collection {
             Expression::Name(name) => self.widen(self.variable(name), by),
-            Expression::Own(field) | Expression::Field(_, field) => {
-                self.widen(self.field(field), by)
-            }
+            Expression::Field(of, field) => self.put_field(of, field, by),
+            Expression::Own(field) => self.widen(self.field(field), by),
             Expression::Item(of, key, _) => self.put(of, key, by),
             Expression::Method(of, Method::Get | Method::SetDefault, arguments, _) => {
                 if let Some(key) = arguments.first() {
@@ -334,6 +380,17 @@ impl<'a> Pass<'a> {
             Expression::Name(name) => self.read(self.variable(name)),
             Expression::Own(field) => self.read(self.field(field)),
             Expression::Minus(of, _) if matches!(**of, Expression::Constant(_)) => Type::Neutral,
+            Expression::Field(of, field) if self.program.is_dataclass_field(&field.text) => {
+                match self.expression(of) {
+                    Type::Tuple(fields) => {
+                        let indices = self.field_indices(&fields, &field.text).into_iter();
+                        indices.fold(Type::Neutral, |joined, index| joined.join(&fields[index]))
+                    }
+                    _ if self.types.follows_records => self.record_field(field),
+                    Type::Neutral => Type::Neutral,
+                    _ => Type::Any,
+                }
+            }
             Expression::Field(of, field) if self.types.follows_records => {
                 self.expression(of);
                 self.record_field(field)
@@ -423,7 +480,14 @@ impl<'a> Pass<'a> {
             }
             Callee::Message(kind) => {
                 pass_to(messages[usize::from(kind - NODE - 1)].function, 1);
-                Type::Any
+                self.program.class(kind).map_or(Type::Any, |_| of_record(call, &arguments))
+            }
+            Callee::Record(_) => of_record(call, &arguments),
+            Callee::Builtin(Builtin::Replace) => {
+                call.named.iter().fold(arguments[0].clone(), |record, it| {
+                    let value = self.expression(&it.1);
+                    self.with_field(&record, &it.0.text, &value)
+                })
             }
             Callee::Builtin(Builtin::Range) if call.arguments.last().is_some_and(is_node_count) => {
                 Type::collection(Type::Node)
