@@ -41,6 +41,8 @@ pub(crate) struct Record {
     /// operations and commands.
     pub handler: Option<u16>,
     pub choices: Vec<ChoiceMade>,
+    /// The calls of `choose(…, fair=True)`, in a search.
+    pub fair_choices: Vec<(NodeId, language::FairChoice)>,
     /// True if a choice had too many outcomes to be among those.
     pub has_large_choice: bool,
     pub printed: Vec<String>,

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use language::{Design, Handler};
+use language::{Design, Fairness, Handler};
 
 use super::{Config, Refusal, Status, World};
 use crate::model::action::ActionKind;
@@ -62,6 +62,14 @@ impl Config {
     /// True if a crashed node comes back.
     pub fn restarts(&self) -> bool {
         self.design().is_none_or(|design| !design.stays_down)
+    }
+
+    /// The fairness of an event after the end of faults. Only an action's can be other than weak.
+    pub(crate) fn fairness(&self, event: &ActionKind) -> Fairness {
+        match (Command::of(event), self.design()) {
+            (Some(Command::Action(action)), Some(design)) => design.fairness(action.into()),
+            _ => Fairness::Weak,
+        }
     }
 
     /// The value of `crash_loses_messages`, if it is declared.

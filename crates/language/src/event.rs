@@ -175,6 +175,14 @@ pub struct Step {
     pub lines: Vec<u32>,
     /// Each `choose`, in order.
     pub choices: Vec<Choice>,
+    fair_choices: Vec<crate::FairChoice>,
+}
+
+impl Step {
+    /// Each `choose(…, fair=True)`, if lines are traced.
+    pub fn fair_choices(&self) -> &[crate::FairChoice] {
+        &self.fair_choices
+    }
 }
 
 /// One call of `choose`.
@@ -356,6 +364,7 @@ impl Program {
             printed: trace.printed,
             lines: trace.lines,
             choices: trace.choices,
+            fair_choices: trace.fair_choices,
         }
     }
 

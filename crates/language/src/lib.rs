@@ -45,10 +45,11 @@ pub use event::{
 pub use problem::{Problem, Spot, Suggestion, perhaps};
 pub use program::sentence::{EventFields, SentenceInputs};
 pub use program::{
-    Design, Handler, MessageKind, NAMES_MAX, NodeField, NodeNumbers, Program, SHOWN,
+    Design, Fairness, Handler, MessageKind, NAMES_MAX, NodeField, NodeNumbers, Program, SHOWN,
     SOURCE_BYTES_MAX, VERSION,
 };
 pub use property::Snapshot;
+pub use run::fair_choice::FairChoice;
 pub use run::{STEPS_MAX, WORK_MAX};
 pub use value::{Graph, Object, Value};
 
@@ -72,6 +73,7 @@ pub const WORDS: &[&str] = &[
     "disk",
     "elif",
     "else",
+    "fairness",
     "False",
     "field",
     "for",

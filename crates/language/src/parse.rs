@@ -37,7 +37,7 @@ pub(crate) enum Line {
 pub(crate) const DECLARATIONS: [&str; 4] = ["disk", "memory", "settings", "show"];
 
 /// Further such words, which a source may also use as names of its own.
-pub(crate) const DESIGN_DECLARATIONS: [&str; 3] = ["budget", "cluster", "ghost"];
+pub(crate) const DESIGN_DECLARATIONS: [&str; 4] = ["budget", "cluster", "fairness", "ghost"];
 /// The same, of words that do not make a source a design.
 const ASSUMPTIONS: [&str; 2] = ["aliases", "tolerates"];
 /// The most constants of one line, and the most defaults of one function. Their code is copied for each.

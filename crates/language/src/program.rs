@@ -2,7 +2,9 @@
 
 mod assumptions;
 mod classes;
+mod counting;
 mod design;
+mod fairness;
 mod handlers;
 mod labels;
 mod node_numbers;
@@ -20,6 +22,7 @@ use crate::tree::Function;
 use crate::tree::Input;
 use crate::value::{Graph, Value};
 pub use design::Design;
+pub use fairness::Fairness;
 pub use node_numbers::NodeNumbers;
 pub(crate) use node_numbers::{Inferred, Typing};
 pub use show::SHOWN;

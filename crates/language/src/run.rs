@@ -10,6 +10,7 @@ mod cursor;
 mod design;
 mod everyone;
 mod itertools;
+pub(crate) mod fair_choice;
 mod method;
 mod observer;
 mod record;

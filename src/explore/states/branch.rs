@@ -19,6 +19,7 @@ pub(in crate::explore) struct Branch {
     /// See [`Record::handler`].
     pub handler: Option<u16>,
     pub timers: Box<[(NodeId, TimerChange)]>,
+    pub fair_choices: Box<[(NodeId, language::FairChoice)]>,
 }
 
 impl Branch {
@@ -35,6 +36,7 @@ impl Branch {
             outcomes,
             handler: record.handler,
             timers: record.timers.as_slice().into(),
+            fair_choices: record.fair_choices.as_slice().into(),
         }
     }
 

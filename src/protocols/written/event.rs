@@ -86,6 +86,7 @@ fn step(
         context.record().handler = Some(handler_of(&node.code.program, event) as u16);
         let timers = step.result.iter().flat_map(|done| &done.effects).filter_map(timer_change);
         context.record().timers.extend(timers.map(|change| (me, change)));
+        context.record().fair_choices.extend(step.fair_choices().iter().map(|it| (me, it.clone())));
         context.record().lines.append(&mut step.lines);
     } else if !step.printed.is_empty() {
         context.record().printed.append(&mut step.printed);

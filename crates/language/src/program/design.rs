@@ -13,8 +13,17 @@ use stdx::worded;
 const NODES_MAX: u16 = 1000;
 /// The longest name of a role, in characters.
 const ROLE_MAX: usize = 40;
-const CLUSTER: [&str; 7] =
-    ["nodes", "ordered", "may_crash", "restarts", "symmetric", "crash_loses_messages", "timers"];
+const CLUSTER: [&str; 9] = [
+    "nodes",
+    "ordered",
+    "may_crash",
+    "restarts",
+    "symmetric",
+    "crash_loses_messages",
+    "timers",
+    "messages_outrun_timers",
+    "max_copies",
+];
 
 /// The declarations of a design that is to be checked.
 #[derive(Clone, Debug, Default)]
@@ -58,6 +67,11 @@ pub struct Design {
     pub ghost_fields: Vec<Arc<str>>,
     /// The largest integer literal, product of literals, constant or setting.
     pub largest_number: i64,
+    /// The declared fairness of actions, by index.
+    pub(super) fairness: Vec<(usize, super::Fairness)>,
+    has_fair_choices: bool,
+    messages_outrun_timers: bool,
+    max_copies: Option<u8>,
 }
 
 impl Program {
@@ -66,6 +80,7 @@ impl Program {
         let design = &mut self.design;
         design.has_asserts = self.mentions.iter().any(|it| !it.asserts.is_empty());
         design.has_choices = calls(Builtin::Choose);
+        design.has_fair_choices = self.mentions.iter().any(|it| it.has_fair_choice);
         design.reads_clock = calls(Builtin::Now);
         design.detects_failures = calls(Builtin::IsUp);
         design.is_declared |= design.has_asserts
@@ -107,6 +122,21 @@ impl Program {
 }
 
 impl Design {
+    /// True if the source calls `choose(…, fair=True)`.
+    pub fn has_fair_choices(&self) -> bool {
+        self.has_fair_choices
+    }
+
+    /// True if, after the end of faults, no timer fires while a message could arrive.
+    pub fn messages_outrun_timers(&self) -> bool {
+        self.messages_outrun_timers
+    }
+
+    /// The declared number of copies in flight at which a retransmission waits.
+    pub fn max_copies(&self) -> Option<u8> {
+        self.max_copies
+    }
+
     fn take(&mut self, name: &Name, graph: &Graph) -> Checked<()> {
         match (&*name.text, &graph.roots[0]) {
             ("nodes", _) if self.take_nodes(graph).is_some() => {}
@@ -120,6 +150,9 @@ impl Design {
             ("crash_loses_messages", Value::Bool(value)) => {
                 self.crash_loses_messages = Some(*value)
             }
+            ("messages_outrun_timers", Value::Bool(value)) => self.messages_outrun_timers = *value,
+            ("max_copies", Value::Int(count @ 1..=99)) => self.max_copies = Some(*count as u8),
+            ("max_copies", _) => return expected(name, "1 … 99"),
             ("timers", Value::Text(word)) if ["in-order", "any-order"].contains(&&**word) => {
                 self.has_ordered_timers = **word == *"in-order"
             }
@@ -188,6 +221,6 @@ fn members(graph: &Graph) -> Option<Vec<Value>> {
     fits.then(|| heap.members(number))
 }
 
-fn expected(name: &Name, values: &str) -> Checked<()> {
+pub(super) fn expected(name: &Name, values: &str) -> Checked<()> {
     problem(name.spot, worded!("“{0}” takes one of these: {1}", name.text, values))
 }

@@ -69,6 +69,11 @@ pub(super) fn read(source: &str, problems: &mut Problems) -> Program {
     for (name, value) in &reading.budget {
         problems.note(program.take_budget(name, value));
     }
+    for (name, value) in &reading.fairness {
+        if problems.unless_doubtful(&format!("action_{}", name.text)).is_ok() {
+            problems.note(program.take_fairness(name, value));
+        }
+    }
     let [fields, ghost] = initialisers
         .each_ref()
         .map(|it| problems.note(program.members(it, program.usual_nodes, &[])));
@@ -221,7 +226,8 @@ impl Program {
         }
         let mut initialisers = [&mut reading.fields, &mut reading.ghost]
             .map(|all| Function::of(Expression::Tuple(all.drain(..).map(|it| it.1).collect())));
-        let declared = reading.cluster.iter_mut().chain(&mut reading.budget).map(|it| &mut it.1);
+        let declared = reading.cluster.iter_mut().chain(&mut reading.budget);
+        let declared = declared.chain(&mut reading.fairness).map(|it| &mut it.1);
         let declared = declared.chain(reading.requirements.iter_mut().flatten());
         declared.chain(&mut initialisers).for_each(|function| resolve(function, &mut known));
         if let Some(rule) = known.rules.first() {
@@ -281,6 +287,7 @@ struct Reading {
     settings: usize,
     cluster: Vec<(Name, Function)>,
     budget: Vec<(Name, Function)>,
+    fairness: Vec<(Name, Function)>,
     requirements: Vec<[Function; 2]>,
     tolerated: Vec<(Name, Expression)>,
     aliases: Vec<(Name, Expression)>,
@@ -350,6 +357,7 @@ impl Reading {
                     "tolerates" => self.tolerated.push((name, value)),
                     "aliases" => self.aliases.push((name, value)),
                     "budget" => self.budget.push((name, Function::of(value))),
+                    "fairness" => self.fairness.push((name, Function::of(value))),
                     _ => self.cluster.push((name, Function::of(value))),
                 }
             }

@@ -18,6 +18,7 @@ pub(crate) struct Mentions {
     pub ghosts: Vec<Arc<str>>,
     /// A bit for each built-in function.
     pub builtins: u64,
+    pub has_fair_choice: bool,
     /// The first lines of its statements.
     pub lines: Vec<u32>,
     /// The history variables and the functions that it names outside `Ghostly` statements.

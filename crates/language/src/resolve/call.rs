@@ -191,6 +191,10 @@ impl Scope<'_, '_> {
             (Sorted, _) => check_keywords(call, &["key", "reverse"])?,
             (Min | Max, 1) => check_keywords(call, &["key", "default"])?,
             (Min | Max, _) => check_keywords(call, &["key"])?,
+            (Choose, _) => {
+                check_keywords(call, &["fair"])?;
+                self.known.mentions.has_fair_choice |= !call.named.is_empty();
+            }
             (Print, _) => check_keywords(call, &["sep"])?,
             (Sum | Enumerate, 1) => {
                 check_keywords(call, &["start"])?;

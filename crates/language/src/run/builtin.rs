@@ -82,7 +82,7 @@ impl<O: Observer> Run<'_, O> {
     }
 
     /// The value of a keyword argument. A literal costs no work.
-    fn keyword(&mut self, call: &Call, word: &str) -> Checked<Option<Value>> {
+    pub(super) fn keyword(&mut self, call: &Call, word: &str) -> Checked<Option<Value>> {
         match call.keyword(word) {
             Some(Expression::Constant(value)) => Ok(Some(value.clone())),
             other => other.map(|value| self.value(value)).transpose(),

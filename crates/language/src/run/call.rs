@@ -193,7 +193,10 @@ impl<O: Observer> Run<'_, O> {
                 self.ordered_by(builtin, &all, call)
             }
             Min | Max => self.ordered_by(builtin, values, call),
-            Choose => self.choose(&first, spot),
+            Choose => {
+                let is_fair = self.keyword(call, "fair")?.is_some_and(|it| self.is_true(&it));
+                self.choose(&first, is_fair, spot)
+            }
             Now | IsUp if !self.sees_world => {
                 problem(spot, format!("only handlers and properties can call “{}”", call.name))
             }

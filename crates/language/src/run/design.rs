@@ -40,6 +40,7 @@ pub(crate) struct Trace {
     pub printed: Vec<String>,
     pub lines: Vec<u32>,
     pub choices: Vec<Choice>,
+    pub fair_choices: Vec<crate::FairChoice>,
     /// Naming options has an account of its own, so that it cannot change an outcome.
     naming_work: u64,
 }
@@ -100,7 +101,7 @@ impl<O: Observer> Run<'_, O> {
         Ok(())
     }
 
-    pub(super) fn choose(&mut self, options: &Value, spot: Spot) -> Checked<Value> {
+    pub(super) fn choose(&mut self, options: &Value, is_fair: bool, spot: Spot) -> Checked<Value> {
         self.acting(spot)?;
         let number = match options {
             Value::Object(number) if !self.heap.object(*number).is_record() => *number,
@@ -126,6 +127,9 @@ impl<O: Observer> Run<'_, O> {
             None => (self.surroundings.random)(0, last as i64) as usize,
         }
         .min(last);
+        if is_fair && self.environment.traces_lines {
+            self.record_fair_choice(number, place, spot);
+        }
         if self.environment.names_options {
             self.name_options(number, place, spot);
         }

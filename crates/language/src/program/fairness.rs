@@ -1,0 +1,50 @@
+//! The declaration `fairness(…)`: which actions a run must take.
+
+use super::{Design, Program};
+use crate::problem::{Checked, perhaps, problem};
+use crate::tree::{Function, Name};
+use crate::value::Value;
+use stdx::worded;
+
+/// The fairness of an action, which holds for each node separately.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+#[non_exhaustive]
+pub enum Fairness {
+    /// The action need not happen.
+    None,
+    /// The action is taken if it stays possible.
+    #[default]
+    Weak,
+    /// The action is taken if it is possible again and again.
+    Strong,
+}
+
+impl Design {
+    /// The fairness of the action at this index of [`Program::commands`].
+    pub fn fairness(&self, action: usize) -> Fairness {
+        self.fairness.iter().find(|it| it.0 == action).map(|it| it.1).unwrap_or_default()
+    }
+}
+
+impl Program {
+    pub(super) fn take_fairness(&mut self, name: &Name, value: &Function) -> Checked<()> {
+        let first = self.commands.len() - self.design.actions;
+        let mut actions = self.commands[first..].iter().map(|it| &*it.name);
+        let near = perhaps(name.text.trim_start_matches("action_"), actions.clone());
+        let Some(index) = actions.position(|action| *action == *name.text) else {
+            let text = worded!(
+                "“fairness” takes the names of actions, and there is no “def action_{0}()”",
+                name.text
+            );
+            return problem(name.spot, near.after(text));
+        };
+        let fairness = match &self.outside(value)?.roots[0] {
+            Value::Text(word) if **word == *"none" => Fairness::None,
+            Value::Text(word) if **word == *"weak" => Fairness::Weak,
+            Value::Text(word) if **word == *"strong" => Fairness::Strong,
+            _ => return super::design::expected(name, "\"none\", \"weak\", \"strong\""),
+        };
+        self.design.fairness.push((first + index, fairness));
+        Ok(())
+    }
+}
