@@ -1174,7 +1174,7 @@ export type Lasso = {
  */
 start: number,
 /**
- * The step whose state is that of `start` again. It is `start` if nothing can happen any more.
+ * The step whose state is that of `start` again. It is `start` at a dead end.
  */
 end: number,
 /**

@@ -20,7 +20,7 @@ impl Searched {
         ["violated", "unreached", "undecided"].into_iter().find(has).unwrap_or("holds")
     }
 
-    fn caveat(&self, kind: &str) -> &Caveat {
+    pub fn caveat(&self, kind: &str) -> &Caveat {
         self.caveats
             .iter()
             .find(|it| it.kind == kind)
@@ -67,7 +67,7 @@ pub fn search(source: &str, request: &str) -> Searched {
 
 /// The verdicts of a source with each of these in place of `$`.
 #[track_caller]
-fn verdicts(source: &str, cases: &[(&str, &str)]) {
+pub fn verdicts(source: &str, cases: &[(&str, &str)]) {
     for (part, verdict) in cases {
         let searched = search(&source.replace('$', part), "");
         assert_eq!(
@@ -230,7 +230,6 @@ def on_Data(sender):
 def on_Ack(sender): my.got = 1
 def eventually_acked(nodes): return nodes[0].got";
     verdicts(source, &[("True", "holds"), ("not my.got", "violated")]);
-    assert!(!search(&source.replace('$', "True"), "").caveat("copies").inconclusive);
 }
 
 #[test]
@@ -292,7 +291,7 @@ def eventually_ok(nodes): return nodes[0].ok";
 
 #[test]
 fn retries_allow_more_copies() {
-    let source = "cluster(nodes=1)\nbudget(retries=$)
+    let source = "cluster(nodes=1, max_copies=2)\nbudget(retries=$)
 def action_send(): send(0, Job())
 def on_Job(sender): pass
 def always_few(messages): return len(messages) < 4";

@@ -2,9 +2,11 @@
 
 mod against;
 mod chain;
+mod copies;
 mod counts;
 mod designs;
 mod ends;
+mod fairness;
 mod generated;
 mod generated_designs;
 mod generator;

@@ -284,7 +284,7 @@ export default {
   "design.fails": "Liveness is violated: {property}.",
   "design.prefix": "prefix: to step {last}",
   "design.loop": "loop: steps {first}–{last}, for ever",
-  "design.stuck": "then nothing can happen any more",
+  "design.stuck": "then nothing more has to happen",
   "design.chooses": "What does {node} choose?",
   "design.initial": "choose at start…",
   "design.chance": "Leave it to chance",

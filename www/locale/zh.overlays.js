@@ -284,7 +284,7 @@ export default {
   "design.fails": "活性被违反：{property}。",
   "design.prefix": "前缀：到第 {last} 步",
   "design.loop": "循环：第 {first}–{last} 步，永远重复",
-  "design.stuck": "此后不会再发生任何事",
+  "design.stuck": "此后没有必须发生的事",
   "design.chooses": "{node} 选择哪一个？",
   "design.initial": "启动时的选择…",
   "design.chance": "随机决定",

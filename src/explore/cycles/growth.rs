@@ -1,15 +1,17 @@
 //! Values that seem to grow without bound, so that no state repeats and a search cannot end. This is a guess
 //! from one long run. It only ever explains why there is no verdict.
 
+use std::sync::atomic::Ordering::Relaxed;
+
 use crate::explore::states::{Situation, Worlds};
 use stdx::fingerprint_table::FingerprintTable;
 use stdx::sorted_map::SortedMap;
 
 /// The steps of that run.
 pub(super) const RUN_STEPS: usize = 1024;
-/// It ends sooner with so many messages in flight.
+/// The run ends sooner with so many messages in flight, doubled with the bound on copies.
 const MESSAGES_MAX: usize = 128;
-/// The most states that are expanded to find it.
+/// The most states that are expanded to find the run.
 const STATES_MAX: usize = 4 * RUN_STEPS;
 /// A value must rise from each of so many parts of the run to the next.
 const PARTS: usize = 16;
@@ -48,7 +50,9 @@ fn long_run(
     let (mut run, mut seen) = (vec![start.clone()], FingerprintTable::default());
     for _ in 0..STATES_MAX {
         let last = run.last()?;
-        if run.len() == RUN_STEPS || last.message_count() > MESSAGES_MAX {
+        if run.len() == RUN_STEPS
+            || last.message_count() > MESSAGES_MAX << worlds.copies.doublings.load(Relaxed)
+        {
             return Some(run);
         }
         let mut next = None;

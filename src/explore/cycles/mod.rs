@@ -1,26 +1,24 @@
-//! Liveness of source code: the search for a run that goes on for ever, is fair, and violates an
-//! `eventually_` function. It follows the search for all other violations, in whatever order and on however
-//! many workers that ran.
+//! The searches that follow the first one, in whatever order and on however many workers that ran: for fair
+//! cycles that violate an `eventually_` function, and for runs beyond the bound on message copies.
 
+mod fair_cycle;
 mod graph;
 mod growth;
-mod property;
-
-use std::sync::atomic::Ordering::Relaxed;
-
-use language::Handler;
+mod labels;
+mod lasso;
+mod refinement;
 
 use crate::explore::search::{Counts, Finding, Limits, Progress, Search, Space};
-use crate::explore::states::{Liveness, Move, Situation, Worlds};
-use property::{PropertySearch, Room};
+use crate::explore::states::{Move, Situation, Worlds};
+use lasso::StateLimit;
+use refinement::{Question, Refinement};
 
-/// The states at which a search is asked whether it can end, and those at which it ends if it cannot.
+/// The number of states at which a search is probed for values that grow without bound.
 const PROBED_AT: u64 = 1_000_000;
+/// The number of states at which a search with such values gives up.
 const GROWING_STATES_MAX: u64 = 50_000;
 /// Source code that declares no design has been checked on one schedule already, and gets a short search.
 const UNDECLARED_STATES_MAX: u64 = 5_000;
-/// If timers had to wait for copies, a second search allows more: a sender may give up after some attempts.
-const WIDE_STATES_MAX: u64 = 20_000;
 
 /// A search that goes on with fair cycles when it has found nothing else.
 pub fn with_cycles(search: Box<dyn Search<Worlds>>, limits: Limits) -> Box<dyn Search<Worlds>> {
@@ -28,9 +26,9 @@ pub fn with_cycles(search: Box<dyn Search<Worlds>>, limits: Limits) -> Box<dyn S
     if worlds.origin().config().design().is_none() {
         return search;
     }
-    let goals = worlds.goals().iter().rev().cloned().collect();
+    let questions = worlds.goals().iter().rev().cloned().map(Question::Liveness).collect();
     let mut search =
-        Cycles { first: search, limits, ended: None, goals, present: None, found: None };
+        Cycles { first: search, limits, ended: None, questions, present: None, found: None };
     search.watch_first();
     Box::new(search)
 }
@@ -55,10 +53,9 @@ struct Cycles {
     limits: Limits,
     /// The end of the first search.
     ended: Option<Progress>,
-
-    /// The properties that are left, the next one last.
-    goals: Vec<Handler>,
-    present: Option<PropertySearch>,
+    /// The remaining questions, the next one last.
+    questions: Vec<Question>,
+    present: Option<Refinement>,
     found: Option<(Vec<Move>, Finding)>,
 }
 
@@ -72,15 +69,17 @@ impl Cycles {
             progress => progress,
         };
         match progress {
-            Progress::Exhausted => {}
+            Progress::Exhausted => {
+                self.questions.extend(worlds.copies.has_blocked().then_some(Question::Safety))
+            }
             Progress::StatesReached if growing_within_budget(worlds).is_some() => {}
-            _ => self.goals.clear(),
+            _ => self.questions.clear(),
         }
         worlds.end_first_search(progress == Progress::Exhausted);
         self.ended = Some(progress);
     }
 
-    fn room(&self) -> Room {
+    fn state_limit(&self) -> StateLimit {
         let beyond = |more: u64| more + 2 * self.first.counts().distinct;
         let states = match (self.ended, self.space().is_design()) {
             (Some(Progress::Exhausted), true) => u64::from(u32::MAX / 2),
@@ -89,35 +88,24 @@ impl Cycles {
         };
         let if_growing =
             (self.limits.states <= Limits::default().states).then(|| beyond(GROWING_STATES_MAX));
-        Room { states: states.min(self.limits.states), if_growing }
+        StateLimit { states: states.min(self.limits.states), if_growing }
     }
 
-    fn search_cycles(&mut self) {
+    fn refine(&mut self) {
+        let worlds = self.first.space();
         if self.present.is_none() {
-            self.present = self
-                .goals
-                .pop()
-                .map(|goal| PropertySearch::new(self.first.space(), goal, self.room()));
+            let limit = self.state_limit();
+            self.present = self.questions.pop().map(|it| Refinement::new(worlds, it, limit));
         }
-        let (worlds, Some(present)) = (self.first.space(), &mut self.present) else { return };
-        let verdict = present.go_on(worlds);
-        self.found = present.found.take();
-        let Some(mut verdict) = verdict else { return };
-        let copies = &worlds.copies;
-        if copies.is_wide.load(Relaxed) && verdict != Liveness::Violated {
-            // The verdict of the complete search stands, with its caveat.
-            copies.is_wide.store(false, Relaxed);
-            verdict = Liveness::Holds;
-        } else if verdict == Liveness::Holds
-            && worlds.is_design()
-            && copies.has_held_timer.load(Relaxed)
-        {
-            copies.is_wide.store(true, Relaxed);
-            let room = Room { states: WIDE_STATES_MAX, if_growing: None };
-            *present = PropertySearch::new(worlds, present.property.clone(), room);
-            return;
+        let Some(present) = &mut self.present else { return };
+        let Some(verdict) = present.go_on(worlds) else { return };
+        self.found = present.counterexample.take();
+        match present.question {
+            // The finding names the violated property, which may be another.
+            _ if self.found.is_some() => {}
+            Question::Safety => worlds.cycle_evidence().safety = Some(verdict),
+            Question::Liveness(_) => worlds.cycle_evidence().verdicts.push(verdict),
         }
-        worlds.cycle_evidence().verdicts.push(verdict);
         self.present = None;
     }
 }
@@ -130,7 +118,7 @@ impl Search<Worlds> for Cycles {
     fn advance(&mut self, mut states: u64) -> Progress {
         while states > 0 && self.progress() == Progress::Running {
             if self.ended.is_some() {
-                self.search_cycles();
+                self.refine();
                 states -= 1;
             } else {
                 let slice = states.min(growth::RUN_STEPS as u64);
@@ -145,7 +133,7 @@ impl Search<Worlds> for Cycles {
     fn progress(&self) -> Progress {
         match self.ended {
             _ if self.found.is_some() => Progress::Found,
-            Some(ended) if self.goals.is_empty() && self.present.is_none() => ended,
+            Some(ended) if self.questions.is_empty() && self.present.is_none() => ended,
             _ => Progress::Running,
         }
     }
@@ -157,7 +145,7 @@ impl Search<Worlds> for Cycles {
     fn counts(&self) -> Counts {
         let counts = self.first.counts();
         Counts {
-            frontier: self.present.as_ref().map_or(counts.frontier, PropertySearch::waiting),
+            frontier: self.present.as_ref().map_or(counts.frontier, Refinement::frontier),
             ..counts
         }
     }

@@ -125,7 +125,7 @@ pub enum Goal {
 
 impl Goal {
     /// True if it is about messages in flight, rather than about what nodes and clients know.
-    fn needs_messages(&self) -> bool {
+    pub(in crate::explore) fn needs_messages(&self) -> bool {
         matches!(self, Goal::Expect(Expectation::InFlight(..)))
     }
 

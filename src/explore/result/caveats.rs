@@ -1,9 +1,10 @@
 //! What a search did not check, and what a found run assumes.
 
 use super::counterexample::FoundRun;
+use super::undecided::{open_copies, open_liveness, slow_message};
 use crate::explore::request::{Goal, LIVENESS, Plan, Properties, surprise_of};
 use crate::explore::search::Finding;
-use crate::explore::states::{ACTION_COPIES_MAX, Evidence, Liveness, Worlds};
+use crate::explore::states::{Evidence, Worlds};
 use crate::model::action::ActionKind;
 use crate::model::budget::{Budget, Surprise};
 use crate::model::caveat::Caveat;
@@ -177,58 +178,6 @@ fn unreached(origin: &World, evidence: &Evidence) -> Vec<Caveat> {
     all.filter(|property| !evidence.reached.contains(&property.line)).map(caveat).collect()
 }
 
-/// The liveness properties of which no search for cycles has come to an end.
-fn open_liveness(worlds: &Worlds, evidence: &Evidence) -> Vec<Caveat> {
-    let mut caveats = Vec::new();
-    for (place, goal) in worlds.goals().iter().enumerate() {
-        let name = format!("eventually_{}", goal.name);
-        let (kind, text) = match evidence.cycles.verdicts.get(place) {
-            Some(Liveness::Holds | Liveness::Violated) => continue,
-            Some(Liveness::Unbounded(growing)) if growing.ends_with("now()") => (
-                "unbounded",
-                worded!(
-                    "{0} is undecided: no state repeats in some runs, since now() grows without bound. Use \
-                     timers for deadlines to get a verdict.",
-                    name
-                ),
-            ),
-            Some(Liveness::Unbounded(growing)) => (
-                "unbounded",
-                worded!(
-                    "{0} is undecided: no state repeats in some runs, since these seem to grow without \
-                     bound: {1}. Bound them to get a verdict.",
-                    name,
-                    growing
-                ),
-            ),
-            Some(Liveness::TooLarge(states)) => (
-                "cycles",
-                worded!(
-                    "{0} is undecided: the search for cycles ended at {1} states.",
-                    name,
-                    states
-                ),
-            ),
-            Some(Liveness::Blocked) => (
-                "cycles",
-                worded!("{0} is undecided: copies of a message stay in flight for ever.", name),
-            ),
-            None => {
-                ("cycles", worded!("{0} is undecided: no search for cycles was completed.", name))
-            }
-        };
-        caveats.push(Caveat { kind, text, inconclusive: worlds.is_design() });
-    }
-    let mut scheduled = worlds.plan().properties.scheduled(worlds.origin().config());
-    scheduled.liveness &= !caveats.is_empty();
-    if scheduled.look_ahead() {
-        let text = "Liveness was checked on one fair schedule from each state, and being true at one moment \
-                    was enough.";
-        caveats.push(Caveat::note("liveness", text.to_owned()));
-    }
-    caveats
-}
-
 /// Where the search took a finite part of infinitely many, or of too many, possibilities.
 fn abstractions(origin: &World, plan: &Plan, evidence: &Evidence) -> Vec<Caveat> {
     let mut caveats = Vec::new();
@@ -254,19 +203,7 @@ fn abstractions(origin: &World, plan: &Plan, evidence: &Evidence) -> Vec<Caveat>
             inconclusive: evidence.lacks_outcomes(origin),
         });
     }
-    if evidence.has_held_action {
-        let text = worded!(
-            "An action that only sends waited while {0} copies of its message, or more of another, were in \
-             flight. Each of the budget's retries allows one more.",
-            ACTION_COPIES_MAX
-        );
-        caveats.push(Caveat::note("copies", text));
-    }
-    if evidence.has_held_timer {
-        let text =
-            "Liveness was checked with a limit on the copies of a retransmitted message in flight.";
-        caveats.push(Caveat::note("copies", text.to_owned()));
-    }
+    caveats.extend(open_copies(evidence));
     let reads_clock = origin.config().declares(|it| it.reads_clock);
     if reads_clock && evidence.has_time_passed {
         let text = worded!(
@@ -333,7 +270,7 @@ pub fn run_caveats(worlds: &Worlds, run: &FoundRun) -> Vec<Caveat> {
         return caveats;
     };
     caveats.extend(world.config().ignored_directives());
-    let mut left = Some(worlds.plan().budget);
+    let (mut left, mut has_slow_message) = (Some(worlds.plan().budget), false);
     // The running timers, in the order in which they were started.
     let mut started: Vec<(NodeId, TimerId)> = Vec::new();
     for action in &run.actions {
@@ -348,6 +285,7 @@ pub fn run_caveats(worlds: &Worlds, run: &FoundRun) -> Vec<Caveat> {
         }
         if let ActionKind::Fire { node, timer } = action.kind {
             left = left.and_then(|left| left.less(Surprise::Timer));
+            has_slow_message |= left.is_none() && world.envelopes().next().is_some();
             if caveats.is_empty() && !program.design().has_ordered_timers {
                 caveats.extend(overtaken_timer(&world, &started, (node, timer)));
             }
@@ -366,6 +304,7 @@ pub fn run_caveats(worlds: &Worlds, run: &FoundRun) -> Vec<Caveat> {
         let text = "This run has more timers than the budget: the check of liveness came upon it.";
         caveats.push(Caveat::note("beyond-budget", text.to_owned()));
     }
+    caveats.extend(slow_message(worlds).filter(|_| has_slow_message));
     let sees_running_alone = |it: &language::Handler| {
         !(it.inputs.is_empty() || it.reads_everyone() || it.reads_messages() || it.reads_before())
     };

@@ -5,7 +5,7 @@ use super::minimise::{Named, fewer_steps, minimise};
 use crate::explore::request::UNREPAIRED;
 use crate::explore::request::liveness::is_liveness;
 use crate::explore::search::{Finding, Search};
-use crate::explore::states::{END_OF_FAULTS, Move, Situation, Worlds};
+use crate::explore::states::{END_OF_FAULTS, Move, Situation, Worlds, loop_mark, violated_goal};
 use crate::model::action::Action;
 use crate::world::repair::repairs;
 use crate::world::{Schedule, World};
@@ -32,15 +32,22 @@ fn repeated_run(search: &dyn Search<Worlds>) -> Result<Option<FoundRun>, String>
         return Ok(None);
     };
     let worlds = search.space();
-    let is_of_cycles = steps.contains(&END_OF_FAULTS);
-    if worlds.is_design() && !is_of_cycles {
-        steps = fewer_steps(worlds, &initial, steps, finding);
+    let mut finding = finding.clone();
+    if worlds.is_design() && !steps.contains(&END_OF_FAULTS) {
+        steps = fewer_steps(worlds, &initial, steps, &finding);
+        if violated_goal(&finding).is_some()
+            && let Some(last) = state_after(worlds, initial.clone(), &steps)
+            && let Some(dead_end) = worlds.dead_end(&last)
+        {
+            finding = dead_end;
+            steps.extend([END_OF_FAULTS, loop_mark()]);
+        }
     }
     let mut actions = worlds.actions(&steps).ok_or(UNREPEATABLE)?;
-    if is_of_cycles {
-        return Ok(Some(FoundRun { actions, finding: finding.clone(), goal: Vec::new() }));
+    if steps.contains(&END_OF_FAULTS) {
+        return Ok(Some(FoundRun { actions, finding, goal: Vec::new() }));
     }
-    if let Finding::Violation { property, .. } = finding
+    if let Finding::Violation { property, .. } = &finding
         && is_liveness(property)
     {
         let state = state_after(worlds, initial, &steps).ok_or(UNREPEATABLE)?;

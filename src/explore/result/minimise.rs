@@ -9,7 +9,7 @@
 //! link, and a message that a crash or a cut lost is not lost without it.
 
 use crate::explore::search::{Finding, Space};
-use crate::explore::states::{Move, Situation, Worlds, key_of, message_of as find};
+use crate::explore::states::{Move, Situation, Worlds, key_of, message_of as find, violated_goal};
 use crate::model::action::{Action, ActionKind};
 use crate::world::World;
 
@@ -157,10 +157,11 @@ fn replay(worlds: &Worlds, named: &[Named], finding: &Finding) -> Option<Vec<Act
 }
 
 fn is_same(one: &Finding, other: &Finding) -> bool {
+    let is_same_goal = violated_goal(one) == violated_goal(other);
     match (one, other) {
         (Finding::Goal, Finding::Goal) => true,
         (Finding::Violation { property: one, .. }, Finding::Violation { property: other, .. }) => {
-            one == other
+            one == other && is_same_goal
         }
         _ => false,
     }

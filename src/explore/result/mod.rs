@@ -9,6 +9,7 @@ mod found;
 mod minimise;
 mod preview;
 mod report;
+mod undecided;
 
 pub use caveats::{run_caveats, search_caveats};
 pub use conclusion::SearchFacts;

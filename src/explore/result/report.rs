@@ -1,13 +1,13 @@
 //! The report of a search: each property with its verdict, and what the verdicts rest on.
 
-use language::{Handler, Program};
+use language::{Fairness, Handler, Program};
 use serde::Serialize;
 
 use super::caveats::{UNREACHED, absent_in_words, absent_kinds, cluster_size};
 use crate::explore::request::LIVENESS;
 use crate::explore::request::liveness::is_liveness;
 use crate::explore::search::{Finding, Progress};
-use crate::explore::states::{Evidence, Liveness, Worlds};
+use crate::explore::states::{Evidence, Verdict, Worlds, violated_goal};
 use crate::model::budget::{Budget, Surprise};
 use crate::model::caveat::Caveat;
 use crate::model::ids::NodeId;
@@ -103,7 +103,7 @@ pub fn search_report(
         properties: properties(
             worlds,
             evidence,
-            is_complete && !evidence.lacks_outcomes(origin),
+            is_complete && !evidence.lacks_outcomes(origin) && !evidence.lacks_copies(),
             finding,
         ),
         assumptions: assumptions(worlds),
@@ -192,8 +192,8 @@ fn properties(
     for (place, function) in program.iter().flat_map(|program| &program.goals).enumerate() {
         let found = evidence.cycles.verdicts.get(place);
         let is_late = finding.is_some() && evidence.outlook.late == Some(function.line);
-        let verdict =
-            verdict(is_late || found == Some(&Liveness::Violated), found == Some(&Liveness::Holds));
+        let is_violated = is_late || finding.and_then(violated_goal) == Some(&function.name);
+        let verdict = verdict(is_violated, found == Some(&Verdict::Holds));
         all.push(of_function("eventually_", function, "liveness", verdict));
     }
     for word in plan.properties.names().filter(|word| !["invariants", LIVENESS].contains(word)) {
@@ -245,18 +245,49 @@ fn assumptions(worlds: &Worlds) -> Vec<String> {
         ),
         (may_crash && loses == Some(false), "Messages wait for a crashed node."),
         (design.is_some_and(|it| it.detects_failures), "The failure detector is perfect."),
-        (
-            !worlds.goals().is_empty(),
-            "Fairness: after the faults end, each message arrives, each timer fires, and each action that \
-            stays possible is taken.",
-        ),
-        (
-            !worlds.goals().is_empty() && design.is_some_and(|it| it.has_choices),
-            "choose may take the same outcome for ever; random may not.",
-        ),
     ];
     all.extend(sentences.into_iter().filter(|(is_so, _)| *is_so).map(|(_, text)| text.to_owned()));
+    if let Some(copies) = design.and_then(|it| it.max_copies()) {
+        all.push(worded!(
+            "A retransmission waits while its message has max_copies={0} in flight, or another has more.",
+            copies
+        ));
+    }
+    if let Some(code) = config.code().filter(|_| !worlds.goals().is_empty()) {
+        all.extend(fairness(code.program()));
+    }
     all
+}
+
+/// The assumptions about a run after the end of faults.
+fn fairness(program: &Program) -> Vec<String> {
+    let design = program.design();
+    let actions = |fairness| {
+        let all = program.commands.iter().enumerate().skip(program.commands.len() - design.actions);
+        let names: Vec<&str> =
+            all.filter(|it| design.fairness(it.0) == fairness).map(|it| &*it.1.name).collect();
+        (!names.is_empty()).then(|| names.join(", "))
+    };
+    let choices = match design.has_fair_choices() {
+        true => {
+            "A recurring choose takes each outcome with fair=True; any other may take the same for ever."
+        }
+        false => "choose may take the same outcome for ever; random may not.",
+    };
+    let sentences = [
+        Some("Fairness: after the faults end, each message arrives and each timer fires.".into()),
+        actions(Fairness::Weak)
+            .map(|it| worded!("Weakly fair actions, taken if they stay possible: {0}.", it)),
+        actions(Fairness::Strong).map(|it| {
+            worded!("Strongly fair actions, taken if they are possible again and again: {0}.", it)
+        }),
+        actions(Fairness::None).map(|it| worded!("Actions that need not happen: {0}.", it)),
+        design.has_choices.then(|| choices.into()),
+        design.messages_outrun_timers().then(|| {
+            "After the faults end, messages outrun timers: none fires while a message can arrive.".into()
+        }),
+    ];
+    sentences.into_iter().flatten().collect()
 }
 
 /// In the order of [`crate::protocol::choice::Record::handler`], then sorted.

@@ -36,9 +36,8 @@ pub struct Evidence {
     pub(in crate::explore) failures: Vec<(u32, String)>,
     /// True if a choice had too many outcomes to try them all.
     pub(in crate::explore) has_large_choice: bool,
-    /// True if an action had to wait for earlier copies of its message; the same for a timer.
-    pub(in crate::explore) has_held_action: bool,
-    pub(in crate::explore) has_held_timer: bool,
+    /// True if the bound on copies blocked an action within the budget.
+    pub(in crate::explore) has_blocked_action: bool,
     pub(in crate::explore) has_time_passed: bool,
     pub(in crate::explore) cycles: CycleEvidence,
     #[serde(skip)]
@@ -53,23 +52,29 @@ pub(in crate::explore) struct CycleEvidence {
     pub follows_complete_search: bool,
     /// What seems to grow without bound within the budget.
     pub growing: Option<String>,
-    /// Of the first `eventually_` functions, as far as the search came.
-    pub verdicts: Vec<Liveness>,
+    /// Whether the result of the first search holds beyond its bound on copies.
+    pub safety: Option<Verdict>,
+    /// The verdicts on the first `eventually_` functions, as far as the search came.
+    pub verdicts: Vec<Verdict>,
     /// As [`Evidence::handlers`].
     pub handlers: Vec<u64>,
 }
 
-/// The verdict on an `eventually_` function.
+/// The verdict of a search that follows the first one.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub(in crate::explore) enum Liveness {
+pub(in crate::explore) enum Verdict {
     Holds,
     Violated,
     /// These values seem to grow without bound.
     Unbounded(String),
     /// The search ended after so many states.
     TooLarge(u64),
-    /// A retransmission waits for copies that never leave the network.
+    /// In some runs the design's assumptions block a timer or an action for ever.
     Blocked,
+    /// Only runs with few copies of a message were decided before the limit of states.
+    FewCopies,
+    /// Only the runs whose messages fit into a world were decided.
+    NetworkFull,
 }
 
 impl Evidence {
@@ -92,8 +97,7 @@ impl Evidence {
         other.failures.into_iter().for_each(|(line, why)| self.add_failure(line, why));
 
         self.has_large_choice |= other.has_large_choice;
-        self.has_held_action |= other.has_held_action;
-        self.has_held_timer |= other.has_held_timer;
+        self.has_blocked_action |= other.has_blocked_action;
         self.has_time_passed |= other.has_time_passed;
         if other.cycles != CycleEvidence::default() {
             self.cycles = other.cycles;
@@ -120,6 +124,11 @@ impl Evidence {
         if self.failures.iter().all(|(known, _)| *known != line) {
             self.failures.push((line, why));
         }
+    }
+
+    /// True if runs within the budget may be hidden by the bound on copies.
+    pub(in crate::explore) fn lacks_copies(&self) -> bool {
+        self.has_blocked_action && self.cycles.safety != Some(Verdict::Holds)
     }
 
     /// True if outcomes were left out that a verdict needs. Other source code never had its draws searched.

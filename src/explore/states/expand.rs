@@ -2,6 +2,8 @@
 
 use std::sync::Arc;
 
+use language::Fairness;
+
 use super::annex::Annex;
 use super::base_state::BaseState;
 use super::branch::Branch;
@@ -19,14 +21,30 @@ use crate::model::ids::{ClientId, Endpoint, NodeId};
 use crate::world::{Envelope, Status};
 
 /// A transition in detail, for the search for fair cycles and for replays.
+#[derive(Clone, Default)]
 pub(in crate::explore) struct Transition {
-    /// Its move without outcomes; `None` for the first start.
+    /// The move without the outcomes of its choices; `None` for the first start.
     pub step: Option<Move>,
     pub branch: Branch,
-    /// The message, timer or action that it serves, as a hash.
+    /// The hash of the delivery, timer or action, which fairness applies to.
     pub event: u64,
-    /// False if it was not visited, because it has to wait.
+    pub fairness: Fairness,
+    /// False if a guard blocks the transition, which then has no successor.
     pub is_taken: bool,
+    /// In the [abstraction](super::abstraction): whether a summary stays after its delivery, and the
+    /// messages whose summaries gain copies.
+    pub takes_extra_copy: bool,
+    pub merged: Vec<u64>,
+}
+
+/// The transitions that an expansion generates.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum Scope {
+    All,
+    /// The delivery of the oldest message.
+    FirstMessage,
+    /// All but the actions that need not happen.
+    FairActions,
 }
 
 /// One state being expanded.
@@ -146,11 +164,17 @@ impl<'a> Expansion<'a> {
     }
 
     /// Looks at all that may happen.
-    pub fn take(&mut self, caches: &mut Caches<'_>) -> Pruned {
+    pub fn take(&mut self, caches: &mut Caches<'_>, scope: Scope) -> Pruned {
+        if scope == Scope::FirstMessage {
+            self.deliver(caches, 0);
+            return self.pruned;
+        }
         self.messages(caches);
         if let &Situation { is_fair: true, left, called, .. } = self.state {
             for &(ref step, key) in &self.enabled.fair {
-                self.act(caches, &Step { step, key, message: None, left, called });
+                if scope == Scope::All || self.fairness(step) != Fairness::None {
+                    self.act(caches, &Step { step, key, message: None, left, called });
+                }
             }
             if let Some(left) = left.less(Surprise::Wait) {
                 let last_ms =
@@ -232,7 +256,8 @@ impl<'a> Expansion<'a> {
         }
         let (space, state) = (self.space, self.state);
         let (bases, plan) = (&space.bases, space.plan());
-        let is_allowed = state.annex.as_ref().is_none_or(|annex| annex.allows(like));
+        let is_allowed = state.annex.as_ref().is_none_or(|annex| annex.allows(like))
+            && !self.waits_for_messages(like);
         if is_allowed && space.is_direct {
             let known = &mut *caches.reactions;
             let done = self.act_directly(known, step, like, envelope).or_else(|| {
@@ -256,7 +281,7 @@ impl<'a> Expansion<'a> {
         };
         if places.is_empty() && state.is_fair && !like.is_action() {
             // A timer that is not due yet must still fire at some time.
-            tell(&mut self.transitions, step, &Branch::default(), false);
+            self.record(step, &Branch::default(), false);
         }
         for effect in &mut caches.memory.effects[places] {
             let mut known = None;
@@ -318,10 +343,10 @@ impl<'a> Expansion<'a> {
         let Consequence { sums, branch, sent, .. } = *effect;
         let is_same_core = sums[0] == state.base.sums[0];
         let mut left = step.left;
-        if space.copies.are_exceeded(state, like, sent, !is_same_core) {
+        if space.copies.blocks(state, like, sent, !is_same_core) && space.abstraction.is_none() {
             let Some(less) = self.price(Surprise::Retry) else {
-                space.copies.hold(like);
-                return tell(&mut self.transitions, step, branch, false);
+                space.copies.note_blocked(state);
+                return self.record(step, branch, false);
             };
             left = less;
         }
@@ -368,7 +393,7 @@ impl<'a> Expansion<'a> {
             state.annex.as_ref().map(|it| it.after(&state.base, like, branch, space.origin()));
         let fingerprint = state.fingerprint(least.wrapping_add(order(self, &change)), &annex);
         let mut make = || change.situation(state, base(), left, step.called, annex.clone());
-        tell(&mut self.transitions, step, branch, true);
+        self.record(step, branch, true);
         self.goes_on = (self.visit)(
             branch.step(step.step).as_ref().unwrap_or(step.step),
             fingerprint,
@@ -410,11 +435,51 @@ impl<'a> Expansion<'a> {
                 let step = &Move::Drop(hash.wrapping_add(older));
                 self.remain(&Step { step, key: hash, message: None, left, called }, &change);
             }
-            if self.can_arrive(envelope, before) {
-                let (step, message) = (&Move::Deliver(hash), Some(place));
-                self.act(caches, &Step { step, key: hash, message, left: state.left, called });
-            }
+            self.deliver(caches, place);
         }
+    }
+
+    fn deliver(&mut self, caches: &mut Caches<'_>, index: usize) {
+        let &Situation { ref messages, left, called, .. } = self.state;
+        if self.can_arrive(&messages[index].envelope, &messages[..index]) {
+            let key = messages[index].hash;
+            self.act(
+                caches,
+                &Step { step: &Move::Deliver(key), key, message: Some(index), left, called },
+            );
+        }
+    }
+
+    /// The guard of `messages_outrun_timers`: no time passes while a message could arrive.
+    fn waits_for_messages(&self, step: &Move) -> bool {
+        let Situation { base, messages, is_fair, .. } = self.state;
+        *is_fair
+            && matches!(step, Move::Act(_) | Move::Wait)
+            && !step.is_action()
+            && base.split.config().design().is_some_and(|it| it.messages_outrun_timers())
+            && messages.iter().any(|it| base.split.could_arrive(&it.envelope))
+    }
+
+    fn fairness(&self, step: &Move) -> Fairness {
+        match step {
+            Move::Act(kind) => self.space.origin().config().fairness(kind),
+            _ => Fairness::Weak,
+        }
+    }
+
+    /// Lists a transition, if the caller asks for the details.
+    #[inline]
+    fn record(&mut self, step: &Step<'_>, branch: &Branch, is_taken: bool) {
+        let Some(all) = self.transitions.take() else { return };
+        all.push(Transition {
+            step: Some(step.step.clone()),
+            branch: branch.clone(),
+            event: if step.step.is_wait() { Move::Wait.key() } else { step.key },
+            fairness: self.fairness(step.step),
+            is_taken,
+            ..Transition::default()
+        });
+        self.transitions = Some(all);
     }
 
     /// True if a message can arrive while these older ones are in flight.
@@ -458,7 +523,7 @@ impl<'a> Expansion<'a> {
         let fingerprint = state.fingerprint(least.wrapping_add(order(self, change)), &annex);
         let mut make =
             || change.situation(state, Arc::clone(base), step.left, step.called, annex.clone());
-        tell(&mut self.transitions, step, branch, true);
+        self.record(step, branch, true);
         self.goes_on = (self.visit)(step.step, fingerprint, &mut make);
     }
 
@@ -490,17 +555,6 @@ impl<'a> Expansion<'a> {
         let offers = &self.space.plan().offers;
         let is_left = |other: usize| self.state.called & 1 << other == 0;
         (0..offer).any(|other| offers[other] == offers[offer] && is_left(other))
-    }
-}
-
-fn tell(all: &mut Option<&mut Vec<Transition>>, step: &Step<'_>, branch: &Branch, is_taken: bool) {
-    if let Some(all) = all {
-        all.push(Transition {
-            step: Some(step.step.clone()),
-            branch: branch.clone(),
-            event: if step.step.is_wait() { Move::Wait.key() } else { step.key },
-            is_taken,
-        });
     }
 }
 

@@ -1,15 +1,18 @@
 //! Worlds as states to search: what is shared between them, what may happen in each, and which of them are
 //! one.
 
+mod abstraction;
 mod annex;
 mod base_state;
 mod branch;
 mod copies;
+mod dead_end;
 mod deadlines;
 mod effect;
 mod enabled;
 mod evidence;
 mod expand;
+mod follow_up;
 mod hints;
 mod lies;
 mod moves;
@@ -23,9 +26,11 @@ mod verdicts;
 mod worlds;
 mod zone;
 
-pub(super) use copies::ACTION_COPIES_MAX;
+pub(super) use copies::DOUBLINGS_MAX;
+pub(super) use dead_end::{is_stability, violated_goal};
 pub use evidence::Evidence;
-pub(super) use evidence::Liveness;
+pub(super) use evidence::Verdict;
+pub(super) use expand::Transition;
 pub use moves::Move;
 pub(super) use moves::{key_of, message_of};
 pub(super) use replay::{END_OF_FAULTS, loop_mark};

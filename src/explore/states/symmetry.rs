@@ -48,11 +48,14 @@ pub(super) struct Renamings {
 }
 
 /// A message in flight, with its part of the state's sum under each renaming.
+#[derive(Clone)]
 pub(super) struct Flying {
     /// The envelope's hash and link, where they are at hand.
     pub hash: u64,
     pub from: Endpoint,
     pub is_ordered: bool,
+    /// True if the message stands for one copy or more; see [`super::abstraction`].
+    pub is_summary: bool,
     pub to: Endpoint,
     pub parts: SymmetryHashes,
     /// The hash of what the properties of source code can see of it.
@@ -162,6 +165,7 @@ impl Renamings {
             false => SymmetryHashes::Many(self.names.iter().map(part).collect()),
         };
         Flying {
+            is_summary: false,
             hash: envelope.hash,
             to: envelope.to,
             from: envelope.from,

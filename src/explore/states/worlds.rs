@@ -19,14 +19,16 @@ use std::sync::{Arc, Mutex, MutexGuard, OnceLock};
 
 use language::Handler;
 
+use super::abstraction::Abstraction;
 use super::annex::Annex;
 use super::base_state::{BaseState, BaseStates, locked};
 use super::branch::{Branch, Branches};
-use super::copies::Copies;
+use super::copies::CopyBound;
 use super::deadlines::Deadlines;
 use super::evidence::{CycleEvidence, Evidence};
-use super::expand::{Caches, Expansion, Transition};
+use super::expand::{Caches, Expansion, Scope, Transition};
 use super::moves::Move;
+use super::reactions::Reactions;
 use super::symmetry::{Flying, Renamings, Sums};
 use super::verdicts::Verdicts;
 use crate::explore::request::Judged;
@@ -138,12 +140,15 @@ pub struct Worlds {
     pub(super) verdicts: Verdicts,
     pub(super) deadlines: Deadlines,
     /// The transitions of each handler, within the budget and after the end of faults.
-    handlers: Vec<[AtomicU64; 2]>,
+    pub(super) handlers: Vec<[AtomicU64; 2]>,
     is_counting: AtomicBool,
     /// See [`Evidence::events`].
     events: AtomicU16,
     has_transition: AtomicBool,
-    pub(in crate::explore) copies: Copies,
+    pub(in crate::explore) copies: CopyBound,
+    pub(super) abstraction: Option<Abstraction>,
+    /// The handler cache of an expansion within another, as for a dead end.
+    nested_reactions: Mutex<Reactions>,
     cycles: Mutex<CycleEvidence>,
     /// What seems to grow without bound within the budget, once that has been asked.
     pub(in crate::explore) growing: OnceLock<Option<String>>,
@@ -178,7 +183,9 @@ impl Worlds {
             has_transition: AtomicBool::new(false),
             cycles: Mutex::default(),
             growing: OnceLock::new(),
-            copies: Copies::default(),
+            copies: CopyBound::new(origin.config()),
+            abstraction: None,
+            nested_reactions: Mutex::default(),
             deadlines: Deadlines::default(),
             within_budget: OnceLock::new(),
             digests: Mutex::default(),
@@ -222,14 +229,19 @@ impl Worlds {
         state: &Situation,
         visit: Visit<'_, Self>,
     ) -> Vec<Transition> {
-        let mut transitions = Vec::new();
-        self.expand(state, visit, Some(&mut transitions));
+        if let Some(abstraction) = &self.abstraction {
+            return abstraction.expand(self, state, visit);
+        }
+        let mut transitions = Vec::with_capacity(state.messages.len() + 8);
+        self.expand_exactly(state, Scope::All, visit, Some(&mut transitions));
         transitions
     }
 
-    fn expand(
+    /// Visits the successors of a state, in which a summary counts as one message.
+    pub(super) fn expand_exactly(
         &self,
         state: &Situation,
+        scope: Scope,
         visit: Visit<'_, Self>,
         mut transitions: Option<&mut Vec<Transition>>,
     ) -> Pruned {
@@ -238,7 +250,7 @@ impl Worlds {
             while let Some((world, branch)) = self.start(&mut branches) {
                 let (next, step) = (self.first(world, Some(&branch)), branch.step(&Move::Wait));
                 if let Some(all) = &mut transitions {
-                    all.push(Transition { step: None, branch, event: 0, is_taken: true });
+                    all.push(Transition { branch, is_taken: true, ..Transition::default() });
                 }
                 if !step
                     .is_some_and(|step| visit(&step, self.fingerprint(&next), &mut || next.clone()))
@@ -249,8 +261,13 @@ impl Worlds {
             return Pruned::default();
         }
         // If the caches are in use by another state, work without them.
-        let (mut locks, mut spare) =
-            ((state.base.memory.try_lock(), self.bases.reactions.try_lock()), None);
+        let (mut locks, mut spare) = (
+            (
+                state.base.memory.try_lock(),
+                self.bases.reactions.try_lock().or_else(|_| self.nested_reactions.try_lock()),
+            ),
+            None,
+        );
         let (memory, reactions) = match &mut locks {
             (Ok(memory), Ok(reactions)) => (&mut **memory, &mut **reactions),
             _ => {
@@ -263,7 +280,8 @@ impl Worlds {
             memory.expect(state.messages.len() + 2);
         }
         reactions.enter(self.origin.config().nodes);
-        Expansion::new(self, state, visit, transitions).take(&mut Caches { memory, reactions })
+        Expansion::new(self, state, visit, transitions)
+            .take(&mut Caches { memory, reactions }, scope)
     }
 
     /// The next branch of the first start of source code.
@@ -323,8 +341,7 @@ impl Worlds {
         }
         evidence.events = self.events.load(Relaxed);
         evidence.has_transition = self.has_transition.load(Relaxed);
-        evidence.has_held_action = self.copies.has_held_action.load(Relaxed);
-        evidence.has_held_timer = self.copies.has_held_timer.load(Relaxed);
+        evidence.has_blocked_action = self.copies.has_blocked_within_budget.load(Relaxed);
         match self.within_budget.get() {
             Some(within) => {
                 evidence.outlook.missed |= evidence.coverage.missed().0;
@@ -354,7 +371,7 @@ impl Worlds {
     pub fn evidence(&self) -> Evidence {
         let mut evidence = self.liveness_evidence();
         evidence.handlers = self.handlers.iter().map(|[it, _]| it.load(Relaxed)).collect();
-        evidence.reached = self.verdicts.reached();
+        evidence.reached.extend(self.verdicts.reached());
         evidence.coverage.add(self.origin.coverage());
         if let Some(module) = self.origin.config().module() {
             let steps = std::mem::take(&mut evidence.module_steps);
@@ -459,7 +476,11 @@ impl Space for Worlds {
     }
 
     fn successors(&self, state: &Situation, visit: Visit<'_, Self>) -> Pruned {
-        self.expand(state, visit, None)
+        if let Some(abstraction) = &self.abstraction {
+            abstraction.expand(self, state, visit);
+            return Pruned::default();
+        }
+        self.expand_exactly(state, Scope::All, visit, None)
     }
 
     fn prefetch(&self, states: &[(u64, Situation)]) {
@@ -490,6 +511,16 @@ impl Space for Worlds {
     }
 
     fn finding(&self, state: &Situation) -> Option<Finding> {
+        self.safety_finding(state).or_else(|| match self.abstraction {
+            None => self.dead_end(state),
+            // Without a verdict on this state, the abstraction proves nothing.
+            Some(_) => (state.has_summary() && self.counts_messages()).then_some(Finding::Goal),
+        })
+    }
+}
+
+impl Worlds {
+    fn safety_finding(&self, state: &Situation) -> Option<Finding> {
         // A list of lies that fails must not pass for a liar who can do no harm.
         if self.origin.config().has_lies()
             && let Some(why) = &state.base.enabled(&self.bases, &self.plan).failure

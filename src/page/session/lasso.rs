@@ -12,7 +12,7 @@ use stdx::meter::Meter;
 pub(crate) struct Lasso {
     /// The step at which the loop begins.
     pub start: u64,
-    /// The step whose state is that of `start` again. It is `start` if nothing can happen any more.
+    /// The step whose state is that of `start` again. It is `start` at a dead end.
     pub end: u64,
     /// The liveness property that fails; empty if none does.
     pub property: String,

@@ -90,7 +90,7 @@ struct Explored {
 type Searched<S> = (Box<dyn Search<S>>, Waited, Evidence);
 
 /// Wraps a search in one that goes on where it ends.
-type Extend<S> = fn(Box<dyn Search<S>>, Limits) -> Box<dyn Search<S>>;
+type Extend<S> = fn(Box<dyn Search<S>>, Limits, &Evidence) -> Box<dyn Search<S>>;
 
 /// Searches to the end, to a limit, or until Ctrl-C. What `extend` adds runs on this thread, and `added` is
 /// the evidence of that.
@@ -120,7 +120,7 @@ fn run<S: Hints<State: Send> + 'static>(
             if ended_by.is_some() {
                 return Ok((Box::new(search), Waited { ended_by, ..waited }, evidence));
             }
-            let mut search = extend(Box::new(search), limits);
+            let mut search = extend(Box::new(search), limits, &evidence);
             let rest = advance(&mut *search, watch);
             evidence.add(added(search.space()));
             return Ok((
@@ -135,7 +135,7 @@ fn run<S: Hints<State: Send> + 'static>(
         )),
         None => {}
     }
-    let mut search = extend(begin((task.space)(), way, limits), limits);
+    let mut search = extend(begin((task.space)(), way, limits), limits, &Evidence::default());
     let waited = advance(&mut *search, watch);
     let evidence = (task.evidence)(search.space());
     Ok((search, waited, evidence))
@@ -163,7 +163,7 @@ fn explore_model<M: Model + 'static>(
         identity: format!("{what} {nodes:?} {ballots:?} {values:?}"),
     };
     let (search, waited, _) =
-        run(task, (|search, _| search, |_| Evidence::default()), way, arguments, None)?;
+        run(task, (|search, _, _| search, |_| Evidence::default()), way, arguments, None)?;
     let actions = search.run().map(|(_, steps)| steps);
     let mut value = summary(&*search, search.finding(), &waited, arguments, way);
     value["actions"] = json!(actions);
@@ -201,8 +201,12 @@ fn search_worlds(
         is_endless,
         identity,
     };
+    let extend: Extend<Worlds> = |search, limits, evidence| {
+        search.space().take_over(evidence);
+        with_cycles(search, limits)
+    };
     let (search, waited, evidence) =
-        run(task, (with_cycles, Worlds::liveness_evidence), way, arguments, deadline)?;
+        run(task, (extend, Worlds::liveness_evidence), way, arguments, deadline)?;
     let (worlds, found) = (search.space(), run_of(&*search).map_err(Diagnostic::new)?);
     let finding = found.as_ref().map(|run| &run.finding);
     let mut value = summary(&*search, finding, &waited, arguments, way);

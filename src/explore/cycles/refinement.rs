@@ -1,0 +1,185 @@
+//! Decides a question for any number of message copies, from below and from above.
+//!
+//! A *bounded* search has only real runs, and is complete if its bound blocked nothing. An *abstract* search
+//! covers all runs, and is a proof if it finds nothing. If neither decides, the bound and the threshold of
+//! the abstraction are doubled. Each round has half the states of the last, which limits the total.
+
+use std::sync::atomic::Ordering::Relaxed;
+
+use language::Handler;
+
+use super::is_endless;
+use super::lasso::{LassoSearch, StateLimit};
+use crate::explore::search::{Breadth, Finding, Limits, Progress};
+use crate::explore::states::{DOUBLINGS_MAX, Move, Verdict, Worlds};
+
+/// A larger bounded search pauses for the abstract one, which is often smaller.
+const BOUNDED_STATES_FIRST: u64 = 50_000;
+
+#[derive(Clone)]
+pub(super) enum Question {
+    /// Would the first search have found more with more copies?
+    Safety,
+    Liveness(Handler),
+}
+
+/// One search, in a state space of its own.
+enum Pass {
+    Safety(Box<Breadth<Worlds>>),
+    Liveness(Box<Worlds>, Box<LassoSearch>),
+}
+
+impl Pass {
+    fn new(question: &Question, worlds: Worlds, limit: StateLimit) -> Self {
+        match question {
+            Question::Safety => {
+                let limits = Limits { states: limit.states, ..Limits::default() };
+                Pass::Safety(Box::new(Breadth::new(worlds, limits)))
+            }
+            Question::Liveness(goal) => {
+                let search = LassoSearch::new(&worlds, goal, limit);
+                Pass::Liveness(Box::new(worlds), Box::new(search))
+            }
+        }
+    }
+
+    fn worlds(&self) -> &Worlds {
+        match self {
+            Pass::Safety(search) => search.space(),
+            Pass::Liveness(worlds, _) => worlds,
+        }
+    }
+
+    fn go_on(&mut self) -> Option<Verdict> {
+        let search = match self {
+            Pass::Liveness(worlds, search) => return search.go_on(worlds),
+            Pass::Safety(search) => search,
+        };
+        let (progress, counts) = (search.advance(1), search.counts());
+        match progress {
+            Progress::Running if !is_endless(search.space(), &counts, Limits::default()) => None,
+            Progress::Found => Some(Verdict::Violated),
+            Progress::Exhausted => Some(Verdict::Holds),
+            _ => Some(Verdict::TooLarge(counts.distinct)),
+        }
+    }
+
+    fn counterexample(&self) -> Option<(Vec<Move>, Finding)> {
+        match self {
+            Pass::Safety(search) => Some((search.run()?.1, search.finding()?.clone())),
+            Pass::Liveness(worlds, search) => search.counterexample(worlds),
+        }
+    }
+
+    fn is_large_and_incomplete(&self) -> bool {
+        matches!(self, Pass::Liveness(worlds, search)
+            if search.states() > BOUNDED_STATES_FIRST && worlds.copies.has_blocked())
+    }
+}
+
+pub(super) struct Refinement {
+    pub question: Question,
+    limit: StateLimit,
+    doublings: u32,
+    /// The searches of this round that are under way.
+    bounded: Option<Pass>,
+    proof: Option<Pass>,
+    has_tried_proof: bool,
+    /// The verdict if the bounded search has reached its limit and the proof fails.
+    exhaustion: Option<Verdict>,
+    pub counterexample: Option<(Vec<Move>, Finding)>,
+}
+
+impl Refinement {
+    pub fn new(worlds: &Worlds, question: Question, limit: StateLimit) -> Self {
+        // For safety, the first search was the first bounded one.
+        let bounded = matches!(question, Question::Liveness(_))
+            .then(|| Pass::new(&question, worlds.bounded(0), limit));
+        Refinement {
+            question,
+            limit,
+            doublings: 0,
+            bounded,
+            proof: None,
+            has_tried_proof: false,
+            exhaustion: None,
+            counterexample: None,
+        }
+    }
+
+    pub fn frontier(&self) -> u64 {
+        match self.proof.as_ref().or(self.bounded.as_ref()) {
+            Some(Pass::Safety(search)) => search.counts().frontier,
+            Some(Pass::Liveness(_, search)) => search.frontier(),
+            None => 0,
+        }
+    }
+
+    /// Expands a state. Returns the verdict once there is one. `worlds` is the space of the first search,
+    /// which collects the evidence.
+    pub fn go_on(&mut self, worlds: &Worlds) -> Option<Verdict> {
+        if self.proof.is_some() {
+            return self.go_on_proving(worlds);
+        }
+        if !self.has_tried_proof && self.bounded.as_ref().is_none_or(Pass::is_large_and_incomplete)
+        {
+            self.has_tried_proof = true;
+            let space = worlds.abstracted(self.doublings);
+            self.proof = Some(Pass::new(&self.question, space, self.limit));
+            return None;
+        }
+        match self.bounded {
+            Some(_) => self.go_on_bounded(worlds),
+            None => self.exhaustion.take().or_else(|| self.widen(worlds)),
+        }
+    }
+
+    fn go_on_proving(&mut self, worlds: &Worlds) -> Option<Verdict> {
+        let verdict = self.proof.as_mut()?.go_on()?;
+        let proof = self.proof.take()?;
+        let reached = worlds.evidence().reached;
+        let reaches_more = proof.worlds().evidence().reached.iter().any(|it| !reached.contains(it));
+        // No bound blocks anything here, so a wider one would not help.
+        let is_final = verdict == Verdict::Blocked && self.doublings > 0;
+        if !is_final && (verdict != Verdict::Holds || reaches_more) {
+            return None;
+        }
+        self.bounded.iter().chain([&proof]).for_each(|pass| worlds.absorb(pass.worlds()));
+        Some(verdict)
+    }
+
+    fn go_on_bounded(&mut self, worlds: &Worlds) -> Option<Verdict> {
+        let verdict = self.bounded.as_mut()?.go_on()?;
+        let bounded = self.bounded.take()?;
+        worlds.absorb(bounded.worlds());
+        match verdict {
+            Verdict::Violated => {
+                self.counterexample = bounded.counterexample();
+                assert!(self.counterexample.is_some(), "the transitions of a state never change");
+                // The counterexample is replayed in the first space.
+                worlds.copies.doublings.store(self.doublings, Relaxed);
+            }
+            Verdict::Unbounded(_) => {}
+            _ if !bounded.worlds().copies.has_blocked() => {}
+            Verdict::TooLarge(_) => {
+                self.exhaustion =
+                    Some(if self.doublings == 0 { verdict } else { Verdict::FewCopies });
+                return None;
+            }
+            _ => return None,
+        }
+        Some(verdict)
+    }
+
+    /// Begins the next round, or gives up.
+    fn widen(&mut self, worlds: &Worlds) -> Option<Verdict> {
+        if self.doublings == DOUBLINGS_MAX {
+            return Some(Verdict::NetworkFull);
+        }
+        self.doublings += 1;
+        self.limit.states /= 2;
+        self.bounded = Some(Pass::new(&self.question, worlds.bounded(self.doublings), self.limit));
+        self.has_tried_proof = false;
+        None
+    }
+}

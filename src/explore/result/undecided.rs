@@ -1,0 +1,100 @@
+//! Why the searches after the first one left a property undecided, and what would decide it.
+
+use crate::explore::states::{Evidence, Verdict, Worlds};
+use crate::model::caveat::Caveat;
+use crate::world::bounds::RECEIVER_MESSAGES_MAX;
+use stdx::worded;
+
+/// The `eventually_` functions without a verdict.
+pub(super) fn open_liveness(worlds: &Worlds, evidence: &Evidence) -> Vec<Caveat> {
+    let (mut caveats, mut is_too_large) = (Vec::new(), false);
+    for (index, goal) in worlds.goals().iter().enumerate() {
+        let verdict = evidence.cycles.verdicts.get(index);
+        let Some(text) = reason(&format!("eventually_{}", goal.name), verdict) else { continue };
+        let grows = matches!(verdict, Some(Verdict::Unbounded(_)));
+        is_too_large |= !grows && evidence.cycles.follows_complete_search;
+        let kind = if grows { "unbounded" } else { "cycles" };
+        caveats.push(Caveat { kind, text, inconclusive: worlds.is_design() });
+    }
+    let mut scheduled = worlds.plan().properties.scheduled(worlds.origin().config());
+    scheduled.liveness &= !caveats.is_empty();
+    if scheduled.look_ahead() {
+        let text = "Liveness was checked on one fair schedule from each state, and being true at one moment \
+                    was enough.";
+        caveats.push(Caveat::note("liveness", text.to_owned()));
+    }
+    if is_too_large && may_assume_fast_messages(worlds) {
+        let text = "If messages outrun timers once faults have ended, declare \
+                    cluster(messages_outrun_timers=True): the search for cycles then has fewer states.";
+        caveats.push(Caveat::note("delay", text.to_owned()));
+    }
+    caveats
+}
+
+fn reason(name: &str, verdict: Option<&Verdict>) -> Option<String> {
+    Some(match verdict {
+        Some(Verdict::Holds | Verdict::Violated) => return None,
+        Some(Verdict::Unbounded(growing)) if growing.ends_with("now()") => worded!(
+            "{0} is undecided: no state repeats in some runs, since now() grows without bound. Use \
+             timers for deadlines to get a verdict.",
+            name
+        ),
+        Some(Verdict::Unbounded(growing)) => worded!(
+            "{0} is undecided: no state repeats in some runs, since these seem to grow without \
+             bound: {1}. Bound them to get a verdict.",
+            name,
+            growing
+        ),
+        Some(Verdict::TooLarge(states)) => worded!(
+            "{0} is undecided: the search for cycles ended at {1} states. For a design, --states widens it.",
+            name,
+            states
+        ),
+        Some(Verdict::FewCopies) => worded!(
+            "{0} is undecided: runs with many copies of a message in flight may violate it. For a design, \
+             --states widens the search, and cluster(max_copies=2) assumes a bound.",
+            name
+        ),
+        Some(Verdict::NetworkFull) => worded!(
+            "{0} is undecided: runs with more than {1} messages in flight may violate it, and no search \
+             tries those. cluster(max_copies=2) assumes a bound.",
+            name,
+            RECEIVER_MESSAGES_MAX
+        ),
+        Some(Verdict::Blocked) => worded!(
+            "{0} is undecided: in some runs messages are always in flight, so the declared assumptions \
+             block a timer or an action for ever.",
+            name
+        ),
+        None => worded!("{0} is undecided: no search for cycles was completed.", name),
+    })
+}
+
+/// The gap if the bound on copies may hide runs within the budget.
+pub(super) fn open_copies(evidence: &Evidence) -> Option<Caveat> {
+    let text = match evidence.cycles.safety {
+        Some(Verdict::NetworkFull) => worded!(
+            "An action can send without end, and runs with more than {0} messages in flight were not \
+             tried. cluster(max_copies=2) assumes a bound.",
+            RECEIVER_MESSAGES_MAX
+        ),
+        _ => "An action can send without end, and runs with many copies of its message in flight were not \
+              tried. --states widens an exhaustive search, and cluster(max_copies=2) assumes a bound."
+            .to_owned(),
+    };
+    evidence.lacks_copies().then(|| Caveat::gap("copies", text))
+}
+
+/// The note for a counterexample in which a timer beyond the budget overtakes a message.
+pub(super) fn slow_message(worlds: &Worlds) -> Option<Caveat> {
+    let text = "In this run a timer fires before a message arrives, after the faults have ended. If your \
+                network rules that out, declare cluster(messages_outrun_timers=True).";
+    may_assume_fast_messages(worlds).then(|| Caveat::note("delay", text.to_owned()))
+}
+
+fn may_assume_fast_messages(worlds: &Worlds) -> bool {
+    let (sheet, design) = (worlds.origin().sheet(), worlds.origin().config().design());
+    design.is_some_and(|it| it.is_declared && !it.messages_outrun_timers())
+        && !sheet.timers.is_empty()
+        && !sheet.messages.is_empty()
+}

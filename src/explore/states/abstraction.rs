@@ -1,0 +1,158 @@
+//! A counter abstraction of the network (Pnueli, Xu and Zuck 2002): finitely many states that cover all runs,
+//! with any number of copies in flight. Its runs may be spurious, so it proves properties and refutes none.
+//!
+//! Copies beyond a threshold are merged into a *summary*, which stands for one copy or more. Its delivery has
+//! two successors: the last copy arrives, or an *extra copy* does and the summary stays.
+//!
+//! An ordered link keeps the first copy exact, and has the summary in the position of the last. The copies
+//! between them may be anywhere, so the summary can arrive as soon as the first copy is gone.
+
+use std::sync::{Arc, Mutex};
+
+use super::base_state::locked;
+use super::copies::{copies, is_first_copy};
+use super::expand::{Scope, Transition};
+use super::moves::Move;
+use super::symmetry::Flying;
+use super::worlds::{Situation, Worlds};
+use crate::explore::search::{Space, Visit};
+use stdx::fingerprint_table::FingerprintTable;
+use stdx::stable_hash::scramble;
+
+type Messages = Vec<Arc<Flying>>;
+
+pub(super) struct Abstraction {
+    /// The most copies that are counted exactly.
+    threshold: usize,
+    /// True if a message that exceeded the threshold in some state is summarised in all later states too.
+    /// That leaves two counts for each message instead of four.
+    is_coarse: bool,
+    /// An exact copy and the summary of each message that has exceeded the threshold.
+    summarised: Mutex<FingerprintTable<[Arc<Flying>; 2]>>,
+}
+
+impl Abstraction {
+    pub fn new(doublings: u32) -> Self {
+        Abstraction {
+            threshold: 2 << doublings,
+            is_coarse: doublings == 0,
+            summarised: Mutex::default(),
+        }
+    }
+
+    /// Visits the abstract successors of a state, and returns their transitions.
+    pub fn expand(
+        &self,
+        worlds: &Worlds,
+        state: &Situation,
+        visit: Visit<'_, Worlds>,
+    ) -> Vec<Transition> {
+        let mut all = Vec::new();
+        for (source, scope, takes_extra_copy) in self.cases(state) {
+            let (mut successors, mut transitions) = (Vec::new(), Vec::new());
+            let collect: Visit<'_, Worlds> = &mut |step, _, make| {
+                successors.push((step.clone(), make()));
+                true
+            };
+            worlds.expand_exactly(&source, scope, collect, Some(&mut transitions));
+            let (taken, blocked): (Vec<_>, _) = transitions.into_iter().partition(|it| it.is_taken);
+            all.extend(blocked);
+            for (transition, (step, next)) in taken.into_iter().zip(successors) {
+                for mut messages in networks_after(state, &step, &next) {
+                    let merged = self.summarise(&mut messages);
+                    let next = next.with_messages(messages);
+                    all.push(Transition { takes_extra_copy, merged, ..transition.clone() });
+                    if !visit(&step, worlds.fingerprint(&next), &mut || next.clone()) {
+                        return all;
+                    }
+                }
+            }
+        }
+        all
+    }
+
+    /// The state itself, and for each summary the states in which a copy is about to arrive. The flag marks
+    /// an extra copy.
+    fn cases(&self, state: &Situation) -> Vec<(Situation, Scope, bool)> {
+        let (messages, summarised) = (&state.messages, locked(&self.summarised));
+        let mut cases = vec![(state.clone(), Scope::All, false)];
+        for (index, summary) in messages.iter().enumerate() {
+            if summary.is_summary
+                && is_first_copy(messages, index)
+                && let Some([exact, _]) = summarised.get(summary.hash)
+            {
+                let mut network: Messages = [exact].into_iter().chain(messages).cloned().collect();
+                cases.push((state.with_messages(network.clone()), Scope::FirstMessage, true));
+                let shares_link = |it: &Arc<Flying>| (it.from, it.to) == (exact.from, exact.to);
+                // If later copies were lost, the last one is ahead of the summary's position.
+                if summary.is_ordered && messages[..index].iter().any(shares_link) {
+                    network.remove(index + 1);
+                    cases.push((state.with_messages(network), Scope::FirstMessage, false));
+                }
+            }
+        }
+        cases
+    }
+
+    /// Replaces copies by summaries. Returns the hashes of the messages that gained extra copies.
+    fn summarise(&self, messages: &mut Messages) -> Vec<u64> {
+        let (mut summarised, mut merged) = (locked(&self.summarised), Vec::new());
+        let firsts = (0..messages.len()).filter(|index| is_first_copy(messages, *index));
+        for first in firsts.map(|index| Arc::clone(&messages[index])).collect::<Messages>() {
+            let (hash, count) = (first.hash, copies(messages, first.hash));
+            if count > self.threshold && summarised.get(hash).is_none() {
+                summarised.insert(hash, [Arc::clone(&first), summary_of(&first)]);
+            }
+            let Some([_, summary]) = summarised.get(hash) else { continue };
+            let has_summary = messages.iter().any(|it| it.hash == hash && it.is_summary);
+            if !(self.is_coarse || has_summary || count > self.threshold) {
+                continue;
+            }
+            let (exact, mut seen) = (usize::from(first.is_ordered && !first.is_summary), 0);
+            merged.extend((count > exact + 1).then_some(hash));
+            messages.retain_mut(|message| {
+                seen += usize::from(message.hash == hash);
+                if message.hash != hash || seen <= exact {
+                    return true;
+                }
+                *message = Arc::clone(summary);
+                seen == count
+            });
+        }
+        merged
+    }
+}
+
+/// The possible networks after a step. A loss may spare some copies of each summary that it removes.
+fn networks_after(state: &Situation, step: &Move, next: &Situation) -> Vec<Messages> {
+    let mut networks = vec![next.messages.to_vec()];
+    let is_lost = |summary: &&Arc<Flying>| {
+        matches!(step, Move::Drop(_))
+            && summary.is_summary
+            && summary.is_ordered
+            && !state.is_fair
+            && !next.messages.iter().any(|it| Arc::ptr_eq(it, summary))
+    };
+    for summary in state.messages.iter().filter(is_lost) {
+        let count = networks.len();
+        networks.extend_from_within(..);
+        networks[count..].iter_mut().for_each(|network| network.push(Arc::clone(summary)));
+    }
+    networks
+}
+
+fn summary_of(message: &Flying) -> Arc<Flying> {
+    let parts: Vec<u64> = message.parts.iter().map(|part| scramble(*part)).collect();
+    Arc::new(Flying { is_summary: true, parts: parts[..].into(), ..message.clone() })
+}
+
+impl Situation {
+    fn with_messages(&self, messages: Messages) -> Self {
+        Situation { messages: messages.into(), ..self.clone() }
+    }
+
+    /// True if the number of messages in flight is not known.
+    pub(in crate::explore) fn has_summary(&self) -> bool {
+        self.messages.iter().any(|it| it.is_summary)
+    }
+}

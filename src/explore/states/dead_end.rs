@@ -1,0 +1,91 @@
+//! Dead ends: states in which a fair run may stay for ever, because fairness demands no transition. One state
+//! is enough to violate liveness there, so every search can judge it.
+
+use language::Handler;
+
+use super::expand::Scope;
+use super::worlds::{Situation, Worlds};
+use crate::explore::request::{CONVERGED, LIVENESS};
+use crate::explore::search::{Finding, Visit};
+use crate::model::budget::Budget;
+use stdx::worded;
+
+impl Worlds {
+    /// The violation of an `eventually_` function, if the faults can end in this state and it is a dead end.
+    pub(in crate::explore) fn dead_end(&self, state: &Situation) -> Option<Finding> {
+        if !state.messages.is_empty() || self.goals().is_empty() || !self.is_design() {
+            return None;
+        }
+        let enabled = state.base.enabled(&self.bases, self.plan());
+        if !self.is_repaired(state) || enabled.fair.iter().any(|(step, _)| !step.is_action()) {
+            return None;
+        }
+        let is_false = |goal: &&Handler| {
+            !self.is_true(goal, &state.stuttered())
+                && (is_stability(goal) || !self.is_true(goal, state))
+        };
+        let goal = self.goals().iter().find(is_false)?;
+        let is_dead_end = !self.has_successor(state, Scope::FairActions)
+            && self.deadlines.of(state, enabled, self.plan()).is_empty();
+        is_dead_end.then(|| self.liveness_violation(goal, state, true))
+    }
+
+    /// True if a step other than a wait is enabled after the end of faults.
+    fn has_successor(&self, state: &Situation, scope: Scope) -> bool {
+        let state = Situation { left: Budget::default(), ..state.clone().without_faults() };
+        let mut exists = false;
+        let visit: Visit<'_, Self> = &mut |_, _, _| {
+            exists = true;
+            false
+        };
+        self.expand_exactly(&state, scope, visit, None);
+        exists
+    }
+
+    /// The finding for a dead end, or for the first state of a fair cycle.
+    pub(in crate::explore) fn liveness_violation(
+        &self,
+        goal: &Handler,
+        state: &Situation,
+        is_dead_end: bool,
+    ) -> Finding {
+        let name = format!("eventually_{}", goal.name);
+        let world = if is_dead_end { state.stuttered().world() } else { state.world() };
+        let reason = world.reason_against(goal).unwrap_or_default();
+        let why = match (is_dead_end, is_stability(goal)) {
+            (true, _) if self.has_successor(state, Scope::All) => {
+                worded!("Nothing more has to happen, and {0} is false: {1}", name, reason)
+            }
+            (true, _) => {
+                worded!("Nothing can happen any more, and {0} is false: {1}", name, reason)
+            }
+            (false, false) => {
+                worded!(
+                    "The loop can repeat for ever, and {0} is never true in it: {1}",
+                    name,
+                    reason
+                )
+            }
+            (false, true) => worded!(
+                "The loop can repeat for ever, and {0} is false at each start of it: {1}",
+                name,
+                reason
+            ),
+        };
+        let property = if self.plan().properties.converged { CONVERGED } else { LIVENESS };
+        Finding::Violation { property: property.to_owned(), why }
+    }
+}
+
+/// True for `eventually_always_`: the property must stay true, too.
+pub(in crate::explore) fn is_stability(goal: &Handler) -> bool {
+    goal.name.starts_with("always_")
+}
+
+/// The name of the `eventually_` function in a finding of [`Worlds::liveness_violation`]. [`Finding`] is
+/// released and has no field for it.
+pub(in crate::explore) fn violated_goal(finding: &Finding) -> Option<&str> {
+    let Finding::Violation { property, why } = finding else { return None };
+    let name = why.split_once(", and eventually_")?.1.split(' ').next();
+    name.filter(|_| [CONVERGED, LIVENESS].contains(&property.as_str()))
+}
