@@ -48,7 +48,7 @@ impl Run {
 
 impl Search<'_> {
     /// The most events of each kind in a run, such as `timers=2,crashes=1,operations=1`. The default is the
-    /// scenario's `budget` line, or else that of `consensus-playground explore`.
+    /// scenario's `budget` line, or else that of `consensus-playground explore`. `+crashes=1` adds to it.
     pub fn budget(self, budget: &str) -> Self {
         self.option("budget", budget)
     }

@@ -166,11 +166,37 @@ impl Budget {
             .join(", ")
     }
 
-    /// One of each kind that the text of a budget names, even with the number zero.
-    pub(crate) fn named(text: &str) -> Self {
+    /// This budget with one of each kind that the text of a budget names, even with the number zero.
+    pub(crate) fn with_named(self, text: &str) -> Self {
         let words = text.split(',').filter_map(|part| part.trim().split_once('='));
-        let kinds = words.filter_map(|(word, _)| Surprise::of_word(word));
-        kinds.fold(Budget::default(), |named, kind| named.with(kind, 1))
+        let kinds = words.filter_map(|(word, _)| Surprise::of_word(word.trim_start_matches('+')));
+        kinds.fold(self, |named, kind| named.with(kind, 1))
+    }
+
+    /// The budget that an option asks for: `+crashes=1,drops=1` adds to this one, and other text replaces it.
+    pub(crate) fn changed_by(mut self, text: &str) -> Result<Self, String> {
+        if !Budget::is_addition(text) {
+            return match text.split(',').any(Budget::is_addition) {
+                true => Err(worded!("“+” before the whole budget, found “{0}”", text)),
+                false => Budget::parse(text),
+            };
+        }
+        for part in text.split(',').map(str::trim) {
+            let added =
+                Budget::parse(part.strip_prefix('+').filter(|it| !it.is_empty()).unwrap_or(part))?;
+            self.0
+                .iter_mut()
+                .zip(added.0)
+                .for_each(|(own, added)| *own = own.saturating_add(added));
+            if self.numbers().any(|number| number > MOST) {
+                return Err(worded!("a sum of at most {0}, found “{1}”", MOST, part));
+            }
+        }
+        Ok(self)
+    }
+
+    pub(crate) fn is_addition(text: &str) -> bool {
+        text.trim_start().starts_with('+')
     }
 
     /// Reads numbers by kind, such as `timers=3,crashes=1`; kinds that are not named have none.
@@ -212,6 +238,17 @@ impl fmt::Display for Budget {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_plus_adds_to_a_budget() {
+        let changed =
+            |text| Budget::parse("timers=2").unwrap().changed_by(text).map(|it| it.to_string());
+        assert_eq!(changed("+timers=1, +drops=1,cuts=1").unwrap(), "timers=3,drops=1,cuts=1");
+        assert_eq!(changed("drops=1").unwrap(), "drops=1");
+        for wrong in ["+", "++drops=1", "+timers=98", "timers=1,+drops=1", "+wonders=1"] {
+            assert!(changed(wrong).is_err(), "{wrong}");
+        }
+    }
 
     #[test]
     fn a_budget_is_read_as_it_is_printed() {

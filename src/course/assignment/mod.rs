@@ -125,7 +125,9 @@ pub fn read(source: &str) -> Result<Assignment, TextError> {
     let (scenario, start) = scenario(&markup, &source, task.number)?;
     let usual = Request::usual(start.scenario()).plan;
     let budget = match markup.first("budget") {
-        Some(line) => Budget::parse(line.value)
+        Some(line) => usual
+            .budget
+            .changed_by(line.value)
             .or_else(|expected| error(line.number, worded!("expected {0}", expected)))?,
         None => usual.budget,
     };

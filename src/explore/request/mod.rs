@@ -32,6 +32,7 @@ pub(super) use properties::{Judged, history_sum};
 use crate::explore::search::{Limits, Strategy, Way};
 use crate::history::judge_is_ready;
 use crate::model::budget::{Budget, Surprise};
+use crate::model::caveat::Caveat;
 use crate::model::operation::Operation;
 use crate::scenario::{Expectation, Scenario, Step, text};
 use stdx::{Phrase, Say, phrase};
@@ -97,6 +98,28 @@ impl Request {
         self.derived = (plan.budget, plan.properties);
     }
 
+    fn set_budget(&mut self, text: &str) -> Result<(), String> {
+        self.budget = self.budget.changed_by(text)?;
+        let kept = if Budget::is_addition(text) { self.chosen } else { Budget::default() };
+        self.chosen = kept.with_named(text);
+        Ok(())
+    }
+
+    /// A note on the kinds of event that a scenario or its source code budgets for, and that the option
+    /// `budget` has removed without naming them.
+    pub fn dropped_budget(&self, scenario: &Scenario) -> Option<Caveat> {
+        let declared = scenario.budget.or_else(|| scenario.config.source()?.declarations.budget)?;
+        let kept =
+            Surprise::all().filter(|it| self.plan.budget.of(*it) > 0 || self.chosen.of(*it) > 0);
+        let dropped = kept.fold(declared, |rest, kind| rest.with(kind, 0));
+        let text = format!(
+            "--budget replaced the declared budget, and dropped {}. To add to the declared budget, begin \
+             with a plus, as in --budget +crashes=1.",
+            dropped.in_words()
+        );
+        (!dropped.is_empty()).then(|| Caveat::note("dropped-budget", text))
+    }
+
     /// Reads options, one a line.
     ///
     /// # Errors
@@ -132,9 +155,9 @@ impl Request {
             option => option,
         };
         let done = match option {
-            "budget" => Budget::parse(value)
-                .map(|budget| (self.budget, self.chosen) = (budget, Budget::named(value)))
-                .map_err(|expected| phrase!("expected {0}", expected)),
+            "budget" => {
+                self.set_budget(value).map_err(|expected| phrase!("expected {0}", expected))
+            }
             "allow" if kind_of_offer(value) != Surprise::Operation => {
                 add_acts(plan, scenario, value)
             }

@@ -43,6 +43,7 @@ pub struct ExploreArguments {
     /// The most events of each kind in a run, such as timers=3,crashes=1.
     ///
     /// The default for source code is its budget(…), or else has each kind that it has a handler for.
+    /// COUNTS replaces the default; +COUNTS, such as +crashes=1, adds to it.
     #[arg(long, value_name = "COUNTS", help_heading = EVENTS)]
     budget: Option<String>,
     /// An event that may happen once, such as "put x 1".

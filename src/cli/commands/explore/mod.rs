@@ -184,11 +184,11 @@ fn explore_model<M: Model + 'static>(
 
 fn search_worlds(
     arguments: &ExploreArguments,
-    Query { scenario, request, hunt }: &Query,
+    Query { scenario: given, request, hunt }: &Query,
     budget: Budget,
     deadline: Option<Instant>,
 ) -> Result<Explored, Diagnostic> {
-    let (mut scenario, Request { mut plan, way, .. }) = (scenario.clone(), request.clone());
+    let (mut scenario, Request { mut plan, way, .. }) = (given.clone(), request.clone());
     plan.budget = budget;
     // The scenario of a counterexample names the budget that was searched.
     scenario.budget = Some(plan.budget).filter(|budget| !budget.is_empty());
@@ -246,10 +246,11 @@ fn search_worlds(
         value["link"] = json!(story.link);
         value["scenario"] = json!(story.text);
     }
-    let caveats = match &found {
+    let mut caveats = match &found {
         Some(run) => run_caveats(worlds, run),
         None => search_caveats(worlds, &evidence),
     };
+    caveats.extend(request.dropped_budget(given));
     value["caveats"] = json!(caveats);
     let (progress, distinct) = (search.progress(), search.counts().distinct);
     let facts = SearchFacts::new(
