@@ -1,5 +1,5 @@
 //! Builds the wheel, installs it into a new Python environment outside the checkout, and uses it as an
-//! autograder does.
+//! autograder and an editor do.
 
 use anyhow::{Result, bail, ensure};
 use std::path::{Path, PathBuf};
@@ -23,6 +23,11 @@ def always_at_most_one(nodes):
     return all(a.count <= 1 for a in nodes)
 ";
 
+/// Pyright with its own Node.js, so that pip can install it.
+const PYRIGHT: &str = "basedpyright==1.40.2";
+/// The pages of the manual whose first listing is a design with imports.
+const PAGES: [&str; 2] = ["docs/tutorials/design.md", "docs/writing-protocols.md"];
+
 /// Arguments, with the exit status and a part of the output that they must give.
 const USES: [(&str, i32, &str); 4] = [
     ("explore spec_two_phase_commit --nodes 3", 0, "288 distinct states"),
@@ -35,7 +40,7 @@ const USES: [(&str, i32, &str); 4] = [
     ("check --task teacher.py wrong.py --csv", 1, r#""always invariants","failed""#),
 ];
 
-/// Fails unless the installed command searches and grades.
+/// Fails unless the installed command searches and grades, and the stubs fit the manual.
 pub fn check(project: &Project) -> Result<()> {
     let shell = &project.shell;
     let home = shell.create_temp_dir()?;
@@ -46,7 +51,25 @@ pub fn check(project: &Project) -> Result<()> {
     cmd!(shell, "{pip} install --no-index {wheel}").run()?;
     let installed = cmd!(shell, "{pip} show --files consensus-playground").read()?;
     ensure!(installed.contains(LICENCES), "the wheel lacks {LICENCES}:\n{installed}");
-    try_out(shell, &programs.join("consensus-playground"))
+    try_out(shell, &programs.join("consensus-playground"))?;
+    cmd!(shell, "{pip} install --quiet {PYRIGHT}").run()?;
+    check_listings(project, &programs)
+}
+
+fn check_listings(project: &Project, programs: &Path) -> Result<()> {
+    let (shell, ruff) = (&project.shell, setup::ruff(project)?);
+    let [pyright, python] = ["basedpyright", "python"].map(|name| programs.join(name));
+    shell.write_file("pyrightconfig.json", r#"{"typeCheckingMode": "standard"}"#)?;
+    for page in PAGES {
+        let text = shell.read_file(project.root.join(page))?;
+        let Some(listing) = text.split("```").find_map(|it| it.strip_prefix("python\n")) else {
+            bail!("{page} has no Python listing");
+        };
+        shell.write_file("design.py", listing)?;
+        cmd!(shell, "{ruff} check --isolated --no-cache design.py").run()?;
+        cmd!(shell, "{pyright} --warnings --pythonpath {python} design.py").run()?;
+    }
+    Ok(())
 }
 
 /// pip fetches the maturin that pyproject.toml names, into an environment of its own.

@@ -23,7 +23,7 @@ pub fn oxlint(project: &Project) -> Result<()> {
 
 /// Lints Python, and checks its format, by the rules of pyproject.toml.
 pub fn ruff(project: &Project) -> Result<()> {
-    let files = &linted_files(project, &["*.py"])?;
+    let files = &linted_files(project, &["*.py", "*.pyi"])?;
     if !files.is_empty() {
         let (shell, ruff) = (&project.shell, setup::ruff(project)?);
         cmd!(shell, "{ruff} check --no-cache {files...}").quiet().run()?;

@@ -7,8 +7,16 @@ const KEYWORDS: &str = "protocol title about nodes clients seed pace open-at bud
     workload set without disk note expect run at step settle wait deliver drop duplicate delay timeout crash \
     restart pause resume cut heal partition clock rule invoke command action choose move \
     challenge setback start solution";
-const SOURCE_STARTS: [&str; 7] =
-    ["def ", "class ", "cluster(", "disk(", "memory(", "message(", "ghost("];
+const SOURCE_STARTS: [&str; 8] = [
+    "def ",
+    "class ",
+    "cluster(",
+    "disk(",
+    "memory(",
+    "message(",
+    "ghost(",
+    "from consensus_playground ",
+];
 const LINES_MAX: usize = 40;
 
 pub(super) fn kind(text: &str, named: Option<Kind>) -> Option<Kind> {
@@ -124,7 +132,7 @@ fn is_source(text: &str, lines: &[&str], has_fence: bool) -> bool {
 fn is_python(line: &str) -> bool {
     let rest = line.trim_start_matches(|c: char| c.is_ascii_alphanumeric() || c == '_');
     match &line[..line.len() - rest.len()] {
-        "" => line.starts_with("'''"),
+        "" => line.starts_with("'''") || line.starts_with("@dataclass"),
         "def" | "class" | "import" | "from" => !line.ends_with([';', '.', '{']),
         _ => rest.starts_with('(') || rest.trim_start().starts_with('='),
     }
