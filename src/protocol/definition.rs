@@ -67,6 +67,10 @@ pub(crate) struct Declarations {
     pub uncalled: Vec<Text>,
     /// The unused functions and constants that have the form of a property or a promise, but not the name.
     pub misnamed: Vec<Text>,
+    /// The line and the kind of each message that is built and discarded.
+    pub unsent: Vec<(u32, Text)>,
+    /// The `eventually_` properties whose names suggest `eventually_always_`.
+    pub lasting: Vec<Text>,
 }
 
 impl Definition {
@@ -161,8 +165,8 @@ impl fmt::Debug for Definition {
 pub struct Name {
     /// The name.
     pub text: String,
-    /// `field`, `message`, `timer`, `rule`, `number` or `function`; of the language `builtin`, `method` or
-    /// `word`.
+    /// `field`, `message`, `timer`, `rule`, `number`, `function`, or `member` for a field of a dataclass; of
+    /// the language `builtin`, `method`, `module` or `word`.
     pub kind: &'static str,
     /// Its usage: `Vote(term, granted)`.
     pub form: String,

@@ -292,6 +292,23 @@ impl Config {
             );
             caveats.push(Caveat::gap("misnamed", text));
         }
+        for (line, kind) in &declared.unsent {
+            let text = worded!(
+                "Line {0} builds the message {1}, which is discarded and never sent. Pass the message to \
+                 send or broadcast.",
+                line,
+                kind
+            );
+            caveats.push(Caveat::gap("unsent", text));
+        }
+        for name in &declared.lasting {
+            let text = worded!(
+                "eventually_{0} may become false again. To check that a property stays true, begin the name \
+                 with eventually_always_.",
+                name
+            );
+            caveats.push(Caveat::note("one-moment", text));
+        }
         if !declared.uncalled.is_empty() {
             let text = worded!("Nothing calls these functions: {0}.", declared.uncalled.join(", "));
             caveats.push(Caveat::note("uncalled", text));

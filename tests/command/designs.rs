@@ -22,12 +22,12 @@ fn design(code: i32, name: &str, options: &str) -> Value {
     result(code, "explore", &path(name), options)
 }
 
-fn source(code: i32, command: &str, text: &str, options: &str) -> Value {
+pub(super) fn source(code: i32, command: &str, text: &str, options: &str) -> Value {
     result(code, command, Scratch::new("design.py", text.as_bytes()).path(), options)
 }
 
 /// The sentences of the caveats of a kind.
-fn caveat(result: &Value, kind: &str) -> String {
+pub(super) fn caveat(result: &Value, kind: &str) -> String {
     let all = result["caveats"].as_array().unwrap().iter();
     all.filter(|caveat| caveat["kind"] == kind)
         .map(|caveat| caveat["text"].as_str().unwrap())

@@ -17,6 +17,7 @@ mod node_files;
 mod nodes;
 #[cfg(feature = "parallel")]
 mod parallel;
+mod python;
 mod readability;
 mod tasks;
 mod why;

@@ -13,6 +13,7 @@ use crate::problem::{Checked, Problems, Spot, perhaps, problem};
 use crate::token::{Token, split};
 use crate::tree::{Expression, Field, Function, Name, Statement, Target};
 pub(crate) use class::{Class, FieldDefault};
+pub use import::modules;
 use stdx::worded;
 
 /// The deepest nesting of blocks and expressions: beyond it a hostile text would exhaust the stack.
@@ -387,13 +388,25 @@ impl Parser<'_> {
             return problem(spot, perhaps(&name.text, words()).after(expected.into()));
         }
         self.next = first;
-        let (target, value, at) = match self.plain()? {
-            Statement::Assign(target, value, at) => (target, value, at),
-            // `wait: int` tells an editor about a setting.
-            Statement::Pass => return self.end_statement(),
-            _ => return problem(spot, expected),
+        let Statement::Assign(target, value, at) = self.plain()? else {
+            return problem(spot, expected);
         };
         self.end_statement()?;
+        // `wait = settings(wait=100)` also defines the name for an editor.
+        if let Expression::Call(call) = &value
+            && *call.name == *"settings"
+        {
+            let names = target.leaves().into_iter().map(|it| it.name().map(|it| &it.text));
+            if !call.arguments.is_empty() || !names.eq(call.named.iter().map(|it| Some(&it.0.text)))
+            {
+                return problem(
+                    spot,
+                    "expected the same names on both sides: “a, b = settings(a=1, b=2)”",
+                );
+            }
+            lines.push(Line::Declared(Arc::clone(&call.name), call.named.clone()));
+            return Ok(());
+        }
         if let Target::Name(name) = target {
             lines.push(Line::Constant(name, Function::of(value)));
             return Ok(());

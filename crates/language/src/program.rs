@@ -12,6 +12,7 @@ mod projection;
 mod read;
 pub(crate) mod sentence;
 mod show;
+mod unsent;
 mod usage;
 
 use std::sync::{Arc, OnceLock};

@@ -356,7 +356,10 @@ impl Scope<'_, '_> {
             Expression::My(spot) => {
                 problem(*spot, "“my” is the node: write “my.” and the name of a field")
             }
-            Expression::Name(name) => self.name(name),
+            Expression::Name(name) => {
+                self.known.mentions.variables.extend(self.local(&name.text));
+                self.name(name)
+            }
             Expression::Own(field) => self.own(field),
             Expression::Field(of, field) if self.is_ghost(of) => {
                 self.ghost(field)?;

@@ -165,7 +165,7 @@ impl<'a> Checked<'a> {
         let is_said = property.about.as_deref().unwrap_or(&property.name) != why;
         let explanation = blames.then(|| self.explanation(actor)).flatten();
         if !blames || is_said && explanation.is_none() {
-            return Some(Phrase::Plain(why));
+            return Some(self.with_hint(Phrase::Plain(why)));
         }
         let why = property.about.as_deref().unwrap_or(&property.name);
         let fields = code.program.fields_read_by(property);
@@ -188,6 +188,7 @@ impl<'a> Checked<'a> {
             Some(_) if words.ends_with('.') => Phrase::Plain(words),
             Some(_) => Phrase::Plain(words + "."),
         };
+        let promise = self.with_hint(promise);
         // `blamed_in` reads the names after “This fails” back.
         if let Some(clause) = explanation {
             if clause.english().split([' ', '’']).next().and_then(node_named).is_some() {
@@ -208,6 +209,21 @@ impl<'a> Checked<'a> {
             values if values.is_empty() => sentence,
             values => phrase!("{0} State: {1}.", sentence, values.join("; ")),
         })
+    }
+
+    /// Adds a hint if an invariant has the name of a liveness property, such as `always_eventually_done`.
+    fn with_hint(&self, reason: Phrase) -> Phrase {
+        const LIVENESS: [&str; 4] = ["eventual", "finally", "infinitely_often", "leads_to"];
+        let is_invariant =
+            self.code.program.invariants.iter().any(|it| it.line == self.property.line);
+        if !is_invariant || !LIVENESS.iter().any(|word| self.property.name.contains(word)) {
+            return reason;
+        }
+        phrase!(
+            "{0} (An always_ function must be true in every state. For “always eventually”, begin the name \
+             with eventually_.)",
+            reason
+        )
     }
 
     /// The clause that the invariant's `why_…` function gives at the node that acted, or else at the first.

@@ -3,7 +3,7 @@
 
 use std::sync::Arc;
 
-use language::{Graph, Program, Value};
+use language::{Graph, Object, Program, Value};
 
 use super::figure::datum::Datum;
 use super::node_names::holds_nodes;
@@ -71,17 +71,18 @@ fn names_nodes(program: &Program, field: &str, datum: &Datum) -> bool {
 
 fn worded(program: &Program, nodes: u16, datum: &Datum, is_nodes: bool) -> String {
     let has_clients = !program.operations.is_empty();
-    Wording { nodes, has_clients, left: VALUES_MAX }.words(datum, is_nodes, 0)
+    Wording { program, nodes, has_clients, left: VALUES_MAX }.words(datum, is_nodes, 0)
 }
 
-struct Wording {
+struct Wording<'a> {
+    program: &'a Program,
     nodes: u16,
     has_clients: bool,
     /// How many more values may be put into words.
     left: usize,
 }
 
-impl Wording {
+impl<'a> Wording<'a> {
     /// With `is_nodes`, numbers are nodes; in a dictionary, its keys.
     fn words(&mut self, datum: &Datum, is_nodes: bool, depth: u8) -> String {
         self.left = self.left.saturating_sub(1);
@@ -97,12 +98,31 @@ impl Wording {
             Value::Text(text) if !text.is_empty() => text.to_string(),
             Value::Int(_) | Value::Bool(_) => datum.words_within(false, 0),
             Value::Object(_) if depth == DEPTH_MAX => "…".to_owned(),
+            Value::Object(_) if let Some(record) = self.record(datum, depth) => record,
             Value::Object(_) if datum.len() > 0 => self.members(datum, is_nodes, depth),
             Value::Text(_) => "“”".to_owned(),
             // A word within a collection could not be translated.
             _ if depth > 0 => "–".to_owned(),
             _ => "none".to_owned(),
         }
+    }
+
+    /// The name and the fields of a value's dataclass.
+    fn class_of(&self, datum: &Datum) -> Option<(&'a str, &'a [Arc<str>])> {
+        let Object::Record(kind, _) = datum.object()? else { return None };
+        self.program.dataclasses().find(|it| it.0 == *kind).map(|it| (it.1, it.2))
+    }
+
+    /// `Vote(term 1 · by n2)`.
+    fn record(&mut self, datum: &Datum, depth: u8) -> Option<String> {
+        let (name, fields) = self.class_of(datum)?;
+        if self.left == 0 {
+            return Some(format!("{name}(…)"));
+        }
+        let values = fields.iter().zip(datum.first(fields.len()));
+        let all = values
+            .map(|(field, value)| format!("{field} {}", self.words(&value, false, depth + 1)));
+        Some(format!("{name}({})", all.collect::<Vec<_>>().join(" · ")))
     }
 
     fn members(&mut self, datum: &Datum, is_nodes: bool, depth: u8) -> String {
@@ -114,7 +134,8 @@ impl Wording {
             let is_node = is_nodes && !datum.is_dictionary() && value.object().is_none();
             let mut words = self.words(&value, is_node, depth + 1);
             // Without brackets, the members of two collections would run together.
-            let is_alike = datum.is_tuple() || !value.is_tuple();
+            let is_alike =
+                (datum.is_tuple() || !value.is_tuple()) && self.class_of(&value).is_none();
             if value.len() > 1 && is_alike && self.request(&value, depth + 1).is_none() {
                 words = format!("({words})");
             }

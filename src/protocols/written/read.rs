@@ -160,6 +160,8 @@ fn declarations(code: &Arc<Code>) -> Declarations {
         has_shared_actions: program.has_shared_actions(),
         has_liveness: !program.goals.is_empty(),
         has_obsolete: program.has_obsolete(),
+        unsent: program.unsent_messages(),
+        lasting: program.goals.iter().filter(suggests_lasting).map(|it| it.name.clone()).collect(),
         ..Declarations::default()
     };
     for (name, is_property) in program.uncalled() {
@@ -176,6 +178,11 @@ fn declarations(code: &Arc<Code>) -> Declarations {
     declarations
 }
 
+fn suggests_lasting(goal: &&Handler) -> bool {
+    let is_lasting = |word| matches!(word, "always" | "forever" | "never" | "stays");
+    !goal.name.starts_with("always_") && goal.name.split('_').any(is_lasting)
+}
+
 /// The names for an editor: first those of the text.
 fn names(program: &Program) -> Arc<[Name]> {
     let name = |text: &str, kind, form: String| Name { text: text.to_owned(), kind, form };
@@ -189,14 +196,22 @@ fn names(program: &Program) -> Arc<[Name]> {
     let functions = program.functions().map(|(function, inputs)| {
         name(function, "function", format!("{function}({})", inputs.join(", ")))
     });
+    let records =
+        program.dataclasses().filter(|it| program.messages.iter().all(|kind| *kind.name != *it.1));
+    let records = records.map(|(_, class, fields)| {
+        name(class, "function", format!("{class}({})", fields.join(", ")))
+    });
     fields
+        .chain(program.dataclasses().flat_map(|it| it.2).map(|field| plain("member")(field)))
         .chain(messages)
+        .chain(records)
         .chain(program.timers.iter().map(|timer| plain("timer")(&timer.name)))
         .chain(program.rules.iter().map(|rule| plain("rule")(rule)))
         .chain(program.settings.iter().map(|(setting, _)| plain("number")(setting)))
         .chain(functions)
         .chain(language::BUILTINS.iter().map(|word| plain("builtin")(word)))
         .chain(language::METHODS.iter().map(|word| plain("method")(word)))
+        .chain(language::modules().map(|word| plain("module")(word)))
         .chain(language::WORDS.iter().map(|word| plain("word")(word)))
         .collect()
 }

@@ -24,7 +24,7 @@ import { isForReading, readOnly } from "./numbers.js";
 
 /** On this page a colour means an epoch, so syntax is shown by weight and shade. */
 const SHADES = HighlightStyle.define([
-  { tag: [tags.keyword, tags.operatorKeyword, tags.controlKeyword], fontWeight: "700" },
+  { tag: [tags.keyword, tags.operatorKeyword, tags.controlKeyword, tags.meta], fontWeight: "700" },
   { tag: tags.comment, color: "var(--soft)", fontStyle: "italic" },
   { tag: [tags.string, tags.special(tags.string)], color: "var(--soft)" },
 ]);

@@ -12,7 +12,8 @@ const PLACES = [
   { before: /_timer\(["'][\w-]*$/, kinds: ["timer"] },
   { before: /["'][\w-]*$/, kinds: [] },
   { before: /\bmy\.\w*$/, kinds: ["field"] },
-  { before: /\.\w*$/, kinds: ["field", "method"] },
+  { before: /\.\w*$/, kinds: ["field", "member", "method"] },
+  { before: /^\s*(from|import) +\w*$/, kinds: ["module"] },
   { before: /\w*$/, kinds: ["message", "function", "number", "builtin", "word"] },
 ];
 
@@ -25,8 +26,8 @@ export function offered(context, names) {
   const line = context.state.doc.lineAt(context.pos);
   const before = line.text.slice(0, context.pos - line.from);
   const kinds = PLACES.find((place) => place.before.test(before))?.kinds ?? [];
-  // Nothing is offered where nothing has begun, nor in a comment or the name of a new function.
-  const hasBegun = /[\w.]$|\(["']$/.test(before) && !/#|^\s*def /.test(before);
+  // Nothing is offered where nothing has begun, nor in a comment or the name of a new function or class.
+  const hasBegun = /[\w.]$|\(["']$/.test(before) && !/#|^\s*(def|class) /.test(before);
   if (!word || !(hasBegun || context.explicit)) return null;
   const fitting = names.filter(({ kind }) => kinds.includes(kind));
   if (fitting.length === 0) return null;

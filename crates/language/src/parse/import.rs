@@ -81,8 +81,7 @@ impl Parser<'_> {
         while self.has(".") {
             name.text = format!("{}.{}", name.text, self.name("a name")?.text).into();
         }
-        let known: Vec<&str> = MODULES.iter().map(|it| it.0).chain(ANNOTATION_MODULES).collect();
-        check_known(&name, &known)?;
+        check_known(&name, &modules().collect::<Vec<_>>())?;
         Ok(name)
     }
 
@@ -107,6 +106,12 @@ impl Parser<'_> {
         // Unlike other names, this one may be `my` or `me`.
         let Token::Name(text) = self.peek().clone() else { return self.unexpected("a name") };
         if let Some(known) = members_of(module) {
+            if !known.contains(&&*text) && self.defined.contains(&format!("on_{text}").into()) {
+                return problem(
+                    self.spot(),
+                    "a message is not imported: declare it with “@dataclass”",
+                );
+            }
             check_known(&Name::new(Arc::clone(&text), self.spot()), known)?;
         }
         self.next += 1;
@@ -148,6 +153,11 @@ impl Parser<'_> {
         self.next = first;
         Ok(self.has(member))
     }
+}
+
+/// The modules that source code can import.
+pub fn modules() -> impl Iterator<Item = &'static str> {
+    MODULES.iter().map(|it| it.0).chain(ANNOTATION_MODULES)
 }
 
 fn members_of(module: &str) -> Option<&'static [&'static str]> {

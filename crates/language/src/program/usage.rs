@@ -12,6 +12,8 @@ use crate::value::{Graph, Heap};
 pub(crate) struct Mentions {
     pub functions: Vec<u16>,
     pub constants: Vec<u16>,
+    /// Its own variables, once for each expression that reads one.
+    pub variables: Vec<u16>,
     /// The fields that it reads of a value, as in `node.term`.
     pub fields: Vec<u16>,
     /// The names of the history variables that the function mentions.
@@ -64,7 +66,7 @@ impl Program {
     }
 
     /// The functions that events call.
-    fn handlers(&self) -> impl Iterator<Item = u16> {
+    pub(super) fn handlers(&self) -> impl Iterator<Item = u16> {
         let named = self.timers.iter().chain(&self.operations).chain(&self.commands);
         named
             .map(|it| it.function)

@@ -86,6 +86,7 @@ fn an_unsupported_declaration_is_one_problem_with_an_alternative() {
         (" by: int = 0\ndef on_Vote(sender, by, term): pass", 5, "(sender, term, by)"),
         ("def on_Vote(sender, v: Vote): on_Vote(me, v)", 4, "move its body"),
         ("from consensus_playground import my, sned", 4, "did you mean “send”"),
+        ("c = settings(c=1)\nb, a = settings(a=c, b=2)", 5, "same names"),
         ("import consensus_playground", 4, "from consensus_playground import"),
     ] {
         let problems = Program::problems(&format!("{VOTE}{rest}\ndef f(): return Vote(1).term\n"));

@@ -57,14 +57,18 @@ fn is_protocol(source: &str) -> bool {
         |starts: &[&str]| source.lines().any(|line| starts.iter().any(|it| line.starts_with(it)));
     let mut names = source.lines().filter_map(|line| line.strip_prefix("def on_"));
     let has_message_handler = names.any(|name| name.starts_with(char::is_uppercase));
-    has(&["def always_", "def eventually_", "def sometimes_", "promises"])
-        || (has_message_handler
-            || has(&[
-                "def on_start(",
-                "def timeout_",
-                "def client_",
-                "def command_",
-                "def action_",
-            ]))
-            && !has(&["import ", "from "])
+    let mut imports = source
+        .lines()
+        .filter_map(|line| line.strip_prefix("import ").or(line.strip_prefix("from ")));
+    let is_known =
+        |rest: &str| language::modules().any(|it| rest.split([' ', ',']).next() == Some(it));
+    has(&[
+        "from consensus_playground ",
+        "def always_",
+        "def eventually_",
+        "def sometimes_",
+        "promises",
+    ]) || (has_message_handler
+        || has(&["def on_start(", "def timeout_", "def client_", "def command_", "def action_"]))
+        && imports.all(is_known)
 }

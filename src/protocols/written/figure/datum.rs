@@ -66,6 +66,11 @@ impl Datum {
         matches!(self.object(), Some(Object::Tuple(_)))
     }
 
+    /// True for a tuple or a record, whose members are the parts of one thing.
+    pub fn has_parts(&self) -> bool {
+        self.is_tuple() || self.object().is_some_and(Object::is_record)
+    }
+
     pub fn is_dictionary(&self) -> bool {
         matches!(self.object(), Some(Object::Dict(_)))
     }
@@ -129,12 +134,12 @@ impl Datum {
                     let words = value.words_within(is_nodes, depth - 1);
                     if self.is_dictionary() {
                         all.push(format!("{}: {words}", key.words_within(false, 0)));
-                    } else if !(words.is_empty() || self.is_tuple() && value.is_client()) {
+                    } else if !(words.is_empty() || self.has_parts() && value.is_client()) {
                         all.push(words);
                     }
                 }
                 all.extend((self.len() > WORDED_MAX).then(|| "…".to_owned()));
-                all.join(if self.is_tuple() { " · " } else { ", " })
+                all.join(if self.has_parts() { " · " } else { ", " })
             }
         }
     }

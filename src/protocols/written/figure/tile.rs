@@ -67,7 +67,7 @@ pub fn outcome(word: &str) -> Option<Outcome> {
 /// An entry of a field. In a protocol with periods, the number that it begins with is its period.
 fn entry(datum: &Datum, periods: Option<&str>) -> Entry {
     // Entries are put into words for many steps back, so only their top is.
-    if !datum.is_tuple() {
+    if !datum.has_parts() {
         return Entry::new(0, datum.words_within(false, 1), 0, CellState::Settled);
     }
     let parts = datum.first(6);
@@ -164,10 +164,10 @@ fn row(name: &str, datum: &Datum, is_nodes: bool, is_data: bool, is_design: bool
     // Without a comma, a design's collection would pass for its one member.
     let mut text = equation(&match datum.object().filter(|_| is_design && datum.len() == 1) {
         Some(Object::List(_)) => format!("[{words}]"),
-        Some(Object::Set(_)) => format!("{{{words}}}"),
+        Some(set) if set.is_set() => format!("{{{words}}}"),
         _ => words,
     });
-    if text.chars().count() > ROW_CHARS_MAX && datum.object().is_some() && !datum.is_tuple() {
+    if text.chars().count() > ROW_CHARS_MAX && datum.object().is_some() && !datum.has_parts() {
         text = worded!("{0}: {1} in all", name, datum.len());
         if datum.is_dictionary() && datum.len() <= KEYS_MAX {
             let keys = (0..KEYS_MAX).map_while(|place| Some(datum.pair(place)?.0.words(false)));
