@@ -32,7 +32,7 @@ impl SweepResult {
 impl Run {
     /// Tests this run's protocol with random faults and requests. A seed fails if an invariant is violated,
     /// if the cluster makes no progress after all faults are repaired, or if the clients' history breaks the
-    /// protocol's guarantee.
+    /// protocol's guarantee. A design also gets walks of the swarm search within its budget.
     ///
     /// The rules that the scenario's `without` line switches off for all nodes stay off. Each seed chooses
     /// all else: the cluster's size, the network, the settings and the steps.

@@ -3,7 +3,7 @@
 use crate::model::action::ActionKind;
 use crate::scenario::{Scenario, Step};
 use crate::timeline::Timeline;
-use crate::world::{Config, Schedule};
+use crate::world::{Config, Schedule, World};
 use stdx::stable_hash::{Purpose, draw};
 
 /// The usual time between two actions, in milliseconds: about the delay of a message.
@@ -37,6 +37,16 @@ pub fn played_for(mut scenario: Scenario, span_ms: u32) -> Scenario {
 /// Runs all that is due until a time, and once a period an action. All possible ones are equally likely, so
 /// one that stays possible is taken.
 pub(super) fn run_until(timeline: &mut Timeline, until_ms: u64, period_ms: u64) {
+    run_with(timeline, until_ms, period_ms, World::possible_actions);
+}
+
+/// As [`run_until`], with only the actions that `enabled` lists.
+pub(super) fn run_with(
+    timeline: &mut Timeline,
+    until_ms: u64,
+    period_ms: u64,
+    enabled: fn(&World) -> Vec<ActionKind>,
+) {
     let config = timeline.world().config();
     let (seed, has_actions) = (config.seed, has_actions(config));
     let reads_clock = config.design().is_some_and(|design| design.reads_clock);
@@ -51,7 +61,7 @@ pub(super) fn run_until(timeline: &mut Timeline, until_ms: u64, period_ms: u64) 
         if reads_clock {
             let _ = timeline.act(&ActionKind::Wait.at(timeline.moment_ms()));
         }
-        let mut possible = timeline.world().possible_actions();
+        let mut possible = enabled(timeline.world());
         if !possible.is_empty() {
             let pick = draw(seed, Purpose::Schedule, [now_ms, 1, 0]) % possible.len() as u64;
             // Only a bound of the run refuses it.

@@ -2,15 +2,17 @@
 //! make progress. In the other nothing fails, but the network is slow and clients are impatient: they work as
 //! people do (`plain.rs`). What clients saw of each must be what the protocol promises them. Whatever goes
 //! wrong is replayed by the link of its run. Even seeds have a third run with lost disks and skewed clocks,
-//! as far as the protocol claims to tolerate them (`tolerance.rs`).
+//! as far as the protocol claims to tolerate them (`tolerance.rs`). A design also gets walks of the swarm
+//! search (`swarm.rs`).
 
 mod design;
 mod numbers;
 mod plain;
 mod sites;
+mod swarm;
 mod tolerance;
 
-use super::actions::{PERIOD_MS, run_until};
+use super::actions::{PERIOD_MS, run_until, run_with};
 use crate::history::promise::{is_telling, judge_promise};
 use crate::model::action::ActionKind;
 use crate::model::caveat::Caveat;
@@ -54,6 +56,13 @@ pub struct SweepRun {
     pub unjudged: Vec<&'static str>,
 }
 
+impl SweepRun {
+    /// True if the failing run exceeds the budget that its design declares, even when it is reduced.
+    pub fn is_beyond_budget(&self) -> bool {
+        self.failure.as_ref().is_some_and(|why| why.contains(design::BEYOND_BUDGET))
+    }
+}
+
 /// Runs one seed of a protocol, an index into [`crate::protocols::REGISTRY`], with these rules switched off.
 ///
 /// # Errors
@@ -90,9 +99,10 @@ pub fn conclusion<'a>(
     actions: u64,
     caveats: &[Caveat],
 ) -> Conclusion {
-    let (mut findings, mut seeds) = (Findings::default(), Vec::new());
+    let (mut findings, mut seeds, mut beyond) = (Findings::default(), Vec::new(), 0);
     for (seed, why) in failures {
         findings.violation("counterexample", format!("seed {seed}: {why}"));
+        beyond += usize::from(why.contains(design::BEYOND_BUDGET));
         // The words before the colon name the property.
         seeds.push((seed, why.split(':').next().unwrap_or(why)));
     }
@@ -102,11 +112,18 @@ pub fn conclusion<'a>(
         counted(actions, "action")
     );
     let conclusion = findings.evidence(actions, text).conclude();
+    let mark = match beyond {
+        0 => String::new(),
+        _ if beyond == seeds.len() => ", but only beyond the declared budget".to_owned(),
+        _ => format!(", {beyond} of them beyond the declared budget"),
+    };
     match seeds[..] {
         [] => conclusion,
-        [(seed, what)] => conclusion.with_summary(format!("Seed {seed} failed ({what}).")),
-        [(seed, what), ..] => conclusion
-            .with_summary(format!("{} seeds failed; the first is {seed} ({what}).", seeds.len())),
+        [(seed, what)] => conclusion.with_summary(format!("Seed {seed} failed ({what}){mark}.")),
+        [(seed, what), ..] => conclusion.with_summary(format!(
+            "{} seeds failed{mark}; the first is {seed} ({what}).",
+            seeds.len()
+        )),
     }
 }
 
@@ -197,7 +214,7 @@ impl<'a> Sweep<'a> {
 }
 
 fn run_seed(sweep: &mut Sweep<'_>, seed: u64) -> Result<SweepRun, String> {
-    let scenario = sweep.scenario;
+    let (mut work, mut states) = (0, 0);
     let mut run = SweepRun {
         seed,
         actions: 0,
@@ -214,9 +231,7 @@ fn run_seed(sweep: &mut Sweep<'_>, seed: u64) -> Result<SweepRun, String> {
             break;
         }
         let mut chaos = Chaos { seed, salt, count: 0 };
-        let definition = scenario.config.definition.clone();
-        let empty = Scenario::of(scenario.protocol, definition);
-        let mut scenario = setting_out(empty, sweep, &mut chaos);
+        let mut scenario = setting_out(sweep, &mut chaos);
         if salt == PLAIN {
             plain::slow_down(&mut scenario.config, &mut chaos);
         }
@@ -247,11 +262,17 @@ fn run_seed(sweep: &mut Sweep<'_>, seed: u64) -> Result<SweepRun, String> {
         run.answered += records.iter().filter(|record| record.completion.is_some()).count();
         let index = timeline.cursor().index;
         run.actions += index;
-        if failure.is_some() {
-            run.scenario = Some(timeline.export(Moment { branch: BranchId(0), index }));
-            run.failure = failure;
+        (work, states) = (work + end.work(), states + index + 1);
+        if let Some(why) = failure {
+            let failing = timeline.export(Moment { branch: BranchId(0), index });
+            run.failure = Some(why + &design::beyond_budget(&failing).unwrap_or_default());
+            run.scenario = Some(failing);
             break;
         }
+    }
+    // A failure within the budget says more.
+    if sweep.scenario.config.is_design() && (run.failure.is_none() || run.is_beyond_budget()) {
+        swarm::walk(sweep, &mut run, work / states)?;
     }
     Ok(run)
 }
@@ -297,6 +318,7 @@ fn broken_promise(
 const FAULTS: u64 = 0;
 const PLAIN: u64 = 2;
 const STRAINED: u64 = 4;
+const SWARM: u64 = 5;
 /// Sets those of numeric settings apart.
 const NUMBERS: u64 = 3;
 
@@ -315,7 +337,9 @@ impl Chaos {
 }
 
 /// The configuration also depends on the seed, so that a sweep covers many.
-fn setting_out(mut scenario: Scenario, sweep: &Sweep<'_>, chaos: &mut Chaos) -> Scenario {
+fn setting_out(sweep: &Sweep<'_>, chaos: &mut Chaos) -> Scenario {
+    let mut scenario =
+        Scenario::of(sweep.scenario.protocol, sweep.scenario.config.definition.clone());
     let (entry, sheet) = (scenario.entry(), scenario.sheet());
     scenario.title.insert(Language::En, format!("Sweep, seed {}", chaos.seed));
     let config = &mut scenario.config;
@@ -493,6 +517,9 @@ fn heal_and_demand_progress(timeline: &mut Timeline, chaos: &mut Chaos) -> Optio
     };
     let (mut now_ms, mut goals) = (start_ms, design::Goals::new(timeline));
     let span_ms = progress_ms(timeline.world().config());
+    // Progress must neither depend on an action that need not happen, nor suffer from one.
+    let enabled =
+        if chaos.seed % 2 == 1 { World::obligatory_actions } else { World::possible_actions };
     while now_ms < start_ms + span_ms {
         for client in (0..clients).map(ClientId) {
             let Some(operation) = random_operation(timeline.world(), chaos) else { continue };
@@ -504,7 +531,7 @@ fn heal_and_demand_progress(timeline: &mut Timeline, chaos: &mut Chaos) -> Optio
             }
         }
         now_ms += BEAT_MS;
-        run_until(timeline, now_ms, PERIOD_MS);
+        run_with(timeline, now_ms, PERIOD_MS, enabled);
         if let Some(found) = violation(timeline) {
             return Some(found);
         }

@@ -23,7 +23,7 @@ export type Event = { step: number, at: number, lane: number | null, text: strin
  * `stops` are the intervals in which a node is crashed or paused, and `epochs` the intervals of its terms,
  * ballots or views.
  */
-export type Lane = { name: string, isNode: boolean, stops: Array<[number, number]>, epochs: Array<[number, number, number]>,
+export type Lane = { name: string, role: string | null, isNode: boolean, stops: Array<[number, number]>, epochs: Array<[number, number, number]>,
 };
 
 /**

@@ -44,6 +44,39 @@ pub(crate) trait Debugger: Send + Sync {
     ) -> Step;
 }
 
+/// A part of a field that a step has changed.
+pub(crate) struct ChangedPart {
+    /// The expression that names the part: `s[3]["version"]`.
+    pub path: String,
+    pub change: Change,
+}
+
+/// Printed values.
+pub(crate) enum Change {
+    Replaced { old: String, new: String },
+    Added(String),
+    Removed(String),
+}
+
+impl ChangedPart {
+    /// The change without the old value: `= 2`, `+= {3}`.
+    pub fn assignment(&self) -> String {
+        match &self.change {
+            Change::Replaced { new, .. } => format!("= {new}"),
+            Change::Added(members) => format!("+= {members}"),
+            Change::Removed(members) => format!("-= {members}"),
+        }
+    }
+
+    /// `s[3]["version"] 1 → 2`, `acks += {3}`.
+    pub fn text(&self) -> String {
+        match &self.change {
+            Change::Replaced { old, new } => format!("{} {old} → {new}", self.path),
+            _ => format!("{} {}", self.path, self.assignment()),
+        }
+    }
+}
+
 /// Source code that has been read.
 pub(crate) trait SourceCode: Send + Sync {
     fn program(&self) -> &Program;
@@ -92,6 +125,14 @@ pub(crate) trait SourceCode: Send + Sync {
     /// or of the ghost variables.
     fn magnitudes(&self, state: &dyn Any) -> Vec<(String, u64)>;
     fn ghost_fields(&self, variables: &GhostVariables) -> Vec<Field>;
+    /// The parts of a node's field, or else of a ghost variable, that differ between two states. Empty if the
+    /// value is best shown whole.
+    fn changed_parts(
+        &self,
+        node: Option<NodeId>,
+        field: &str,
+        states: [ClusterState<'_>; 2],
+    ) -> Vec<ChangedPart>;
 }
 
 impl<P: Protocol> Context<'_, P> {

@@ -7,12 +7,15 @@ use crate::model::ids::NodeId;
 use crate::model::lanes::LaneMarkKind;
 use crate::model::view::{Field, NodeView};
 use crate::protocol::observation::RecentSteps;
+use crate::protocol::source_code::ChangedPart;
 use crate::protocol::wording::{Event, NodeStep, listed, quoted};
 use crate::world::World;
 use stdx::{Phrase, phrase};
 
 /// The longest value that a clause spells out, in characters.
 const VALUE_CHARS_MAX: usize = 24;
+/// The same for a changed part of a value, with its path.
+const PART_CHARS_MAX: usize = 40;
 /// The rows that a figure reserves for keys.
 const KEYS: u64 = 3;
 
@@ -55,7 +58,7 @@ pub(super) fn clauses(transition: Transition<'_>, step: &NodeStep<'_>) -> Vec<Ph
         found.extend(in_figure(transition, node));
     }
     if found.is_empty() {
-        found.extend(lane_mark(transition, node).or_else(|| in_view(&old, &new)));
+        found.extend(lane_mark(transition, node).or_else(|| in_view(transition, node, &old, &new)));
     }
     found.truncate(2);
     match &found[..] {
@@ -96,7 +99,12 @@ fn lane_mark(Transition { before, after, .. }: Transition<'_>, node: NodeId) -> 
     Some(phrase!("shows “{0}”", mark.cell.text))
 }
 
-fn in_view(old: &NodeView, new: &NodeView) -> Option<Phrase> {
+fn in_view(
+    transition: Transition<'_>,
+    node: NodeId,
+    old: &NodeView,
+    new: &NodeView,
+) -> Option<Phrase> {
     fn changed<'a>(old: &[Field], new: &'a [Field]) -> Option<&'a Field> {
         new.iter().find(|field| !old.contains(field))
     }
@@ -117,9 +125,17 @@ fn in_view(old: &NodeView, new: &NodeView) -> Option<Phrase> {
     }
     let field =
         changed(&old.durable, &new.durable).or_else(|| changed(&old.volatile, &new.volatile))?;
-    Some(match fits(&field.value) {
-        true => phrase!("sets “{0}” to {1}", field.name, field.value),
-        false => phrase!("updates “{0}”", field.name),
+    if fits(&field.value) {
+        return Some(phrase!("sets “{0}” to {1}", field.name, field.value));
+    }
+    // The other parts would not fit into a caption.
+    let parts = transition.after.changed_parts(transition.before, Some(node), &field.name);
+    let shown =
+        parts.last().map(ChangedPart::text).filter(|it| it.chars().count() <= PART_CHARS_MAX);
+    Some(match shown {
+        Some(part) if parts.len() == 1 => phrase!("updates “{0}” ({1})", field.name, part),
+        Some(part) => phrase!("updates “{0}” ({1})", field.name, format!("…, {part}")),
+        None => phrase!("updates “{0}”", field.name),
     })
 }
 

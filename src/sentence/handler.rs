@@ -135,7 +135,7 @@ fn report(
     Sentence { body, marked: if is_fault { Some(opening) } else { main.first().cloned() } }
 }
 
-pub(super) fn choice(after: &World) -> Option<Phrase> {
+pub(crate) fn choice(after: &World) -> Option<Phrase> {
     let values = after.choices().iter().map(|choice| &choice.value);
     (1..=CHOICES_MAX).contains(&values.len()).then(|| phrase!("chooses {0}", listed(values)))
 }

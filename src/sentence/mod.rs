@@ -11,6 +11,8 @@ mod handler;
 mod sends;
 pub(crate) mod upcoming;
 
+pub(crate) use handler::choice;
+
 use crate::model::action::ActionKind;
 use crate::model::ids::{MessageId, RuleSet};
 use crate::protocol::Answer;

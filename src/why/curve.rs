@@ -1,7 +1,11 @@
 //! The share of failing futures at each step, sampled in rounds so that a rough curve comes first.
 
-use super::futures::Futures;
+use super::Options;
+use super::futures::{Extent, Futures};
+use super::inputs::{Inputs, Origin};
+use super::jumps::{Rise, jumps};
 use super::report::Share;
+use super::script::is_choice;
 use crate::timeline::{BranchId, Timeline};
 use crate::world::World;
 use stdx::stable_hash::hash_of;
@@ -15,20 +19,23 @@ const BISECTED_RISE: u32 = 20;
 const POINTS_MAX: usize = 80;
 /// The futures of each step in the first round.
 const FIRST_ROUND: u32 = 4;
-/// A jump is at least so many percentage points, and the square of its z-score at least so large: about one
-/// step in 4,000 passes by chance.
-const JUMP_MIN: u32 = 5;
-const Z_SQUARED_MIN: u128 = 12;
 
 /// A curve as it is sampled.
 pub(super) struct Curve {
     points: Vec<(Share, World)>,
+    pub inputs: Inputs,
+    /// The first step whose futures repeat the run's later inputs.
+    pub repeats_from: u32,
+    /// See [`Inputs::suspect`].
+    pub suspect: u32,
     seed: u32,
     /// The futures that each step gets in this round, and in the last one.
     pub round: u32,
     futures: u32,
     work_max: u64,
     pub work: u64,
+    /// The work before the second sample, which has a limit of its own.
+    resampled_at: u64,
     pub is_done: bool,
 }
 
@@ -37,17 +44,30 @@ fn point(timeline: &Timeline, step: u64) -> (Share, World) {
 }
 
 impl Curve {
-    pub fn new(timeline: &Timeline, length: u64, seed: u32, futures: u32, work_max: u64) -> Self {
+    /// `needed` are the steps without which the run would not fail.
+    pub fn new(
+        timeline: &Timeline,
+        futures: &Futures,
+        needed: &[u32],
+        options: Options,
+        work_max: u64,
+    ) -> Self {
+        let (length, inputs) = (futures.length, Inputs::new(timeline, futures));
+        let Options { seed, futures } = options;
         let intervals = if length <= DENSE_STEPS_MAX { length } else { INTERVALS };
         let points =
             (0..=intervals).map(|it| point(timeline, it * length / intervals.max(1))).collect();
         Curve {
             points,
+            suspect: inputs.suspect(needed),
+            inputs,
+            repeats_from: 0,
             seed,
             round: FIRST_ROUND.min(futures),
             futures,
             work_max,
             work: 0,
+            resampled_at: 0,
             is_done: false,
         }
     }
@@ -59,71 +79,78 @@ impl Curve {
 
     /// Runs one future, adds a step, or begins the next round.
     pub fn advance(&mut self, timeline: &Timeline, futures: &Futures) {
-        let round = self.round;
-        if self.work > 2 * self.work_max {
+        let (round, work) = (self.round, self.work - self.resampled_at);
+        if work > 2 * self.work_max {
             self.is_done = true;
-        } else if let Some((share, world)) =
-            self.points.iter_mut().rfind(|(share, _)| share.futures < round)
+        } else if let Some(index) = self.points.iter().rposition(|(share, _)| share.futures < round)
         {
-            let seed = hash_of(&(self.seed, share.step, share.futures));
-            share.failed += u32::from(futures.fails(world, seed, &mut self.work));
-            share.futures += 1;
+            self.sample(timeline, futures, index);
         } else if let Some(place) = self.steepest_gap() {
             let step = (self.points[place - 1].0.step + self.points[place].0.step) / 2;
             self.points.insert(place, point(timeline, step.into()));
         } else {
-            let affordable = u64::from(round) * self.work_max / self.work.max(1);
+            let affordable = u64::from(round) * self.work_max / work.max(1);
             self.round = u64::from(self.futures.min(2 * round)).min(affordable) as u32;
             self.is_done = self.round <= round;
+            if self.is_done && self.repeats_from == 0 {
+                self.round = round;
+                self.examine_suspect();
+            }
         }
+    }
+
+    /// Runs one future of a point. A future draws its own choices, so a step that only sets an outcome shares
+    /// the futures of the step before.
+    fn sample(&mut self, timeline: &Timeline, futures: &Futures, index: usize) {
+        let is_shared = |index: &usize| {
+            let step = self.points[*index].0.step;
+            is_choice(timeline, step.into()) && self.points[index - 1].0.step + 1 == step
+        };
+        let first = (1..=index).rfind(|index| !is_shared(index)).unwrap_or(0);
+        let (mut share, world) = (self.points[first].0, &self.points[first].1);
+        if share.futures < self.round {
+            let mut future = world.fork(hash_of(&(self.seed, share.step, share.futures)));
+            if (self.repeats_from..self.inputs.last).contains(&share.step) {
+                future = self.inputs.repeat(future, futures, &mut self.work);
+            }
+            share.failed +=
+                u32::from(futures.play(future, Extent::Whole, &mut self.work, &mut drop));
+            share.futures += 1;
+        }
+        for (own, _) in &mut self.points[first..=index] {
+            *own = Share { step: own.step, ..share };
+        }
+    }
+
+    /// An input that all futures repeat makes no jump. If no earlier step makes one either, the input itself
+    /// is the cause, and the steps before it are sampled again without inputs.
+    fn examine_suspect(&mut self) {
+        let suspect = self.suspect;
+        let is_earlier_cause = |rise: &Rise| {
+            rise.after.step < suspect && self.inputs.origin(rise.after.step) != Origin::User
+        };
+        let mut earlier = self.points.iter().take_while(|(share, _)| share.step < suspect);
+        if earlier.all(|(share, _)| share.failed == 0)
+            || jumps(&self.shares(), 0).iter().any(is_earlier_cause)
+        {
+            return;
+        }
+        for (share, _) in self.points.iter_mut().take_while(|(share, _)| share.step < suspect) {
+            (share.futures, share.failed) = (0, 0);
+        }
+        (self.repeats_from, self.futures, self.is_done) = (suspect, self.round, false);
+        self.round = FIRST_ROUND.min(self.futures);
+        self.resampled_at = self.work;
     }
 
     /// The point after the largest rise whose step is not known yet.
     fn steepest_gap(&self) -> Option<usize> {
         let rise_at = |place: &usize| {
-            let (before, after) = (self.points[place - 1].0, self.points[*place].0);
-            let is_clear = rise(before, after) > 50 || is_jump(before, after);
-            if is_clear && after.step > before.step + 1 { rise(before, after) } else { 0 }
+            let rise = Rise { before: self.points[place - 1].0, after: self.points[*place].0 };
+            let is_clear = rise.points() > 50 || rise.is_jump();
+            if is_clear && rise.after.step > rise.before.step + 1 { rise.points() } else { 0 }
         };
         let steepest = (1..self.points.len()).max_by_key(rise_at)?;
         (self.points.len() < POINTS_MAX && rise_at(&steepest) >= BISECTED_RISE).then_some(steepest)
-    }
-}
-
-fn rise(before: Share, after: Share) -> u32 {
-    after.percent().saturating_sub(before.percent())
-}
-
-/// True if a share has risen by more than the sampling error, by a two-proportion z-test.
-pub(super) fn is_jump(before: Share, after: Share) -> bool {
-    let [a, m, b, n] = [before.failed, before.futures, after.failed, after.futures].map(u128::from);
-    let difference = (b * m).saturating_sub(a * n);
-    rise(before, after) >= JUMP_MIN
-        && difference * difference * (m + n) >= Z_SQUARED_MIN * m * n * (a + b) * (m + n - a - b)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    fn share(failed: u32, futures: u32) -> Share {
-        Share { step: 0, futures, failed }
-    }
-
-    #[test]
-    fn noise_and_falls_are_no_jumps() {
-        assert!(is_jump(share(0, 400), share(32, 400)));
-        assert!(is_jump(share(0, 8), share(8, 8)));
-        assert!(!is_jump(share(185, 400), share(215, 400)));
-        assert!(!is_jump(share(0, 4), share(3, 4)));
-        assert!(!is_jump(share(400, 400), share(0, 400)));
-    }
-
-    #[test]
-    fn rounding_hides_no_future() {
-        assert_eq!(
-            [0, 1, 102, 399, 400].map(|failed| share(failed, 400).percent()),
-            [0, 1, 26, 99, 100]
-        );
     }
 }

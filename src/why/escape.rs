@@ -2,7 +2,7 @@
 
 use super::futures::{Extent, Futures};
 use super::report::{Escape, Share};
-use super::script::{Entry, Matching, Replay, breaches, scheduled, script};
+use super::script::{Entry, Matching, Replay, breaches, is_choice, scheduled, script};
 use crate::model::action::{Action, ActionKind};
 use crate::scenario::text;
 use crate::sentence::Transition;
@@ -66,6 +66,9 @@ pub(super) fn closest(
     }
     let (mut work, mut stride) = (0, 0);
     loop {
+        while is_choice(timeline, from) {
+            from -= 1;
+        }
         let world = timeline.world_at(BranchId(0), from);
         let rest = script(&world, &actions[from as usize..], 0);
         let mut fork = Fork { futures, world, rest, scheduled: &scheduled, best: None, work: 0 };

@@ -2,10 +2,12 @@
 
 use super::failure::is_fault;
 use super::report::{Event, Events, Message};
+use super::script::is_choice;
 use crate::model::action::ActionKind;
 use crate::model::command::Command;
 use crate::model::ids::{ClientId, Endpoint, MessageId, NodeId};
 use crate::model::view::{Field, NodeView};
+use crate::protocol::source_code::ChangedPart;
 use crate::sentence::Transition;
 use crate::timeline::{BranchId, Timeline};
 use crate::world::bounds::ACTION_WORK_MAX;
@@ -25,7 +27,9 @@ pub(super) fn events(timeline: &Timeline, length: u64, roots: Vec<u32>) -> Event
     let (nodes, clients) = (world.config().nodes, world.config().clients);
     let names = (0..nodes).map(|id| NodeId(id).to_string());
     let lanes = names.chain((0..clients).map(|id| ClientId(id).to_string())).collect();
-    let mut events = Events { lanes, nodes: nodes.into(), ..Events::default() };
+    let roles =
+        (0..nodes).map_while(|id| Some(world.config().role(NodeId(id))?.to_owned())).collect();
+    let mut events = Events { lanes, roles, nodes: nodes.into(), ..Events::default() };
     let lane = |endpoint| match endpoint {
         Endpoint::Node(node) => node.index(),
         Endpoint::Client(client) => usize::from(nodes) + client.index(),
@@ -62,7 +66,8 @@ pub(super) fn events(timeline: &Timeline, length: u64, roots: Vec<u32>) -> Event
             (message.ended, message.is_lost) = (Some(step), matches!(kind, ActionKind::Drop(_)));
             sent = message.sent;
         }
-        let actor = actor(&world, kind, &after);
+        let sets_outcome = is_choice(timeline, step.into());
+        let actor = actor(&world, kind, &after).filter(|_| !sets_outcome);
         let read = after.accessed_others().iter().map(|node| latest[node.index()]);
         parents.push(Vec::from_iter(read.chain([sent, actor.map_or(0, |it| latest[lane(it)])])));
         for written in after.changed_others().map(Endpoint::Node).chain(actor) {
@@ -70,21 +75,24 @@ pub(super) fn events(timeline: &Timeline, length: u64, roots: Vec<u32>) -> Event
         }
         let transition = Transition { before: &world, action: kind, after: &after };
         let is_recent = length - u64::from(step) < LABELLED_STEPS;
+        let parts = if is_recent { changed_parts(&world, &after) } else { Vec::new() };
         events.steps.push(Event {
             lane: actor.map(lane),
             text: match Command::of(kind) {
                 Some(Command::Loop) if u64::from(step) == length => {
                     "nothing can happen any more".to_owned()
                 }
-                _ if is_recent => transition.worded().sentence().body.english(),
+                _ if is_recent => sentence(transition),
                 _ => transition.event().english(),
             },
-            label: if is_recent { label(&world, kind, &after) } else { String::new() },
+            label: if is_recent { label(&world, kind, &after, &parts) } else { String::new() },
             is_fault: is_fault(kind),
             is_stopped: actor
                 .and_then(Endpoint::node)
                 .is_some_and(|node| after.status(node) != Status::Up),
             is_cause: false,
+            is_choice: sets_outcome,
+            changes: parts.iter().map(ChangedPart::text).collect(),
         });
         world = after;
     }
@@ -95,14 +103,38 @@ pub(super) fn events(timeline: &Timeline, length: u64, roots: Vec<u32>) -> Event
         {
             open.extend(&parents[place]);
             // A choice is set just before the step that meets it.
-            let previous =
-                (place as u64).checked_sub(1).and_then(|index| timeline.action(BranchId(0), index));
-            if matches!(previous.and_then(|it| Command::of(&it.kind)), Some(Command::Choice(_))) {
+            if is_choice(timeline, place as u64) {
                 open.push(step - 1);
             }
         }
     }
     events
+}
+
+/// The sentence of a step, with the outcomes that the run has set. A caption omits them if it gets too long.
+fn sentence(transition: Transition<'_>) -> String {
+    let (text, choices) =
+        (transition.worded().sentence().body.english(), transition.after.choices());
+    let named = crate::sentence::choice(transition.after).map(|clause| clause.english());
+    if choices.iter().all(|it| it.is_drawn) || named.is_some_and(|clause| text.contains(&clause)) {
+        return text;
+    }
+    worded!(
+        "{0} (choices: {1})",
+        text,
+        Vec::from_iter(choices.iter().map(|it| &*it.value)).join(", ")
+    )
+}
+
+/// The parts of nested values that a step of a design has changed at its node.
+fn changed_parts(before: &World, after: &World) -> Vec<ChangedPart> {
+    let is_up = |node: &NodeId| [before, after].iter().all(|it| it.status(*node) == Status::Up);
+    let code = after.config().code().filter(|_| after.config().is_design());
+    let Some((code, node)) = code.zip(after.last().touched.filter(is_up)) else {
+        return Vec::new();
+    };
+    let fields = code.program().fields.iter();
+    fields.flat_map(|field| after.changed_parts(before, Some(node), &field.name)).collect()
 }
 
 /// The node or client at which an action happens.
@@ -123,14 +155,16 @@ fn label_of(world: &World, message: MessageId) -> String {
 }
 
 /// The effect of a step in a few words.
-fn label(before: &World, kind: &ActionKind, after: &World) -> String {
+fn label(before: &World, kind: &ActionKind, after: &World, parts: &[ChangedPart]) -> String {
     match kind {
         ActionKind::Invoke { operation, .. } => operation.to_string(),
         ActionKind::Crash(_) => "crashed".to_owned(),
         ActionKind::Pause(_) => "paused".to_owned(),
         ActionKind::Restart(_) => "restarted".to_owned(),
         _ if is_fault(kind) => before.describe(kind),
-        _ => effect(before, after).unwrap_or_default(),
+        _ => effect(before, after)
+            .or_else(|| parts.last().map(|part| format!("{} {}", part.path, part.assignment())))
+            .unwrap_or_default(),
     }
 }
 

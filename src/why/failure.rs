@@ -254,7 +254,8 @@ fn stall(timeline: &Timeline, end: &World, is_asked: bool) -> Option<Failure> {
     let diverges = difference(end).is_some_and(|found| steps.ends_with(&found.expectations()));
     let counts = is_asked || diverges || unanswered.is_some() || (is_repaired && end.step() > 0);
     // The last state lasts until something is due, and for ever if nothing can happen any more.
-    let may_act = !end.possible_actions().is_empty() || end.config().declares(|it| it.reads_clock);
+    let may_act =
+        !end.obligatory_actions().is_empty() || end.config().declares(|it| it.reads_clock);
     let due_ms = end.next_action(Schedule::ByTime).map_or(u64::MAX, |next| next.at_ms);
     let until_ms = if may_act { end.now_ms() } else { due_ms };
     let since_ms = until_ms.checked_sub(STALL_MS).filter(|_| counts)?;

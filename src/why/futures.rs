@@ -2,6 +2,8 @@
 
 use std::iter::once;
 
+use language::Fairness;
+
 use super::failure::{Failure, Goal};
 use crate::model::action::{Action, ActionKind};
 use crate::model::command::Command;
@@ -9,7 +11,7 @@ use crate::model::ids::{ClientId, NodeId};
 use crate::world::repair::{PROGRESS_MS, repairs};
 use crate::world::{Schedule, World};
 use stdx::stable_hash::{Purpose, draw};
-use stdx::worded;
+use stdx::{phrase, worded};
 
 /// The fewest steps that a future gets to reach a violation.
 const STEPS_MIN: u64 = 60;
@@ -47,11 +49,20 @@ pub(super) struct Futures {
 }
 
 impl Futures {
-    /// The fault model in words.
-    pub fn fault_model(&self) -> String {
+    /// The fault model in words. The futures of the step `repeats_from` and later repeat the run's inputs.
+    pub fn fault_model(&self, repeats_from: Option<u32>, is_design: bool) -> String {
         let order = match self.schedule {
             Schedule::Random => "Messages and timers in random order",
             Schedule::ByTime => "Random delays, timers on time",
+        };
+        let inputs = match is_design {
+            true => phrase!("this run’s later faults and requests").english(),
+            false => phrase!("this run’s later faults").english(),
+        };
+        let order = match repeats_from {
+            None => order.to_owned(),
+            Some(0) => worded!("{0}, first with {1}", order, inputs),
+            Some(step) => worded!("{0}, first (from step {1} on) with {2}", order, step, inputs),
         };
         let (fewest, most) = (self.horizon(self.length), self.horizon(0));
         match self.failure {
@@ -208,7 +219,8 @@ impl Futures {
     }
 
     /// The next step of a future: that of the schedule, or now and then an action of a design.
-    fn next(&self, world: &World, work: &mut u64) -> Option<Action> {
+    /// Progress must not depend on an action that need not happen.
+    pub fn next(&self, world: &World, work: &mut u64) -> Option<Action> {
         let mut next = world.next_action(self.schedule);
         if let Some(Action { kind, .. }) = &mut next
             && let ActionKind::Deliver(message) = *kind
@@ -232,7 +244,9 @@ impl Futures {
             let count = untried.len() as u64;
             let (node, place) = untried.swap_remove(below(count, count) as usize);
             let (kind, mut used) = (Command::Action(place).at(node), COPY_WORK);
-            let is_enabled = world.may_have_effect(node, &kind, &mut used);
+            let is_optional =
+                self.failure.is_liveness() && config.fairness(&kind) == Fairness::None;
+            let is_enabled = !is_optional && world.may_have_effect(node, &kind, &mut used);
             *work += used;
             if is_enabled {
                 return Some(kind.at(world.now_ms()));

@@ -10,6 +10,9 @@ mod escape;
 mod events;
 mod failure;
 mod futures;
+mod inputs;
+mod jumps;
+mod needs;
 pub mod picture;
 mod reduction;
 pub mod report;
@@ -21,6 +24,7 @@ mod shown;
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) use failure::violated_goal;
 pub use failure::violated_property;
+pub(crate) use needs::needed_budget;
 pub use report::{Escape, Events, Report, RunReport};
 pub use rules::Remedy;
 pub(crate) use shown::ShownViolation;

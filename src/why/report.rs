@@ -57,6 +57,15 @@ pub struct RunReport {
     pub search_model: String,
     /// The rules that were off, each at the step where it would have decided.
     pub missing_rules: Vec<MissingRule>,
+    #[serde(skip)]
+    pub(super) turning_step: Option<u32>,
+}
+
+impl RunReport {
+    /// The step of the largest jump, by the factor of its rise.
+    pub fn turning_step(&self) -> Option<u32> {
+        self.turning_step
+    }
 }
 
 /// The futures of one step.
@@ -137,6 +146,14 @@ pub struct Events {
     pub steps: Vec<Event>,
     /// The messages, in the order in which they were sent.
     pub messages: Vec<Message>,
+    pub(super) roles: Vec<String>,
+}
+
+impl Events {
+    /// The role that a design declares for the node of a lane.
+    pub fn role(&self, lane: usize) -> Option<&str> {
+        self.roles.get(lane).map(String::as_str)
+    }
 }
 
 /// One step.
@@ -156,6 +173,20 @@ pub struct Event {
     pub is_stopped: bool,
     /// True if it is in the causal past of the violation.
     pub is_cause: bool,
+    pub(super) is_choice: bool,
+    pub(super) changes: Vec<String>,
+}
+
+impl Event {
+    /// True if the step only sets an outcome. The step that makes the choice names the outcome.
+    pub fn is_choice(&self) -> bool {
+        self.is_choice
+    }
+
+    /// The changed parts of a design's nested values: `s[3]["version"] 1 → 2`.
+    pub fn changes(&self) -> &[String] {
+        &self.changes
+    }
 }
 
 /// A message. It is in the causal past if the step of its arrival is.

@@ -4,7 +4,7 @@
 use serde::Serialize;
 use stdx::{compact_sort, phrase, worded};
 
-use super::failure::{Failure, end_of};
+use super::failure::{Failure, Goal, end_of};
 use super::futures::{Extent, Futures};
 use super::report::{Events, MissingRule};
 use super::run::sentence_of;
@@ -120,7 +120,7 @@ impl<'a> Replays<'a> {
     }
 
     /// The moments at which to switch a rule on, the most informative first.
-    fn candidates(&self, rule: RuleId) -> Vec<Prevention> {
+    fn candidates(&mut self, rule: RuleId) -> Vec<Prevention> {
         let run = self.original;
         let missed = run.missed(run.cursor()).into_iter().filter(|it| it.1.contains(rule));
         let mut steps: Vec<u64> = missed.map(|(step, _)| step).collect();
@@ -130,11 +130,29 @@ impl<'a> Replays<'a> {
             let is_crash = |step: &u64| matches!(kind(*step), Some(ActionKind::Crash(_)));
             steps.extend((1..=run.cursor().index).filter(is_crash));
         }
-        // In a stall, the first missed chance of progress is the decisive one.
-        let count = if self.futures.failure.is_liveness() { 0 } else { LATEST_STEPS };
-        let chosen = steps.iter().skip(1).rev().take(count).chain(steps.first());
+        let latest = match self.futures.failure.is_liveness() {
+            true => Vec::from_iter(self.decisive_in_stall(rule, &steps)),
+            false => steps.iter().skip(1).rev().take(LATEST_STEPS).copied().collect(),
+        };
+        let chosen = latest.iter().chain(steps.first());
         let at_steps = chosen.map(|step| Prevention { rule, from: step - 1, at: Some(*step) });
         at_steps.chain([Prevention { rule, from: 0, at: None }]).collect()
+    }
+
+    /// The last of a rule's steps from which the rule still prevents a stall. If the rule would end the stall
+    /// at any time, the first missed chance.
+    fn decisive_in_stall(&mut self, rule: RuleId, steps: &[u64]) -> Option<u64> {
+        let (run, mut work) = (self.original, 0);
+        let mut end = run.world().clone();
+        let is_on = end.apply(&ActionKind::SetRule { rule, on: true }.at(0)).is_ok();
+        if is_on && self.holds(end, &mut work) {
+            let start = stall_start(run, &self.futures.failure);
+            return steps.iter().find(|step| **step >= start).or(steps.last()).copied();
+        }
+        let prevents = |step: &u64| {
+            self.attempt(Prevention { rule, from: step - 1, at: Some(*step) }, &mut work).is_some()
+        };
+        Some(steps[steps.get(1..)?.partition_point(prevents)])
     }
 
     /// The branch of a replay, if the replay avoids the violation.
@@ -198,8 +216,21 @@ impl<'a> Replays<'a> {
     }
 }
 
+/// The step from which an `eventually_` function is false for the rest of a run; zero for other failures.
+fn stall_start(timeline: &Timeline, failure: &Failure) -> u64 {
+    let Failure::Liveness { goal: Goal::Property(goal), .. } = failure else { return 0 };
+    let (mut world, mut start) = (timeline.world_at(BranchId(0), 0), 0);
+    while world.step() < timeline.cursor().index {
+        if world.is_true(goal) {
+            start = world.step() + 1;
+        }
+        world = timeline.world_from(&world, BranchId(0), world.step() + 1);
+    }
+    start
+}
+
 /// The rules that would have decided a step of the causal past, each at the last such step; in a stall, at
-/// the first step of all.
+/// the first step within the stall, or else the last one before.
 fn consulted(
     timeline: &Timeline,
     failure: &Failure,
@@ -210,6 +241,11 @@ fn consulted(
     if !failure.is_liveness() {
         missed.retain(|(step, _)| events.steps[*step as usize - 1].is_cause);
         missed.reverse();
+    } else if !missed.is_empty() {
+        let start = stall_start(timeline, failure);
+        let earlier = missed.partition_point(|(step, _)| *step < start);
+        missed[..earlier].reverse();
+        missed.rotate_left(earlier);
     }
     missed.push((0, timeline.world_at(BranchId(0), 0).coverage().missed()));
     let mut found = Vec::new();

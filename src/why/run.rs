@@ -1,10 +1,12 @@
 //! The analysis of one run, and its report.
 
 use super::Options;
-use super::curve::{Curve, DENSE_STEPS_MAX, is_jump};
+use super::curve::{Curve, DENSE_STEPS_MAX};
 use super::distance::{Distances, SEARCH_MODEL};
 use super::events::events;
 use super::futures::Futures;
+use super::inputs::Origin;
+use super::jumps;
 use super::report::{Events, Jump, MissingRule, RunReport, Share};
 use super::rules::{self, Remedy};
 use crate::model::action::ActionKind;
@@ -55,10 +57,10 @@ impl Run {
         }
         timeline.seek(BranchId(0), last);
         let reason = futures.failure.reason(timeline.world()).unwrap_or_default();
-        let events = events(&timeline, length, causes);
         let each = if length <= DENSE_STEPS_MAX { FUTURE_WORK } else { LONG_RUN_FUTURE_WORK };
         let work_max = each * u64::from(options.futures.max(100));
-        let curve = Curve::new(&timeline, length, options.seed, options.futures, work_max);
+        let curve = Curve::new(&timeline, &futures, &causes, options, work_max);
+        let events = events(&timeline, length, causes);
         let (remedy, missing_rules) = rules::examine(&timeline, &futures, &events);
         Run {
             timeline,
@@ -112,28 +114,19 @@ impl Run {
         3 * u64::from(low.sum::<u32>()) > 2 * self.futures.length
     }
 
-    /// The largest jumps, the largest first.
+    /// The main jumps. The first is the turning step.
     fn jumps(&self, curve: &[Share]) -> Vec<Jump> {
-        // A rise that the run takes back later was a near miss.
-        let lasts = |it: &[Share]| {
-            it[1..].iter().all(|later| 4 * later.percent() > 3 * it[0].percent() + it[1].percent())
+        let Futures { failure, length, .. } = &self.futures;
+        let mut rises = jumps::jumps(curve, self.curve.suspect);
+        let symptom = if failure.is_liveness() { 0 } else { *length as u32 };
+        jumps::rank(&mut rises, symptom, &|step| self.curve.inputs.origin(step) == Origin::User);
+        let jump = |jumps::Rise { before, after }| Jump {
+            step: after.step,
+            before: before.percent(),
+            after: after.percent(),
+            text: self.events.steps[after.step as usize - 1].text.clone(),
         };
-        let tails = (1..curve.len()).map(|place| &curve[place - 1..]);
-        let rises =
-            tails.filter(|it| it[0].step + 1 == it[1].step && is_jump(it[0], it[1]) && lasts(it));
-        let jump = |it: &[Share]| Jump {
-            step: it[1].step,
-            before: it[0].percent(),
-            after: it[1].percent(),
-            text: self.events.steps[it[1].step as usize - 1].text.clone(),
-        };
-        let mut jumps: Vec<Jump> = rises.map(jump).collect();
-
-        compact_sort::by_number(&mut jumps, |it| {
-            !compact_sort::pair(it.after - it.before, it.step)
-        });
-        jumps.truncate(JUMPS_MAX);
-        jumps
+        rises.into_iter().take(JUMPS_MAX).map(jump).collect()
     }
 
     /// The answer: the missing rule with its step, or else the largest jump; and the violation.
@@ -234,6 +227,8 @@ impl Run {
         let (curve, length) = (self.curve.shares(), self.futures.length as u32);
         let mut jumps = self.jumps(&curve);
         let (summary, suspect) = (self.summary(jumps.first(), &curve), self.suspect(jumps.first()));
+        let turning_step = jumps.first().map(|jump| jump.step);
+        let repeats_from = Some(self.curve.repeats_from).filter(|it| *it < self.curve.inputs.last);
         compact_sort::by_number(&mut jumps, |jump| jump.step.into());
         let counts = || curve.iter().map(|share| share.futures);
         let sample = match (counts().min().unwrap_or(0), counts().max().unwrap_or(0)) {
@@ -253,7 +248,10 @@ impl Run {
             reason: self.reason.clone(),
             summary,
             sample,
-            fault_model: self.futures.fault_model(),
+            fault_model: self
+                .futures
+                .fault_model(repeats_from, self.timeline.world().config().is_design()),
+            turning_step,
             jumps,
             suspect,
             no_escape_from: lost.map(|share| share.step).filter(|step| *step < length),

@@ -7,6 +7,7 @@ use crate::model::action::{Action, ActionKind};
 use crate::model::command::Command;
 use crate::model::ids::{Endpoint, MessageId, NodeId};
 use crate::protocol::tolerance::{FaultKind, Tolerance};
+use crate::timeline::{BranchId, Timeline};
 use crate::world::{Envelope, Schedule, World};
 
 /// A step of a script. Waits and choices are part of the step that they precede.
@@ -168,23 +169,35 @@ pub(super) fn outcomes(world: &World) -> Vec<(NodeId, u16)> {
     world.choices().iter().map(|choice| (choice.node, choice.outcome)).collect()
 }
 
+fn is_lost_in_crash(world: &World, message: &Envelope) -> bool {
+    message.lost && world.config().crash_loses_messages() == Some(true)
+}
+
+/// True if dropping a message is a fault of its own, and no consequence of a crash or a cut.
+pub(super) fn is_chosen_loss(world: &World, message: &Envelope) -> bool {
+    !is_lost_in_crash(world, message) && !world.is_undeliverable(message)
+}
+
+/// True if a step only sets an outcome for the step that follows.
+pub(super) fn is_choice(timeline: &Timeline, step: u64) -> bool {
+    let action = step.checked_sub(1).and_then(|index| timeline.action(BranchId(0), index));
+    matches!(action.and_then(|it| Command::of(&it.kind)), Some(Command::Choice(_)))
+}
+
 /// How far an action departs from what the protocol may assume: the messages that it overtakes on an ordered
 /// link, the ordered timers that it passes, a loss without a fault, a fault that is not tolerated.
 pub(super) fn breaches(world: &World, action: &Action) -> usize {
     let config = world.config();
     let is_untolerated = |fault, node| world.tolerance(fault, node) == Ok(Tolerance::UpTo(0));
     let envelope = action.kind.message().and_then(|message| world.envelope(message));
-    let is_lost = |own: &Envelope| own.lost && config.crash_loses_messages() == Some(true);
     let own = match (&action.kind, envelope) {
         (ActionKind::Deliver(_), Some(own)) => {
             let is_ordered = world.is_ordered(own);
             let older = world.envelopes().take_while(|it| is_ordered && it.id < own.id);
             older.filter(|it| (it.from, it.to) == (own.from, own.to)).count()
-                + usize::from(is_lost(own))
+                + usize::from(is_lost_in_crash(world, own))
         }
-        (ActionKind::Drop(_), Some(own)) => {
-            usize::from(!is_lost(own) && !world.is_undeliverable(own))
-        }
+        (ActionKind::Drop(_), Some(own)) => is_chosen_loss(world, own).into(),
         (ActionKind::Crash(node), _) => is_untolerated(FaultKind::Crash, *node).into(),
         (ActionKind::LoseDisk(node), _) => is_untolerated(FaultKind::DiskLoss, *node).into(),
         _ => 0,

@@ -13,7 +13,7 @@ use crate::model::view::Field;
 use crate::protocol::ChoiceMade;
 use crate::protocol::choice::{Record, next_outcomes};
 use crate::protocol::definition::Declarations;
-use crate::protocol::source_code::SourceCode;
+use crate::protocol::source_code::{ChangedPart, SourceCode};
 use crate::protocol::tolerance::{FaultKind, Tolerance};
 use stdx::meter::Meter;
 
@@ -116,6 +116,22 @@ impl World {
         self.config.code().map_or_else(Vec::new, |code| code.ghost_fields(&self.variables))
     }
 
+    /// See [`SourceCode::changed_parts`].
+    pub(crate) fn changed_parts(
+        &self,
+        before: &World,
+        node: Option<NodeId>,
+        field: &str,
+    ) -> Vec<ChangedPart> {
+        let Some(code) = self.config.code() else { return Vec::new() };
+        let (old, new) = (before.members(), self.members());
+        code.changed_parts(
+            node,
+            field,
+            [before.cluster(&old, &[], &[]), self.cluster(&new, &[], &[])],
+        )
+    }
+
     /// The name of each `sometimes_` function, and whether it is true now.
     pub fn reached(&self) -> Vec<(String, bool)> {
         let all = self.config.design().into_iter().flat_map(|design| &design.sometimes);
@@ -162,6 +178,13 @@ impl World {
             possible.extend(actions.filter(|kind| self.may_have_effect(node, kind, &mut work)));
         }
         possible
+    }
+
+    /// The possible actions that a fair run cannot put off for ever.
+    pub(crate) fn obligatory_actions(&self) -> Vec<ActionKind> {
+        let mut actions = self.possible_actions();
+        actions.retain(|action| self.config.fairness(action) != Fairness::None);
+        actions
     }
 
     /// Once finding out has taken the work of a whole action, all further actions count as possible.

@@ -102,7 +102,8 @@ pub fn execute(arguments: &SweepArguments) -> Result<Ending, Diagnostic> {
     }
     if arguments.json {
         let failures: Vec<_> = (totals.failures.iter())
-            .map(|(run, link)| json!({ "seed": run.seed, "why": run.failure, "link": link }))
+            .map(|(run, link)| { let is_beyond = run.is_beyond_budget();
+ json!({ "seed": run.seed, "why": run.failure, "link": link, "beyondBudget": is_beyond }) })
             .collect();
         let object = json!({
             "protocol": arguments.run.typed(), "seeds": totals.seeds, "actions": totals.actions,

@@ -23,6 +23,8 @@ use crate::cli::{Diagnostic, Ending, output, report, say};
 const SLICE_WORK: u64 = 1_000_000;
 /// The width of a full bar, in characters.
 const BAR_CHARS: u32 = 10;
+/// The indentation of the changes below an event, in a table without distances.
+const EVENT_COLUMN: usize = 29;
 const AFTER_HELP: &str = "\
 Examples:
   consensus-playground why paxos/late-accept-without-the-rule
@@ -103,8 +105,7 @@ fn closest_escape(
     if let Some(step) = step.filter(|step| !(1..=length).contains(step)) {
         return Err(format!("--escape: expected a step from 1 to {length}, found {step}").into());
     }
-    let largest = first.jumps.iter().max_by_key(|jump| jump.after - jump.before);
-    let step = step.or(largest.map(|jump| jump.step)).unwrap_or(length);
+    let step = step.or(first.turning_step()).unwrap_or(length);
     let Some(escape) = analysis.escape(0, step) else { return Ok(None) };
     let link = link_of(text::parse(&escape.text).map_err(|error| error.to_string())?);
     Ok(Some((escape, link)))
@@ -112,7 +113,8 @@ fn closest_escape(
 
 fn to_json(analysis: &Analysis, results: &Report, escape: Option<(Escape, String)>) -> Value {
     let mut object = json!(results);
-    for index in 0..results.runs.len() {
+    for (index, run) in results.runs.iter().enumerate() {
+        object["runs"][index]["turningStep"] = json!(run.turning_step());
         object["runs"][index]["events"] = json!(analysis.events(index));
         object["runs"][index]["remedy"] = json!(analysis.remedy(index));
         object["runs"][index]["link"] = json!(link_of(analysis.scenario(index).clone()));
@@ -186,7 +188,15 @@ fn print_run(run: &RunReport, events: &Events, remedy: Option<&Remedy>, has_tabl
         print_table(run, events);
     }
     for jump in &run.jumps {
-        say!("Jump at step {}, from {}% to {}%: {}", jump.step, jump.before, jump.after, jump.text);
+        let is_main = run.jumps.len() > 1 && run.turning_step() == Some(jump.step);
+        let mark = if is_main { " (the turning step)" } else { "" };
+        say!(
+            "Jump at step {}{mark}, from {}% to {}%: {}",
+            jump.step,
+            jump.before,
+            jump.after,
+            jump.text
+        );
     }
     if let Some(step) = run.no_escape_from {
         say!("From step {step} on, no sampled future escapes. That is a sample, not a proof.");
@@ -204,6 +214,11 @@ fn print_table(run: &RunReport, events: &Events) {
             run.search_model
         );
     }
+    let role = |(lane, name)| Some(format!("{name} {}", events.role(lane)?));
+    let roles: Vec<String> = events.lanes.iter().enumerate().filter_map(role).collect();
+    if !roles.is_empty() {
+        say!("Roles: {}.", roles.join(", "));
+    }
     say!("");
     say!(
         "  step  failing futures{:>width$}  event (*: in the causal past)",
@@ -214,16 +229,22 @@ fn print_table(run: &RunReport, events: &Events) {
         let distance = run.distances.iter().find(|it| it.step == share.step);
         let distance =
             distance.map(|it| format!("{}{}", if it.is_exact { "" } else { "≤ " }, it.steps));
-        let event = match share.step.checked_sub(1).map(|place| &events.steps[place as usize]) {
+        let event = share.step.checked_sub(1).map(|place| &events.steps[place as usize]);
+        let text = match event {
+            Some(event) if event.is_choice() => continue,
             Some(event) => format!("{} {}", if event.is_cause { '*' } else { ' ' }, event.text),
             None => "  start".to_owned(),
         };
         say!(
-            "{:>6}  {:>3}% {bar:<10}{:>width$}  {event}",
+            "{:>6}  {:>3}% {bar:<10}{:>width$}  {text}",
             share.step,
             share.percent(),
             distance.unwrap_or_default()
         );
+        let changes = event.map(|event| event.changes().join(" · ")).unwrap_or_default();
+        if !text.contains(&changes) {
+            say!("{:indent$}{changes}", "", indent = EVENT_COLUMN + width);
+        }
     }
     say!("");
 }

@@ -1,15 +1,33 @@
 //! A sweep of a design: it keeps to the declared assumptions, and says which properties it cannot decide.
 
+use crate::explore::Evidence;
 use crate::model::action::ActionKind;
-use crate::model::budget::Surprise;
+use crate::model::budget::{Budget, Surprise};
 use crate::model::caveat::Caveat;
 use crate::model::ids::NodeId;
+use crate::scenario::Scenario;
 use crate::timeline::{BranchId, Timeline};
+use crate::why::needed_budget;
 use crate::world::{Config, Status, World};
 
 /// The declared budget for a kind of event; `None` without `budget(…)`.
 pub(super) fn budget(config: &Config, kind: Surprise) -> Option<u8> {
     Some(config.source()?.declarations.budget?.of(kind))
+}
+
+/// The words that mark the text of a failure.
+pub(super) const BEYOND_BUDGET: &str = " Beyond the budget: the reduced run has ";
+
+/// The sentence for a failing run that exceeds the declared budget even when it is reduced.
+pub(super) fn beyond_budget(run: &Scenario) -> Option<String> {
+    let declared = run.config.source()?.declarations.budget?;
+    let needed = needed_budget(run, declared.of(Surprise::Cut) > 0)?;
+    let [has, allows] = [needed, declared].map(|budget: Budget| {
+        let exceeded = Surprise::all().filter(|kind| needed.of(*kind) > declared.of(*kind));
+        Vec::from_iter(exceeded.map(|kind| format!("{}={}", kind.name(), budget.of(kind))))
+            .join(", ")
+    });
+    (!has.is_empty()).then(|| format!("{BEYOND_BUDGET}{has}, but the design declares {allows}."))
 }
 
 /// Takes back what a seed has chosen against the declarations.
@@ -113,6 +131,14 @@ impl Reached {
         }
     }
 
+    /// Adds the states of a search, after those of a run.
+    pub fn add_search(&mut self, config: &Config, evidence: &Evidence) {
+        let properties = config.design().into_iter().flat_map(|design| &design.sometimes);
+        for ((_, ever), property) in self.0.iter_mut().zip(properties) {
+            *ever |= evidence.has_reached(property);
+        }
+    }
+
     fn unreached(&self) -> impl Iterator<Item = &str> {
         self.0.iter().filter(|(_, ever)| !ever).map(|(name, _)| name.as_str())
     }
@@ -133,7 +159,7 @@ pub(super) fn caveats(config: &Config, reached: &Reached) -> Vec<Caveat> {
             "These were true in no run, but may be in another",
             reached.unreached().map(str::to_owned).collect(),
         ),
-        gap("unchecked", "A sweep does not check that these stay true", lasting),
+        gap("unchecked", "A sweep checks only at dead ends that these stay true", lasting),
     ];
     gaps.into_iter().flatten().collect()
 }

@@ -3,6 +3,7 @@
 
 use super::{Chaos, design};
 use crate::experiments::actions::{PERIOD_MS, run_until};
+use crate::explore::Evidence;
 use crate::model::action::ActionKind;
 use crate::model::budget::Surprise;
 use crate::model::caveat::Caveat;
@@ -116,6 +117,18 @@ const NAMES: [&str; 10] = [
     "Byzantine nodes",
 ];
 
+/// The faults that a budget can name.
+const BUDGETED: [(&str, Surprise); 8] = [
+    ("crashes", Surprise::Crash),
+    ("partitions", Surprise::Cut),
+    ("message loss", Surprise::Drop),
+    ("duplicates", Surprise::Duplicate),
+    ("slow disks", Surprise::Hold),
+    ("lost disks", Surprise::Disk),
+    ("clock jumps", Surprise::Jump),
+    ("Byzantine nodes", Surprise::Liar),
+];
+
 /// The kinds of fault that no run has had so far.
 pub(super) struct LeftOut(Vec<&'static str>);
 
@@ -149,25 +162,26 @@ impl LeftOut {
         }
     }
 
+    /// Strikes out the faults of a search.
+    pub fn add_search(&mut self, evidence: &Evidence) {
+        for (name, _) in BUDGETED.iter().filter(|(_, kind)| evidence.has_spent(*kind)) {
+            self.0.retain(|left| left != name);
+        }
+    }
+
     /// The gap if the source code declares some of these faults.
     pub fn declared(&self, config: &Config) -> Option<Caveat> {
         let may_crash = design::budget(config, Surprise::Crash) != Some(0)
             && (0..config.nodes).any(|node| config.may_crash(NodeId(node)));
         let tolerates_loss =
             config.code()?.program().tolerated(FaultKind::DiskLoss.word()).is_some();
-        let is_declared = |kind| design::budget(config, kind) > Some(0);
-        let missing = self.0.iter().copied().filter(|name| match *name {
-            "crashes" => is_declared(Surprise::Crash),
-            "partitions" => is_declared(Surprise::Cut),
-            "message loss" => is_declared(Surprise::Drop),
-            "duplicates" => is_declared(Surprise::Duplicate),
-            "slow disks" => is_declared(Surprise::Hold),
-            "lost disks" => is_declared(Surprise::Disk) || tolerates_loss && !may_crash,
-            "clock jumps" => is_declared(Surprise::Jump),
-            "Byzantine nodes" => is_declared(Surprise::Liar),
-            _ => false,
-        });
-        let names = missing.collect::<Vec<_>>().join(", ");
+        let is_declared = |kind| {
+            design::budget(config, kind) > Some(0)
+                || kind == Surprise::Disk && tolerates_loss && !may_crash
+        };
+        let missing =
+            BUDGETED.iter().filter(|(name, kind)| self.0.contains(name) && is_declared(*kind));
+        let names = missing.map(|(name, _)| *name).collect::<Vec<_>>().join(", ");
         let text = format!(
             "These declared faults happened in no run: {names} (`explore` tries the whole budget)."
         );

@@ -3,6 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::explore::request::liveness::Outlook;
+use crate::model::budget::Surprise;
 use crate::protocol::Opaque;
 use crate::protocol::choice::Record;
 use crate::protocol::node_module::DigestCheck;
@@ -140,6 +141,20 @@ impl Evidence {
     pub(in crate::explore) fn is_sampled(&self, origin: &World) -> bool {
         let is_native = origin.config().definition.is_some() && origin.config().source().is_none();
         self.has_large_choice || (is_native && origin.is_randomised())
+    }
+
+    pub(crate) fn coverage(&self) -> Coverage {
+        self.coverage
+    }
+
+    /// True if some run has spent this kind of event of its budget.
+    pub(crate) fn has_spent(&self, kind: Surprise) -> bool {
+        self.events >> kind as u8 & 1 == 1
+    }
+
+    /// True if a `sometimes_` function was true in some state.
+    pub(crate) fn has_reached(&self, property: &language::Handler) -> bool {
+        self.reached.contains(&property.line)
     }
 
     /// The number of different histories that were judged.

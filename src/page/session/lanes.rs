@@ -260,8 +260,13 @@ fn usual_marks(before: Option<&World>, world: &World, id: NodeId, marks: &mut Ve
         marks.push(stamp(brief.unwrap_or(text), colour));
     } else if world.config().is_design() {
         if let Some(field) = changed_field(&earlier, &now) {
-            let mut mark = stamp(field.value.clone(), 0);
-            mark.cell.note.clone_from(&field.name);
+            let part = before.and_then(|it| world.changed_parts(it, Some(id), &field.name).pop());
+            let (text, note) = match part {
+                Some(part) => (part.assignment(), part.path),
+                None => (field.value.clone(), field.name.clone()),
+            };
+            let mut mark = stamp(text, 0);
+            mark.cell.note = note;
             marks.push(mark);
         }
     } else if let Some(before) = before.filter(|_| present.is_none()) {

@@ -4,6 +4,7 @@
 //! disks and messages carry it with them, and the first disk gets it from the world's configuration.
 
 mod blame;
+mod changes;
 mod check;
 mod comments;
 mod event;

@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use language::{Graph, Handler, Object, Program, Value, Verdict};
 
+use super::changes::changed_parts;
 use super::check::Checked;
 use super::state::{Code, Disk, Message, Node, Setup};
 use crate::model::ids::NodeId;
@@ -12,7 +13,7 @@ use crate::model::operation::Operation;
 use crate::model::schedule::Schedule;
 use crate::model::view::Field;
 use crate::protocol::cluster::ClusterState;
-use crate::protocol::source_code::{GhostVariables, SourceCode};
+use crate::protocol::source_code::{ChangedPart, GhostVariables, SourceCode};
 use crate::protocol::tolerance::{FaultKind, Tolerance};
 use crate::protocol::wording::NodeStep;
 use crate::protocol::{Cluster, Opaque, seen};
@@ -178,6 +179,26 @@ impl SourceCode for Code {
         // A node's number comes before its fields.
         let roots = &graph.roots[graph.roots.len() - names.len()..];
         names.into_iter().zip(roots.iter().map(|root| magnitude(graph, root))).collect()
+    }
+
+    fn changed_parts(
+        &self,
+        node: Option<NodeId>,
+        field: &str,
+        states: [ClusterState<'_>; 2],
+    ) -> Vec<ChangedPart> {
+        let program = &self.program;
+        let of_node = |node| {
+            let [old, new] = states.map(|state| self.state(node, state));
+            let index = program.fields.iter().position(|it| *it.name == *field)?;
+            Some(changed_parts(program, field, [&old, &new], index + 1))
+        };
+        let of_ghost = || {
+            let [old, new] = states.map(|state| self.ghost(state.variables));
+            let index = program.design().ghost_fields.iter().position(|it| **it == *field)?;
+            Some(changed_parts(program, field, [old?, new?], index))
+        };
+        node.map_or_else(of_ghost, of_node).unwrap_or_default()
     }
 
     fn ghost_fields(&self, variables: &GhostVariables) -> Vec<Field> {

@@ -3,7 +3,7 @@
 
 use language::{Graph, Item, Program};
 
-use super::figure;
+use super::figure::{self, datum::Datum};
 use super::node_names::named;
 use super::state::{Disk, Message, Node};
 use crate::model::card::Card;
@@ -119,10 +119,12 @@ fn contents(disk: &Disk, node: Option<&Node>) -> Card {
     };
     let there = state.roots.len() - 1;
     if let Some(mut log) = log(program, state) {
-        for cell in log.cells.iter_mut().filter(|cell| cell.text.chars().count() > CELL_CHARS_MAX) {
-            // A long entry would not be drawn at all. Its last text is mostly the value that was written.
-            if let Some(last) = cell.text.rsplit('\'').nth(1) {
-                cell.text = last.to_owned();
+        let field =
+            places(program, "log", LOGS).first().and_then(|it| Datum::field(program, state, *it));
+        for cell in &mut log.cells {
+            let entry = field.as_ref().and_then(|field| field.pair(cell.index as usize - 1));
+            if let Some(text) = entry.and_then(|(_, entry)| brief(program, &entry, &cell.text)) {
+                cell.text = text;
             }
         }
         return Card::default().with_log(log.skipped + log.cells.len() as u64, log.cells);
@@ -142,6 +144,18 @@ fn contents(disk: &Disk, node: Option<&Node>) -> Card {
     };
     let cells = (0..there).filter(is_shown).filter_map(cell).take(CELLS_MAX);
     Card::default().with_data(cells.collect())
+}
+
+/// Fewer letters for a printed log entry, since a long one would not be drawn at all.
+fn brief(program: &Program, entry: &Datum, printed: &str) -> Option<String> {
+    if !entry.is_dictionary() && printed.chars().count() <= CELL_CHARS_MAX {
+        return None;
+    }
+    match entry.is_tuple() && !program.operations.is_empty() {
+        // The last text of a client's request is mostly the value that was written.
+        true => printed.rsplit('\'').nth(1).map(str::to_owned),
+        false => entry.object().map(|_| entry.words_within(false, 2)),
+    }
 }
 
 /// The disk of a crashed node.

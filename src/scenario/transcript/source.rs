@@ -3,38 +3,52 @@
 use crate::model::action::{ActionKind, Input};
 use crate::model::ids::{Endpoint, MessageId, NodeId};
 use crate::model::view::Field;
+use crate::protocol::source_code::ChangedPart;
 use crate::world::{World, kind_name};
 
 /// The fields of each node and the ghost state, as they were last printed.
 pub(super) struct Fields {
     nodes: Vec<Vec<Field>>,
     ghost: Vec<Field>,
+    /// The world of the last lines.
+    world: World,
 }
 
 impl Fields {
     /// Nothing has been printed.
     pub fn new(world: &World) -> Self {
-        Fields { nodes: vec![Vec::new(); world.config().nodes.into()], ghost: Vec::new() }
+        let nodes = vec![Vec::new(); world.config().nodes.into()];
+        Fields { nodes, ghost: Vec::new(), world: world.clone() }
     }
 
     /// A line for each of these nodes that has changed, and one for the ghost state.
     pub fn changes(&mut self, world: &World, nodes: &[NodeId]) -> Vec<String> {
-        let mut lines = Vec::new();
+        let (mut lines, before) = (Vec::new(), std::mem::replace(&mut self.world, world.clone()));
         for node in nodes {
             let view = world.node_view(*node);
             let now = [view.durable, view.volatile].concat();
             let name = with_role(world, Endpoint::Node(*node));
-            lines.extend(changed(&name, &mut self.nodes[node.index()], now));
+            let parts = |field: &str| world.changed_parts(&before, Some(*node), field);
+            lines.extend(changed(&name, &mut self.nodes[node.index()], now, &parts));
         }
-        lines.extend(changed("ghost", &mut self.ghost, world.ghost_fields()));
+        let parts = |field: &str| world.changed_parts(&before, None, field);
+        lines.extend(changed("ghost", &mut self.ghost, world.ghost_fields(), &parts));
         lines
     }
 }
 
 /// `n1: count 0 → 1`; a field that is new, as after a restart, has one value.
-fn changed(owner: &str, before: &mut Vec<Field>, now: Vec<Field>) -> Option<String> {
+fn changed(
+    owner: &str,
+    before: &mut Vec<Field>,
+    now: Vec<Field>,
+    parts: &dyn Fn(&str) -> Vec<ChangedPart>,
+) -> Option<String> {
     let change = |Field { name, value }: &Field| match before.iter().find(|old| old.name == *name) {
-        Some(old) => (old.value != *value).then(|| format!("{name} {} → {value}", old.value)),
+        Some(old) => (old.value != *value).then(|| match &parts(name)[..] {
+            [] => format!("{name} {} → {value}", old.value),
+            parts => Vec::from_iter(parts.iter().map(ChangedPart::text)).join(" · "),
+        }),
         None => Some(format!("{name} {value}")),
     };
     let changes: Vec<String> = now.iter().filter_map(change).collect();

@@ -20,6 +20,8 @@ pub(super) struct Axis {
     pub key_steps: Vec<u32>,
     /// True if most steps are too narrow to be drawn one by one.
     pub is_dense: bool,
+    /// For each step from step 1 on, whether it only sets a choice of a later step, and so gets no room.
+    is_folded: Vec<bool>,
 }
 
 impl Axis {
@@ -59,13 +61,17 @@ impl Axis {
             key_steps.iter().for_each(|step| weights[*step as usize - 1] += 1 + length as u64 / 6);
         }
 
+        let mut is_folded: Vec<bool> = events.steps.iter().map(|event| event.is_choice).collect();
+        key_steps.iter().for_each(|step| is_folded[*step as usize - 1] = false);
+        weights.iter_mut().zip(&is_folded).filter(|it| *it.1).for_each(|(weight, _)| *weight = 0);
+
         let (total, mut sum) = (weights.iter().sum::<u64>(), 0);
         let mut xs = vec![left];
         for weight in weights {
             sum += weight;
             xs.push(left + (sum * (right - left) as u64 / total) as i32);
         }
-        Axis { xs, key_steps, is_dense }
+        Axis { xs, key_steps, is_dense, is_folded }
     }
 
     pub fn length(&self) -> u32 {
@@ -85,18 +91,24 @@ impl Axis {
         !self.is_dense || self.room(step) >= DETAIL_WIDTH || self.key_steps.contains(&step)
     }
 
+    fn is_shown(&self, step: u32) -> bool {
+        !self.is_folded[step as usize - 1]
+    }
+
     /// The steps that get a number on the axis.
     pub fn round_steps(&self) -> impl Iterator<Item = u32> {
         let most = if self.is_dense { 10 } else { 30 };
         let mut intervals = (0..9).flat_map(|power| [1, 5].map(|digit| digit * 10u32.pow(power)));
         let interval =
             intervals.find(|interval| self.length() / interval <= most).unwrap_or(u32::MAX);
-        (1..=self.length() / interval).map(move |index| index * interval)
+        (1..=self.length() / interval)
+            .map(move |index| index * interval)
+            .filter(|step| self.is_shown(*step))
     }
 
     /// The steps that a pointer can tell apart.
     pub fn selectable(&self) -> impl Iterator<Item = u32> {
-        (1..=self.length()).filter(|step| {
+        (1..=self.length()).filter(|step| self.is_shown(*step)).filter(|step| {
             self.is_detailed(*step) || self.x(*step) / BUCKET != self.x(step - 1) / BUCKET
         })
     }

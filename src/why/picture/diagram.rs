@@ -66,6 +66,7 @@ struct CurveLabel {
 #[serde(rename_all = "camelCase")]
 pub(super) struct Lane {
     name: String,
+    role: Option<String>,
     is_node: bool,
     pub stops: Vec<(i32, i32)>,
     pub epochs: Vec<(i32, i32, u64)>,
@@ -144,7 +145,7 @@ impl WhyDiagram {
             Some(Callout { at: axis.x(step), lane: scene.lane_of(step)?, text })
         };
         let (marked, ticks) = scene.marks();
-        let turning_step = run.jumps.iter().max_by_key(|it| it.after - it.before).map(|it| it.step);
+        let turning_step = run.turning_step;
         let decisive_step = remedy.map_or(turning_step, |it| it.step);
         let rule_name = remedy.map(|it| worded!("“{0}”", it.rule));
         let step_name = decisive_step.map(|step| worded!("step {0}", step));
@@ -242,6 +243,7 @@ impl Scene<'_> {
         }
         Lane {
             name: self.events.lanes[lane].clone(),
+            role: self.events.role(lane).map(|role| self.say(role)),
             is_node: lane < self.events.nodes,
             stops,
             epochs: self.epoch_spans(lane, epochs),

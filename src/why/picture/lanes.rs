@@ -34,6 +34,12 @@ pub(super) fn visible_lanes(events: &Events) -> Vec<usize> {
     lanes
 }
 
+/// `n2 cache`.
+pub(super) fn lane_name(events: &Events, lane: usize) -> String {
+    let name = &events.lanes[lane];
+    events.role(lane).map_or_else(|| name.clone(), |role| format!("{name} {role}"))
+}
+
 /// A message as a quadratic Bézier curve.
 struct Arrow<'a> {
     message: &'a Message,
@@ -167,7 +173,7 @@ impl Lanes<'_> {
             true => (Font::bold(size + 1, INK), 2 * size),
             false => (Font::plain(size - 1, SOFT), size + 7),
         };
-        let name = Label::new(&events.lanes[lane], font, width - 4, 1);
+        let name = Label::new(&lane_name(events, lane), font, width - 4, 1);
         canvas.pill(&name, Rect { x: *margin, y: y - height / 2, width, height }, PANEL);
     }
 

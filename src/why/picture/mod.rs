@@ -17,7 +17,7 @@ use super::report::{Event, Events, Jump, RunReport};
 use axis::Axis;
 use canvas::{Anchor, Canvas, Colour, Font, INK, Label, RED, SEARCH, SOFT};
 use chart::Chart;
-use lanes::{Lanes, visible_lanes};
+use lanes::{Lanes, lane_name, visible_lanes};
 
 /// Where a picture is shown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -103,7 +103,7 @@ pub fn draw(
         _ => (15, 18, width - 150),
     };
     let lanes = visible_lanes(events);
-    let names = lanes.iter().map(|lane| Font::bold(size + 1, INK).width(&events.lanes[*lane]));
+    let names = lanes.iter().map(|lane| Font::bold(size + 1, INK).width(&lane_name(events, *lane)));
     let left = margin + 22 + names.fold(2 * size, i32::max).min(width / 8);
     let axis = Axis::new(run, events, left, right);
     let scene = Scene { run, events, translate, axis, lanes: &lanes, margin, left, right, size };

@@ -29,6 +29,7 @@ fn sample(length: u32, nodes: usize, text: &str) -> (RunReport, Events) {
         nodes,
         steps: (1..=length).map(event).collect(),
         messages: (1..=length).map(message).collect(),
+        roles: Vec::new(),
     };
     let middle = length / 2;
     let shares = [(0, 0), (middle, 50), (middle + 1, 100), (length, 100)];

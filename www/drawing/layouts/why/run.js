@@ -60,7 +60,7 @@ const shortened = ({ chart }, text, size) =>
 
 /** A lane's head, and its line: dotted while the node is stopped, else in the colour of its term or ballot. @param {Run} run @param {number} index */
 function addLane({ diagram, chart, x, margin }, index) {
-  const { name, isNode, stops, epochs } = diagram.lanes[index];
+  const { name, role, isNode, stops, epochs } = diagram.lanes[index];
   const { scene, fontSize } = chart;
   const v = chart.lanes[index];
   const ends = [chart.start - WHY.headGap, ...stops.flat().map(x), chart.end];
@@ -77,18 +77,17 @@ function addLane({ diagram, chart, x, margin }, index) {
     for (const [from, to, epoch] of epochs)
       scene.rect(chart.band(x(from), x(to), v, WHY.epochThickness), { fill: periodColour(epoch) });
   });
-  const head = chart.band(margin, ends[0], v, (isNode ? 2 : 1.5) * fontSize);
+  const roleHeight = role ? TEXT.minSize : 0;
+  const head = chart.band(margin, ends[0], v, (isNode && !role ? 2 : 1.5) * fontSize + roleHeight);
+  const centre = centreOf(head);
   const colour = isNode ? "ink" : "soft";
   scene.placer.reserve(head);
   chart.group({ key: `head ${index}` }, "head", LAYER.bodies, () => {
     scene.rect(head, { fill: "panel", stroke: colour, radius: WHY.headGap });
-    scene.text(name, centreOf(head), {
-      size: fontSize,
-      weight: isNode ? 700 : 400,
-      colour,
-      align: "center",
-      maxWidth: head.w - 4,
-    });
+    const style = /** @type {const} */ ({ align: "center", maxWidth: head.w - 4 });
+    const weight = isNode ? 700 : 400;
+    scene.text(name, { ...centre, y: v - roleHeight / 2 }, { ...style, size: fontSize, weight, colour });
+    if (role) scene.text(role, { ...centre, y: v + fontSize / 2 }, { ...style, size: roleHeight, colour: "soft" });
   });
 }
 

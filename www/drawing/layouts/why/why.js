@@ -32,8 +32,11 @@ export function whyLayout(diagram, size, measurer) {
   const [width, height] = [size.width, Math.min(size.height, WHY.maxHeight)];
   const { fontSize, margin, right } = variantOf(width);
   const scene = new SceneBuilder({ width, height }, measurer);
-  const names = diagram.lanes.map(({ name }) => measurer.width(name, { size: fontSize, weight: 700 }) + fontSize);
-  const left = margin + clamp(Math.max(...names), WHY.headWidthEm * fontSize, width / 7) + WHY.headGap;
+  const names = diagram.lanes.flatMap(({ name, role }) => [
+    measurer.width(name, { size: fontSize, weight: 700 }) + fontSize,
+    measurer.width(role ?? "", { size: TEXT.minSize }) + WHY.headGap,
+  ]);
+  const left = margin + clamp(Math.max(...names), WHY.headWidthEm * fontSize, width / 5) + WHY.headGap;
   const length = width - right - left;
   const x = (/** @type {number} */ at) => left + (at * length) / diagram.axisLength;
   /** @type {(from: number, to: number, lanes: number[]) => Section} */

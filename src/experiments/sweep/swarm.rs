@@ -1,0 +1,63 @@
+//! The last runs of a design's seed: walks of the swarm search, within the design's budget. Timed runs
+//! almost never hold one message back while whole rounds go by.
+
+use super::{Chaos, NO_PROGRESS, SWARM, Sweep, SweepRun, design, setting_out};
+use crate::explore::{self, Finding, Limits, Progress, Request, Strategy, Way};
+use crate::model::budget::Surprise;
+use crate::protocol::tolerance::FaultKind;
+use crate::scenario::{Expectation, Scenario, Step};
+use consistency::Model;
+
+/// The most steps of one seed's walks. A design with costly handlers gets as many as fit into `WORK`.
+const STEPS_MAX: u64 = 2_500;
+const WORK: u64 = 3_000_000;
+/// The walks end early if they have visited each state so often on average.
+const VISITS_MAX: u64 = 40;
+
+/// Adds the walks of a seed to its result. `step_work` is the mean work of a step in the timed runs.
+pub(super) fn walk(
+    sweep: &mut Sweep<'_>,
+    run: &mut SweepRun,
+    step_work: u64,
+) -> Result<(), String> {
+    let mut chaos = Chaos { seed: run.seed, salt: SWARM, count: 0 };
+    let scenario = explore::searchable(&setting_out(sweep, &mut chaos));
+    let mut plan = Request::usual(&scenario).plan;
+    if limits_crashes(&scenario) {
+        plan.budget = plan.budget.with(Surprise::Crash, 0);
+    }
+    let mut search = explore::begin(
+        explore::worlds_after(&scenario, plan)?,
+        Way { strategy: Strategy::Swarm, seed: run.seed },
+        Limits { states: STEPS_MAX.min(WORK / step_work.max(1)), ..Limits::default() },
+    );
+    while search.advance(VISITS_MAX) == Progress::Running
+        && search.counts().generated < VISITS_MAX * search.counts().distinct
+    {}
+    // The initial state is no step.
+    run.actions += search.counts().generated.saturating_sub(1);
+    let evidence = search.space().evidence();
+    sweep.coverage.add(evidence.coverage());
+    sweep.reached.add_search(&scenario.config, &evidence);
+    sweep.left_out.add_search(&evidence);
+    let Some(found) = explore::run_of(&*search)? else { return Ok(()) };
+    let Finding::Violation { property, why } = &found.finding else { return Ok(()) };
+    run.failure = Some(match Model::of_id(property) {
+        _ if found.loop_start().is_some() => format!("{NO_PROGRESS}: {why}"),
+        Some(_) => format!("not {property}: {why}"),
+        None => format!("violated {property}: {why}"),
+    });
+    let mut failing = explore::tell(&scenario, &found)?.scenario;
+    // As with a timed run, the replay should fail.
+    failing.steps.retain(|step| {
+        !matches!(step, Step::Expect(Expectation::Invariant(..) | Expectation::History(..)))
+    });
+    run.scenario = Some(failing);
+    Ok(())
+}
+
+/// True if only `tolerates(…)`, which a search ignores, says which crashes may happen.
+fn limits_crashes(Scenario { config, .. }: &Scenario) -> bool {
+    design::budget(config, Surprise::Crash).is_none()
+        && config.code().is_some_and(|it| it.program().tolerated(FaultKind::Crash.word()).is_some())
+}

@@ -1,0 +1,214 @@
+//! The parts in which two values of a field differ, each with the expression that names it.
+
+use language::{Graph, Object, Program, Value};
+
+use crate::protocol::source_code::{Change, ChangedPart};
+
+/// A collection of up to so many plain values is shown whole when its length changes.
+const SHORT_LEN: usize = 3;
+/// A collection with more changed parts is shown whole.
+const PARTS_MAX: usize = 12;
+/// Values may contain themselves, and share their parts.
+const DEPTH_MAX: u8 = 16;
+const COMPARISONS_MAX: u32 = 100_000;
+
+/// The changed parts of the value at one root of two graphs; none if the value is best shown whole.
+pub(super) fn changed_parts(
+    program: &Program,
+    name: &str,
+    graphs: [&Graph; 2],
+    root: usize,
+) -> Vec<ChangedPart> {
+    let mut comparison = Comparison { program, graphs, left: COMPARISONS_MAX };
+    let parts = comparison.parts(name, graphs.map(|it| &it.roots[root]), DEPTH_MAX);
+    parts.filter(|_| comparison.left > 0).unwrap_or_default()
+}
+
+const OLD: usize = 0;
+const NEW: usize = 1;
+
+struct Comparison<'a> {
+    program: &'a Program,
+    graphs: [&'a Graph; 2],
+    left: u32,
+}
+
+impl<'a> Comparison<'a> {
+    fn object(&self, side: usize, value: &Value) -> Option<&'a Object> {
+        let Value::Object(index) = value else { return None };
+        Some(&self.graphs[side].objects[*index as usize])
+    }
+
+    /// A value beyond the limits counts as changed.
+    fn is_equal(&mut self, old: &Value, new: &Value, depth: u8) -> bool {
+        self.left = self.left.saturating_sub(1);
+        let Some(objects) = self.object(OLD, old).zip(self.object(NEW, new)) else {
+            return old == new;
+        };
+        if depth == 0 || self.left == 0 || objects.0.len() != objects.1.len() {
+            return false;
+        }
+        let mut equal = |(old, new): (&Value, &Value)| self.is_equal(old, new, depth - 1);
+        match objects {
+            (Object::List(old), Object::List(new))
+            | (Object::Tuple(old), Object::Tuple(new))
+            | (Object::Set(old), Object::Set(new)) => old.iter().zip(new).all(equal),
+            (Object::Record(kind, old), Object::Record(other, new)) => {
+                kind == other && old.iter().zip(new).all(equal)
+            }
+            (Object::Dict(old), Object::Dict(new)) => old
+                .iter()
+                .zip(new)
+                .all(|(old, new)| equal((&old.0, &new.0)) && equal((&old.1, &new.1))),
+            (old, new) => old == new,
+        }
+    }
+
+    fn printed(&self, side: usize, value: &Value, extra: Option<Object>) -> String {
+        let mut objects = self.graphs[side].objects.clone();
+        objects.extend(extra.map(Into::into));
+        self.program.printed(&Graph { roots: vec![value.clone()], objects }, 0)
+    }
+
+    /// The members that a collection has lost, and those that it has gained.
+    fn membership(&self, path: &str, members: [Object; 2]) -> Vec<ChangedPart> {
+        let part = |(side, members): (usize, Object)| {
+            let root = Value::Object(self.graphs[side].objects.len() as u32);
+            let text = self.printed(side, &root, Some(members));
+            let change = if side == OLD { Change::Removed(text) } else { Change::Added(text) };
+            ChangedPart { path: path.to_owned(), change }
+        };
+        members.into_iter().enumerate().filter(|it| !it.1.is_empty()).map(part).collect()
+    }
+
+    /// `None` if two different values are best shown whole.
+    fn parts(
+        &mut self,
+        path: &str,
+        [old, new]: [&Value; 2],
+        depth: u8,
+    ) -> Option<Vec<ChangedPart>> {
+        let depth = depth.checked_sub(1).filter(|_| self.left > 0)?;
+        let is_short = |all: &[Value]| {
+            all.len() <= SHORT_LEN && !all.iter().any(|it| matches!(it, Value::Object(_)))
+        };
+        let at_index = |_: &Self, index| format!("{path}[{index}]");
+        match (self.object(OLD, old)?, self.object(NEW, new)?) {
+            (Object::List(old), Object::List(new)) if old.len() == new.len() => {
+                self.members(old, new, &at_index, depth)
+            }
+            (
+                Object::List(old) | Object::Tuple(old) | Object::Set(old),
+                Object::List(new) | Object::Tuple(new) | Object::Set(new),
+            ) if is_short(old) && is_short(new) => None,
+            (Object::Tuple(old), Object::Tuple(new)) if old.len() == new.len() => {
+                self.members(old, new, &at_index, depth)
+            }
+            (Object::List(old), Object::List(new)) => self.sequence(path, old, new, Object::List),
+            (Object::Tuple(old), Object::Tuple(new)) => {
+                self.sequence(path, old, new, Object::Tuple)
+            }
+            (Object::Set(old), Object::Set(new)) => self.set(path, old, new),
+            (Object::Dict(old), Object::Dict(new)) => self.dictionary(path, old, new, depth),
+            _ => None,
+        }
+    }
+
+    /// Compares the members at equal indices.
+    fn members(
+        &mut self,
+        old: &[Value],
+        new: &[Value],
+        path_of: &dyn Fn(&Self, usize) -> String,
+        depth: u8,
+    ) -> Option<Vec<ChangedPart>> {
+        let mut parts = Vec::new();
+        for (index, (old, new)) in old.iter().zip(new).enumerate() {
+            if self.is_equal(old, new, DEPTH_MAX) {
+                continue;
+            }
+            let path = path_of(self, index);
+            parts.extend(self.parts(&path, [old, new], depth).unwrap_or_else(|| {
+                let (old, new) = (self.printed(OLD, old, None), self.printed(NEW, new, None));
+                vec![ChangedPart { path, change: Change::Replaced { old, new } }]
+            }));
+            if parts.len() > PARTS_MAX || self.left == 0 {
+                return None;
+            }
+        }
+        Some(parts)
+    }
+
+    /// The slice between the common beginning and the common end of two sequences.
+    fn sequence(
+        &mut self,
+        path: &str,
+        old: &[Value],
+        new: &[Value],
+        make: fn(Vec<Value>) -> Object,
+    ) -> Option<Vec<ChangedPart>> {
+        let mut equal = |(old, new): &(&Value, &Value)| self.is_equal(old, new, DEPTH_MAX);
+        let start = old.iter().zip(new).take_while(&mut equal).count();
+        let end =
+            old[start..].iter().rev().zip(new[start..].iter().rev()).take_while(equal).count();
+        let slices = [old, new].map(|all| make(all[start..all.len() - end].to_vec()));
+        // Only members that are inserted before others need their position.
+        let path = match end > 0 && !slices[NEW].is_empty() {
+            true => format!("{path}[{start}:{}]", old.len() - end),
+            false => path.to_owned(),
+        };
+        (start + end > 0).then(|| self.membership(&path, slices))
+    }
+
+    /// For each old key, its index among the new keys. Keys mostly keep their order.
+    fn matches(&mut self, old: &[Value], new: &[Value]) -> Option<Vec<Option<usize>>> {
+        let mut start = 0;
+        let find = |key| {
+            let mut indices = (start..new.len()).chain(0..start);
+            let found = indices.find(|index| self.is_equal(key, &new[*index], DEPTH_MAX));
+            start = found.unwrap_or(start);
+            (self.left > 0).then_some(found)
+        };
+        let all: Vec<Option<usize>> = old.iter().map(find).collect::<Option<_>>()?;
+        all.iter().any(Option::is_some).then_some(all)
+    }
+
+    fn set(&mut self, path: &str, old: &[Value], new: &[Value]) -> Option<Vec<ChangedPart>> {
+        let matches = self.matches(old, new)?;
+        Some(self.membership(path, unmatched(old, new, &matches).map(Object::Set)))
+    }
+
+    fn dictionary(
+        &mut self,
+        path: &str,
+        old: &[(Value, Value)],
+        new: &[(Value, Value)],
+        depth: u8,
+    ) -> Option<Vec<ChangedPart>> {
+        let keys = [old, new].map(|all| Vec::from_iter(all.iter().map(|it| it.0.clone())));
+        let matches = self.matches(&keys[OLD], &keys[NEW])?;
+        let common: Vec<_> = old
+            .iter()
+            .zip(&matches)
+            .filter_map(|(old, index)| Some([old, &new[(*index)?]]))
+            .collect();
+        let values =
+            [OLD, NEW].map(|side| Vec::from_iter(common.iter().map(|it| it[side].1.clone())));
+        let at_key = |this: &Self, index: usize| match &common[index][OLD].0 {
+            Value::Text(key) => format!("{path}[\"{key}\"]"),
+            key => format!("{path}[{}]", this.printed(OLD, key, None)),
+        };
+        let mut parts = self.members(&values[OLD], &values[NEW], &at_key, depth)?;
+        parts.extend(self.membership(path, unmatched(old, new, &matches).map(Object::Dict)));
+        // Only the order of the keys may have changed.
+        Some(parts).filter(|parts| !parts.is_empty())
+    }
+}
+
+/// The members that only the old collection has, and those that only the new one has.
+fn unmatched<T: Clone>(old: &[T], new: &[T], matches: &[Option<usize>]) -> [Vec<T>; 2] {
+    let mut gained: Vec<Option<&T>> = new.iter().map(Some).collect();
+    matches.iter().flatten().for_each(|index| gained[*index] = None);
+    let lost = old.iter().zip(matches).filter(|it| it.1.is_none()).map(|it| it.0.clone());
+    [lost.collect(), gained.into_iter().flatten().cloned().collect()]
+}

@@ -1,0 +1,47 @@
+//! The budget that a failing run needs: the events that its reduction keeps.
+
+use super::script::is_chosen_loss;
+use super::{Analysis, Options, setup};
+use crate::explore::surprise_of;
+use crate::model::action::ActionKind;
+use crate::model::budget::{Budget, Surprise};
+use crate::scenario::Scenario;
+use crate::timeline::Timeline;
+use crate::world::{Status, World};
+
+/// The work of the reduction. A sweep may ask for each of its seeds.
+const WORK_MAX: u64 = 10_000_000;
+
+/// The events of a reduced run, as a search would count them; `None` if the run cannot be reduced within the
+/// limit. Without `has_cuts`, a partition counts as the messages that it loses.
+pub(crate) fn needed_budget(scenario: &Scenario, has_cuts: bool) -> Option<Budget> {
+    let mut reduction = Analysis::new(scenario, None, Options::default()).ok()?.reduction?;
+    while reduction.advance() {
+        if reduction.work > WORK_MAX {
+            return None;
+        }
+    }
+    let mut world = Timeline::open(setup(scenario)).ok()?.world().clone();
+    let mut needed = Budget::default();
+    for action in &reduction.best().actions {
+        if let Some(kind) = cost(&world, &action.kind, has_cuts) {
+            needed = needed.with(kind, needed.of(kind).saturating_add(1));
+        }
+        world.apply(action).ok()?;
+    }
+    Some(needed)
+}
+
+fn cost(world: &World, kind: &ActionKind, has_cuts: bool) -> Option<Surprise> {
+    match kind {
+        ActionKind::Drop(message) => {
+            let envelope = world.envelope(*message)?;
+            let is_down = envelope.to.node().is_some_and(|node| world.status(node) == Status::Down);
+            let is_cut = world.is_undeliverable(envelope) && !is_down;
+            (is_chosen_loss(world, envelope) || is_cut && !has_cuts).then_some(Surprise::Drop)
+        }
+        ActionKind::Duplicate(_) => Some(Surprise::Duplicate),
+        ActionKind::Invoke { .. } => Some(Surprise::Operation),
+        _ => surprise_of(kind).filter(|kind| has_cuts || *kind != Surprise::Cut),
+    }
+}
