@@ -87,6 +87,8 @@ pub(super) struct Refinement {
     has_tried_proof: bool,
     /// The verdict if the bounded search has reached its limit and the proof fails.
     exhaustion: Option<Verdict>,
+    /// The values that seemed to grow without bound in an abstract search.
+    growing: Option<String>,
     pub counterexample: Option<(Vec<Move>, Finding)>,
 }
 
@@ -103,6 +105,7 @@ impl Refinement {
             proof: None,
             has_tried_proof: false,
             exhaustion: None,
+            growing: None,
             counterexample: None,
         }
     }
@@ -130,13 +133,19 @@ impl Refinement {
         }
         match self.bounded {
             Some(_) => self.go_on_bounded(worlds),
-            None => self.exhaustion.take().or_else(|| self.widen(worlds)),
+            None => {
+                let verdict = self.exhaustion.take().or_else(|| self.widen(worlds))?;
+                Some(self.growing.take().map_or(verdict, Verdict::GrowsWithDelay))
+            }
         }
     }
 
     fn go_on_proving(&mut self, worlds: &Worlds) -> Option<Verdict> {
         let verdict = self.proof.as_mut()?.go_on()?;
         let proof = self.proof.take()?;
+        if let Verdict::Unbounded(growing) = &verdict {
+            self.growing = Some(growing.clone());
+        }
         let reached = worlds.evidence().reached;
         let reaches_more = proof.worlds().evidence().reached.iter().any(|it| !reached.contains(it));
         // No bound blocks anything here, so a wider one would not help.

@@ -11,8 +11,9 @@ pub(super) fn open_liveness(worlds: &Worlds, evidence: &Evidence) -> Vec<Caveat>
     for (index, goal) in worlds.goals().iter().enumerate() {
         let verdict = evidence.cycles.verdicts.get(index);
         let Some(text) = reason(&format!("eventually_{}", goal.name), verdict) else { continue };
-        let grows = matches!(verdict, Some(Verdict::Unbounded(_)));
-        is_too_large |= !grows && evidence.cycles.follows_complete_search;
+        let grows = matches!(verdict, Some(Verdict::Unbounded(_) | Verdict::GrowsWithDelay(_)));
+        is_too_large |= evidence.cycles.follows_complete_search
+            && !matches!(verdict, Some(Verdict::Unbounded(names)) if !names.contains("len(messages)"));
         let kind = if grows { "unbounded" } else { "cycles" };
         caveats.push(Caveat { kind, text, inconclusive: worlds.is_design() });
     }
@@ -42,6 +43,12 @@ fn reason(name: &str, verdict: Option<&Verdict>) -> Option<String> {
         Some(Verdict::Unbounded(growing)) => worded!(
             "{0} is undecided: no state repeats in some runs, since these seem to grow without \
              bound: {1}. Bound them to get a verdict.",
+            name,
+            growing
+        ),
+        Some(Verdict::GrowsWithDelay(growing)) => worded!(
+            "{0} is undecided: these seem to grow for as long as a message is delayed: {1}. Bound them, \
+             or raise --states if they have a bound.",
             name,
             growing
         ),

@@ -68,6 +68,8 @@ pub(in crate::explore) enum Verdict {
     Violated,
     /// These values seem to grow without bound.
     Unbounded(String),
+    /// These values seem to grow with the number of copies in flight.
+    GrowsWithDelay(String),
     /// The search ended after so many states.
     TooLarge(u64),
     /// In some runs the design's assumptions block a timer or an action for ever.
