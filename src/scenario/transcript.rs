@@ -15,6 +15,7 @@ use crate::world::Refusal;
 use crate::world::World;
 use crate::world::bounds::ACTION_WORK_MAX;
 use source::Fields;
+pub(crate) use source::changes_at;
 use stdx::meter::Meter;
 use stdx::one_line;
 use stdx::sorted_map::SortedMap;

@@ -24,8 +24,8 @@ const FIRST_ROUND: u32 = 4;
 pub(super) struct Curve {
     points: Vec<(Share, World)>,
     pub inputs: Inputs,
-    /// The first step whose futures repeat the run's later inputs.
-    pub repeats_from: u32,
+    /// Futures repeat the run's inputs after this step.
+    pub repeats_after: u32,
     /// See [`Inputs::suspect`].
     pub suspect: u32,
     seed: u32,
@@ -34,7 +34,7 @@ pub(super) struct Curve {
     futures: u32,
     work_max: u64,
     pub work: u64,
-    /// The work before the second sample, which has a limit of its own.
+    /// The work before the last new sample, which has a limit of its own.
     resampled_at: u64,
     pub is_done: bool,
 }
@@ -61,7 +61,7 @@ impl Curve {
             points,
             suspect: inputs.suspect(needed),
             inputs,
-            repeats_from: 0,
+            repeats_after: 0,
             seed,
             round: FIRST_ROUND.min(futures),
             futures,
@@ -92,7 +92,7 @@ impl Curve {
             let affordable = u64::from(round) * self.work_max / work.max(1);
             self.round = u64::from(self.futures.min(2 * round)).min(affordable) as u32;
             self.is_done = self.round <= round;
-            if self.is_done && self.repeats_from == 0 {
+            if self.is_done {
                 self.round = round;
                 self.examine_suspect();
             }
@@ -110,8 +110,8 @@ impl Curve {
         let (mut share, world) = (self.points[first].0, &self.points[first].1);
         if share.futures < self.round {
             let mut future = world.fork(hash_of(&(self.seed, share.step, share.futures)));
-            if (self.repeats_from..self.inputs.last).contains(&share.step) {
-                future = self.inputs.repeat(future, futures, &mut self.work);
+            if share.step.max(self.repeats_after) < self.inputs.last {
+                future = self.inputs.repeat(future, self.repeats_after, futures, &mut self.work);
             }
             share.failed +=
                 u32::from(futures.play(future, Extent::Whole, &mut self.work, &mut drop));
@@ -123,8 +123,17 @@ impl Curve {
     }
 
     /// An input that all futures repeat makes no jump. If no earlier step makes one either, the input itself
-    /// is the cause, and the steps before it are sampled again without inputs.
+    /// is the cause, and the steps before it are sampled again without it. If they fail as often then,
+    /// futures repeat no inputs at all.
     fn examine_suspect(&mut self) {
+        if self.repeats_after > 0 {
+            let index = self.points.partition_point(|(share, _)| share.step < self.suspect);
+            let [before, after] = [index - 1, index].map(|index| self.points[index].0.percent());
+            if self.suspect == self.inputs.last || 3 * before <= 2 * after {
+                return;
+            }
+            self.suspect = self.inputs.last;
+        }
         let suspect = self.suspect;
         let is_earlier_cause = |rise: &Rise| {
             rise.after.step < suspect && self.inputs.origin(rise.after.step) != Origin::User
@@ -138,7 +147,7 @@ impl Curve {
         for (share, _) in self.points.iter_mut().take_while(|(share, _)| share.step < suspect) {
             (share.futures, share.failed) = (0, 0);
         }
-        (self.repeats_from, self.futures, self.is_done) = (suspect, self.round, false);
+        (self.repeats_after, self.futures, self.is_done) = (suspect, self.round, false);
         self.round = FIRST_ROUND.min(self.futures);
         self.resampled_at = self.work;
     }

@@ -8,6 +8,7 @@ use crate::model::command::Command;
 use crate::model::ids::{ClientId, Endpoint, MessageId, NodeId};
 use crate::model::view::{Field, NodeView};
 use crate::protocol::source_code::ChangedPart;
+use crate::scenario::transcript::changes_at;
 use crate::sentence::Transition;
 use crate::timeline::{BranchId, Timeline};
 use crate::world::bounds::ACTION_WORK_MAX;
@@ -75,7 +76,7 @@ pub(super) fn events(timeline: &Timeline, length: u64, roots: Vec<u32>) -> Event
         }
         let transition = Transition { before: &world, action: kind, after: &after };
         let is_recent = length - u64::from(step) < LABELLED_STEPS;
-        let parts = if is_recent { changed_parts(&world, &after) } else { Vec::new() };
+        let other = |node: NodeId| (node.index(), effect(&world, &after, node).unwrap_or_default());
         events.steps.push(Event {
             lane: actor.map(lane),
             text: match Command::of(kind) {
@@ -85,14 +86,15 @@ pub(super) fn events(timeline: &Timeline, length: u64, roots: Vec<u32>) -> Event
                 _ if is_recent => sentence(transition),
                 _ => transition.event().english(),
             },
-            label: if is_recent { label(&world, kind, &after, &parts) } else { String::new() },
+            label: if is_recent { label(&world, kind, &after) } else { String::new() },
             is_fault: is_fault(kind),
             is_stopped: actor
                 .and_then(Endpoint::node)
                 .is_some_and(|node| after.status(node) != Status::Up),
             is_cause: false,
             is_choice: sets_outcome,
-            changes: parts.iter().map(ChangedPart::text).collect(),
+            changes: if is_recent { changes(&world, &after) } else { Vec::new() },
+            others: after.changed_others().filter(|_| is_recent).map(other).collect(),
         });
         world = after;
     }
@@ -126,14 +128,20 @@ fn sentence(transition: Transition<'_>) -> String {
     )
 }
 
-/// The parts of nested values that a step of a design has changed at its node.
-fn changed_parts(before: &World, after: &World) -> Vec<ChangedPart> {
-    let is_up = |node: &NodeId| [before, after].iter().all(|it| it.status(*node) == Status::Up);
-    let code = after.config().code().filter(|_| after.config().is_design());
-    let Some((code, node)) = code.zip(after.last().touched.filter(is_up)) else {
-        return Vec::new();
-    };
-    let fields = code.program().fields.iter();
+/// The changes that a sentence has no room for: parts of nested values, or those of several nodes.
+fn changes(before: &World, after: &World) -> Vec<String> {
+    if after.changed_others().next().is_some() {
+        return after.touched_nodes().filter_map(|node| changes_at(before, after, node)).collect();
+    }
+    let parts = after.touched_nodes().flat_map(|node| changed_parts(before, after, node));
+    parts.map(|part| part.text()).collect()
+}
+
+/// The parts of nested values that a step of a design has changed at a running node.
+fn changed_parts(before: &World, after: &World, node: NodeId) -> Vec<ChangedPart> {
+    let is_up = [before, after].iter().all(|it| it.status(node) == Status::Up);
+    let code = after.config().code().filter(|_| is_up && after.config().is_design());
+    let fields = code.into_iter().flat_map(|code| &code.program().fields);
     fields.flat_map(|field| after.changed_parts(before, Some(node), &field.name)).collect()
 }
 
@@ -155,22 +163,19 @@ fn label_of(world: &World, message: MessageId) -> String {
 }
 
 /// The effect of a step in a few words.
-fn label(before: &World, kind: &ActionKind, after: &World, parts: &[ChangedPart]) -> String {
+fn label(before: &World, kind: &ActionKind, after: &World) -> String {
     match kind {
         ActionKind::Invoke { operation, .. } => operation.to_string(),
         ActionKind::Crash(_) => "crashed".to_owned(),
         ActionKind::Pause(_) => "paused".to_owned(),
         ActionKind::Restart(_) => "restarted".to_owned(),
         _ if is_fault(kind) => before.describe(kind),
-        _ => effect(before, after)
-            .or_else(|| parts.last().map(|part| format!("{} {}", part.path, part.assignment())))
-            .unwrap_or_default(),
+        _ => after.last().touched.and_then(|node| effect(before, after, node)).unwrap_or_default(),
     }
 }
 
-/// The change that a step has made at its node: to its data, its activity, its log, or a field.
-fn effect(before: &World, after: &World) -> Option<String> {
-    let node = after.last().touched?;
+/// The change that a step has made at a node: to its data, its activity, its log, or a field.
+fn effect(before: &World, after: &World, node: NodeId) -> Option<String> {
     let [was, is] = [before, after].map(|world| world.node_in_words(node));
     let changed = |fields: fn(&NodeView) -> &[Field]| {
         let is_news =
@@ -188,4 +193,8 @@ fn effect(before: &World, after: &World) -> Option<String> {
         .or_else(|| entry.map(|cell| worded!("stores {0}", cell.text)))
         .or_else(|| changed(|view| &view.durable))
         .or_else(|| after.config().source().and_then(|_| changed(|view| &view.volatile)))
+        .or_else(|| {
+            let part = changed_parts(before, after, node).pop()?;
+            Some(format!("{} {}", part.path, part.assignment()))
+        })
 }

@@ -49,8 +49,8 @@ pub(super) struct Futures {
 }
 
 impl Futures {
-    /// The fault model in words. The futures of the step `repeats_from` and later repeat the run's inputs.
-    pub fn fault_model(&self, repeats_from: Option<u32>, is_design: bool) -> String {
+    /// The fault model in words. Futures repeat the run's inputs after the step `repeats_after`.
+    pub fn fault_model(&self, repeats_after: Option<u32>, is_design: bool) -> String {
         let order = match self.schedule {
             Schedule::Random => "Messages and timers in random order",
             Schedule::ByTime => "Random delays, timers on time",
@@ -59,10 +59,12 @@ impl Futures {
             true => phrase!("this run’s later faults and requests").english(),
             false => phrase!("this run’s later faults").english(),
         };
-        let order = match repeats_from {
+        let order = match repeats_after {
             None => order.to_owned(),
             Some(0) => worded!("{0}, first with {1}", order, inputs),
-            Some(step) => worded!("{0}, first (from step {1} on) with {2}", order, step, inputs),
+            Some(step) => {
+                worded!("{0}, first with {1} (those after step {2})", order, inputs, step)
+            }
         };
         let (fewest, most) = (self.horizon(self.length), self.horizon(0));
         match self.failure {

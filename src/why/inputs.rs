@@ -122,14 +122,21 @@ impl Inputs {
         (1..self.last).find(is_suspect).unwrap_or(self.last)
     }
 
-    /// Plays a fork of the run at random, until it has had the run's later inputs.
-    pub fn repeat(&self, fork: World, futures: &Futures, work: &mut u64) -> World {
+    /// Plays a fork of the run at random, until it has had the run's later inputs after the step `after`.
+    pub fn repeat(&self, fork: World, after: u32, futures: &Futures, work: &mut u64) -> World {
         let rest = self.steps.get(fork.step() as usize..self.last as usize).unwrap_or_default();
+        let omitted = u64::from(after).saturating_sub(fork.step()) as usize;
         let (before, mut gap) = (fork.work(), 0);
-        let mut future =
-            Future { world: fork, futures, owed: SortedMap::new(), fates: fates(rest), work };
-        for RunStep { origin, event, input } in rest {
+        let mut future = Future {
+            world: fork,
+            futures,
+            owed: SortedMap::new(),
+            fates: fates(rest, omitted),
+            work,
+        };
+        for (index, RunStep { origin, event, input }) in rest.iter().enumerate() {
             match input.as_ref().filter(|input| input.message().is_none()) {
+                Some(_) if index < omitted => {}
                 Some(input) => future.inject(input, std::mem::take(&mut gap)),
                 None if matches!(origin, Origin::Notation | Origin::User) => {}
                 None => {
@@ -145,13 +152,17 @@ impl Inputs {
     }
 }
 
-/// The losses and duplications among these steps, and the earlier arrivals of such messages.
-fn fates(steps: &[RunStep]) -> Vec<&RunStep> {
-    let mut fates: Vec<&RunStep> = Vec::new();
-    for step in steps.iter().rev() {
-        let is_fault = step.input.as_ref().is_some_and(|input| input.message().is_some());
-        if is_fault || fates.iter().any(|later| later.event == step.event) {
-            fates.push(step);
+/// A kind of message, with the loss or duplication that meets the next such message, if any.
+type Fate<'a> = (EventKind, Option<&'a ActionKind>);
+
+/// The losses and duplications after the first `omitted` steps, and the earlier arrivals of such messages.
+fn fates(steps: &[RunStep], omitted: usize) -> Vec<Fate<'_>> {
+    let mut fates: Vec<Fate<'_>> = Vec::new();
+    for (index, step) in steps.iter().enumerate().rev() {
+        let fault =
+            step.input.as_ref().filter(|input| index >= omitted && input.message().is_some());
+        if fault.is_some() || fates.iter().any(|later| later.0 == step.event) {
+            fates.push((step.event, fault));
         }
     }
     fates
@@ -164,7 +175,7 @@ struct Future<'a> {
     /// For each kind of event, how many more the run had before the next input than this future has had.
     owed: SortedMap<EventKind, i32>,
     /// What becomes of the next messages of some kinds, the next one last.
-    fates: Vec<&'a RunStep>,
+    fates: Vec<Fate<'a>>,
     work: &'a mut u64,
 }
 
@@ -200,8 +211,8 @@ impl Future<'_> {
 
     /// Loses or copies a message that is about to arrive, if the run did so with its counterpart.
     fn with_fate(&mut self, mut next: Action, event: EventKind) -> Action {
-        if let Some(index) = self.fates.iter().rposition(|step| step.event == event)
-            && let Some(fault) = &self.fates.remove(index).input
+        if let Some(index) = self.fates.iter().rposition(|fate| fate.0 == event)
+            && let Some(fault) = self.fates.remove(index).1
             && let ActionKind::Deliver(message) = next.kind
         {
             next.kind = fault.clone();

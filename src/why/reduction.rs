@@ -7,7 +7,7 @@ use super::failure::{Failure, Goal};
 use super::futures::{COPY_WORK, Futures};
 use super::script::{Entry, Matching, Replay, script};
 use crate::model::action::{Action, ActionKind};
-use crate::model::ids::{Endpoint, RuleId, TimerId};
+use crate::model::ids::{Endpoint, MessageId, RuleId, TimerId};
 use crate::protocol::tolerance::{FaultKind, Tolerance};
 use crate::world::World;
 use stdx::Phrase;
@@ -75,7 +75,7 @@ impl Reduction {
     pub fn new(futures: Futures, origin: &World, start: World, actions: &[Action]) -> Option<Self> {
         let entries = match origin.config() == start.config() {
             true => script(origin, actions, 0),
-            false => script_with_copies(origin, actions),
+            false => script_with_copies(origin, &start, actions),
         };
         let mut reduction = Reduction {
             futures,
@@ -258,17 +258,43 @@ impl Reduction {
     }
 }
 
+/// The messages of the last step that the network has copied. A handler may also send a message twice, as
+/// the same step on a reliable network shows.
+fn copied_by_chance(world: &World, reliable: &dyn Fn() -> World) -> Vec<MessageId> {
+    let repeated = |world: &World| {
+        let sent: Vec<_> = match world.step() {
+            0 => world.envelopes().collect(),
+            _ => world.last().sent.iter().filter_map(|id| world.envelope(*id)).collect(),
+        };
+        let pairs = sent.windows(2).filter(|pair| pair[0].hash == pair[1].hash);
+        Vec::from_iter(pairs.map(|pair| (pair[0].id, pair[0].hash)))
+    };
+    let mut copies = repeated(world);
+    if !copies.is_empty() {
+        for (_, hash) in repeated(&reliable()) {
+            if let Some(index) = copies.iter().position(|copy| copy.1 == hash) {
+                copies.remove(index);
+            }
+        }
+    }
+    copies.into_iter().map(|(id, _)| id).collect()
+}
+
 /// The script of a run for a reliable network: each copy that chance made becomes a step.
-fn script_with_copies(origin: &World, actions: &[Action]) -> Vec<Entry> {
+fn script_with_copies(origin: &World, start: &World, actions: &[Action]) -> Vec<Entry> {
     let (mut replay, mut entries) = (Replay::new(origin.clone()), Vec::new());
-    let mut sent: Vec<_> = origin.envelopes().map(|it| it.id).collect();
+    let mut copied = copied_by_chance(origin, &|| start.clone());
     for (id, action) in (1..).zip(actions) {
-        let hash = |message| replay.world.envelope(message).map(|it| it.hash);
-        let copied = sent.windows(2).filter(|pair| hash(pair[0]) == hash(pair[1]));
-        entries
-            .extend(copied.map(|pair| replay.entry(id - 1, &ActionKind::Duplicate(pair[0]).at(0))));
+        entries.extend(
+            copied.iter().map(|it| replay.entry(id - 1, &ActionKind::Duplicate(*it).at(0))),
+        );
+        let before = replay.world.clone();
         entries.extend(replay.record(id, action));
-        sent.clone_from(&replay.world.last().sent);
+        copied = copied_by_chance(&replay.world, &|| {
+            let mut world = before.clone().reliable();
+            let _ = world.apply(action);
+            world
+        });
     }
     // Such a copy joins its link behind the other messages of its step. The first replay counts anew.
     entries.iter_mut().for_each(|entry| entry.breaches = usize::MAX);

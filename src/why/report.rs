@@ -175,6 +175,9 @@ pub struct Event {
     pub is_cause: bool,
     pub(super) is_choice: bool,
     pub(super) changes: Vec<String>,
+    /// The other lanes that an action on `everyone` has changed, each with its label.
+    #[serde(skip)]
+    pub(super) others: Vec<(usize, String)>,
 }
 
 impl Event {
@@ -183,7 +186,8 @@ impl Event {
         self.is_choice
     }
 
-    /// The changed parts of a design's nested values: `s[3]["version"] 1 → 2`.
+    /// The changed parts of a design's nested values: `s[3]["version"] 1 → 2`. If the step changes several
+    /// nodes, all changes of each.
     pub fn changes(&self) -> &[String] {
         &self.changes
     }

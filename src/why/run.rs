@@ -207,18 +207,21 @@ impl Run {
         self.missing_rules
             .first()
             .map(|rule| rule.step)
-            .or(self.crash_before(start))
+            .or(self.crash_with_amnesia(start))
             .or(handled)
             .unwrap_or(length)
     }
 
-    /// If a step restarts a node that has kept its disk and lost its memory, the crash.
-    fn crash_before(&self, step: u32) -> Option<u32> {
+    /// If a step crashes or restarts a node that keeps its disk and loses its memory, the crash.
+    fn crash_with_amnesia(&self, step: u32) -> Option<u32> {
         let kind = |step: u32| Some(&self.timeline.action(BranchId(0), u64::from(step) - 1)?.kind);
-        let ActionKind::Restart(node) = *kind(step)? else { return None };
-
-        let crash = (1..step).rfind(|step| kind(*step) == Some(&ActionKind::Crash(node)))?;
-        let [was, is] = [crash - 1, step]
+        let (ActionKind::Crash(node) | ActionKind::Restart(node)) = *kind(step)? else {
+            return None;
+        };
+        let crash = (1..=step).rfind(|step| kind(*step) == Some(&ActionKind::Crash(node)))?;
+        let restart = (step..=self.futures.length as u32)
+            .find(|step| kind(*step) == Some(&ActionKind::Restart(node)))?;
+        let [was, is] = [crash - 1, restart]
             .map(|step| self.timeline.world_at(BranchId(0), step.into()).node_view(node));
         (was.durable == is.durable && was.volatile != is.volatile).then_some(crash)
     }
@@ -228,7 +231,8 @@ impl Run {
         let mut jumps = self.jumps(&curve);
         let (summary, suspect) = (self.summary(jumps.first(), &curve), self.suspect(jumps.first()));
         let turning_step = jumps.first().map(|jump| jump.step);
-        let repeats_from = Some(self.curve.repeats_from).filter(|it| *it < self.curve.inputs.last);
+        let repeats_after =
+            Some(self.curve.repeats_after).filter(|it| *it < self.curve.inputs.last);
         compact_sort::by_number(&mut jumps, |jump| jump.step.into());
         let counts = || curve.iter().map(|share| share.futures);
         let sample = match (counts().min().unwrap_or(0), counts().max().unwrap_or(0)) {
@@ -250,7 +254,7 @@ impl Run {
             sample,
             fault_model: self
                 .futures
-                .fault_model(repeats_from, self.timeline.world().config().is_design()),
+                .fault_model(repeats_after, self.timeline.world().config().is_design()),
             turning_step,
             jumps,
             suspect,

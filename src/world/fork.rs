@@ -16,13 +16,18 @@ impl Config {
 }
 
 impl World {
+    /// The same world, whose network loses and copies no further message by chance.
+    pub(crate) fn reliable(mut self) -> World {
+        Arc::make_mut(&mut self.config).make_reliable();
+        self
+    }
+
     /// The same cluster with a reliable network and no workload. Choices that were set ahead and the delays
     /// of messages in flight are drawn anew, since they have not happened yet.
     pub(crate) fn fork(&self, seed: u64) -> World {
-        let mut fork = self.clone();
+        let mut fork = self.clone().reliable();
         let config = Arc::make_mut(&mut fork.config);
         (config.seed, config.workload) = (seed, None);
-        config.make_reliable();
         for slot in fork.nodes.iter_mut().filter(|slot| !slot.outcomes.is_empty()) {
             let slot = Arc::make_mut(slot);
             slot.outcomes.clear();

@@ -18,5 +18,7 @@ mod reductions;
 mod ring;
 mod slices;
 mod spin;
+mod sweeps;
 mod symmetry;
 mod why;
+mod why_designs;

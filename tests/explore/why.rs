@@ -6,7 +6,7 @@ use consensus_playground::timeline::{BranchId, Timeline};
 use consensus_playground::why::{Analysis, Options, RunReport, picture};
 use consensus_playground::world::World;
 
-fn written(header: &str, source: &str) -> Scenario {
+pub(super) fn written(header: &str, source: &str) -> Scenario {
     text::parse(&format!("protocol written\n{header}\nprogram\n{source}")).unwrap()
 }
 
@@ -20,18 +20,18 @@ fn begun(scenario: &Scenario, futures: u32, seed: u32) -> Analysis {
     Analysis::new(scenario, None, options).unwrap()
 }
 
-fn analysed(scenario: &Scenario, futures: u32) -> Analysis {
+pub(super) fn analysed(scenario: &Scenario, futures: u32) -> Analysis {
     let mut analysis = begun(scenario, futures, 1);
     assert!(analysis.advance(u64::MAX));
     analysis
 }
 
-fn given(analysis: &Analysis) -> RunReport {
+pub(super) fn given(analysis: &Analysis) -> RunReport {
     analysis.report().runs.into_iter().find(|run| !run.is_reduced).unwrap()
 }
 
 fn largest_jump(run: &RunReport) -> u32 {
-    run.jumps.iter().max_by_key(|jump| jump.after - jump.before).unwrap().step
+    run.turning_step().unwrap()
 }
 
 /// The last state of a scenario, after a round trip through its text.
@@ -338,7 +338,7 @@ fn a_field_that_was_lost_leads_to_the_crash() {
         my.taken = True\n        my.grants += 1\n    assert my.grants < 2\n";
     let steps = "nodes 1\npace by-hand\naction n1 grant\ncrash n1\nrestart n1\naction n1 grant";
     let run = given(&analysed(&written(steps, source), 20));
-    assert_eq!((largest_jump(&run), run.suspect), (3, 2));
+    assert_eq!((largest_jump(&run), run.suspect), (2, 2));
 }
 
 const LONG_TIMER: &str = "cluster(nodes=2)\nbudget(drops=1)\nmemory(done=False)\n\

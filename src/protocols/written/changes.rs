@@ -110,6 +110,13 @@ impl<'a> Comparison<'a> {
             }
             (Object::Set(old), Object::Set(new)) => self.set(path, old, new),
             (Object::Dict(old), Object::Dict(new)) => self.dictionary(path, old, new, depth),
+            (object @ Object::Record(kind, old), Object::Record(other, new)) if kind == other => {
+                if object.is_set() {
+                    return self.set(path, old, new);
+                }
+                let (_, _, fields) = self.program.dataclasses().find(|class| class.0 == *kind)?;
+                self.members(old, new, &|_, index| format!("{path}.{}", fields[index]), depth)
+            }
             _ => None,
         }
     }

@@ -25,8 +25,7 @@ impl Fields {
     pub fn changes(&mut self, world: &World, nodes: &[NodeId]) -> Vec<String> {
         let (mut lines, before) = (Vec::new(), std::mem::replace(&mut self.world, world.clone()));
         for node in nodes {
-            let view = world.node_view(*node);
-            let now = [view.durable, view.volatile].concat();
+            let now = fields_of(world, *node);
             let name = with_role(world, Endpoint::Node(*node));
             let parts = |field: &str| world.changed_parts(&before, Some(*node), field);
             lines.extend(changed(&name, &mut self.nodes[node.index()], now, &parts));
@@ -35,6 +34,17 @@ impl Fields {
         lines.extend(changed("ghost", &mut self.ghost, world.ghost_fields(), &parts));
         lines
     }
+}
+
+/// The line for the fields of one node that a step has changed.
+pub(crate) fn changes_at(before: &World, after: &World, node: NodeId) -> Option<String> {
+    let parts = |field: &str| after.changed_parts(before, Some(node), field);
+    changed(&node.to_string(), &mut fields_of(before, node), fields_of(after, node), &parts)
+}
+
+fn fields_of(world: &World, node: NodeId) -> Vec<Field> {
+    let view = world.node_view(node);
+    [view.durable, view.volatile].concat()
 }
 
 /// `n1: count 0 → 1`; a field that is new, as after a restart, has one value.

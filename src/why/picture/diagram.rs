@@ -263,6 +263,10 @@ impl Scene<'_> {
                 let (text, is_decisive) =
                     (self.event_text(step), self.axis.key_steps.contains(&step));
                 events.push(Event { step, at, lane, text, is_fault, is_relevant, is_decisive });
+                events.extend(self.event(step).others.iter().filter_map(|(lane, label)| {
+                    let (lane, text) = (Some(self.visible_index(*lane)?), self.say(label));
+                    Some(Event { step, at, lane, text, is_fault, is_relevant, is_decisive: false })
+                }));
                 continue;
             }
             let at = at - at % BUCKET;

@@ -226,6 +226,10 @@ impl Lanes<'_> {
                         true => canvas.fill(&format!("M{x} {}l6 6l-6 6l-6 -6", y - 6), colour),
                         false => canvas.circle((x, y), self.radius(), colour, colour),
                     }
+                    for other in event.others.iter().filter_map(|(lane, _)| self.y(*lane)) {
+                        canvas.stroke(&format!("M{x} {y}V{other}"), colour, 1);
+                        canvas.circle((x, other), self.radius(), colour, colour);
+                    }
                     canvas.reserve(Rect::around((x, y), 4, 8));
                     continue;
                 }

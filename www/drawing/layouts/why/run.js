@@ -131,7 +131,10 @@ function addMessage(run, arrow, index) {
 function addEvent(run, event, avoid) {
   const { diagram, chart, x, y, isWide } = run;
   const { step, lane, text, isFault, isDecisive } = event;
-  if (step === diagram.steps) return;
+  // An action on several nodes has an event on each lane, and the first is that of the acting node.
+  const main = diagram.events.find((other) => other.step === step) ?? event;
+  if (step === diagram.steps && event === main) return;
+  const key = event === main ? `step ${step}` : `step ${step} lane ${lane}`;
   const { colour, opacity } = toneOf(event);
   const [u, v] = [x(event.at), y(lane)];
   const size = isWide ? Math.max(TEXT.minSize, chart.fontSize - 1) : TEXT.minSize;
@@ -145,8 +148,9 @@ function addEvent(run, event, avoid) {
           chart.beside(core, box, -1, [shift]).slice(0, isCrowded ? 1 : 2),
         );
   chart.scene.placer.reserve(core);
+  if (event !== main) chart.rule({ key: `${key} link`, u, extent: [y(main.lane), v], style: { stroke: "soft" } });
   chart.event({
-    key: `step ${step}`,
+    key,
     u,
     v,
     shape: isFault ? "diamond" : "dot",
@@ -155,7 +159,7 @@ function addEvent(run, event, avoid) {
     label: {
       texts: [shortened(run, text, size)],
       style:
-        step === diagram.turningStep
+        step === diagram.turningStep && event === main
           ? { size, weight: 700, fill: "mark", stroke: "client", radius: WHY.marks.dot, paddingX: 6, paddingY: 1 }
           : { size, colour, weight: isDecisive ? 700 : 400, fill: "bg", fillOpacity: 0.85, paddingX: 1, paddingY: -1 },
       positions,
