@@ -329,7 +329,7 @@ callouts: Array<Callout>,
  */
 blamed: Array<number>,
 /**
- * The nodes that this step has changed beside the one that acted.
+ * The nodes that this step has changed, if it is an action on `everyone`.
  */
 changed: Array<number>,
 /**

@@ -52,6 +52,8 @@ pub(crate) struct Record {
     pub timers: Vec<(NodeId, TimerChange)>,
     /// The other nodes that an action on `everyone` has read or written, in the order of their first access.
     pub accessed: Vec<NodeId>,
+    /// True if such an action has changed the fields of its own node.
+    pub has_written_own: bool,
     /// The new states of the other nodes that such an action has changed, ascending.
     pub written: Vec<(NodeId, super::Opaque)>,
     /// The step of a WebAssembly module with its hash, in a search.

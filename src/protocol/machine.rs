@@ -47,7 +47,7 @@ pub(crate) enum Input<'a> {
 }
 
 /// A protocol without its types. Each method is that of [`Protocol`] of the same name.
-pub(crate) trait Machine: Send + Sync {
+pub(crate) trait Machine: Renamer {
     /// The reason why a configuration cannot run, if it cannot.
     fn refuses(&self, nodes: u16, settings: &[u32]) -> Option<String>;
     /// How much of a fault it claims to tolerate.
@@ -176,7 +176,11 @@ pub(crate) trait Machine: Send + Sync {
     fn hash_message(&self, message: &Opaque, hasher: &mut StableHasher);
     /// Hashes the history variables.
     fn hash_ghost(&self, ghost: &Opaque, hasher: &mut StableHasher);
-    /// Hashes a value as it reads under other names; for a machine whose nodes or values are alike.
+}
+
+/// Knows where the values of a symmetric protocol name nodes.
+pub(crate) trait Renamer: Send + Sync {
+    /// Hashes a value as it reads under other names.
     fn hash_renamed(&self, value: Value<'_>, names: &Renaming, hasher: &mut StableHasher);
 }
 
@@ -465,7 +469,9 @@ impl<P: Protocol> Machine for Typed<P> {
     fn hash_ghost(&self, ghost: &Opaque, hasher: &mut StableHasher) {
         seen::<P::Ghost>(&**ghost).hash(hasher);
     }
+}
 
+impl<P: Protocol> Renamer for Typed<P> {
     fn hash_renamed(&self, value: Value<'_>, names: &Renaming, hasher: &mut StableHasher) {
         let Some(symmetry) = P::default().symmetry() else { return };
         match value {

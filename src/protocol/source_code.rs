@@ -7,6 +7,7 @@ use std::sync::Arc;
 use language::{Environment, Event, Graph, Handler, Program, Step, Surroundings};
 
 use super::cluster::ClusterState;
+use super::machine::Renamer;
 use super::{Context, Opaque, Protocol};
 use crate::model::ids::NodeId;
 use crate::model::operation::Operation;
@@ -86,6 +87,13 @@ pub(crate) trait SourceCode: Send + Sync {
     fn present_name<'a>(&'a self, name: &'a str) -> &'a str;
     /// See [`Program::refusal`].
     fn refusal(&self, nodes: u16, settings: &[u32]) -> Option<String>;
+    /// See [`Program::symmetry`]. The error is a line that tells nodes apart.
+    fn renamer(
+        &self,
+        nodes: u16,
+        settings: &[u32],
+        is_ordered: bool,
+    ) -> Result<Box<dyn Renamer>, u32>;
     /// What `tolerates(…)` says of a fault at a node now, or why its function failed.
     fn tolerance(
         &self,

@@ -26,6 +26,22 @@ pub struct Renaming {
 }
 
 impl Renaming {
+    /// Gives each node the name at its index.
+    pub(crate) fn new(nodes: Vec<NodeId>) -> Self {
+        Renaming { nodes, texts: Vec::new() }
+    }
+
+    /// Numbers the nodes in this order.
+    pub(crate) fn numbering(order: &[NodeId]) -> Self {
+        let numbers: Vec<NodeId> = (0..order.len() as u16).map(NodeId).collect();
+        Renaming::new(Renaming::new(order.to_vec()).list(&numbers))
+    }
+
+    /// The new number of each node.
+    pub(crate) fn numbers(&self) -> Vec<u16> {
+        self.nodes.iter().map(|node| node.0).collect()
+    }
+
     /// Keeps the names of the nodes and takes other values for these.
     pub(crate) fn with_texts(&self, texts: &[(Text, Text)]) -> Self {
         Renaming { nodes: self.nodes.clone(), texts: texts.to_vec() }

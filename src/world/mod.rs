@@ -41,7 +41,7 @@ pub use config::{
 };
 pub use coverage::Coverage;
 pub(crate) use explored::{
-    GhostState, HandlerResult, KnownNodes, Remainder, RenamedParts, SplitWorld, Stimulus,
+    Component, GhostState, HandlerResult, KnownNodes, Remainder, RenamedParts, SplitWorld, Stimulus,
 };
 pub use info::{
     ClientInfo, MessageInfo, REPLY_KIND, REQUEST_KIND, SetupError, TimerInfo, kind_name,

@@ -47,7 +47,7 @@ pub use problem::{Problem, Spot, Suggestion, perhaps};
 pub use program::sentence::{EventFields, SentenceInputs};
 pub use program::{
     Design, Fairness, Handler, MessageKind, NAMES_MAX, NodeField, NodeNumbers, Program, SHOWN,
-    SOURCE_BYTES_MAX, VERSION,
+    SOURCE_BYTES_MAX, Symmetry, VERSION,
 };
 pub use property::Snapshot;
 pub use run::fair_choice::FairChoice;

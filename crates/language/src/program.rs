@@ -12,6 +12,7 @@ mod projection;
 mod read;
 pub(crate) mod sentence;
 mod show;
+mod symmetry;
 mod unsent;
 mod usage;
 
@@ -27,6 +28,7 @@ pub use fairness::Fairness;
 pub use node_numbers::NodeNumbers;
 pub(crate) use node_numbers::{Inferred, Typing};
 pub use show::SHOWN;
+pub use symmetry::Symmetry;
 pub(crate) use usage::Mentions;
 
 /// The version of the language. A text is read by the rules of the version with which it was stored.

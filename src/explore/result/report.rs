@@ -247,6 +247,7 @@ fn assumptions(worlds: &Worlds) -> Vec<String> {
         (design.is_some_and(|it| it.detects_failures), "The failure detector is perfect."),
     ];
     all.extend(sentences.into_iter().filter(|(is_so, _)| *is_so).map(|(_, text)| text.to_owned()));
+    all.extend(worlds.symmetry_in_words());
     if let Some(copies) = design.and_then(|it| it.max_copies()) {
         all.push(worded!(
             "A retransmission waits while its message has max_copies={0} in flight, or another has more.",

@@ -9,6 +9,7 @@ use super::zone::Zone;
 use crate::model::action::ActionKind;
 use crate::model::ids::NodeId;
 use crate::protocol::TimerChange;
+use crate::protocol::symmetry::Renaming;
 use crate::world::World;
 use stdx::stable_hash::hash_of;
 
@@ -28,6 +29,15 @@ impl Annex {
         let before = self.before.as_ref().map(|base| base.split.projection());
         self.hash = hash_of(&(self.is_unstarted, &self.zone, before));
         Arc::new(self)
+    }
+
+    /// The hash with the nodes renamed. [`super::orbits`] renames `before`, and is off where there is `timing`.
+    pub fn renamed_hash(&self, names: &Renaming) -> u64 {
+        let Annex { is_unstarted, zone, broken_links, timing: _, before: _, hash: _ } = self;
+        let links =
+            broken_links.iter().map(|(from, to)| hash_of(&[from, to].map(|it| names.node(it))));
+        let zone = zone.as_ref().map(|zone| zone.renamed_hash(names));
+        hash_of(&(is_unstarted, zone, links.fold(0, u64::wrapping_add)))
     }
 
     pub fn unstarted() -> Arc<Self> {

@@ -16,6 +16,7 @@ mod follow_up;
 mod hints;
 mod lies;
 mod moves;
+mod orbits;
 mod reactions;
 mod replay;
 mod shared_actions;

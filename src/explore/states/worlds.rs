@@ -28,6 +28,7 @@ use super::deadlines::Deadlines;
 use super::evidence::{CycleEvidence, Evidence};
 use super::expand::{Caches, Expansion, Scope, Transition};
 use super::moves::Move;
+use super::orbits::Orbits;
 use super::reactions::Reactions;
 use super::symmetry::{Flying, Renamings, Sums};
 use super::verdicts::Verdicts;
@@ -132,6 +133,8 @@ pub struct Worlds {
     plan: Plan,
     keeps_order: bool,
     pub(super) bases: BaseStates,
+    /// The reduction of a symmetric design, or why it does not apply.
+    pub(super) orbits: Option<Result<Orbits, String>>,
     judged: Judged,
     /// True if a finding needs the whole world with its messages.
     needs_worlds: bool,
@@ -176,6 +179,7 @@ impl Worlds {
                 false => plan.needs_messages(),
             },
             is_direct: origin.config().code().is_some() && !plan.loses_any(),
+            orbits: Orbits::new(&origin, &plan, history_since),
             verdicts: Verdicts::new(origin.config()),
             handlers: (0..handlers).map(|_| Default::default()).collect(),
             is_counting: AtomicBool::new(true),
@@ -480,6 +484,13 @@ impl Space for Worlds {
             abstraction.expand(self, state, visit);
             return Pruned::default();
         }
+        if let Some(Ok(_)) = &self.orbits {
+            let visit: Visit<'_, Self> = &mut |step, _, make| {
+                let next = make();
+                visit(step, self.fingerprint(&next), &mut || next.clone())
+            };
+            return self.expand_exactly(state, Scope::All, visit, None);
+        }
         self.expand_exactly(state, Scope::All, visit, None)
     }
 
@@ -502,6 +513,9 @@ impl Space for Worlds {
     }
 
     fn fingerprint(&self, state: &Situation) -> u64 {
+        if let Some(Ok(orbits)) = &self.orbits {
+            return orbits.fingerprint(&self.origin, state);
+        }
         let order = self.order_of(&[&state.messages]);
         let mut sums = state.network();
         sums.add(&state.base.sums);

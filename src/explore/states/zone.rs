@@ -4,6 +4,8 @@
 //! due times (a difference bound matrix; Dill 1989). No absolute time is in it, so states repeat.
 
 use crate::model::ids::{NodeId, TimerId};
+use crate::protocol::symmetry::Renaming;
+use stdx::stable_hash::hash_of;
 
 type Timer = (NodeId, TimerId);
 
@@ -19,6 +21,16 @@ pub(super) struct Zone {
 impl Zone {
     pub fn new() -> Self {
         Zone { timers: Vec::new(), bounds: vec![vec![0]] }
+    }
+
+    /// A hash of the zone with its nodes renamed.
+    pub fn renamed_hash(&self, names: &Renaming) -> u64 {
+        let timers = self.timers.iter().map(|(node, timer)| Some((names.node(*node), *timer)));
+        let moments = std::iter::once(None).chain(timers);
+        let bounds = moments.clone().zip(&self.bounds).flat_map(|(later, row)| {
+            moments.clone().zip(row).map(move |(earlier, bound)| hash_of(&(later, earlier, bound)))
+        });
+        bounds.fold(0, u64::wrapping_add)
     }
 
     /// False if another timer must fire first.

@@ -52,7 +52,7 @@ picture_types! {
         pub(crate) callouts: Vec<Callout>,
         /// The nodes at which this step has violated a property; by default the node that acted.
         pub(crate) blamed: Vec<u16>,
-        /// The nodes that this step has changed beside the one that acted.
+        /// The nodes that this step has changed, if it is an action on `everyone`.
         pub(crate) changed: Vec<u16>,
         /// True if space is kept for groups, also while there are none.
         pub(crate) has_groups: bool,

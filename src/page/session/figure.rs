@@ -94,7 +94,7 @@ impl Session {
         {
             picture.blamed.push(node.0);
         }
-        picture.changed = world.changed_others().map(|node| node.0).collect();
+        picture.changed = world.changed_by_shared_action().map(|node| node.0).collect();
         picture.has_sites = !world.sites().is_empty();
         picture.has_source = world.config().source().is_some();
         picture.client_cuts = client_cuts(world);

@@ -189,6 +189,9 @@ pub(super) fn happen(context: &mut Context<'_, Written>, node: &mut Node, event:
         *context.ghost_variables() = Some(hashed(values));
     }
     if done.node != *node.state {
+        if !peers.is_empty() {
+            context.record().has_written_own = true;
+        }
         *node = Node::new(Arc::clone(&code), Arc::clone(&node.setup), done.node);
     }
     for effect in done.effects {

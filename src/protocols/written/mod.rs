@@ -18,6 +18,7 @@ mod shared_actions;
 mod sheet;
 mod source_code;
 mod state;
+mod symmetry;
 mod view;
 
 use std::sync::Arc;

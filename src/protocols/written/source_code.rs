@@ -13,6 +13,7 @@ use crate::model::operation::Operation;
 use crate::model::schedule::Schedule;
 use crate::model::view::Field;
 use crate::protocol::cluster::ClusterState;
+use crate::protocol::machine::Renamer;
 use crate::protocol::source_code::{ChangedPart, GhostVariables, SourceCode};
 use crate::protocol::tolerance::{FaultKind, Tolerance};
 use crate::protocol::wording::NodeStep;
@@ -66,6 +67,18 @@ impl SourceCode for Code {
 
     fn refusal(&self, nodes: u16, settings: &[u32]) -> Option<String> {
         self.program.refusal(nodes, &Setup::new(nodes, settings).settings)
+    }
+
+    fn renamer(
+        &self,
+        nodes: u16,
+        settings: &[u32],
+        is_ordered: bool,
+    ) -> Result<Box<dyn Renamer>, u32> {
+        match self.program.symmetry(nodes, &Setup::new(nodes, settings).settings, is_ordered) {
+            Ok(symmetry) => Ok(Box::new(symmetry)),
+            Err(problems) => Err(problems[0].spot.line),
+        }
     }
 
     fn tolerance(

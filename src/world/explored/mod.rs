@@ -8,5 +8,5 @@ mod split_world;
 mod state_hash;
 
 pub(crate) use reaction::{HandlerResult, KnownNodes, Stimulus};
-pub(crate) use renamed::RenamedParts;
+pub(crate) use renamed::{Component, RenamedParts};
 pub(crate) use split_world::{GhostState, Remainder, SplitWorld};

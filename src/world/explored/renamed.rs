@@ -8,11 +8,11 @@ use crate::model::ids::{NodeId, NodeSet};
 use crate::model::operation::Text;
 use crate::protocol::Answer;
 use crate::protocol::Opaque;
-use crate::protocol::machine::{Machine, Value};
+use crate::protocol::machine::{Machine, Renamer, Value};
 use crate::protocol::symmetry::Renaming;
-use crate::world::World;
 use crate::world::network::{Envelope, Payload};
 use crate::world::node::NodeSlot;
+use crate::world::{SplitWorld, World};
 use stdx::fingerprint_table::FingerprintTable;
 use stdx::stable_hash::{StableHasher, hash_of, hash_reading, scramble};
 
@@ -49,6 +49,18 @@ impl<'a> RenamedSums<'a> {
 impl World {
     /// True if its nodes are alike: for the protocol, and for links and clocks.
     pub(crate) fn has_symmetry(&self) -> bool {
+        self.has_uniform_setup() && self.machine.are_alike(self.config.nodes, &self.config.settings)
+    }
+
+    /// True if a scenario has set disks, sites or the outcomes of choices, none of which can be renamed.
+    pub(crate) fn has_presets(&self) -> bool {
+        self.config.initial_disks().next().is_some()
+            || !self.sites.is_empty()
+            || self.nodes.iter().any(|slot| !slot.outcomes.is_empty())
+    }
+
+    /// True if links, clocks and clients treat all nodes alike.
+    pub(crate) fn has_uniform_setup(&self) -> bool {
         let config = &self.config;
         let mut rates = self.nodes.iter().map(|slot| slot.clock.rate_permille());
         let first = rates.next();
@@ -56,7 +68,6 @@ impl World {
             && config.links.is_empty()
             && !self.locates_clients()
             && config.network.duplicate_permille == 0
-            && self.machine.are_alike(config.nodes, &config.settings)
     }
 
     /// True if a written value is to its protocol like any other, and nothing in it, in its history or in
@@ -84,13 +95,17 @@ impl World {
             self.renamed_node(id, slot, &mut sums);
         }
         self.renamed_ghost((&self.ghost, self.ghost_hash()), &mut sums);
-        for (client, state) in
-            (0_u8..).zip(self.clients.iter()).filter(|(_, state)| state.open.is_some())
-        {
+        for (client, node) in self.contacts() {
             let contact = |node: NodeId| scramble(hash_of(&(client, node)));
-            sums.add(contact(state.contact), &|names| contact(names.node(state.contact)));
+            sums.add(contact(node), &|names| contact(names.node(node)));
         }
         sums.sums
+    }
+
+    /// The clients that wait for an answer, each with the node that it has asked.
+    fn contacts(&self) -> impl Iterator<Item = (u8, NodeId)> {
+        let waiting = (0..).zip(self.clients.iter()).filter(|(_, state)| state.open.is_some());
+        waiting.map(|(client, state)| (client, state.contact))
     }
 
     /// A node's part.
@@ -102,7 +117,7 @@ impl World {
     ) {
         let machine = self.machine;
         sums.add(self.node_part(id, slot, slot.hash(machine)), &|names| {
-            self.node_part(names.node(id), slot, slot.hash_renamed(machine, names))
+            self.node_part(names.node(id), slot, slot.hash_renamed(machine, machine, names))
         });
     }
 
@@ -138,10 +153,68 @@ impl World {
 
     /// The hash of a message under other names.
     pub(crate) fn renamed_hash(&self, envelope: &Envelope, names: &Renaming) -> u64 {
+        self.renamed_message(envelope, self.machine, names)
+    }
+
+    pub(crate) fn renamed_message(
+        &self,
+        envelope: &Envelope,
+        renamer: &dyn Renamer,
+        names: &Renaming,
+    ) -> u64 {
         hash_with(names, |hasher| {
             (names.endpoint(envelope.from), names.endpoint(envelope.to)).hash(hasher);
-            envelope.payload.hash_renamed(self.machine, names, hasher);
+            envelope.payload.hash_renamed(self.machine, renamer, names, hasher);
         })
+    }
+}
+
+/// A part of a design's world that is hashed by itself.
+#[derive(Clone, Copy)]
+pub(crate) enum Component {
+    Node(NodeId),
+    Ghost,
+    /// Clients, cuts and rules.
+    Rest,
+}
+
+impl SplitWorld {
+    /// The nodes and the ghost variables, each after its part of [`World::core_sum`].
+    pub(crate) fn components(&self) -> impl Iterator<Item = (u64, Component)> {
+        let nodes = (0..self.config().nodes)
+            .map(NodeId)
+            .map(|id| (self.node_part(id), Component::Node(id)));
+        nodes.chain([(self.checked.part(), Component::Ghost)])
+    }
+
+    /// The hash of a component under other names.
+    pub(crate) fn renamed(
+        &self,
+        component: Component,
+        renamer: &dyn Renamer,
+        names: &Renaming,
+    ) -> u64 {
+        let world = &self.rest.world;
+        match component {
+            Component::Node(id) => {
+                let slot = self.slot(id);
+                world.node_part(
+                    names.node(id),
+                    slot,
+                    slot.hash_renamed(world.machine, renamer, names),
+                )
+            }
+            Component::Ghost => self.checked.variables.as_ref().map_or(0, |variables| {
+                hash_with(names, |it| {
+                    renamer.hash_renamed(Value::Ghost(&variables.values), names, it)
+                })
+            }),
+            Component::Rest => {
+                world.contacts().fold(world.renamed_rest(names), |hash, (client, node)| {
+                    hash_of(&(hash, client, names.node(node)))
+                })
+            }
+        }
     }
 }
 
@@ -153,11 +226,17 @@ fn hash_with(names: &Renaming, write: impl FnOnce(&mut StableHasher)) -> u64 {
 
 impl Payload {
     /// [`Payload::hash`] under other names.
-    fn hash_renamed(&self, machine: &dyn Machine, names: &Renaming, hasher: &mut StableHasher) {
+    fn hash_renamed(
+        &self,
+        machine: &dyn Machine,
+        renamer: &dyn Renamer,
+        names: &Renaming,
+        hasher: &mut StableHasher,
+    ) {
         match self {
             Payload::Protocol(message) => {
                 0_isize.hash(hasher);
-                machine.hash_renamed(Value::Message(message), names, hasher);
+                renamer.hash_renamed(Value::Message(message), names, hasher);
             }
             Payload::Reply(reply) => {
                 let mut reply = reply.clone();
@@ -173,22 +252,22 @@ impl Payload {
 
 impl NodeSlot {
     /// [`NodeSlot::hash`] under other names.
-    fn hash_renamed(&self, machine: &dyn Machine, names: &Renaming) -> u64 {
+    fn hash_renamed(&self, machine: &dyn Machine, renamer: &dyn Renamer, names: &Renaming) -> u64 {
         hash_with(names, |hasher| {
             let timers: u64 = self.timers.iter().map(|armed| 1 << armed.timer.0).sum();
             (self.status, timers, self.node.is_some(), self.disk.is_some()).hash(hasher);
             self.rules_off.hash(hasher);
             self.outcomes.iter().for_each(|outcome| hasher.write_u16(*outcome));
             if let Some(node) = &self.node {
-                machine.hash_renamed(Value::Node(node), names, hasher);
+                renamer.hash_renamed(Value::Node(node), names, hasher);
             }
             if let Some(disk) = &self.disk {
-                machine.hash_renamed(Value::Disk(disk), names, hasher);
+                renamer.hash_renamed(Value::Disk(disk), names, hasher);
             }
             self.withheld.len().hash(hasher);
             for (to, payload) in &self.withheld {
                 names.endpoint(*to).hash(hasher);
-                payload.hash_renamed(machine, names, hasher);
+                payload.hash_renamed(machine, renamer, names, hasher);
             }
         })
     }

@@ -153,6 +153,8 @@ export function focusOf({ frame: { last }, figure, selection, hover, blamed = fi
     isHovered: hover?.type === "node" && hover.node === node,
     /** The last action happened at the node. */
     isTouched: !isPlaying && last.touched === node,
+    /** An action on `everyone` has just changed the node. */
+    isChanged: figure.changed.includes(node),
     isBlamed: blamed.includes(node),
     /** A timer of the node fires next. */
     isNext: next?.node === node,

@@ -98,13 +98,14 @@ function cohortsOf({ frame, t }) {
 function addDot(context, node, dot, { style, period }) {
   const { scene, frame, measurer } = context;
   const { name, status, view } = frame.nodes[node];
-  const { isSelected, isHovered, isTouched, isBlamed } = focusOf(context, node);
+  const { isSelected, isHovered, isTouched, isChanged, isBlamed } = focusOf(context, node);
   const [centre, radius, isDown] = [centreOf(dot), dot.w / 2, status === "down"];
   const colour = isDown ? "soft" : "ink";
   const stroke = isBlamed ? "bad" : colour;
   scene.group({ key: `dot ${node}`, role: "card", target: { type: "node", node } }, () => {
     const dash = isDown ? DASH.dotted : ROLE_DASHES[view.shape];
     scene.circle(centre, radius, { ...style, stroke, dash, lineWidth: isTouched ? 2.4 : 1.2 });
+    if (isChanged && !isBlamed) scene.circle(centre, radius, { stroke: "client", lineWidth: 3 });
     if (view.shape === "double" && !isDown) scene.circle(centre, radius + 3, { stroke, lineWidth: 3 });
     if (isSelected || isHovered) scene.circle(centre, radius + 6, { stroke: "ink", lineWidth: isSelected ? 2 : 1 });
     const iconSize = Math.min(14, 1.5 * radius);

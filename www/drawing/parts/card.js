@@ -63,12 +63,13 @@ export function addPart(context, part, box, lines) {
  */
 export function addOutline(context, node, box, { radius = CARD.radius, fill = "panel", dash } = {}) {
   const { scene, frame } = context;
-  const { isSelected, isHovered, isTouched, isBlamed } = focusOf(context, node);
+  const { isSelected, isHovered, isTouched, isChanged, isBlamed } = focusOf(context, node);
   const isDown = frame.nodes[node].status === "down";
   /** @type {import("../scene.js").Style} */
   const style = isDown ? { fill: "bg", stroke: "soft", dash: DASH.dashed } : { fill, stroke: "ink", dash };
   scene.rect(box, { ...style, radius, lineWidth: isTouched || (dash && !isDown) ? 2.1 : 1.4 });
   if (isDown && radius <= CARD.radius) scene.rect(box, { hatched: true, stroke: "line", lineWidth: 2, opacity: 0.6 });
+  if (isChanged) scene.group({ key: "changed" }, () => scene.rect(box, { radius, stroke: "client", lineWidth: 3.5 }));
   if (isBlamed) {
     scene.group({ key: "violation", role: "violation" }, () =>
       scene.rect(box, { radius, stroke: "bad", lineWidth: 3.5, dash: style.dash }),

@@ -241,6 +241,9 @@ impl Parser<'_> {
             },
             Expression::Field(of, field) if of.is_name("ghost") => Ok(Target::Ghost(field)),
             Expression::Field(of, field) => Ok(Target::Field(*of, field)),
+            Expression::My(_) => {
+                problem(spot, "“my” is the node: write “my.” and the name of a field")
+            }
             Expression::Me => problem(self.spot(), "“me” is the number of this node and stays so"),
             _ => problem(
                 self.spot(),

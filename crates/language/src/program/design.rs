@@ -37,6 +37,8 @@ pub struct Design {
     pub roles: Vec<Arc<str>>,
     /// The place of `symmetric=True`.
     pub(super) symmetric: Option<Spot>,
+    /// The places at which the fields and then the history variables are declared.
+    pub(super) field_spots: Vec<Spot>,
     /// True if each link delivers in order.
     pub is_ordered: bool,
     /// The nodes that may crash, ascending; `None` for all.

@@ -81,6 +81,7 @@ pub(super) fn read(source: &str, problems: &mut Problems) -> Program {
     program.initial.roots.insert(0, Value::Int(0));
     program.design.ghost = ghost.filter(|it| !it.roots.is_empty());
     program.initialisers = program.design.is_declared.then_some(initialisers);
+    program.check_symmetry(problems);
     program
 }
 
@@ -142,6 +143,8 @@ impl Program {
         self.settings =
             reading.constants[..reading.settings].iter().map(|it| (text(&it.0), 0)).collect();
         self.design.ghost_fields = reading.ghost.iter().map(|it| text(&it.0)).collect();
+        self.design.field_spots =
+            reading.fields.iter().chain(&reading.ghost).map(|it| it.0.spot).collect();
         self.design.is_declared = reading.is_design;
         self.design.budget = reading.has_budget.then(Vec::new);
         for (number, function) in (0..).zip(&reading.functions) {

@@ -1,0 +1,207 @@
+//! Symmetry reduction for designs with `symmetric=True`. The *orbit* of a state is the set of its renamings,
+//! and all states of an orbit get one fingerprint.
+//!
+//! As in [`super::symmetry`], that fingerprint is the least of the state's renamed hashes, and the search goes
+//! on from the state that it has reached. But a design may have too many nodes to try all renamings. So each
+//! node gets a *signature*: the state's hash when only that node is told from the others. Nodes are numbered
+//! in the order of their signatures, and only ties are tried in several orders (Bošnački, Dams and
+//! Holenderski, *Symmetric Spin*, 2002).
+
+use std::ops::Range;
+use std::sync::Mutex;
+
+use super::annex::Annex;
+use super::base_state::locked;
+use super::symmetry::Flying;
+use super::worlds::{Situation, Worlds};
+use crate::explore::request::{Plan, history_sum};
+use crate::model::budget::Surprise;
+use crate::model::ids::NodeId;
+use crate::protocol::machine::Renamer;
+use crate::protocol::symmetry::Renaming;
+use crate::world::{Component, SplitWorld, World};
+use stdx::fingerprint_table::FingerprintTable;
+use stdx::stable_hash::{hash_of, scramble};
+use stdx::worded;
+
+/// The most orders of tied nodes that are tried: all of six nodes. With more, an orbit may have several
+/// fingerprints, which costs states but hides none.
+const ORDERS_MAX: usize = 720;
+/// With so many hashes a cache starts anew.
+const CACHED_MAX: usize = 1 << 21;
+
+pub(super) struct Orbits {
+    renamer: Box<dyn Renamer>,
+    /// For each node, the renaming that tells only that node from the others.
+    markings: Vec<Renaming>,
+    /// The step from which the clients' history is part of a state, if it is.
+    history_since: Option<u64>,
+    cache: Mutex<Cache>,
+}
+
+#[derive(Default)]
+struct Cache {
+    /// A term's hash under each marking, by its key.
+    signatures: FingerprintTable<Box<[u64]>>,
+    /// By the key of a term and a renaming.
+    hashes: FingerprintTable<u64>,
+}
+
+/// A term of the sum that is a state's hash.
+#[derive(Clone, Copy)]
+enum Term<'a> {
+    World(&'a SplitWorld, Component),
+    /// A node one step earlier, for properties that read `before`.
+    Before(&'a SplitWorld, Component),
+    /// With the number of messages ahead of it, on an ordered link.
+    Message(&'a Flying, usize),
+    Annex(&'a Annex),
+}
+
+impl Orbits {
+    /// `None` unless the design declares symmetry and the plan asks for it. An error says why it cannot apply.
+    pub fn new(
+        origin: &World,
+        plan: &Plan,
+        history_since: Option<u64>,
+    ) -> Option<Result<Self, String>> {
+        let config = origin.config();
+        let code = config
+            .code()
+            .filter(|it| plan.reductions.symmetry && it.program().design().is_symmetric())?;
+        let has_clients = !origin.sheet().operations.is_empty();
+        let obstacles = [
+            (config.declares(|it| it.reads_clock), "the code calls now()"),
+            (config.has_lies(), "the code has lies()"),
+            (!origin.has_uniform_setup() || origin.has_presets(), "the scenario tells nodes apart"),
+            (
+                !plan.goal.is_empty() || !plan.acts.is_empty(),
+                "the search has a goal or offers an action",
+            ),
+            (
+                plan.properties.scheduled(config).look_ahead()
+                    || (has_clients && plan.budget.of(Surprise::Retry) > 0),
+                "retries or repairs follow the order of the nodes",
+            ),
+        ];
+        if let Some((_, why)) = obstacles.iter().find(|it| it.0) {
+            return Some(Err((*why).to_owned()));
+        }
+        let marking =
+            |node| Renaming::new((0..config.nodes).map(|it| NodeId((it != node).into())).collect());
+        let markings = (0..config.nodes).map(marking).collect();
+        Some(match code.renamer(config.nodes, &config.settings, origin.keeps_order()) {
+            Ok(renamer) => Ok(Orbits { renamer, markings, history_since, cache: Mutex::default() }),
+            Err(line) => Err(worded!("with these options, line {0} tells nodes apart", line)),
+        })
+    }
+
+    /// The fingerprint of a state's orbit.
+    pub fn fingerprint(&self, origin: &World, state: &Situation) -> u64 {
+        let (cache, terms, nodes) = (&mut *locked(&self.cache), terms(state), self.markings.len());
+        if cache.hashes.len() + cache.signatures.len() * nodes > CACHED_MAX {
+            *cache = Cache::default();
+        }
+        let mut signatures = vec![0_u64; nodes];
+        for (key, term) in &terms {
+            let hashes = || self.markings.iter().map(|it| self.hash(origin, *term, it)).collect();
+            for (sum, hash) in signatures.iter_mut().zip(cache.signatures.get_or_make(*key, hashes))
+            {
+                *sum = sum.wrapping_add(*hash);
+            }
+        }
+        let least = least_hash(&signatures, &mut |order| {
+            let salt = hash_of(order);
+            let hashes = terms.iter().map(|(key, term)| {
+                let hash = || self.hash(origin, *term, &Renaming::numbering(order));
+                *cache.hashes.get_or_make(key ^ salt, hash)
+            });
+            hashes.fold(0, u64::wrapping_add)
+        });
+        hash_of(&(least, state.left, state.called, state.is_fair))
+    }
+
+    fn hash(&self, origin: &World, term: Term<'_>, names: &Renaming) -> u64 {
+        let renamer = &*self.renamer;
+        match term {
+            Term::World(world, component) => {
+                let since = self.history_since.filter(|_| matches!(component, Component::Rest));
+                let history = since.map(|since| history_sum(&world.whole(), since, &[]));
+                hash_of(&(world.renamed(component, renamer, names), history))
+            }
+            Term::Before(world, node) => scramble(world.renamed(node, renamer, names)),
+            Term::Message(message, ahead) => {
+                hash_of(&(origin.renamed_message(&message.envelope, renamer, names), ahead))
+            }
+            Term::Annex(annex) => annex.renamed_hash(names),
+        }
+    }
+}
+
+/// The terms of a state, each after a key that determines its hashes.
+fn terms(state: &Situation) -> Vec<(u64, Term<'_>)> {
+    let Situation { base, messages, annex, left: _, called: _, is_fair: _ } = state;
+    let mut terms = Vec::with_capacity(usize::from(base.split.config().nodes) + messages.len() + 3);
+    terms.extend(base.split.components().map(|(key, it)| (key, Term::World(&base.split, it))));
+    let rest = terms.iter().fold(base.sums[0], |sum, (key, _)| sum.wrapping_sub(*key));
+    terms.push((rest, Term::World(&base.split, Component::Rest)));
+    for (index, message) in messages.iter().enumerate() {
+        let older = if message.is_ordered { &messages[..index] } else { &[] };
+        let ahead =
+            older.iter().filter(|it| (it.from, it.to) == (message.from, message.to)).count();
+        terms.push((scramble(message.hash ^ ahead as u64), Term::Message(message, ahead)));
+    }
+    terms.extend(annex.as_ref().map(|annex| (annex.hash, Term::Annex(annex))));
+    if let Some(before) = state.before() {
+        let nodes = before.components().filter(|(_, it)| matches!(it, Component::Node(_)));
+        terms.extend(nodes.map(|(key, it)| (!key, Term::Before(before, it))));
+    }
+    terms
+}
+
+/// The least hash among the orders of the nodes in which their signatures ascend.
+fn least_hash(signatures: &[u64], hash: &mut dyn FnMut(&[NodeId]) -> u64) -> u64 {
+    let mut order: Vec<NodeId> = (0..signatures.len() as u16).map(NodeId).collect();
+    order.sort_unstable_by_key(|node| (signatures[node.index()], *node));
+    let (mut least, mut ties, mut start) = (hash(&order), Vec::<Range<usize>>::new(), 0);
+    while let Some(first) = order.get(start).map(|node| signatures[node.index()]) {
+        let end = order.partition_point(|node| signatures[node.index()] <= first);
+        // Mostly, tied nodes are twins: swapping any two of them changes nothing.
+        let are_twins = (start + 1..end).all(|index| {
+            order.swap(index - 1, index);
+            let is_same = hash(&order) == least;
+            order.swap(index - 1, index);
+            is_same
+        });
+        ties.extend((!are_twins).then_some(start..end));
+        start = end;
+    }
+    for _ in 1..ORDERS_MAX {
+        if !ties.iter().any(|tie| next_permutation(&mut order[tie.clone()])) {
+            break;
+        }
+        least = least.min(hash(&order));
+    }
+    least
+}
+
+/// Goes to the next order, lexicographically. After the last one, goes to the first and returns false.
+fn next_permutation(nodes: &mut [NodeId]) -> bool {
+    let pivot = nodes.windows(2).rposition(|pair| pair[0] < pair[1]);
+    if let Some(pivot) = pivot {
+        let greater = nodes[pivot + 1..].partition_point(|node| *node > nodes[pivot]);
+        nodes.swap(pivot, pivot + greater);
+    }
+    nodes[pivot.map_or(0, |pivot| pivot + 1)..].reverse();
+    pivot.is_some()
+}
+
+impl Worlds {
+    /// The sentence of a report on whether the search uses a declared symmetry.
+    pub(in crate::explore) fn symmetry_in_words(&self) -> Option<String> {
+        Some(match self.orbits.as_ref()? {
+            Ok(_) => "The nodes are symmetric: for safety, states that differ only in their names count once.".into(),
+            Err(why) => worded!("Symmetry is not used: {0}.", why),
+        })
+    }
+}
