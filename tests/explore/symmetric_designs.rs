@@ -69,7 +69,7 @@ const SETUPS: [(&str, &str); 8] = [
     ("", "crashes=1, holds=1"),
     ("", "cuts=1"),
     ("restarts=False", "crashes=1, commands=1"),
-    ("ordered='stream'", "drops=1"),
+    ("", "duplicates=1"),
     ("", "operations=2"),
 ];
 /// Statements about a node `v`.

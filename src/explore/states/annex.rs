@@ -31,13 +31,10 @@ impl Annex {
         Arc::new(self)
     }
 
-    /// The hash with the nodes renamed. [`super::orbits`] renames `before`, and is off where there is `timing`.
+    /// The hash with the nodes renamed. [`super::orbits`] renames `before`.
     pub fn renamed_hash(&self, names: &Renaming) -> u64 {
-        let Annex { is_unstarted, zone, broken_links, timing: _, before: _, hash: _ } = self;
-        let links =
-            broken_links.iter().map(|(from, to)| hash_of(&[from, to].map(|it| names.node(it))));
-        let zone = zone.as_ref().map(|zone| zone.renamed_hash(names));
-        hash_of(&(is_unstarted, zone, links.fold(0, u64::wrapping_add)))
+        let Annex { is_unstarted, zone, before: _, hash: _ } = self;
+        hash_of(&(is_unstarted, zone.as_ref().map(|zone| zone.renamed_hash(names))))
     }
 
     pub fn unstarted() -> Arc<Self> {
