@@ -204,6 +204,24 @@ test("names are completed, Tab indents, and Escape and Tab lead out of the text"
   await page.close();
 });
 
+test("the editor completes dataclasses, their fields and modules", async () => {
+  const { page, calm } = await open(browser, server.address, ELECTION, LAPTOP);
+  const source = "@dataclass\nclass Ballot:\n    round: int\ndisk(best=Ballot(0))\ndef on_start():\n    pass\n";
+  await openText(page, `protocol written\nprogram\n${source}`);
+  await edit(page);
+  for (const [typed, offered] of [
+    ["Bal", "Ballot(round)"],
+    ["my.best.ro", "round"],
+    ["from iter", "itertools"],
+  ]) {
+    await typeBehind(page, "pass", `\n${typed}`);
+    await page.locator(".cm-tooltip-autocomplete li", { hasText: offered }).waitFor();
+    await page.keyboard.press("Escape");
+  }
+  calm();
+  await page.close();
+});
+
 test("Break it finds a run that takes commands, and one that takes a second client", async () => {
   const { page, calm } = await open(browser, server.address, ELECTION, LAPTOP);
   for (const start of ["counter\nwithout count-once", "lock-server\nwithout one-holder"]) {

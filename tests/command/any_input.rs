@@ -121,6 +121,13 @@ fn a_foreign_file_is_skipped_in_a_folder_but_is_no_pass_when_it_is_named() {
     ends(3, &["check", &folder.path("index.md"), "LICENSE-MIT"], None);
 }
 
+#[test]
+fn a_design_with_imports_is_checked_in_a_folder() {
+    let folder =
+        Folder::with(&[("a.py", "import itertools\ndef action_go():\n    assert False\n")]);
+    ends(1, &["check", &folder.path("")], None);
+}
+
 #[cfg(unix)]
 #[test]
 fn a_folder_does_not_pass_over_an_input_that_is_damaged_or_has_a_title() {
