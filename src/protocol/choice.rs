@@ -46,6 +46,9 @@ pub(crate) struct Record {
     /// True if a choice had too many outcomes to be among those.
     pub has_large_choice: bool,
     pub printed: Vec<String>,
+    /// Set by a search before a handler of source code runs, to get its `footprint`.
+    pub wants_footprint: bool,
+    pub footprint: Option<language::Footprint>,
     /// The lines of source code that ran, in a search.
     pub lines: Vec<u32>,
     /// The timers that source code set and stopped, in a search.

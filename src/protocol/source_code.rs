@@ -125,6 +125,10 @@ pub(crate) trait SourceCode: Send + Sync {
     );
     /// The fields of a node; of a crashed one, those with which it would start.
     fn state(&self, id: NodeId, cluster: ClusterState<'_>) -> Arc<Graph>;
+    /// The fields of a running node, unless it is a liar or its last handler failed.
+    fn fields<'a>(&self, node: &'a Opaque) -> Option<&'a Graph>;
+    /// Such a node with other fields.
+    fn with_fields(&self, node: &Opaque, fields: Graph) -> Opaque;
     /// A hash of all that properties can see of a node, or of the disk of a crashed one.
     fn node_projection(&self, id: NodeId, nodes: u16, state: &dyn Any) -> u64;
     /// The same for a message.

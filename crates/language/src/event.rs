@@ -4,6 +4,7 @@
 
 use std::sync::Arc;
 
+use crate::footprint::{Footprint, Patch};
 use crate::problem::{Checked, Problem, Spot, perhaps, problem};
 use crate::program::Program;
 use crate::run::{Observer, Run, Stop};
@@ -12,6 +13,8 @@ use stdx::worded;
 
 /// The most values that a node may keep.
 pub const NODE_VALUES_MAX: usize = 10_000;
+/// The parts of a node that a handler does not read add to its work. Below this, they cannot make it fail.
+const FOOTPRINT_WORK_MAX: u64 = crate::WORK_MAX / 8;
 
 /// A node, or its disk: the values of its fields in their order, the node's number first.
 pub type Node = Graph;
@@ -153,6 +156,14 @@ pub struct Environment<'a> {
     pub traces_lines: bool,
     /// Asks for [`Step::choices`].
     pub names_options: bool,
+    traces_footprint: bool,
+}
+
+impl Environment<'_> {
+    /// Asks for [`Step::take_footprint`].
+    pub fn trace_footprint(&mut self) {
+        self.traces_footprint = true;
+    }
 }
 
 /// The outcome of an event, with what was seen on the way.
@@ -176,12 +187,18 @@ pub struct Step {
     /// Each `choose`, in order.
     pub choices: Vec<Choice>,
     fair_choices: Vec<crate::FairChoice>,
+    footprint: Option<Footprint>,
 }
 
 impl Step {
     /// Each `choose(…, fair=True)`, if lines are traced.
     pub fn fair_choices(&self) -> &[crate::FairChoice] {
         &self.fair_choices
+    }
+
+    /// What the handler read and wrote of its node, unless it failed or took very long.
+    pub fn take_footprint(&mut self) -> Option<Footprint> {
+        self.footprint.take().filter(|_| self.result.is_ok())
     }
 }
 
@@ -339,6 +356,7 @@ impl Program {
             choose,
             traces_lines,
             names_options,
+            traces_footprint,
         } = environment;
         let ghost = ghost.or(self.design().ghost.as_ref());
         let choose = choose.map(|choose| choose as &mut dyn FnMut(usize) -> usize);
@@ -352,6 +370,7 @@ impl Program {
             choose,
             traces_lines,
             names_options,
+            traces_footprint,
         };
         let mut others = Vec::new();
         let result = self.handle(&mut run, node, event, &mut others).map_err(|problem| *problem);
@@ -365,6 +384,7 @@ impl Program {
             lines: trace.lines,
             choices: trace.choices,
             fair_choices: trace.fair_choices,
+            footprint: trace.footprint,
         }
     }
 
@@ -376,6 +396,9 @@ impl Program {
         others: &mut Vec<(u16, Option<Node>)>,
     ) -> Checked<Done> {
         run.my = run.heap.load(node);
+        if run.environment.traces_footprint {
+            run.heap.watch();
+        }
         let numbers = |numbers: &[i64]| numbers.iter().copied().map(Value::Int).collect::<Vec<_>>();
         let unchanged = || Done { node: node.clone(), effects: Vec::new(), applied: 0, missed: 0 };
         let (function, inputs) = match event {
@@ -408,6 +431,11 @@ impl Program {
         run.sees_world = true;
         run.is_starting = matches!(event, Event::Start);
         let result = run.call(function, inputs);
+        if let Some(reads) = run.heap.take_reads().filter(|_| run.heap.work() < FOOTPRINT_WORK_MAX)
+        {
+            let patch = result.is_ok().then(|| Patch::between(node, &run.my, &run.heap));
+            run.trace.footprint = Some(Footprint { reads, patch: patch.unwrap_or_default() });
+        }
         *others = run.accessed_nodes();
         let first_action = self.commands.len() - self.design().actions;
         if run.stop == Some(Stop::NoOption)

@@ -22,6 +22,7 @@
 
 mod deadline;
 mod event;
+mod footprint;
 mod format;
 mod lies;
 mod parse;
@@ -43,6 +44,7 @@ pub use event::{
     Surroundings, Verdict,
 };
 pub use parse::modules;
+pub use footprint::{Cells, Footprint, Location, Patch};
 pub use problem::{Problem, Spot, Suggestion, perhaps};
 pub use program::sentence::{EventFields, SentenceInputs};
 pub use program::{

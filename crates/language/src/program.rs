@@ -7,6 +7,7 @@ mod design;
 mod fairness;
 mod handlers;
 mod labels;
+mod mutation;
 mod node_numbers;
 mod projection;
 mod read;
@@ -25,6 +26,7 @@ use crate::tree::Input;
 use crate::value::{Graph, Value};
 pub use design::Design;
 pub use fairness::Fairness;
+pub(crate) use mutation::Kinds;
 pub use node_numbers::NodeNumbers;
 pub(crate) use node_numbers::{Inferred, Typing};
 pub use show::SHOWN;
@@ -97,6 +99,7 @@ pub struct Program {
     pub(crate) usual_nodes: u16,
     design: Design,
     assumptions: assumptions::Assumptions,
+    kinds_with_identity: OnceLock<Kinds>,
     projection: OnceLock<projection::Projection>,
 }
 

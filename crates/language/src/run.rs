@@ -17,6 +17,7 @@ mod record;
 mod slice;
 
 use crate::event::{Effect, Environment, Surroundings};
+use crate::footprint::Location;
 use crate::problem::{Checked, Spot, follow_on, problem};
 use crate::program::{NODE, Program};
 use crate::tree::{
@@ -339,7 +340,13 @@ impl<'a, O: Observer> Run<'a, O> {
 
     fn own(&self, field: &Field) -> Value {
         let place = self.program.places[usize::from(NODE)][usize::from(field.number)];
+        self.heap.log(Some(Location::Field(place.into())));
         self.my.get(usize::from(place)).cloned().unwrap_or_default()
+    }
+
+    fn own_mut(&mut self, index: u16) -> &mut Value {
+        self.heap.log(Some(Location::Field(index.into())));
+        &mut self.my[usize::from(index)]
     }
 
     fn values(&mut self, all: &[Expression]) -> Checked<Vec<Value>> {

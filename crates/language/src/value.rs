@@ -6,9 +6,11 @@
 //! states are equal graphs, whatever was made and thrown away on the way. Graphs share objects that
 //! did not change.
 
-use std::cell::Cell;
+use std::cell::{Cell, RefCell};
 use std::cmp::Ordering;
 use std::sync::Arc;
+
+use crate::footprint::Location;
 
 /// A value: a plain one, or an object by its number.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -103,7 +105,7 @@ impl Object {
         matches!(self, Object::Record(kind, _) if *kind != FROZENSET)
     }
 
-    fn each(&self, visit: &mut dyn FnMut(&Value)) {
+    pub(crate) fn each(&self, visit: &mut impl FnMut(&Value)) {
         match self {
             Object::List(all) | Object::Tuple(all) | Object::Set(all) | Object::Record(_, all) => {
                 all.iter().for_each(visit);
@@ -116,7 +118,7 @@ impl Object {
         }
     }
 
-    fn each_mut(&mut self, visit: &mut dyn FnMut(&mut Value)) {
+    pub(crate) fn each_mut(&mut self, visit: &mut impl FnMut(&mut Value)) {
         match self {
             Object::List(all) | Object::Tuple(all) | Object::Set(all) | Object::Record(_, all) => {
                 all.iter_mut().for_each(visit);
@@ -147,6 +149,8 @@ struct Held {
     base: u32,
     /// True if it is part of a constant.
     is_frozen: bool,
+    /// True if the next access is to be logged.
+    is_watched: Cell<bool>,
     object: Arc<Object>,
 }
 
@@ -156,9 +160,48 @@ pub struct Heap {
     held: Vec<Held>,
     /// The units of work of the event so far. It is kept here, because looking at values is work too.
     work: Cell<u64>,
+    /// See [`crate::Footprint::reads`].
+    reads: Option<RefCell<Vec<Option<Location>>>>,
 }
 
 impl Heap {
+    /// Starts to log reads, among them the first access to each object that is on the heap now.
+    pub fn watch(&mut self) {
+        self.reads = Some(RefCell::new(Vec::with_capacity(16)));
+        self.held.iter().for_each(|held| held.is_watched.set(true));
+    }
+
+    /// Logs the first access to a cell, or with `None` a choice.
+    #[inline(never)]
+    pub fn log(&self, read: Option<Location>) {
+        if let Some(mut reads) = self.reads.as_ref().map(RefCell::borrow_mut)
+            && (read.is_none() || !reads.contains(&read))
+        {
+            reads.push(read);
+        }
+    }
+
+    /// Ends the log, and returns it.
+    pub fn take_reads(&mut self) -> Option<Vec<Option<Location>>> {
+        self.reads.take().map(RefCell::into_inner)
+    }
+
+    #[inline]
+    fn read(&self, number: u32) -> &Held {
+        let held = &self.held[number as usize];
+        if held.is_watched.get() {
+            held.is_watched.set(false);
+            self.log(Some(Location::Object(number)));
+        }
+        held
+    }
+
+    /// An object, and the number from which the objects in it count.
+    pub fn shared(&self, number: u32) -> (&Arc<Object>, u32) {
+        let held = self.read(number);
+        (&held.object, held.base)
+    }
+
     /// Counts units of work.
     pub fn charge(&self, work: u64) {
         self.work.set(self.work.get() + work);
@@ -176,6 +219,7 @@ impl Heap {
         self.held.extend(graph.objects.iter().map(|object| Held {
             base,
             is_frozen: false,
+            is_watched: Cell::new(false),
             object: Arc::clone(object),
         }));
         graph.roots.iter().map(|root| from_base(root, base)).collect()
@@ -208,18 +252,23 @@ impl Heap {
 
     /// Makes an object.
     pub fn make(&mut self, object: Object) -> Value {
-        self.held.push(Held { base: 0, is_frozen: false, object: Arc::new(object) });
+        self.held.push(Held {
+            base: 0,
+            is_frozen: false,
+            is_watched: Cell::new(false),
+            object: Arc::new(object),
+        });
         Value::Object(self.held.len() as u32 - 1)
     }
 
     /// An object, to be looked at; values in it must be taken by [`Heap::at`] or [`Heap::pair`].
     pub fn object(&self, number: u32) -> &Object {
-        &self.held[number as usize].object
+        &self.read(number).object
     }
 
     /// The value at a place of an object that has places.
     pub fn at(&self, number: u32, place: usize) -> Value {
-        let held = &self.held[number as usize];
+        let held = self.read(number);
         match &*held.object {
             Object::List(all) | Object::Tuple(all) | Object::Set(all) | Object::Record(_, all) => {
                 from_base(&all[place], held.base)
@@ -233,7 +282,7 @@ impl Heap {
 
     /// The entry at a place of a dictionary.
     pub fn pair(&self, number: u32, place: usize) -> (Value, Value) {
-        let held = &self.held[number as usize];
+        let held = self.read(number);
         match &*held.object {
             Object::Dict(all) => {
                 let (key, value) = &all[place];
@@ -245,6 +294,7 @@ impl Heap {
 
     /// An object to be changed; the numbers in it are those of the heap.
     pub fn change(&mut self, number: u32) -> &mut Object {
+        self.read(number);
         let held = &mut self.held[number as usize];
         let object = Arc::make_mut(&mut held.object);
         if held.base > 0 {
@@ -272,7 +322,7 @@ impl Heap {
         roots.iter().for_each(|root| reach(root, 0, &mut reached));
         let mut next = 0;
         while next < reached.len() {
-            let held = &self.held[reached[next] as usize];
+            let held = self.read(reached[next]);
             held.object.each(&mut |value| reach(value, held.base, &mut reached));
             next += 1;
         }

@@ -58,6 +58,11 @@ impl<V> FingerprintTable<V> {
         &entry.or_insert_with(|| (fingerprint, make())).into_mut().1
     }
 
+    /// Forgets all values, and keeps its memory.
+    pub fn clear(&mut self) {
+        self.0.clear();
+    }
+
     /// Keeps the values that `keeps` accepts.
     pub fn retain(&mut self, mut keeps: impl FnMut(&mut V) -> bool) {
         self.0.retain(|(_, value)| keeps(value));

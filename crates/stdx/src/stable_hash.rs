@@ -40,6 +40,7 @@ pub struct StableHasher<'a> {
 }
 
 impl Default for StableHasher<'_> {
+    #[inline]
     fn default() -> Self {
         StableHasher { state: START, texts: &[] }
     }
@@ -58,6 +59,7 @@ impl<'a> StableHasher<'a> {
 }
 
 impl Hasher for StableHasher<'_> {
+    #[inline]
     fn finish(&self) -> u64 {
         scramble(self.state)
     }
@@ -75,32 +77,39 @@ impl Hasher for StableHasher<'_> {
         }
     }
 
+    #[inline]
     fn write_u8(&mut self, value: u8) {
         self.word(u64::from(value));
     }
 
+    #[inline]
     fn write_u16(&mut self, value: u16) {
         self.word(u64::from(value));
     }
 
+    #[inline]
     fn write_u32(&mut self, value: u32) {
         self.word(u64::from(value));
     }
 
+    #[inline]
     fn write_u64(&mut self, value: u64) {
         self.word(value);
     }
 
+    #[inline]
     fn write_u128(&mut self, value: u128) {
         self.word(value as u64);
         self.word((value >> 64) as u64);
     }
 
     // Lengths and enum discriminants arrive as usize and isize: widen them, or wasm32 would differ.
+    #[inline]
     fn write_usize(&mut self, value: usize) {
         self.word(value as u64);
     }
 
+    #[inline]
     fn write_isize(&mut self, value: isize) {
         self.word(value as i64 as u64);
     }

@@ -314,7 +314,7 @@ impl<'a> Expansion<'a> {
         if !reactions.iter().skip(1).all(|reaction| known.known_view(base, reaction).is_some()) {
             return None;
         }
-        for reaction in reactions {
+        for reaction in reactions.iter() {
             let checked = known.known_view(base, reaction)?;
             let mut sum = base.sums[0].wrapping_add(reaction.change[0]);
             if reaction.handled.writes_ghost {

@@ -2,6 +2,7 @@
 //! one.
 
 mod abstraction;
+mod action_cache;
 mod annex;
 mod base_state;
 mod branch;

@@ -1,20 +1,30 @@
-//! What nodes make of events, and checkers of that, remembered for all base states.
+//! The caches of local transitions. A handler runs once for a state of its node and an event, and the
+//! invariants are checked once for what they can see of the result.
 
-use std::cell::OnceCell;
+use std::cell::{Cell, OnceCell};
 use std::sync::Arc;
 
+use super::action_cache::ActionCache;
 use super::base_state::{BaseState, BaseStates, locked};
-use super::branch::Branches;
+use super::branch::{Branch, Branches};
 use super::effect::Reaction;
 use super::moves::Move;
 use super::shared_actions::{DecisionTrees, Leaf, Outcomes};
 use super::sharing::Sharing;
+use super::symmetry::Flying;
 use crate::explore::request::Plan;
 use crate::model::command::OUTCOMES_MAX;
 use crate::model::ids::NodeId;
+use crate::protocol::choice::Record;
 use crate::world::{Envelope, GhostState, HandlerResult, KnownNodes, Stimulus};
 use stdx::fingerprint_table::FingerprintTable;
 use stdx::stable_hash::{hash_of, scramble};
+
+/// The most events whose reactions are cached. The nodes of designs are small, and slow to run.
+const EVENTS_MAX: usize = 1 << 17;
+const DESIGN_EVENTS_MAX: usize = if cfg!(target_arch = "wasm32") { EVENTS_MAX } else { 1 << 19 };
+/// The most while the cache is seldom hit, as with a single node.
+const EVENTS_MIN: usize = 1 << 10;
 
 /// A move, and the message that it is about.
 type Event<'a> = (&'a Move, Option<&'a Envelope>);
@@ -22,10 +32,11 @@ type Event<'a> = (&'a Move, Option<&'a Envelope>);
 /// The caches. All calls are about the base state that was entered last.
 #[derive(Default)]
 pub(super) struct Reactions {
-    /// The results of handlers, one for each branch, by all that decides them.
+    /// The enabled branches of events, by [`Call::key`].
     reactions: FingerprintTable<Arc<[Arc<Reaction>]>>,
-    /// The ghost state after these, by all that decides it, for protocols that hash all of what checkers
-    /// remember; `None` where they look at other nodes, too, or find something false.
+    hits: Cell<u64>,
+    /// The ghost state after a reaction, for protocols that hash all of their ghost state; `None` if the
+    /// invariants read more than the key covers, or are violated.
     views: FingerprintTable<Option<GhostState>>,
     /// Ghost states by their hash, for the same protocols.
     checked: FingerprintTable<GhostState>,
@@ -36,8 +47,9 @@ pub(super) struct Reactions {
     nodes: KnownNodes,
     /// The results of actions on `everyone`.
     trees: DecisionTrees,
-    /// The key and the branches of the last such action. They are valid for this base state only.
-    shared: Option<(u64, Arc<[Arc<Reaction>]>)>,
+    actions: ActionCache,
+    /// The key and the branches that were computed last. They are valid for this base state only.
+    last: Option<(u64, Arc<[Arc<Reaction>]>)>,
 }
 
 impl Reactions {
@@ -45,7 +57,7 @@ impl Reactions {
         self.handling_keys.clear();
         self.handling_keys.resize(nodes.into(), None);
         self.observing_key = OnceCell::new();
-        self.shared = None;
+        self.last = None;
     }
 
     /// The stimulus of a move with its key, if it changes one node alone.
@@ -73,9 +85,11 @@ impl Reactions {
 
     /// What [`Reactions::of`] has returned for a key.
     #[inline]
-    pub fn known(&self, key: u64) -> Option<&[Arc<Reaction>]> {
-        let shared = || self.shared.as_ref().filter(|it| it.0 == key).map(|it| &it.1);
-        self.reactions.get(key).or_else(shared).map(|all| &**all)
+    pub fn known(&self, key: u64) -> Option<&Arc<[Arc<Reaction>]>> {
+        match &self.last {
+            Some((last, all)) if *last == key => Some(all),
+            _ => self.reactions.get(key).inspect(|_| self.hits.set(self.hits.get() + 1)),
+        }
     }
 
     /// What [`Reactions::observed`] would return, if that is known to be a ghost state.
@@ -91,7 +105,7 @@ impl Reactions {
         self.views.get(self.view_key(base, reaction)?)?.as_ref()
     }
 
-    /// The ghost state after a handler; `None` where something false is found.
+    /// The ghost state after a handler; `None` if an invariant is violated.
     pub fn observed(&mut self, base: &BaseState, reaction: &Reaction) -> Option<GhostState> {
         if reaction.handled.is_unseen {
             return Some(base.split.checked().clone());
@@ -115,7 +129,7 @@ impl Reactions {
         checked
     }
 
-    /// The results of a handler, computed once. An action has none where it has no effect.
+    /// The enabled branches of a move, from the caches where possible; `None` if the move is no stimulus.
     pub fn of(
         &mut self,
         bases: &BaseStates,
@@ -124,44 +138,49 @@ impl Reactions {
         plan: &Plan,
     ) -> Option<Arc<[Arc<Reaction>]>> {
         let ((key, stimulus), (step, _)) = (self.key(base, event)?, event);
-        if let Some(known) = self.reactions.get(key) {
+        if let Some(known) = self.known(key) {
             return Some(Arc::clone(known));
         }
-        if matches!(stimulus, Stimulus::Command(_, it, _) if base.split.config().is_shared_action(it))
-        {
-            return self.of_shared_action(bases, base, (key, stimulus), step, plan);
+        let (call, config) = (Call { bases, base, plan, step, stimulus, key }, base.split.config());
+        let cached = match stimulus {
+            Stimulus::Command(_, action, _) if config.is_shared_action(action) => {
+                let all = self.of_shared_action(&call)?;
+                return Some(Arc::clone(&self.last.insert((key, all.into())).1));
+            }
+            Stimulus::Command(_, action, _) if step.is_action() => {
+                self.actions.branches(&call, action.into(), &mut self.nodes)
+            }
+            _ => None,
+        };
+        let all = cached.or_else(|| call.run_all(&mut self.nodes))?;
+        let all = if all.is_empty() { Arc::default() } else { Arc::from(all) };
+        let len = self.reactions.len();
+        let len_max = if config.is_design() { DESIGN_EVENTS_MAX } else { EVENTS_MAX };
+        if len >= len_max || (len >= EVENTS_MIN && self.hits.get() < len as u64 / 8) {
+            self.reactions.clear();
+            self.hits.set(0);
         }
-        let (mut all, mut branches) = (Vec::new(), Branches::new());
-        while let Some(outcomes) = branches.take() {
-            let result = base.split.handled(key, stimulus, &outcomes, &mut self.nodes)?;
-            all.extend(reaction(bases, base, step, plan, result, &mut branches));
-        }
-        Some(Arc::clone(self.reactions.get_or_make(key, || all.into())))
+        self.reactions.insert(key, Arc::clone(&all));
+        Some(Arc::clone(&self.last.insert((key, all)).1))
     }
 
     /// The enabled branches of an action on `everyone`; see [`super::shared_actions`].
-    fn of_shared_action(
-        &mut self,
-        bases: &BaseStates,
-        base: &BaseState,
-        (key, stimulus): (u64, Stimulus<'_>),
-        step: &Move,
-        plan: &Plan,
-    ) -> Option<Arc<[Arc<Reaction>]>> {
+    fn of_shared_action(&mut self, call: &Call<'_>) -> Option<Vec<Arc<Reaction>>> {
         let nodes: Vec<u64> = ((0..).map(NodeId).zip(&mut self.handling_keys))
-            .map(|(id, key)| *key.get_or_insert_with(|| base.split.handling_key(id)))
+            .map(|(id, key)| *key.get_or_insert_with(|| call.base.split.handling_key(id)))
             .collect();
         let (mut all, mut next) = (Vec::new(), Some(Outcomes::default()));
         for _ in 0..OUTCOMES_MAX {
             let Some(outcomes) = next.take() else { break };
-            let root = key ^ outcomes.hash;
+            let root = call.key ^ outcomes.hash;
             let leaf = if let Some(leaf) = self.trees.get(root, &nodes) {
                 leaf
             } else {
-                let result = base.split.handled(key, stimulus, &outcomes.list, &mut self.nodes)?;
-                let (record, mut branches) = (result.0.record.clone(), Branches::new());
+                let mut branches = Branches::new();
                 branches.take();
-                let reaction = reaction(bases, base, step, plan, result, &mut branches);
+                let (reaction, record) =
+                    call.run(&outcomes.list, false, &mut branches, &mut self.nodes)?;
+                let reaction = call.if_enabled(reaction).map(Arc::new);
                 let next =
                     branches.take().map(|it| Outcomes { hash: hash_of(&it), list: it.into() });
                 let accessed = record.as_ref().map_or(&[][..], |record| &record.accessed);
@@ -171,32 +190,72 @@ impl Reactions {
             next.clone_from(&leaf.next);
         }
         if next.is_some() {
-            locked(&bases.evidence).has_large_choice = true;
+            locked(&call.bases.evidence).has_large_choice = true;
         }
-        Some(Arc::clone(&self.shared.insert((key, all.into())).1))
+        Some(all)
     }
 }
 
-/// The transition for a handler's result and the messages that it sent; `None` for a disabled action.
-fn reaction(
-    bases: &BaseStates,
-    base: &BaseState,
-    step: &Move,
-    plan: &Plan,
-    (mut handled, sent): (HandlerResult, Vec<Arc<Envelope>>),
-    branches: &mut Branches,
-) -> Option<Arc<Reaction>> {
-    let sent = bases.known(sent);
-    let lost = plan.loses_any().then(|| bases.lost_at(base.split.hash_after(&handled)));
-    let change = bases.node_change(base, &handled);
-    let is_idle = sent.is_empty() && change[0] == 0 && !handled.writes_ghost;
-    let (evidence, fixed) = (&mut *locked(&bases.evidence), base.split.outcomes_set(handled.node));
-    let branch = branches.ran(handled.record.take().as_deref(), fixed, evidence);
-    if is_idle && branch.timers.is_empty() && step.is_action() {
-        evidence.coverage.miss(handled.coverage.missed());
-        return None;
+/// A call of a handler in a base state.
+pub(super) struct Call<'a> {
+    bases: &'a BaseStates,
+    pub base: &'a BaseState,
+    plan: &'a Plan,
+    step: &'a Move,
+    pub stimulus: Stimulus<'a>,
+    /// A hash of the stimulus and of all that its node can see.
+    pub key: u64,
+}
+
+impl Call<'_> {
+    /// Runs every branch, and returns the enabled ones.
+    fn run_all(&self, nodes: &mut KnownNodes) -> Option<Vec<Arc<Reaction>>> {
+        let (mut all, mut branches) = (Vec::new(), Branches::new());
+        while let Some(outcomes) = branches.take() {
+            let (reaction, _) = self.run(&outcomes, false, &mut branches, nodes)?;
+            all.extend(self.if_enabled(reaction).map(Arc::new));
+        }
+        Some(all)
     }
-    evidence.coverage.add(handled.coverage);
-    evidence.offers |= step.offers(plan);
-    Some(Arc::new(Reaction { handled, branch, is_idle, sent, change, lost }))
+
+    /// Runs the first branch that begins with these outcomes.
+    pub fn run(
+        &self,
+        outcomes: &[(NodeId, u16)],
+        wants_footprint: bool,
+        branches: &mut Branches,
+        nodes: &mut KnownNodes,
+    ) -> Option<(Reaction, Option<Arc<Record>>)> {
+        let world = &self.base.split;
+        let (mut handled, sent) =
+            world.handled(self.key, self.stimulus, outcomes, wants_footprint, nodes)?;
+        let (record, fixed) = (handled.record.take(), world.outcomes_set(handled.node));
+        let branch = branches.ran(record.as_deref(), fixed, &mut locked(&self.bases.evidence));
+        Some((self.reaction(handled, branch, self.bases.known(sent)), record))
+    }
+
+    pub fn reaction(
+        &self,
+        handled: HandlerResult,
+        branch: Branch,
+        sent: Arc<[Arc<Flying>]>,
+    ) -> Reaction {
+        let Call { bases, base, plan, .. } = self;
+        let lost = plan.loses_any().then(|| bases.lost_at(base.split.hash_after(&handled)));
+        let change = bases.node_change(base, &handled);
+        let is_idle = sent.is_empty() && change[0] == 0 && !handled.writes_ghost;
+        Reaction { handled, branch, is_idle, sent, change, lost }
+    }
+
+    /// Adds a branch to the evidence. A branch of an action is disabled if it has no effect.
+    pub fn if_enabled(&self, reaction: Reaction) -> Option<Reaction> {
+        let (evidence, coverage) = (&mut *locked(&self.bases.evidence), reaction.handled.coverage);
+        if reaction.is_idle && reaction.branch.timers.is_empty() && self.step.is_action() {
+            evidence.coverage.miss(coverage.missed());
+            return None;
+        }
+        evidence.coverage.add(coverage);
+        evidence.offers |= self.step.offers(self.plan);
+        Some(reaction)
+    }
 }

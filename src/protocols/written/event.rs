@@ -67,6 +67,9 @@ fn step(
     environment.choose = Some(&mut choose);
     environment.traces_lines = oracle.is_searched;
     environment.names_options = !oracle.is_searched;
+    if oracle.is_searched && shared.borrow_mut().record().wants_footprint {
+        environment.trace_footprint();
+    }
     let surroundings = Surroundings { rules, ..node.setup.surroundings(&mut random) };
     let mut step = match oracle.definition.as_ref().and_then(|it| it.declarations.debugger.as_ref())
     {
@@ -87,6 +90,7 @@ fn step(
         let timers = step.result.iter().flat_map(|done| &done.effects).filter_map(timer_change);
         context.record().timers.extend(timers.map(|change| (me, change)));
         context.record().fair_choices.extend(step.fair_choices().iter().map(|it| (me, it.clone())));
+        context.record().footprint = step.take_footprint();
         context.record().lines.append(&mut step.lines);
     } else if !step.printed.is_empty() {
         context.record().printed.append(&mut step.printed);
@@ -172,7 +176,8 @@ pub(super) fn happen(context: &mut Context<'_, Written>, node: &mut Node, event:
         node.failure = Some(format!("a node answers client {stranger}, and there is none").into());
         return;
     }
-    for rule in (0..64).filter(|rule| (done.applied | done.missed) >> rule & 1 == 1) {
+    let asked = done.applied | done.missed;
+    for rule in (0..code.program.rules.len() as u8).filter(|rule| asked >> rule & 1 == 1) {
         context.enforces(RuleId(rule));
     }
     let has_changed_others = shared_actions::write(context, node, others);
@@ -192,7 +197,7 @@ pub(super) fn happen(context: &mut Context<'_, Written>, node: &mut Node, event:
         if !peers.is_empty() {
             context.record().has_written_own = true;
         }
-        *node = Node::new(Arc::clone(&code), Arc::clone(&node.setup), done.node);
+        node.set_state(done.node, context.oracle.is_searched);
     }
     for effect in done.effects {
         carry_out(context, node, effect);

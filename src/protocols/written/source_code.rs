@@ -155,6 +155,16 @@ impl SourceCode for Code {
         }
     }
 
+    fn fields<'a>(&self, node: &'a Opaque) -> Option<&'a Graph> {
+        let node: &Node = seen(&**node);
+        (node.failure.is_none() && !node.is_liar).then_some(&node.state)
+    }
+
+    fn with_fields(&self, node: &Opaque, fields: Graph) -> Opaque {
+        let Node { code, setup, .. } = seen(&**node);
+        Arc::new(Node::new(Arc::clone(code), Arc::clone(setup), fields))
+    }
+
     fn node_projection(&self, id: NodeId, nodes: u16, state: &dyn Any) -> u64 {
         let program = &self.program;
         let fields =

@@ -95,6 +95,18 @@ impl Node {
         }
     }
 
+    /// Takes the fields that a handler left. A search ignores sharing that the program cannot observe.
+    pub(super) fn set_state(&mut self, mut state: Graph, is_searched: bool) {
+        if is_searched {
+            let program = &self.code.program;
+            state = program.unshared(&state).unwrap_or(state);
+            if program.unshared(&self.state).is_some_and(|old| old == state) {
+                return;
+            }
+        }
+        (self.state, self.disk) = (Arc::new(state), OnceLock::new());
+    }
+
     /// A liar keeps nothing, so that a search does not tell liars apart by their past.
     pub(super) fn liar(code: Arc<Code>, id: NodeId) -> Self {
         let state = code.program.node(id.0, None);

@@ -1,6 +1,7 @@
 //! The parts of a world that only the explorer uses: a state as one number, under other names too, and what
 //! one action changes, apart from all else.
 
+mod patching;
 mod projection;
 mod reaction;
 mod renamed;

@@ -74,7 +74,7 @@ pub(crate) struct HandlerResult {
     /// Its part of all that decides what checkers make of it; see [`SplitWorld::observing_key`].
     pub observing_key: u64,
     /// The node after it.
-    slot: Arc<NodeSlot>,
+    pub(super) slot: Arc<NodeSlot>,
     /// The other nodes that an action on `everyone` has changed.
     others: Box<[(NodeId, Arc<NodeSlot>)]>,
     executions: Vec<Execution>,
@@ -94,6 +94,18 @@ pub(crate) struct HandlerResult {
 }
 
 impl HandlerResult {
+    pub(super) fn with_slot(&self, slot: Arc<NodeSlot>) -> Self {
+        HandlerResult {
+            slot,
+            others: self.others.clone(),
+            executions: self.executions.clone(),
+            replies: self.replies.clone(),
+            variables: self.variables.clone(),
+            record: None,
+            ..*self
+        }
+    }
+
     /// The nodes that it may have changed, with their new states.
     fn slots(&self) -> impl Iterator<Item = (NodeId, &Arc<NodeSlot>)> {
         std::iter::once((self.node, &self.slot)).chain(self.others.iter().map(|it| (it.0, &it.1)))
@@ -106,7 +118,7 @@ impl HandlerResult {
 
 /// States of nodes by all that a handler can see of them.
 #[derive(Default)]
-pub(crate) struct KnownNodes(FingerprintTable<Arc<NodeSlot>>);
+pub(crate) struct KnownNodes(pub(super) FingerprintTable<Arc<NodeSlot>>);
 
 impl World {
     /// The part of an action that is its node's. What the node asks for is left in `effects`.
@@ -156,15 +168,19 @@ impl World {
 impl SplitWorld {
     /// All that decides what a node makes of a stimulus, but for that itself, as 64 bits.
     pub fn handling_key(&self, node: NodeId) -> u64 {
-        let world = &self.rest.world;
-        let (part, boots) = (self.node_part(node), self.slot(node).boots);
+        self.node_part(node) ^ self.surroundings_key(node)
+    }
+
+    /// The part of that key that is not in the node's hash.
+    pub(super) fn surroundings_key(&self, node: NodeId) -> u64 {
+        let (world, boots) = (&self.rest.world, self.slot(node).boots);
         let mut beyond = self.checked.variables.as_ref().map_or(0, |variables| variables.hash);
         if world.config.declares(|it| it.detects_failures || it.has_shared_actions) {
             beyond =
                 self.nodes.iter().fold(beyond, |hash, slot| scramble(!hash ^ slot.status as u64));
         }
         // Checkers may ask how often a node has started, and timers are armed at a moment.
-        part ^ beyond ^ scramble(scramble(world.now_ms << 32 | u64::from(boots)) ^ world.rules.0)
+        beyond ^ scramble(scramble(world.now_ms << 32 | u64::from(boots)) ^ world.rules.0)
     }
 
     /// The result of a possible stimulus of this key, with these outcomes of its choices, and the messages
@@ -174,12 +190,15 @@ impl SplitWorld {
         key: u64,
         stimulus: Stimulus<'_>,
         outcomes: &[(NodeId, u16)],
+        wants_footprint: bool,
         known: &mut KnownNodes,
     ) -> Option<(HandlerResult, Vec<Arc<Envelope>>)> {
         let (node, _) = stimulus.identity()?;
         let (mut world, mut effects) = (self.whole(), Effects::default());
         world.step += 1;
         world.set_outcomes(outcomes);
+        world.record =
+            wants_footprint.then(|| Record { wants_footprint, ..Record::default() }.into());
         world.stimulate(node, stimulus, &mut effects)?;
         let (executions, replies) = (effects.executions.clone(), effects.replies.clone());
         world.dispatch(node, &mut effects);
@@ -198,41 +217,39 @@ impl SplitWorld {
         let slot = interned(node);
         let written = record.iter().flat_map(|record| &record.written);
         let others: Box<[_]> = written.map(|(id, _)| (*id, interned(*id))).collect();
-        let projected = |id, slot| {
-            self.projection_of(id, slot).wrapping_sub(self.projection_of(id, self.slot(id)))
-        };
-        let projection_change = (others.iter().map(|(id, slot)| projected(*id, slot)))
-            .fold(projected(node, &slot), u64::wrapping_add);
         let (coverage, variables) = (world.coverage, world.variables);
-        let observing_key = match self.config().code() {
-            Some(_) => projection_change
-                .wrapping_add(variables.as_ref().map_or(0, |variables| variables.hash)),
-            None => hash_of(&(key, outcomes)),
+        let mut result = HandlerResult {
+            keeps_outline: slot.outline() == self.slot(node).outline(),
+            writes_ghost: variables.as_ref().map(|it| it.hash)
+                != self.checked.variables.as_ref().map(|it| it.hash),
+            is_unseen: false,
+            observing_key: hash_of(&(key, outcomes)),
+            node,
+            slot,
+            others,
+            executions,
+            replies,
+            decided,
+            coverage,
+            variables,
+            record,
         };
-        let keeps_outline = slot.outline() == self.slot(node).outline();
-        let writes_ghost = variables.as_ref().map(|it| it.hash)
-            != self.checked.variables.as_ref().map(|it| it.hash);
-        let is_unseen = !writes_ghost
-            && self.config().declares(|it| it.code.is_some() && !it.reads_before)
-            && projection_change == 0;
-        Some((
-            HandlerResult {
-                keeps_outline,
-                is_unseen,
-                node,
-                observing_key,
-                slot,
-                others,
-                executions,
-                replies,
-                decided,
-                coverage,
-                variables,
-                writes_ghost,
-                record,
-            },
-            sent,
-        ))
+        if self.config().code().is_some() {
+            self.project(&mut result);
+        }
+        Some((result, sent))
+    }
+
+    /// Notes in the result of source code how it changes the projection of this world.
+    pub(super) fn project(&self, result: &mut HandlerResult) {
+        let changes = result.slots().map(|(id, slot)| {
+            self.projection_of(id, slot).wrapping_sub(self.projection_of(id, self.slot(id)))
+        });
+        let change = changes.fold(0, u64::wrapping_add);
+        result.observing_key =
+            change.wrapping_add(result.variables.as_ref().map_or(0, |it| it.hash));
+        result.is_unseen =
+            change == 0 && !result.writes_ghost && !self.config().declares(|it| it.reads_before);
     }
 
     /// [`SplitWorld::endpoint_hash`] of a node after it handled a message.
@@ -392,7 +409,7 @@ mod tests {
         let Some(node) = envelope.to.node().filter(|_| could_arrive) else { return };
         let key = apart.handling_key(node) ^ envelope.hash;
         let Some((handled, sent)) =
-            apart.handled(key, Stimulus::Message(envelope), &[], &mut KnownNodes::default())
+            apart.handled(key, Stimulus::Message(envelope), &[], false, &mut KnownNodes::default())
         else {
             return;
         };

@@ -119,6 +119,7 @@ impl Program {
             computed: Vec::new(),
             is_randomised: false,
             node_numbers: OnceLock::new(),
+            kinds_with_identity: OnceLock::new(),
             projection: OnceLock::new(),
             start: None,
             lies: None,

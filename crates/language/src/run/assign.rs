@@ -36,7 +36,7 @@ impl<O: Observer> Run<'_, O> {
             Target::Own(field) => {
                 self.acting(field.spot)?;
                 let place = self.program.places[usize::from(NODE)][usize::from(field.number)];
-                self.my[usize::from(place)] = value;
+                *self.own_mut(place) = value;
                 self.note(Observation::Write);
             }
             Target::Field(of, field) => {

@@ -41,6 +41,7 @@ pub(crate) struct Trace {
     pub lines: Vec<u32>,
     pub choices: Vec<Choice>,
     pub fair_choices: Vec<crate::FairChoice>,
+    pub footprint: Option<crate::Footprint>,
     /// Naming options has an account of its own, so that it cannot change an outcome.
     naming_work: u64,
 }
@@ -122,6 +123,9 @@ impl<O: Observer> Run<'_, O> {
                 "“choose(…)” has no option: outside an action, test for that first",
             );
         };
+        if last > 0 {
+            self.heap.log(None);
+        }
         let place = match &mut self.environment.choose {
             Some(choose) => choose(last + 1),
             None => (self.surroundings.random)(0, last as i64) as usize,

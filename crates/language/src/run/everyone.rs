@@ -54,7 +54,7 @@ impl<O: Observer> Run<'_, O> {
     ) -> Checked<&mut Value> {
         let number = self.heap.at(handle, 0);
         if self.my.first() == Some(&number) {
-            return Ok(&mut self.my[usize::from(index)]);
+            return Ok(self.own_mut(index));
         }
         let number = number.number().unwrap_or_default() as u16;
         let Some(fields) = self.others.fields.get_mut(usize::from(number)) else {

@@ -1,0 +1,181 @@
+//! The transitions of actions, cached by the parts of the node that each branch reads.
+//!
+//! Every action is tried in every state, with every outcome of its choices. Most branches read a few fields and
+//! find their guard false, so a cache by the whole node would run them again for each change elsewhere.
+//!
+//! Each action has a decision tree, which grows by a path whenever the interpreter runs a branch. A vertex is
+//! stored under the hash of the answers that lead to it.
+
+use std::sync::Arc;
+
+use language::{Cells, Location, Patch};
+
+use super::branch::Branches;
+use super::effect::Reaction;
+use super::reactions::Call;
+use crate::model::command::OUTCOMES_MAX;
+use crate::model::ids::NodeId;
+use crate::world::KnownNodes;
+use stdx::fingerprint_table::FingerprintTable;
+use stdx::stable_hash::scramble;
+
+/// With more vertices, the trees are dropped.
+const VERTICES_MAX: usize = 400_000;
+/// An action is no longer cached once it has had so many more misses than hits.
+const DEFICIT_MAX: i64 = 4_096;
+
+enum Vertex {
+    /// Has a child for each content of a cell.
+    Read(Location),
+    /// Has a child for each of so many outcomes.
+    Choice(u16),
+    /// The branch does nothing.
+    Disabled,
+    Enabled(Box<Leaf>),
+}
+
+struct Leaf {
+    /// The transition in the state in which the branch ran.
+    reaction: Reaction,
+    patch: Patch,
+    /// The key of the node after the branch, without its fields.
+    key: u64,
+}
+
+#[derive(Default)]
+pub(super) struct ActionCache {
+    vertices: FingerprintTable<Vertex>,
+    /// The misses minus the hits of each action.
+    deficits: Vec<i64>,
+    cells: Cells,
+    /// The outcomes on the path to the present vertex.
+    outcomes: Vec<(NodeId, u16)>,
+    /// For each choice on that path, its vertex and its number of outcomes.
+    choices: Vec<(u64, u16)>,
+}
+
+fn child(parent: u64, answer: u64) -> u64 {
+    scramble(parent.wrapping_add(answer))
+}
+
+impl ActionCache {
+    /// The enabled branches of an action; `None` if the caller must run them all.
+    pub fn branches(
+        &mut self,
+        call: &Call<'_>,
+        action: usize,
+        nodes: &mut KnownNodes,
+    ) -> Option<Vec<Arc<Reaction>>> {
+        let (world, (node, event)) = (&call.base.split, call.stimulus.identity()?);
+        self.deficits.resize(self.deficits.len().max(action + 1), 0);
+        if self.deficits[action] > DEFICIT_MAX {
+            return None;
+        }
+        if self.vertices.len() > VERTICES_MAX {
+            self.vertices.clear();
+        }
+        self.cells.load(world.config().code()?.program(), world.patchable_fields(node)?);
+        let unchanged = self.cells.hash_after(&Patch::default())?;
+        let root = child(world.key_without_fields(node), event);
+        let (mut enabled, mut key, mut count) = (Vec::new(), root, 0);
+        self.outcomes.clear();
+        self.choices.clear();
+        while count < OUTCOMES_MAX {
+            match self.vertices.get(key) {
+                None => {
+                    // The leaf will count as a hit.
+                    self.deficits[action] += 2;
+                    self.learn(call, root, nodes)?;
+                    self.vertices.get(key)?;
+                    continue;
+                }
+                Some(Vertex::Read(location)) => {
+                    key = child(key, self.cells.read(*location));
+                    continue;
+                }
+                Some(Vertex::Choice(outcomes)) => {
+                    self.choices.push((key, *outcomes));
+                    self.outcomes.push((node, 0));
+                    key = child(key, 0);
+                    continue;
+                }
+                Some(Vertex::Disabled) => {}
+                Some(Vertex::Enabled(leaf)) => {
+                    let reaction = leaf.apply(call, &mut self.cells, unchanged, nodes)?;
+                    enabled.extend(call.if_enabled(reaction).map(Arc::new));
+                }
+            }
+            count += 1;
+            self.deficits[action] -= 1;
+            match self.backtrack() {
+                Some(next) => key = next,
+                None => return Some(enabled),
+            }
+        }
+        None
+    }
+
+    /// The vertex after the next outcome of the last choice that has one.
+    fn backtrack(&mut self) -> Option<u64> {
+        loop {
+            let (&(key, count), (_, outcome)) = (self.choices.last()?, self.outcomes.last_mut()?);
+            *outcome += 1;
+            if *outcome < count {
+                return Some(child(key, (*outcome).into()));
+            }
+            self.choices.pop();
+            self.outcomes.pop();
+        }
+    }
+
+    /// Runs the first branch that begins with the present outcomes, and adds its path to the tree.
+    fn learn(&mut self, call: &Call<'_>, root: u64, nodes: &mut KnownNodes) -> Option<()> {
+        let (reaction, record) = call.run(&self.outcomes, true, &mut Branches::new(), nodes)?;
+        let record = Arc::unwrap_or_clone(record?);
+        let has_failed = !call.base.split.is_patchable(&reaction.handled);
+        let footprint = record.footprint.filter(|_| !record.has_large_choice && !has_failed)?;
+        let (mut key, mut choices) = (root, record.choices.iter());
+        for read in footprint.reads {
+            let (vertex, answer) = match read {
+                Some(location) => (Vertex::Read(location), self.cells.read(location)),
+                None => choices.next().map(|it| (Vertex::Choice(it.count), it.outcome.into()))?,
+            };
+            self.vertices.insert(key, vertex);
+            key = child(key, answer);
+        }
+        // A write that changes nothing here, such as a swap of equal lists, may do so in another state.
+        let patch = footprint.patch;
+        let reaction = if patch.is_empty() { call.if_enabled(reaction) } else { Some(reaction) };
+        let leaf = reaction.map(|reaction| {
+            let key = call.base.split.result_key_without_fields(&reaction.handled);
+            Box::new(Leaf { reaction, patch, key })
+        });
+        self.vertices.insert(key, leaf.map_or(Vertex::Disabled, Vertex::Enabled));
+        Some(())
+    }
+}
+
+impl Leaf {
+    /// The transition at a node that has these cells, whose hash is `unchanged`.
+    fn apply(
+        &self,
+        call: &Call<'_>,
+        cells: &mut Cells,
+        unchanged: u64,
+        nodes: &mut KnownNodes,
+    ) -> Option<Reaction> {
+        let (world, Reaction { handled, branch, sent, .. }) = (&call.base.split, &self.reaction);
+        let handled = match cells.hash_after(&self.patch)? {
+            // As in a handler, such a node keeps its sharing.
+            hash if hash == unchanged => {
+                let fields = || world.patchable_fields(handled.node).cloned();
+                world.with_fields(handled, child(self.key, call.key), fields, nodes)
+            }
+            hash => {
+                let fields = || cells.patched(&self.patch);
+                world.with_fields(handled, child(self.key, hash), fields, nodes)
+            }
+        }?;
+        Some(call.reaction(handled, branch.clone(), Arc::clone(sent)))
+    }
+}
