@@ -1,12 +1,9 @@
 // Our search beside Spin's, on the models in benches/spin/: equal verdicts on liveness, equal numbers of states, and
 // processor time. Prints a line of JSON for each figure. PLAYGROUND_BINARY names the release binary; arguments choose
 // among "liveness" and the safety models, and --native leaves WebAssembly out.
-import { execFileSync, spawnSync } from "node:child_process";
-import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
-import { fileURLToPath } from "node:url";
+import { existsSync, readFileSync } from "node:fs";
 import { parseArgs } from "node:util";
+import { compile, explore, hasSpin, path, verify } from "./checkers.mjs";
 import { median, print } from "./figures.mjs";
 import { search, start } from "./module.mjs";
 
@@ -21,26 +18,18 @@ const MODELS = [
 
 const { values, positionals } = parseArgs({ options: { native: { type: "boolean" } }, allowPositionals: true });
 const isWanted = (/** @type {string} */ name) => positionals.length === 0 || positionals.includes(name);
-const path = (/** @type {string} */ name) => fileURLToPath(new URL(name, import.meta.url));
-const hasSpin = !spawnSync("spin", ["-V"]).error && !spawnSync("cc", ["--version"]).error;
-const folder = mkdtempSync(join(tmpdir(), "spin-"));
-try {
-  if (!hasSpin) console.log("Spin's rows are skipped: they need the programs spin and cc.");
-  if (hasSpin && isWanted("liveness")) checkVerdicts();
-  if (!values.native) start();
-  for (const model of MODELS.filter(({ name }) => isWanted(name))) {
-    measureTime(model);
-    measureMemory(model);
-  }
-} finally {
-  rmSync(folder, { recursive: true });
+if (hasSpin && isWanted("liveness")) checkVerdicts();
+if (!values.native) start();
+for (const model of MODELS.filter(({ name }) => isWanted(name))) {
+  measureTime(model);
+  measureMemory(model);
 }
 
 function checkVerdicts() {
   const rows = readFileSync(path("spin/verdicts.txt"), "utf8").match(/^\w.*/gm) ?? [];
   for (const [name, , ...verdicts] of rows.map((row) => row.split(/ +/))) {
     verdicts.forEach((recorded, at) => {
-      compile(name, `-DRULE=${1 - at}`, "-DNFAIR=4");
+      compile(`spin/${name}.pml`, `-DRULE=${1 - at}`, "-DNFAIR=4");
       const { verdict } = verify("-a", "-f");
       if (verdict !== recorded) throw new Error(`${name}: Spin says “${verdict}”, verdicts.txt “${recorded}”`);
     });
@@ -56,7 +45,7 @@ function measureTime(model) {
   const checkers = { native: () => explore(text) };
   if (!values.native) checkers.wasm = () => search(text, "");
   if (hasSpin) {
-    compile(name, `-DSIZE=${size}`, "-O2", "-DSAFETY");
+    compile(`spin/${name}.pml`, `-DSIZE=${size}`, "-O2", "-DSAFETY");
     checkers.Spin = () => verify("-E");
   }
   const rounds = Array.from({ length: ROUNDS }, () =>
@@ -87,40 +76,4 @@ function scenario({ name, header }, size) {
   const own = path(`spin/${name}.py`);
   const file = existsSync(own) ? own : path(`../src/protocols/written/texts/designs/${name}.py`);
   return `protocol written\n${header} ${size}\nprogram\n${readFileSync(file, "utf8")}`;
-}
-
-/** @param {string} text */
-function explore(text) {
-  const binary = /** @type {string} */ (process.env.PLAYGROUND_BINARY);
-  const { output, seconds } = timed([binary, "explore", "-", "--json", "--memory"], { input: text });
-  const { distinct, memoryBytes } = JSON.parse(output);
-  return { states: distinct, bytes: memoryBytes, seconds };
-}
-
-/** Builds Spin's verifier. @param {string} name @param {string} definition @param {...string} flags */
-function compile(name, definition, ...flags) {
-  execFileSync("spin", [definition, "-a", path(`spin/${name}.pml`)], { cwd: folder });
-  execFileSync("cc", [...flags, "-DNOREDUCE", "-w", "-o", "pan", "pan.c"], { cwd: folder });
-}
-
-/** Runs the verifier that was built last. @param {...string} flags */
-function verify(...flags) {
-  const { output, seconds } = timed(["./pan", "-m100000", ...flags], { cwd: folder });
-  const isViolated = /^pan:1: accept/m.test(output);
-  if (!isViolated && (!output.includes("errors: 0") || output.includes("too small"))) throw new Error(output);
-  const states = Number(/(\d+) states, stored/.exec(output)?.[1]);
-  return { verdict: isViolated ? "violated" : "holds", states, seconds };
-}
-
-/**
- * A program's output and processor time. Node does not tell that of a child, so a shell does.
- * @param {string[]} command
- * @param {{cwd?: string, input?: string}} options
- */
-function timed(command, options) {
-  const words = ["-c", 'LC_ALL=C TIMEFORMAT="%U %S"; time "$@"', "bash", ...command];
-  const { status, stdout, stderr } = spawnSync("bash", words, { ...options, encoding: "utf8" });
-  if (status !== 0) throw new Error(`${command.join(" ")} failed: ${stdout}${stderr}`);
-  const [user, system] = stderr.trim().split(/\s/).slice(-2).map(Number);
-  return { output: stdout, seconds: user + system };
 }

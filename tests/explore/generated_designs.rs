@@ -107,3 +107,62 @@ fn the_search_agrees_with_trying_every_action() {
     }
     assert!((20..76).contains(&violated), "{violated}");
 }
+
+/// Statements that share, replace and change nested objects, and keep the number of states small.
+const NESTED: [&str; 12] = [
+    "a['s'] = b['s']",
+    "a['s'] = b['s'] ^ {1}",
+    "a['s'].add(1)",
+    "a['s'], b['s'] = b['s'], a['s']",
+    "my.all[0] = b",
+    "my.all[1] = dict(a)",
+    "a.update({'n': len(b['s'])})",
+    "my.last = 0",
+    "my.last = a['s']",
+    "my.last = b['n']; a['n'] = choose(b['s'])",
+    "a['n'] = random(0, 1) if my.last else 0",
+    "ghost.last = a['n']",
+];
+
+/// `n1` changes nested objects; `n2` never acts.
+fn nested_source(seed: usize) -> String {
+    let action = |name: usize| {
+        let statement = NESTED[hash_of(&(seed, name)) as usize % NESTED.len()];
+        let choice = "a, b = choose(my.all), choose(my.all)";
+        format!("def action_a{name}():\n  if me: return\n  {choice}\n  {statement}\n")
+    };
+    let declarations = "cluster(nodes=2)\nbudget(crashes=1)\nghost(last=0)
+memory(last=1, all=[{'s': set(), 'n': 0}, {'s': set(), 'n': 1}])\n";
+    declarations.to_owned() + &[0, 1, 2].map(action).concat()
+}
+
+#[test]
+fn cached_actions_reach_the_states_of_plain_ones() {
+    for seed in 0..24 {
+        // A message with a field makes the search keep all sharing, as plain worlds do.
+        let source = nested_source(seed) + "def on_Note(sender, v): pass\n";
+        assert_eq!(Some(search(&source, "no idle").states), count_plainly(&source), "{source}");
+    }
+}
+
+#[test]
+fn shared_and_equal_objects_differ_only_if_one_can_change() {
+    let source = |change: &str| {
+        format!(
+            "cluster(nodes=1)\nbudget(crashes=0)\nmemory(a=set(), b=set())
+def action_share():\n  if not my.a: my.b = my.a
+def action_change():\n  {change}
+def always_apart(everyone): return not everyone[0].b\n"
+        )
+    };
+    assert_eq!(search(&source("my.a |= {1}"), "").verdict(), "violated");
+    let replaced = search(&source("my.a = my.a | {1}"), "");
+    assert_eq!((replaced.verdict(), replaced.states), ("holds", 2));
+}
+
+#[test]
+fn logless_reconfiguration_has_as_many_states_as_in_python() {
+    let source = include_str!("../../benches/designs/logless.py").replace("servers=4", "servers=3");
+    // The output of `logless_bfs.py 3 2 3`.
+    assert_eq!(search(&source, "").states, 2443);
+}

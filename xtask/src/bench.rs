@@ -129,6 +129,7 @@ fn explore(project: &Project, is_written: bool) -> Result<()> {
     let script = "benches/explore.mjs";
     own_table(project, "explore", script, is_written.then_some(EXPLORE_MARKER))?;
     command_table(project, "benches/spin.mjs", is_written.then_some("<!-- spin -->"))?;
+    command_table(project, "benches/designs.mjs", is_written.then_some("<!-- designs -->"))?;
     command_table(project, "benches/parallel.mjs", is_written.then_some("<!-- parallel -->"))
 }
 
