@@ -71,6 +71,7 @@ pub(crate) struct Oracle<'a> {
     /// The crashed nodes, if the source code calls `is_up`.
     pub down: &'a [u16],
     pub is_searched: bool,
+    pub symbolic_now: Option<&'a language::Value>,
     /// How often the node has restarted.
     pub restarts: u32,
     pub definition: &'a Option<Definition>,

@@ -51,6 +51,7 @@ pub(crate) struct ClusterState<'a> {
     pub(crate) unexplained: u64,
     pub(crate) variables: &'a GhostVariables,
     pub(crate) now_ms: u64,
+    pub(crate) symbolic_now: Option<&'a language::Value>,
     /// True to check the invariants that read messages, and false to check the others.
     pub(crate) checks_messages: bool,
 }

@@ -55,6 +55,7 @@ pub(crate) struct Declarations {
     pub reads_before: bool,
     /// True if it calls `now`.
     pub reads_clock: bool,
+    pub has_streams: bool,
     /// True if it calls `is_up`.
     pub detects_failures: bool,
     /// True if an action has the input `everyone`.

@@ -25,6 +25,19 @@ pub(crate) struct HashedValues {
     pub hash: u64,
 }
 
+impl HashedValues {
+    pub fn of(values: Graph) -> Arc<Self> {
+        Arc::new(HashedValues {
+            hash: stdx::stable_hash::hash_of(&values),
+            values: Arc::new(values),
+        })
+    }
+}
+
+/// Gives the replacement of a symbolic number, from its term and its present value.
+pub(crate) type MapSymbolic<'a> =
+    &'a mut dyn FnMut(&language::symbolic::Term, i64) -> language::Value;
+
 /// A node as an action with the input `everyone` is given it.
 #[derive(Clone, Debug)]
 pub(crate) struct Peer {
@@ -136,6 +149,8 @@ pub(crate) trait SourceCode: Send + Sync {
     /// The name and the magnitude (its numbers and lengths added up) of each field of a node, of a message
     /// or of the ghost variables.
     fn magnitudes(&self, state: &dyn Any) -> Vec<(String, u64)>;
+    /// A node, a disk or a message with its symbolic numbers replaced; `None` if it has none.
+    fn map_symbolic(&self, state: &Opaque, map: MapSymbolic<'_>) -> Option<Opaque>;
     fn ghost_fields(&self, variables: &GhostVariables) -> Vec<Field>;
     /// The parts of a node's field, or else of a ghost variable, that differ between two states. Empty if the
     /// value is best shown whole.

@@ -120,6 +120,9 @@ fn reason_for_loss(world: &World, message: &MessageInfo) -> Option<Phrase> {
         {
             Some(phrase!("{0} is down", from))
         }
+        _ if world.envelope(message.id).is_some_and(|it| it.is_severed) => {
+            Some(phrase!("the connection is broken"))
+        }
         _ => message.lost.then(|| phrase!("the network is unreliable")),
     }
 }

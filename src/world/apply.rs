@@ -50,6 +50,7 @@ impl World {
         if self.config.declares(|it| it.reads_before) {
             self.before = self.nodes.clone();
         }
+        self.broken_links.reopen(&action.kind);
         match &action.kind {
             // An invariant may read the clock.
             ActionKind::Wait if self.config.declares(|it| it.reads_clock) => {
@@ -57,7 +58,7 @@ impl World {
             }
             ActionKind::Wait => {}
             ActionKind::Deliver(message) => self.deliver(*message),
-            ActionKind::Drop(message) => drop(self.network.remove(*message)),
+            ActionKind::Drop(message) => self.drop_message(*message),
             ActionKind::Duplicate(message) => {
                 if let Some(original) = self.network.get(*message) {
                     let copy = Envelope { lost: false, ..original.clone() };
@@ -162,7 +163,14 @@ impl World {
         let sheet = self.sheet;
         match kind {
             ActionKind::Wait => Ok(()),
-            ActionKind::HealAll => changes_something(self.has_cuts()),
+            ActionKind::HealAll => {
+                changes_something(self.has_cuts() || !self.broken_links.is_empty())
+            }
+            ActionKind::Duplicate(message)
+                if self.config.stream_of(self.in_flight(*message)?).is_some() =>
+            {
+                Err(Refusal::STREAM)
+            }
             ActionKind::Drop(message) | ActionKind::Duplicate(message) => {
                 self.in_flight(*message).map(|_| ())
             }
@@ -179,7 +187,7 @@ impl World {
                 if self.network.is_cut(envelope.from, envelope.to) {
                     return Err(Refusal::LinkCut(envelope.from, envelope.to));
                 }
-                Ok(())
+                self.check_stream(envelope)
             }
             ActionKind::Fire { node, timer } => {
                 self.must_be_up(*node)?;

@@ -109,6 +109,7 @@ impl World {
                 outcomes: &slot.outcomes,
                 down: &down,
                 is_searched: self.is_searched,
+                symbolic_now: self.symbolic.as_ref().map(|it| &it.of_nodes[id.index()]),
                 restarts: slot.boots.saturating_sub(1),
                 definition: &self.config.definition,
             },
@@ -221,18 +222,17 @@ impl World {
     pub(super) fn send(&mut self, from: Endpoint, to: Endpoint, payload: Payload) {
         let conditions = self.link(from, to);
         let seed = self.config.seed;
-        let mut hasher = StableHasher::default();
-        (from, to).hash(&mut hasher);
-        payload.hash(self.machine, &mut hasher);
-        let hash = hasher.finish();
+        let hash = self.message_hash(from, to, &payload);
         let key = [hash, self.now_ms, 0];
         let happens = |purpose, permille: u32| {
             permille > 0 && draw(seed, purpose, key) % 1000 < u64::from(permille)
         };
         let (low, high) = (u64::from(conditions.delay_min_ms), u64::from(conditions.delay_max_ms));
         let lost = happens(Purpose::Loss, conditions.loss_permille);
-        let copied = happens(Purpose::Duplication, conditions.duplicate_permille);
         let ordered = conditions.ordered;
+        let is_stream =
+            ordered && self.config.has_streams() && from.node().and(to.node()).is_some();
+        let copied = !is_stream && happens(Purpose::Duplication, conditions.duplicate_permille);
         for (copy, payload) in (0..).zip(std::iter::repeat_n(payload, 1 + usize::from(copied))) {
             let delay_ms = draw_between(seed, Purpose::Delay, [hash, self.now_ms, copy], low, high);
             let mut due_ms = self.now_ms + delay_ms;
@@ -249,12 +249,21 @@ impl World {
                 sent_step: self.step,
                 hops: self.hops + 1,
                 lost: lost && copy == 0,
+                is_severed: false,
                 hash,
             });
         }
     }
 
-    pub(super) fn put_under_way(&mut self, envelope: Envelope) {
+    pub(super) fn message_hash(&self, from: Endpoint, to: Endpoint, payload: &Payload) -> u64 {
+        let mut hasher = StableHasher::default();
+        (from, to).hash(&mut hasher);
+        payload.hash(self.machine, &mut hasher);
+        hasher.finish()
+    }
+
+    pub(super) fn put_under_way(&mut self, mut envelope: Envelope) {
+        self.enter_stream(&mut envelope);
         if let Some(id) = self.network.insert(envelope) {
             self.last.sent.push(id);
         }
@@ -283,6 +292,9 @@ impl World {
         executions: &[Execution],
         replies: &[(ClientId, Reply)],
     ) {
+        if self.symbolic.as_ref().is_some_and(|it| it.skips_invariants) {
+            return;
+        }
         let known = self.violations.iter().filter(|violation| violation.invariant < 64);
         let unexplained = known.fold(0, |bits, violation| bits | 1 << violation.invariant);
         let (step, at_ms, violations) = (self.step, self.now_ms, &mut self.violations);
@@ -315,6 +327,7 @@ impl World {
             unexplained,
             variables: &self.variables,
             now_ms: at_ms,
+            symbolic_now: self.symbolic.as_ref().map(|it| &it.of_properties),
             checks_messages: touched.is_none(),
         };
         self.machine.observe(&mut self.ghost, cluster, touched.unwrap_or(NodeId(0)), &mut report);

@@ -81,7 +81,12 @@ impl Members for WorldMembers<'_> {
     }
 
     fn messages<'a>(&'a self, visit: &mut dyn FnMut(NodeId, NodeId, &'a Opaque, bool)) {
-        for envelope in self.network.in_flight().chain(self.messages.iter().copied()) {
+        for envelope in self
+            .network
+            .in_flight()
+            .filter(|it| !it.is_severed)
+            .chain(self.messages.iter().copied())
+        {
             if let (Some(from), Some(to), Payload::Protocol(message)) =
                 (envelope.from.node(), envelope.to.node(), &envelope.payload)
             {

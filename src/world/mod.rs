@@ -30,6 +30,7 @@ mod ruled;
 mod schedule;
 mod shared_actions;
 mod sites;
+mod stream;
 mod timers;
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) mod tracing;
@@ -53,6 +54,7 @@ pub(crate) use node::NodeSlot;
 pub use node::{ArmedTimer, Clock, Status};
 pub use refusal::Refusal;
 pub use schedule::Schedule;
+pub(crate) use stream::BrokenLinks;
 use timers::NextTimers;
 
 use crate::model::history::History;
@@ -136,6 +138,8 @@ pub struct World {
     record: Option<Arc<Record>>,
     /// See [`World::searched`].
     is_searched: bool,
+    symbolic: Option<Arc<explored::symbolic_time::SymbolicClocks>>,
+    broken_links: BrokenLinks,
     violations: Vec<Violation>,
     coverage: Coverage,
     last: LastAction,
@@ -206,6 +210,8 @@ impl World {
             before: Vec::new(),
             record: None,
             is_searched: false,
+            symbolic: None,
+            broken_links: BrokenLinks::default(),
             violations: Vec::new(),
             coverage: Coverage::default(),
             last: LastAction::default(),
@@ -391,6 +397,7 @@ impl World {
             unexplained: u64::MAX,
             variables: &self.variables,
             now_ms: self.now_ms,
+            symbolic_now: self.symbolic.as_ref().map(|it| &it.of_properties),
             checks_messages: false,
         }
     }

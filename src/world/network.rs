@@ -70,6 +70,8 @@ pub(crate) struct Envelope {
     pub hops: u32,
     /// True if the network is going to lose it when it is due.
     pub lost: bool,
+    /// True if it cannot arrive, because its [stream](super::stream) broke.
+    pub is_severed: bool,
     /// The stable hash of sender, receiver and payload.
     pub hash: u64,
 }
@@ -166,6 +168,13 @@ impl Network {
         }
     }
 
+    pub fn sever(&mut self, id: MessageId) {
+        if let Some(place) = self.place(id) {
+            let envelope = Arc::make_mut(&mut self.in_flight[place].1);
+            (envelope.lost, envelope.is_severed) = (true, true);
+        }
+    }
+
     /// Gives no message an id that another network has given.
     pub fn continue_ids(&mut self, other: &Network) {
         self.next_id = other.next_id;
@@ -183,7 +192,7 @@ impl Network {
         if let Some(place) = self.place(id) {
             let envelope = Arc::make_mut(&mut self.in_flight[place].1);
             let before_ms = std::mem::replace(&mut envelope.due_ms, due_ms);
-            envelope.lost = lost;
+            envelope.lost = lost || envelope.is_severed;
             self.forget(id, before_ms);
             self.expect(id, due_ms);
         }

@@ -4,6 +4,8 @@ use std::any::Any;
 use std::hash::{Hash, Hasher};
 use std::sync::OnceLock;
 
+use language::symbolic::Term;
+
 use crate::model::ids::{Endpoint, RuleSet, TimerId};
 use crate::protocol::Opaque;
 use crate::protocol::draws::Drawn;
@@ -65,6 +67,21 @@ impl Clock {
             0 => u64::MAX,
             rate => self.base_true_ms + (missing * 1000).div_ceil(rate),
         }
+    }
+
+    /// As [`Clock::local_ms`], for a symbolic time.
+    pub(crate) fn local_term(&self, time: &Term) -> Term {
+        let passed = time.minus(&Term::constant(self.base_true_ms));
+        passed.times(self.rate_permille.into()).divided(1000).offset(self.base_local_ms.into())
+    }
+
+    /// As [`Clock::true_ms`], for a symbolic time; `None` for a clock that stands still.
+    pub(crate) fn true_term(&self, local: &Term) -> Option<Term> {
+        let (rate, missing) =
+            (i128::from(self.rate_permille), local.minus(&Term::constant(self.base_local_ms)));
+        (rate > 0).then(|| {
+            missing.times(1000).offset(rate - 1).divided(rate).offset(self.base_true_ms.into())
+        })
     }
 
     /// Local milliseconds per thousand true ones.

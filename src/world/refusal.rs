@@ -49,6 +49,8 @@ pub enum Refusal {
 impl Refusal {
     /// This released type gains no variant, so the one that carries a free reason serves.
     pub(crate) const SITE_FAILED: Refusal = Refusal::NoSuchLie("the client's site has failed");
+    pub(crate) const STREAM: Refusal =
+        Refusal::NoSuchLie("a stream delivers each message once, in order and without gaps");
 
     /// A stable word for the kind of reason, for translation.
     pub fn code(&self) -> &'static str {
@@ -71,6 +73,7 @@ impl Refusal {
             Refusal::NoLies => "no-lies",
             Refusal::Honest(_) => "honest",
             &Refusal::SITE_FAILED => "site-failed",
+            &Refusal::STREAM => "stream",
             Refusal::NoSuchLie(_) => "no-such-lie",
         }
     }

@@ -83,7 +83,8 @@ impl World {
         if envelope.lost || self.is_undeliverable(envelope) || self.is_stopped(envelope.to) {
             return Some(ActionKind::Drop(envelope.id));
         }
-        let waits = envelope.to.node().is_some_and(|node| self.status(node) != Status::Up);
+        let waits = envelope.to.node().is_some_and(|node| self.status(node) != Status::Up)
+            || self.check_stream(envelope).is_err();
         (!waits).then_some(ActionKind::Deliver(envelope.id))
     }
 }

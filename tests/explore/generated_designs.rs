@@ -43,7 +43,7 @@ def on_Note(sender, v):\n  {b}\n  if v: {c}\n"
 }
 
 /// The worlds after an action, one for each combination of outcomes.
-fn outcomes(world: &World, kind: &ActionKind) -> Vec<World> {
+pub fn outcomes(world: &World, kind: &ActionKind) -> Vec<World> {
     let mut next = world.clone();
     if next.apply(&kind.clone().at(0)).is_err() {
         return Vec::new();

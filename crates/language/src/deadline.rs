@@ -1,4 +1,5 @@
-//! Deadlines: the moments at which a comparison with the clock changes its result.
+//! Deadlines: the moments at which a comparison with the clock changes its result. Searches use
+//! [`crate::symbolic`] instead; [`deadlines_ms`] stays because it is released.
 //!
 //! Code is run twice, a millisecond apart. A comparison whose sides have moved against each other depends on
 //! the clock, however they were computed. The log belongs to the thread, because the released interfaces

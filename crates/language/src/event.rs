@@ -144,6 +144,9 @@ pub struct Environment<'a> {
     pub ghost: Option<&'a Graph>,
     /// The node's clock.
     pub now_ms: i64,
+    /// The result of `now()` in a search with symbolic time.
+    #[doc(hidden)]
+    pub symbolic_now: Option<Value>,
     /// How often the node has restarted.
     pub restarts: u32,
     /// The nodes that have crashed.
@@ -350,6 +353,7 @@ impl Program {
         let Environment {
             ghost,
             now_ms,
+            symbolic_now,
             restarts,
             down,
             everyone,
@@ -364,6 +368,7 @@ impl Program {
         run.environment = Environment {
             ghost,
             now_ms,
+            symbolic_now,
             restarts,
             down,
             everyone,

@@ -104,7 +104,7 @@ impl<O: Observer> Run<'_, O> {
             }
             if (Format { conversion: None, ..*format }) == Format::default() {
                 text += &self.print(&value, spot)?;
-            } else if let Some(piece) = format.apply(&value) {
+            } else if let Some(piece) = format.apply(&value.concrete()) {
                 text += &piece;
             } else {
                 return problem(

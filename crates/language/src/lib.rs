@@ -32,6 +32,8 @@ mod program;
 mod property;
 mod resolve;
 mod run;
+#[doc(hidden)]
+pub mod symbolic;
 mod token;
 pub mod trace;
 mod tree;

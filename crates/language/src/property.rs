@@ -24,6 +24,9 @@ pub struct Snapshot<'a> {
     pub ghost: Option<&'a Graph>,
     /// The time.
     pub now_ms: i64,
+    /// The result of `now()` in a search with symbolic time.
+    #[doc(hidden)]
+    pub symbolic_now: Option<&'a Value>,
 }
 
 impl Handler {
@@ -113,6 +116,7 @@ impl Program {
         snapshot: &Snapshot<'_>,
     ) -> Vec<Value> {
         (run.may_act, run.sees_world, run.environment.now_ms) = (false, true, snapshot.now_ms);
+        run.environment.symbolic_now = snapshot.symbolic_now.cloned();
         if let Some(ghost) = snapshot.ghost.or(self.design().ghost.as_ref()) {
             run.ghost.roots = run.heap.load(ghost);
         }
@@ -145,7 +149,7 @@ impl Program {
         Ok(match &answer {
             // A text says what is wrong; an empty one says that nothing is.
             Value::Text(text) if text.is_empty() => Verdict::Holds,
-            Value::Text(text) => Verdict::Broken(text.to_string()),
+            Value::Text(text) if !answer.is_symbolic() => Verdict::Broken(text.to_string()),
             // Python takes these for true, but they are a forgotten `all`, or a verdict with its reason.
             Value::Object(number) if contains_false(run.heap.object(*number)) => {
                 Verdict::Broken(worded!(

@@ -403,6 +403,9 @@ impl<'a, O: Observer> Run<'a, O> {
             }
             Expression::Minus(one, spot) => {
                 let value = self.value(one)?;
+                if value.is_symbolic() {
+                    return self.binary(Operator::Subtract, &Value::Int(0), &value, *spot);
+                }
                 match value.number().and_then(i64::checked_neg) {
                     Some(number) => Ok(Value::Int(number)),
                     None => {

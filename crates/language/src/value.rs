@@ -59,6 +59,23 @@ pub struct Graph {
 }
 
 impl Graph {
+    /// The graph with each symbolic number replaced; `None` if it has none.
+    #[doc(hidden)]
+    pub fn map_symbolic(
+        &self,
+        map: &mut dyn FnMut(&crate::symbolic::Term, i64) -> Value,
+    ) -> Option<Graph> {
+        let (mut graph, mut has_any) = (self.clone(), false);
+        let mut replace = |value: &mut Value| {
+            if let Some((term, number)) = value.as_symbolic() {
+                (*value, has_any) = (map(&term, number), true);
+            }
+        };
+        graph.roots.iter_mut().for_each(&mut replace);
+        graph.objects.iter_mut().for_each(|object| Arc::make_mut(object).each_mut(&mut replace));
+        has_any.then_some(graph)
+    }
+
     /// The number of values in it.
     pub fn size(&self) -> usize {
         // Two long ranges would overflow 32 bits.
@@ -350,7 +367,7 @@ impl Heap {
     pub fn order(&self, one: &Value, other: &Value, depth: u32) -> Option<Ordering> {
         let rank = |value: &Value| match value {
             Value::Bool(_) | Value::Int(_) => Some(0),
-            Value::Text(_) => Some(1),
+            Value::Text(_) => Some(u32::from(!value.is_symbolic())),
             Value::Object(number) => match self.object(*number) {
                 Object::Tuple(_) => Some(2),
                 set if set.is_set() => Some(4),
@@ -365,6 +382,7 @@ impl Heap {
             return Some(by_rank);
         }
         match (one, other) {
+            _ if crate::symbolic::is_either(one, other) => crate::symbolic::order(one, other),
             (Value::Text(one), Value::Text(other)) => Some(one.cmp(other)),
             (Value::Object(one), Value::Object(other)) => {
                 if depth == 0 {
@@ -404,6 +422,7 @@ impl Value {
         match self {
             Value::Bool(value) => Some(i64::from(*value)),
             Value::Int(value) => Some(*value),
+            Value::Text(_) if self.is_symbolic() => self.exact(),
             _ => None,
         }
     }

@@ -5,6 +5,7 @@ use std::cmp::Ordering;
 use crate::deadline::Compared;
 use crate::problem::{Checked, Spot, problem};
 use crate::run::{Observer, Run};
+use crate::symbolic;
 use crate::tree::{Comparison, Operator};
 use crate::value::{FROZENSET, Object, Value};
 
@@ -24,6 +25,7 @@ impl<O: Observer> Run<'_, O> {
             Value::None => "None",
             Value::Bool(_) => "a truth value",
             Value::Int(_) => "a number",
+            Value::Text(_) if value.is_symbolic() => "a number",
             Value::Text(_) => "a text",
             Value::Object(number) => match self.heap.object(*number) {
                 Object::List(_) => "a list",
@@ -49,6 +51,9 @@ impl<O: Observer> Run<'_, O> {
             Value::None => false,
             Value::Bool(value) => *value,
             Value::Int(number) => *number != 0,
+            Value::Text(_) if value.is_symbolic() => {
+                symbolic::order(value, &Value::Int(0)) != Some(Ordering::Equal)
+            }
             Value::Text(text) => !text.is_empty(),
             Value::Object(number) => {
                 let object = self.heap.object(*number);
@@ -62,6 +67,9 @@ impl<O: Observer> Run<'_, O> {
         self.work(one.weight(), spot)?;
         let (one, other) = match (one, other) {
             (Value::Object(one), Value::Object(other)) => (*one, *other),
+            _ if symbolic::is_either(one, other) => {
+                return Ok(symbolic::order(one, other) == Some(Ordering::Equal));
+            }
             (Value::Text(one), Value::Text(other)) => return Ok(one == other),
             (Value::None, Value::None) => return Ok(true),
             _ => return Ok(one.number().is_some() && one.number() == other.number()),
@@ -181,6 +189,12 @@ impl<O: Observer> Run<'_, O> {
         sorts: bool,
     ) -> Checked<bool> {
         self.work(one.weight(), spot)?;
+        if symbolic::is_either(one, other) {
+            return match symbolic::less(one, other) {
+                Some(is_less) => Ok(is_less),
+                None => self.unordered(one, other, spot),
+            };
+        }
         if let (Some(one), Some(other)) = (one.number(), other.number()) {
             return Ok(one < other);
         }
@@ -213,6 +227,10 @@ impl<O: Observer> Run<'_, O> {
             }
             _ => {}
         }
+        self.unordered(one, other, spot)
+    }
+
+    fn unordered(&self, one: &Value, other: &Value, spot: Spot) -> Checked<bool> {
         let is_unordered =
             [one, other].iter().all(|it| self.class_of(it).is_some_and(|it| !it.is_ordered));
         let instead = if is_unordered { ": write “@dataclass(order=True)”" } else { "" };
@@ -264,6 +282,13 @@ impl<O: Observer> Run<'_, O> {
             Comparison::Different => !self.equals(one, other, spot, 0)?,
             Comparison::Less => self.less(one, other, spot, 0, false)?,
             Comparison::Greater => self.less(other, one, spot, 0, false)?,
+            // A test for equality would be a second guard.
+            Comparison::LessOrEqual if symbolic::is_either(one, other) => {
+                !self.less(other, one, spot, 0, false)?
+            }
+            Comparison::GreaterOrEqual if symbolic::is_either(one, other) => {
+                !self.less(one, other, spot, 0, false)?
+            }
             Comparison::LessOrEqual => {
                 self.less(one, other, spot, 0, false)? || self.equals(one, other, spot, 0)?
             }
@@ -279,8 +304,8 @@ impl<O: Observer> Run<'_, O> {
 
     fn contains(&mut self, all: &Value, value: &Value, spot: Spot) -> Checked<bool> {
         match all {
-            Value::Text(all) => match value {
-                Value::Text(part) => Ok(all.contains(&**part)),
+            Value::Text(text) if !all.is_symbolic() => match value {
+                Value::Text(part) if !value.is_symbolic() => Ok(text.contains(&**part)),
                 _ => problem(spot, format!("a text holds texts only, not {}", self.kind(value))),
             },
             Value::Object(number) if !self.heap.object(*number).is_record() => {
@@ -291,8 +316,14 @@ impl<O: Observer> Run<'_, O> {
                 ) {
                     return Ok(self.find(number, value, spot)?.is_some());
                 }
-                if let (Object::Range(from, to, step), Some(value)) =
-                    (self.heap.object(number), value.number())
+                if let (&Object::Range(from, to, 1), true) =
+                    (self.heap.object(number), value.is_symbolic())
+                {
+                    let is_below = |end| symbolic::less(value, &Value::Int(end)) == Some(true);
+                    return Ok(!is_below(from) && is_below(to));
+                }
+                if let Object::Range(from, to, step) = self.heap.object(number)
+                    && let Some(value) = value.number()
                 {
                     let is_within = if *step > 0 {
                         value >= *from && value < *to
@@ -323,6 +354,15 @@ impl<O: Observer> Run<'_, O> {
         spot: Spot,
     ) -> Checked<Value> {
         self.heap.charge(OPERATOR_WORK);
+        if symbolic::is_either(one, other) {
+            if let Some(result) = symbolic::binary(operator, one, other) {
+                return Ok(result);
+            }
+            let (one, other) = (one.concrete(), other.concrete());
+            if !symbolic::is_either(&one, &other) {
+                return self.binary(operator, &one, &other, spot);
+            }
+        }
         if let (Some(left), Some(right)) = (one.number(), other.number()) {
             return self.arithmetic(operator, left, right, (one, other), spot);
         }

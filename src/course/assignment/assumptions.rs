@@ -12,7 +12,7 @@ pub(super) fn changed(outline: &Scenario, answer: &Scenario) -> Option<String> {
             .budget
             .as_ref()
             .map(|kinds| kinds.iter().map(|(kind, number, _)| (kind, number)).collect::<Vec<_>>());
-        ((it.nodes, it.is_ordered, it.has_ordered_timers, faults), budget)
+        ((it.nodes, it.is_ordered, it.is_stream(), it.has_ordered_timers, faults), budget)
     });
     let differences = [
         ("cluster", one.0 != other.0),

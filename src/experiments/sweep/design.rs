@@ -33,7 +33,8 @@ pub(super) fn beyond_budget(run: &Scenario) -> Option<String> {
 /// Takes back what a seed has chosen against the declarations.
 pub(super) fn restrict(config: &mut Config) {
     config.nodes = config.design().and_then(|design| design.nodes).unwrap_or(config.nodes);
-    if budget(config, Surprise::Drop) == Some(0) {
+    // Chance would go on breaking streams after the repairs, so only the walks lose their messages.
+    if budget(config, Surprise::Drop) == Some(0) || config.has_streams() {
         config.network.loss_permille = 0;
     }
     if budget(config, Surprise::Duplicate) == Some(0) {
@@ -60,7 +61,7 @@ pub(super) fn allows(world: &World, kind: &ActionKind) -> bool {
         ActionKind::Pause(_) => !design.has_ordered_timers,
         ActionKind::SetClockRate { .. } => !design.has_ordered_timers && has(Surprise::Jump),
         ActionKind::Partition(_) | ActionKind::Cut { .. } => {
-            has(Surprise::Cut) || has(Surprise::Drop)
+            has(Surprise::Cut) || (has(Surprise::Drop) && !config.has_streams())
         }
         ActionKind::HoldDisk(_) => has(Surprise::Hold),
         ActionKind::Corrupt(_) => has(Surprise::Liar),

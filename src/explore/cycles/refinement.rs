@@ -15,6 +15,8 @@ use crate::explore::states::{DOUBLINGS_MAX, Move, Verdict, Worlds};
 
 /// A larger bounded search pauses for the abstract one, which is often smaller.
 const BOUNDED_STATES_FIRST: u64 = 50_000;
+/// A search in which time has stalled can prove nothing, and only looks for a short counterexample.
+const STALLED_STATES_MAX: u64 = 5_000;
 
 #[derive(Clone)]
 pub(super) enum Question {
@@ -52,7 +54,17 @@ impl Pass {
 
     fn go_on(&mut self) -> Option<Verdict> {
         let search = match self {
-            Pass::Liveness(worlds, search) => return search.go_on(worlds),
+            Pass::Liveness(worlds, search) => {
+                let verdict = search.go_on(worlds);
+                let ends = verdict.is_some() || search.states() > STALLED_STATES_MAX;
+                let gives_up =
+                    ends && worlds.has_time_stalled() && verdict != Some(Verdict::Violated);
+                return if gives_up {
+                    Some(Verdict::Unbounded("now()".to_owned()))
+                } else {
+                    verdict
+                };
+            }
             Pass::Safety(search) => search,
         };
         let (progress, counts) = (search.advance(1), search.counts());
@@ -167,6 +179,11 @@ impl Refinement {
                 assert!(self.counterexample.is_some(), "the transitions of a state never change");
                 // The counterexample is replayed in the first space.
                 worlds.copies.doublings.store(self.doublings, Relaxed);
+            }
+            // The abstraction forgets the due times of repeating timers.
+            Verdict::Unbounded(ref growing) if growing.ends_with("now()") => {
+                self.exhaustion = Some(verdict);
+                return None;
             }
             Verdict::Unbounded(_) => {}
             _ if !bounded.worlds().copies.has_blocked() => {}

@@ -223,6 +223,10 @@ impl Plan {
         // An obsolete message is still in flight.
         self.reductions.dead &=
             !self.goal.iter().any(Goal::needs_messages) && !self.properties.reads_messages;
+        // Whether a message is obsolete may depend on symbolic times.
+        self.reductions.dead &= !config.declares(|it| it.reads_clock && it.has_obsolete);
+        // Dropping a stale message would break its connection.
+        self.is_timely &= !config.has_streams();
         // Most source code has none, and asking takes time.
         self.reductions.dead &= config.source().is_none_or(|it| {
             it.declarations.has_obsolete

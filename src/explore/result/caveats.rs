@@ -4,7 +4,7 @@ use super::counterexample::FoundRun;
 use super::undecided::{open_copies, open_liveness, slow_message};
 use crate::explore::request::{Goal, LIVENESS, Plan, Properties, surprise_of};
 use crate::explore::search::Finding;
-use crate::explore::states::{Evidence, Worlds};
+use crate::explore::states::{Evidence, TimeGap, Worlds};
 use crate::model::action::ActionKind;
 use crate::model::budget::{Budget, Surprise};
 use crate::model::caveat::Caveat;
@@ -204,19 +204,45 @@ fn abstractions(origin: &World, plan: &Plan, evidence: &Evidence) -> Vec<Caveat>
         });
     }
     caveats.extend(open_copies(evidence));
-    let reads_clock = origin.config().declares(|it| it.reads_clock);
-    if reads_clock && evidence.has_time_passed {
+    caveats.extend(clock(origin, plan, evidence));
+    caveats
+}
+
+/// The times that were left out, if the nodes read the clock.
+fn clock(origin: &World, plan: &Plan, evidence: &Evidence) -> Vec<Caveat> {
+    let config = origin.config();
+    if !config.declares(|it| it.reads_clock) {
+        return Vec::new();
+    }
+    if !evidence.has_time_passed {
+        let text = "now() never advanced. Give the budget timers, waits or jumps.";
+        return vec![Caveat::gap("clock", text.to_owned())];
+    }
+    if config.code().is_none() {
         let text = worded!(
-            "now() advanced only to the due times of timers, to a deadline with one of the budget's waits, \
-             or by {0} ms with a wait or a jump.",
+            "The clock advanced only to the due times of timers, or by {0} ms with a wait or a jump.",
             plan.wait_ms
         );
-        caveats.push(Caveat::note("clock", text));
-    } else if reads_clock {
-        let text = "now() never advanced. Give the budget timers, waits or jumps.";
-        caveats.push(Caveat::gap("clock", text.to_owned()));
+        return vec![Caveat::note("clock", text)];
     }
-    caveats
+    let text = |gap: &TimeGap| match gap {
+        TimeGap::ExactValue => worded!(
+            "The code needs the exact value of a time, as in a text, a reply, an index or a product of \
+             times. Only the earliest moment and one {0} ms later were tried; --wait tries another.",
+            plan.wait_ms
+        ),
+        TimeGap::TooComplex => worded!(
+            "The comparisons with now() have too many cases, so some times were not tried. Bound the loops \
+             that depend on a time, or give the budget fewer than {0} waits.",
+            plan.budget.of(Surprise::Wait).max(1)
+        ),
+        TimeGap::TooLate => worded!(
+            "A comparison with now() changes only after {0} ms, where the clock ends. Use shorter times, or \
+             None for “never”.",
+            crate::world::bounds::CLOCK_MS_MAX
+        ),
+    };
+    evidence.time_gaps.iter().map(|gap| Caveat::gap("clock", text(gap))).collect()
 }
 
 pub(super) fn cluster_size(origin: &World) -> String {

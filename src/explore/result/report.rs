@@ -231,9 +231,25 @@ fn assumptions(worlds: &Worlds) -> Vec<String> {
     }
     let (has_timers, loses) = (!origin.sheet().timers.is_empty(), config.crash_loses_messages());
     let is_in_order = design.is_some_and(|it| it.has_ordered_timers);
+    let reads_clock = design.is_some_and(|it| it.reads_clock);
+    if reads_clock && budget.of(Surprise::Jump) > 0 && !worlds.plan().is_narrowed(Surprise::Jump) {
+        all.push(worded!(
+            "A jump sets a clock ahead by up to {0} ms (--wait).",
+            worlds.plan().wait_ms
+        ));
+    }
     let sentences = [
         (!origin.keeps_order(), "Messages take any time, and arrive in any order."),
         (origin.keeps_order(), "Messages take any time, and keep their order on an ordered link."),
+        (
+            origin.keeps_order() && config.has_streams(),
+            "A link between nodes is a stream: after a loss it loses all later messages, until either end \
+             restarts, a partition heals or the faults end.",
+        ),
+        (
+            reads_clock,
+            "Time passes only with timers and waits. A wait has any length, and a run lasts under ten years.",
+        ),
         (has_timers && !is_in_order, "Timers fire in any order, whatever their durations."),
         (has_timers && is_in_order, "Timers fire as their durations allow, and no node pauses."),
         (may_crash && config.restarts(), "A crashed node restarts from its disk."),

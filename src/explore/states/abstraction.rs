@@ -26,7 +26,8 @@ pub(super) struct Abstraction {
     threshold: usize,
     /// True if a message that exceeded the threshold in some state is summarised in all later states too.
     /// That leaves two counts for each message instead of four.
-    is_coarse: bool,
+    /// Repeating timers then also lose their due times, if the code reads the clock.
+    pub is_coarse: bool,
     /// An exact copy and the summary of each message that has exceeded the threshold.
     summarised: Mutex<FingerprintTable<[Arc<Flying>; 2]>>,
 }
@@ -92,6 +93,14 @@ impl Abstraction {
             }
         }
         cases
+    }
+
+    /// The summary of a message.
+    pub fn summary(&self, exact: &Arc<Flying>) -> Arc<Flying> {
+        Arc::clone(
+            &locked(&self.summarised)
+                .get_or_make(exact.hash, || [Arc::clone(exact), summary_of(exact)])[1],
+        )
     }
 
     /// Replaces copies by summaries. Returns the hashes of the messages that gained extra copies.

@@ -1,33 +1,44 @@
-//! The parts of a state that only some designs have.
+//! The components of a state that only some designs have.
 
 use std::sync::Arc;
 
+use language::symbolic::Term;
+
 use super::base_state::BaseState;
 use super::branch::Branch;
-use super::moves::Move;
+use super::moves::{Move, is_key_of};
+use super::time::Timing;
+use super::worlds::{Situation, Worlds};
 use super::zone::Zone;
 use crate::model::action::ActionKind;
 use crate::model::ids::NodeId;
 use crate::protocol::TimerChange;
 use crate::protocol::symmetry::Renaming;
-use crate::world::World;
+use crate::world::{BrokenLinks, World};
 use stdx::stable_hash::hash_of;
 
-/// What a state has beside its world and its budget.
-#[derive(Default)]
+type TimerChanges<'a> = &'a [(NodeId, TimerChange)];
+
+/// The components of a state besides its world, its messages and its budget.
+#[derive(Clone, Default)]
 pub(super) struct Annex {
     /// True if the choices of `on_start` are yet to be made.
     pub is_unstarted: bool,
+    /// For timers in order, unless the code reads the clock.
     zone: Option<Zone>,
-    /// The state one step earlier, if a property that is judged by state reads it.
+    /// For code that reads the clock.
+    pub timing: Option<Timing>,
+    pub broken_links: BrokenLinks,
+    /// The predecessor, if a property that the search evaluates for each state has the input `before`.
     pub before: Option<Arc<BaseState>>,
     pub hash: u64,
 }
 
 impl Annex {
-    fn hashed(mut self) -> Arc<Self> {
+    pub fn hashed(mut self) -> Arc<Self> {
         let before = self.before.as_ref().map(|base| base.split.projection());
-        self.hash = hash_of(&(self.is_unstarted, &self.zone, before));
+        self.hash =
+            hash_of(&(self.is_unstarted, &self.zone, &self.timing, &self.broken_links, before));
         Arc::new(self)
     }
 
@@ -41,37 +52,38 @@ impl Annex {
         Annex { is_unstarted: true, ..Annex::default() }.hashed()
     }
 
-    /// That of a first state. `start` has the timers of `on_start`, if nothing has happened since.
+    /// The annex of an initial state. `start` has the timers of `on_start`, if nothing has happened since.
     pub fn first(
         world: &World,
         base: &Arc<BaseState>,
         start: Option<&Branch>,
     ) -> Option<Arc<Self>> {
         let program = world.config().code()?.program();
-        let design = program.design();
+        let (design, changes) = (program.design(), start.map_or(&[][..], |start| &start.timers));
         let by_state = program.invariants.iter().filter(|invariant| invariant.reads_messages());
         let reads_before =
             by_state.chain(&program.goals).chain(&design.sometimes).any(|it| it.reads_before());
-        // Code that reads the clock needs a time, not bounds on it: see `Move::action`.
-        let zone = (design.has_ordered_timers && !design.reads_clock).then(|| {
-            let mut zone = Zone::new();
+        let before = reads_before.then(|| Arc::clone(base));
+        let mut annex =
+            Annex { before, broken_links: world.broken_links().clone(), ..Annex::default() };
+        if design.reads_clock {
+            update_timing(annex.timing.insert(Timing::new(world)), changes, Vec::new(), world);
+        } else if design.has_ordered_timers {
+            let zone = annex.zone.insert(Zone::new());
             for (timer, due_ms) in world.due_times() {
                 let left_ms = due_ms.saturating_sub(world.now_ms()) as i64;
                 zone.arm(timer, left_ms, left_ms);
             }
-            change_timers(&mut zone, start.map_or(&[], |start| &start.timers), world);
-            zone
-        });
-        let before = reads_before.then(|| Arc::clone(base));
-        (zone.is_some() || reads_before)
-            .then(|| Annex { zone, before, ..Annex::default() }.hashed())
+            update_zone(zone, changes, world);
+        }
+        (annex.has_due_times() || reads_before || design.is_stream()).then(|| annex.hashed())
     }
 
-    pub fn has_zone(&self) -> bool {
-        self.zone.is_some()
+    pub fn has_due_times(&self) -> bool {
+        self.zone.is_some() || self.timing.is_some()
     }
 
-    /// False if a move fires a timer that cannot be due yet.
+    /// The guard of the zone: false if a move fires a timer that cannot be due yet.
     pub fn allows(&self, step: &Move) -> bool {
         match (step, &self.zone) {
             (Move::Act(ActionKind::Fire { node, timer }), Some(zone)) => {
@@ -81,38 +93,73 @@ impl Annex {
         }
     }
 
-    /// That of the state after a move that it allows, made in `base`.
-    pub fn after(
-        self: &Arc<Self>,
-        base: &Arc<BaseState>,
-        step: &Move,
-        branch: &Branch,
-        origin: &World,
-    ) -> Arc<Self> {
-        use ActionKind::{Corrupt, Crash, Fire, JumpClock};
-        let is_timed =
-            matches!(step, Move::Act(Fire { .. } | Crash(_) | Corrupt(_) | JumpClock { .. }));
-        if !is_timed && branch.timers.is_empty() && self.before.is_none() {
-            return Arc::clone(self);
+    /// The annex at the end of faults, when all connections reopen.
+    pub fn without_faults(self: Arc<Self>) -> Arc<Self> {
+        match self.broken_links.is_empty() {
+            true => self,
+            false => Annex { broken_links: BrokenLinks::default(), ..(*self).clone() }.hashed(),
         }
-        let mut zone = self.zone.clone();
-        if let Some(zone) = &mut zone {
-            match step {
-                Move::Act(Fire { node, timer }) => zone.fire((*node, *timer)),
-                Move::Act(Crash(node) | Corrupt(node) | JumpClock { node, .. }) => {
-                    zone.remove(|(owner, _)| owner == *node);
-                }
-                _ => {}
-            }
-            change_timers(zone, &branch.timers, origin);
-        }
-        let before = self.before.as_ref().map(|_| Arc::clone(base));
-        Annex { zone, before, ..Annex::default() }.hashed()
     }
 }
 
-/// Ends a step. The rates of clocks are those of the origin, since a search changes none.
-fn change_timers(zone: &mut Zone, changes: &[(NodeId, TimerChange)], origin: &World) {
+impl Worlds {
+    /// The annex of the successor by a branch of a move.
+    #[inline]
+    pub(super) fn annex_after(
+        &self,
+        state: &Situation,
+        step: &Move,
+        branch: &Branch,
+    ) -> Option<Arc<Annex>> {
+        let annex = state.annex.as_ref()?;
+        let is_plain = matches!(step, Move::Deliver(_)) || step.is_action();
+        Some(match is_plain && branch.timers.is_empty() && annex.before.is_none() {
+            true => Arc::clone(annex),
+            false => self.updated(Annex::clone(annex), state, step, branch).hashed(),
+        })
+    }
+
+    fn updated(&self, mut annex: Annex, state: &Situation, step: &Move, branch: &Branch) -> Annex {
+        use ActionKind::{Corrupt, Crash, Fire, JumpClock};
+        let fired =
+            if let Move::Act(Fire { node, timer }) = *step { Some((node, timer)) } else { None };
+        let stops =
+            |owner| matches!(*step, Move::Act(Crash(node) | Corrupt(node)) if node == owner);
+        if let Some(zone) = &mut annex.zone {
+            let jumps = |owner| matches!(*step, Move::Act(JumpClock { node, .. }) if node == owner);
+            fired.into_iter().for_each(|timer| zone.fire(timer));
+            zone.remove(|(owner, _)| stops(owner) || jumps(owner));
+            update_zone(zone, &branch.timers, self.origin());
+        }
+        if let Some(timing) = &mut annex.timing {
+            timing.remove_timers(|timer| fired == Some(timer) || stops(timer.0));
+            update_timing(timing, &branch.timers, self.delays(state, step, branch), self.origin());
+            let widens = state.is_fair && self.abstraction.as_ref().is_some_and(|it| it.is_coarse);
+            for &(node, change) in branch.timers.iter().filter(|_| widens) {
+                if let TimerChange::Arm { timer, .. } = change {
+                    timing.widen((node, timer), fired == Some((node, timer)));
+                }
+            }
+        }
+        match step {
+            Move::Act(action) => annex.broken_links.reopen(action),
+            Move::Drop(key) => {
+                let lost = state.messages.iter().find(|it| is_key_of(*key, it.hash));
+                if let Some(link) =
+                    lost.and_then(|it| self.origin().config().stream_of(&it.envelope))
+                {
+                    annex.broken_links.insert(link);
+                }
+            }
+            _ => {}
+        }
+        annex.before = annex.before.map(|_| Arc::clone(&state.base));
+        annex
+    }
+}
+
+/// Applies a handler's changes, and lets time pass. A search changes no rate, so the origin has them all.
+fn update_zone(zone: &mut Zone, changes: TimerChanges<'_>, origin: &World) {
     for &(node, change) in changes {
         match change {
             TimerChange::Disarm(timer) => zone.remove(|other| other == (node, timer)),
@@ -124,4 +171,26 @@ fn change_timers(zone: &mut Zone, changes: &[(NodeId, TimerChange)], origin: &Wo
         }
     }
     zone.elapse();
+}
+
+/// Applies a handler's changes. `delays` is empty if the numbers in the changes are all constants.
+fn update_timing(
+    timing: &mut Timing,
+    changes: TimerChanges<'_>,
+    delays: Vec<[Term; 2]>,
+    origin: &World,
+) {
+    let mut delays = delays.into_iter();
+    for &(node, change) in changes {
+        match change {
+            TimerChange::Disarm(timer) => timing.remove_timers(|other| other == (node, timer)),
+            TimerChange::Arm { timer, min_ms, max_ms } => {
+                timing.arm(
+                    (node, timer),
+                    delays.next().unwrap_or([min_ms, max_ms].map(Term::constant)),
+                    origin,
+                );
+            }
+        }
+    }
 }

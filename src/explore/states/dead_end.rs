@@ -7,7 +7,6 @@ use super::expand::Scope;
 use super::worlds::{Situation, Worlds};
 use crate::explore::request::{CONVERGED, LIVENESS};
 use crate::explore::search::{Finding, Visit};
-use crate::model::budget::Budget;
 use stdx::worded;
 
 impl Worlds {
@@ -25,14 +24,14 @@ impl Worlds {
                 && (is_stability(goal) || !self.is_true(goal, state))
         };
         let goal = self.goals().iter().find(is_false)?;
-        let is_dead_end = !self.has_successor(state, Scope::FairActions)
-            && self.deadlines.of(state, enabled, self.plan()).is_empty();
+        let is_dead_end =
+            !self.has_successor(state, Scope::FairActions) && !self.has_time_stalled();
         is_dead_end.then(|| self.liveness_violation(goal, state, true))
     }
 
-    /// True if a step other than a wait is enabled after the end of faults.
+    /// True if a transition is enabled after the end of faults.
     fn has_successor(&self, state: &Situation, scope: Scope) -> bool {
-        let state = Situation { left: Budget::default(), ..state.clone().without_faults() };
+        let state = state.clone().without_faults();
         let mut exists = false;
         let visit: Visit<'_, Self> = &mut |_, _, _| {
             exists = true;

@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
+use super::time::TimeGap;
 use crate::explore::request::liveness::Outlook;
 use crate::model::budget::Surprise;
 use crate::protocol::Opaque;
@@ -40,6 +41,7 @@ pub struct Evidence {
     /// True if the bound on copies blocked an action within the budget.
     pub(in crate::explore) has_blocked_action: bool,
     pub(in crate::explore) has_time_passed: bool,
+    pub(in crate::explore) time_gaps: Vec<TimeGap>,
     pub(in crate::explore) cycles: CycleEvidence,
     #[serde(skip)]
     pub(super) module_steps: SortedMap<u64, Opaque>,
@@ -102,6 +104,7 @@ impl Evidence {
         self.has_large_choice |= other.has_large_choice;
         self.has_blocked_action |= other.has_blocked_action;
         self.has_time_passed |= other.has_time_passed;
+        other.time_gaps.into_iter().for_each(|gap| self.add_time_gap(gap));
         if other.cycles != CycleEvidence::default() {
             self.cycles = other.cycles;
         }
@@ -112,6 +115,12 @@ impl Evidence {
         self.add_lines(&record.lines);
         if self.module_steps.len() < MODULE_STEPS_MAX {
             self.module_steps.extend(record.module_step.clone());
+        }
+    }
+
+    pub(super) fn add_time_gap(&mut self, gap: TimeGap) {
+        if !self.time_gaps.contains(&gap) {
+            self.time_gaps.push(gap);
         }
     }
 

@@ -1,5 +1,7 @@
 //! All that may happen next in one state, in a fixed order: messages, calls, the rest.
 
+mod timed;
+
 use std::sync::Arc;
 
 use language::Fairness;
@@ -165,6 +167,9 @@ impl<'a> Expansion<'a> {
 
     /// Looks at all that may happen.
     pub fn take(&mut self, caches: &mut Caches<'_>, scope: Scope) -> Pruned {
+        if self.state.timing().is_some_and(|timing| self.split_or_wait(timing, scope)) {
+            return self.pruned;
+        }
         if scope == Scope::FirstMessage {
             self.deliver(caches, 0);
             return self.pruned;
@@ -175,12 +180,6 @@ impl<'a> Expansion<'a> {
                 if scope == Scope::All || self.fairness(step) != Fairness::None {
                     self.act(caches, &Step { step, key, message: None, left, called });
                 }
-            }
-            if let Some(left) = left.less(Surprise::Wait) {
-                let last_ms =
-                    self.deadlines_ms().pop().filter(|ms| *ms > self.space.plan().wait_ms);
-                let step = &last_ms.map_or(Move::Wait, Move::wait);
-                self.act(caches, &Step { step, key: step.key(), message: None, left, called });
             }
             return self.pruned;
         }
@@ -207,22 +206,9 @@ impl<'a> Expansion<'a> {
                 let called = self.state.called | bit;
                 // Small numbers, which no hash of a message or call is.
                 self.act(caches, &Step { step, key: place as u64, message: None, left, called });
-                if matches!(step, Move::Wait) {
-                    for ms in self.deadlines_ms() {
-                        let step = &Move::wait(ms);
-                        self.act(
-                            caches,
-                            &Step { step, key: step.key(), message: None, left, called },
-                        );
-                    }
-                }
             }
         }
         self.pruned
-    }
-
-    fn deadlines_ms(&self) -> Vec<u32> {
-        self.space.deadlines.of(self.state, self.enabled, self.space.plan())
     }
 
     /// The budget after a surprise; `None`, and counted, where it is used up.
@@ -235,6 +221,12 @@ impl<'a> Expansion<'a> {
     /// Makes a move.
     fn act(&mut self, caches: &mut Caches<'_>, step: &Step<'_>) {
         let state = self.state;
+        if state
+            .timing()
+            .is_some_and(|timing| !self.goes_on || self.act_in_time(caches, step, timing))
+        {
+            return;
+        }
         self.act_as(
             caches,
             step,
@@ -340,7 +332,14 @@ impl<'a> Expansion<'a> {
         }
         let (space, state) = (self.space, self.state);
         let (bases, plan) = (&space.bases, space.plan());
-        let Consequence { sums, branch, sent, .. } = *effect;
+        let Consequence { sums, branch, mut sent, .. } = *effect;
+        let annex = space.annex_after(state, like, branch);
+        let kept: Vec<_>;
+        if let Some(broken) = annex.as_ref().map(|it| &it.broken_links).filter(|it| !it.is_empty())
+        {
+            kept = sent.iter().filter(|it| !broken.lose(&it.envelope)).cloned().collect();
+            sent = &kept;
+        }
         let is_same_core = sums[0] == state.base.sums[0];
         let mut left = step.left;
         if space.copies.blocks(state, like, sent, !is_same_core) && space.abstraction.is_none() {
@@ -349,9 +348,6 @@ impl<'a> Expansion<'a> {
                 return self.record(step, branch, false);
             };
             left = less;
-        }
-        if state.is_fair && !is_same_core && !like.is_wait() {
-            left = state.fair_budget();
         }
         space.note_transition(state, &left);
         if let Some(handler) = branch.handler
@@ -365,7 +361,7 @@ impl<'a> Expansion<'a> {
                 .is_some_and(|used| plan.needs_messages() || state.messages[used].is_ordered)
                 || state.is_fair
                 || (!branch.timers.is_empty()
-                    && state.annex.as_ref().is_some_and(|it| it.has_zone()))
+                    && state.annex.as_ref().is_some_and(|it| it.has_due_times()))
         };
         if plan.reductions.idle && sent.is_empty() && is_same_core && !is_missed() {
             self.pruned.idle += 1;
@@ -389,8 +385,6 @@ impl<'a> Expansion<'a> {
             &other
         };
         let least = change.least_sum(state, [&self.network, rest], sums);
-        let annex =
-            state.annex.as_ref().map(|it| it.after(&state.base, like, branch, space.origin()));
         let fingerprint = state.fingerprint(least.wrapping_add(order(self, &change)), &annex);
         let mut make = || change.situation(state, base(), left, step.called, annex.clone());
         self.record(step, branch, true);
@@ -415,7 +409,8 @@ impl<'a> Expansion<'a> {
                 continue;
             }
             let (hash, called) = (flying.hash, state.called);
-            if let Some(left) = copied {
+            let stream = || self.space.origin().config().stream_of(envelope);
+            if let Some(left) = copied.filter(|_| stream().is_none()) {
                 let step =
                     Step { step: &Move::Duplicate(hash), key: hash, message: None, left, called };
                 if !is_ordered {
@@ -430,7 +425,16 @@ impl<'a> Expansion<'a> {
                 && (is_ordered || plan.needs_messages())
                 && (state.base.split.is_undeliverable(envelope) || is_orphan(state, envelope));
             if let Some(left) = if is_free { Some(state.left) } else { dropped } {
-                let change = Change { without: Some(place), lost: Vec::new(), sent: &[] };
+                let suffix = |link| {
+                    (place + 1..state.messages.len())
+                        .filter(|later| state.messages[*later].envelope.link() == Some(link))
+                        .collect()
+                };
+                let change = Change {
+                    without: Some(place),
+                    lost: stream().map_or_else(Vec::new, suffix),
+                    sent: &[],
+                };
                 let older = if is_ordered { equal().count() as u64 } else { 0 };
                 let step = &Move::Drop(hash.wrapping_add(older));
                 self.remain(&Step { step, key: hash, message: None, left, called }, &change);
@@ -474,7 +478,7 @@ impl<'a> Expansion<'a> {
         all.push(Transition {
             step: Some(step.step.clone()),
             branch: branch.clone(),
-            event: if step.step.is_wait() { Move::Wait.key() } else { step.key },
+            event: step.key,
             fairness: self.fairness(step.step),
             is_taken,
             ..Transition::default()
@@ -500,7 +504,9 @@ impl<'a> Expansion<'a> {
             let reactions = caches.reactions.of(&self.space.bases, base, event, self.space.plan());
             if reactions.is_some_and(|all| all.iter().all(|reaction| reaction.is_idle)) {
                 self.pruned.idle += 1;
-            } else if self.can_arrive(envelope, messages) {
+            } else if self.can_arrive(envelope, messages)
+                && self.state.annex.as_ref().is_none_or(|it| !it.broken_links.lose(envelope))
+            {
                 let key = envelope.hash;
                 let step = Step { step, key, message: None, left: *left, called: *called };
                 self.act_as(caches, &step, &Move::Deliver(key), Some(envelope));
@@ -518,8 +524,7 @@ impl<'a> Expansion<'a> {
         let rest = self.space.bases.renamings.rest(&step.left, step.called);
         let least = change.least_sum(state, [&self.network, &rest], &state.base.sums);
         let (base, branch) = (&state.base, &Branch::default());
-        let annex =
-            state.annex.as_ref().map(|it| it.after(base, step.step, branch, self.space.origin()));
+        let annex = self.space.annex_after(state, step.step, branch);
         let fingerprint = state.fingerprint(least.wrapping_add(order(self, change)), &annex);
         let mut make =
             || change.situation(state, Arc::clone(base), step.left, step.called, annex.clone());

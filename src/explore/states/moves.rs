@@ -1,5 +1,5 @@
-//! The steps of a search through worlds: actions whose messages are known by content, since ids
-//! differ between two orders of the same events.
+//! The labels of transitions: actions that name a message by its content, since message ids differ between
+//! two orders of the same events.
 
 use crate::explore::request::{Plan, leads};
 use crate::model::action::{Action, ActionKind};
@@ -10,24 +10,24 @@ use crate::world::bounds::MESSAGES_MAX;
 use crate::world::{Envelope, World};
 use stdx::stable_hash::{hash_of, scramble};
 
-/// An action, wherever it happens.
+/// An action, independent of the run in which it happens.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Move {
     /// The message of this hash arrives. A hash that no message has stands for any move with the outcomes of
     /// its choices; [`super::Worlds::actions`] resolves it.
     Deliver(u64),
-    /// It is lost. On an ordered link the number of equal messages before it is added to the hash.
+    /// The message is lost. On an ordered link the number of older copies is added to the hash.
     Drop(u64),
-    /// It is copied. On an ordered link a copy stays beside its original: the first message is copied, and
-    /// the copy arrives at once.
+    /// The message is copied. On an ordered link a copy stays beside its original: the first message is
+    /// copied, and the copy arrives at once.
     Duplicate(u64),
-    /// A client calls an operation on offer.
+    /// A client calls an allowed operation.
     Call {
         /// The caller.
         client: ClientId,
         /// The node that it asks.
         node: NodeId,
-        /// The operation, among those on offer.
+        /// The index of the operation in [`Plan::offers`].
         offer: u8,
     },
     /// Time passes.
@@ -39,20 +39,13 @@ pub enum Move {
 /// Applies an action; `None` where it is impossible.
 type Apply<'a> = &'a mut dyn FnMut(&mut World, Action) -> Option<()>;
 
-/// In a jump of the clock, all nodes.
-const EVERYONE: NodeId = NodeId(u16::MAX);
-
 impl Move {
-    /// A wait of its own length. [`Move::Wait`] is released and has no place for one, so all clocks jump.
-    pub(super) fn wait(ms: u32) -> Self {
-        Move::Act(ActionKind::JumpClock { node: EVERYONE, ahead_ms: ms })
+    /// The label of the move in one of several cases of a state.
+    pub(super) fn in_case(&self, index: usize) -> Self {
+        if index == 0 { self.clone() } else { Move::Deliver(hash_of(&(self, index))) }
     }
 
-    pub(super) fn is_wait(&self) -> bool {
-        matches!(self, Move::Wait | Move::Act(ActionKind::JumpClock { node: EVERYONE, .. }))
-    }
-
-    /// A number that tells it apart from other messages and calls that may happen in one world.
+    /// A hash that differs between the moves of one state.
     pub(in crate::explore) fn key(&self) -> u64 {
         match self {
             Move::Deliver(hash) => *hash,
@@ -65,18 +58,18 @@ impl Move {
         }
     }
 
-    /// True if it calls an `action_` function.
+    /// True if the move calls an `action_` function.
     pub(super) fn is_action(&self) -> bool {
         matches!(self, Move::Act(kind) if matches!(Command::of(kind), Some(Command::Action(_))))
     }
 
-    /// The node whose incoming messages it loses.
+    /// The node whose incoming messages the move loses.
     pub(super) fn loses_inbox(&self, world: &World) -> Option<Endpoint> {
         let Move::Act(ActionKind::Crash(node)) = self else { return None };
         (world.config().crash_loses_messages() == Some(true)).then_some(Endpoint::Node(*node))
     }
 
-    /// A bit for each operation or other action on offer that it is.
+    /// A bit for each allowed operation or action of the plan that equals the move.
     pub(super) fn offers(&self, plan: &Plan) -> u32 {
         let called = |offer: &Operation| match self {
             Move::Call { offer: own, .. } => plan.offers[usize::from(*own)] == *offer,
@@ -87,16 +80,16 @@ impl Move {
         all.rev().fold(0, |bits, is_it| bits << 1 | u32::from(is_it))
     }
 
-    /// Makes the move in a world and tells of each of its actions; `None` where it is impossible.
+    /// Applies the move to a world and reports each of its actions; `None` if the move is not enabled.
     pub(super) fn carry_out(
         &self,
         world: &mut World,
         plan: &Plan,
-        tell: &mut dyn FnMut(Action),
+        report: &mut dyn FnMut(Action),
     ) -> Option<()> {
         let mut apply = |world: &mut World, action: Action| {
             world.apply(&action).ok()?;
-            tell(action);
+            report(action);
             Some(())
         };
         // In a whole run, a link still holds the messages that the search has taken out.
@@ -118,13 +111,16 @@ impl Move {
         if action.kind != ActionKind::Wait && action.at_ms > world.now_ms() {
             apply(world, ActionKind::Wait.at(action.at_ms))?;
         }
+        let mut lost = Vec::new();
+        if let ActionKind::Drop(message) = action.kind {
+            lost.extend(world.behind(world.envelope(message)?).map(|it| it.id));
+        }
         apply(world, action)?;
         if let Some(node) = self.loses_inbox(world) {
-            let lost: Vec<_> =
-                world.envelopes().filter(|it| it.to == node).map(|it| it.id).collect();
-            for message in lost {
-                apply(world, ActionKind::Drop(message).at(world.now_ms()))?;
-            }
+            lost.extend(world.envelopes().filter(|it| it.to == node).map(|it| it.id));
+        }
+        for message in lost {
+            apply(world, ActionKind::Drop(message).at(world.now_ms()))?;
         }
         let is_lie = matches!(self, Move::Act(ActionKind::Lie { .. }));
         let is_prompt = matches!(self, Move::Call { .. }) && plan.reductions.prompt;
@@ -141,18 +137,12 @@ impl Move {
         Some(())
     }
 
-    /// The action in a world, the first one where a move has two; `None` where it is impossible.
+    /// The first action of the move in a world; `None` if the move is not enabled.
     fn action(&self, world: &World, plan: &Plan) -> Option<Action> {
         let message = |hash: u64| message_of(world, hash);
         let now_ms = world.now_ms();
-        let reads_clock = world.config().declares(|it| it.reads_clock);
-        // With timers in order, the clock cannot pass a due time.
-        let is_in_order =
-            reads_clock && world.config().design().is_some_and(|it| it.has_ordered_timers);
-        let first_due_ms =
-            is_in_order.then(|| world.due_times().map(|(_, due_ms)| due_ms).min()).flatten();
-        let latest_ms = first_due_ms.unwrap_or(u64::MAX).max(now_ms);
-        let wait = |ms: u32| Some(ActionKind::Wait.at(latest_ms.min(now_ms + u64::from(ms))));
+        // Source code has symbolic time instead.
+        let is_timed_module = world.config().declares(|it| it.reads_clock && it.code.is_none());
         let kind = match self {
             Move::Deliver(hash) => ActionKind::Deliver(message(*hash)?),
             Move::Drop(hash) => ActionKind::Drop(message(*hash)?),
@@ -163,13 +153,10 @@ impl Move {
                 node: Some(*node),
                 operation: plan.offers.get(usize::from(*offer))?.clone(),
             },
-            Move::Wait => return wait(plan.wait_ms),
-            Move::Act(ActionKind::JumpClock { node: EVERYONE, ahead_ms }) => {
-                return wait(*ahead_ms);
-            }
-            Move::Act(kind @ ActionKind::Fire { node, timer }) if reads_clock => {
+            Move::Wait => return Some(ActionKind::Wait.at(now_ms + u64::from(plan.wait_ms))),
+            Move::Act(kind @ ActionKind::Fire { node, timer }) if is_timed_module => {
                 let (_, due_ms) = world.due_times().find(|(it, _)| *it == (*node, *timer))?;
-                return (due_ms <= latest_ms).then(|| kind.clone().at(due_ms.max(now_ms)));
+                return Some(kind.clone().at(due_ms.max(now_ms)));
             }
             Move::Act(kind) => kind.clone(),
         };
@@ -177,12 +164,16 @@ impl Move {
     }
 }
 
+/// True if a key names a copy of the message with this hash.
+pub(super) fn is_key_of(key: u64, hash: u64) -> bool {
+    key.wrapping_sub(hash) < MESSAGES_MAX as u64
+}
+
 /// The message of a key: the hash of sender, receiver and content, plus the number of older equal messages.
 pub(in crate::explore) fn message_of(world: &World, key: u64) -> Option<MessageId> {
-    let older = |envelope: &Envelope| key.wrapping_sub(envelope.hash);
-    let first = world.envelopes().find(|envelope| older(envelope) < MESSAGES_MAX as u64)?;
+    let first = world.envelopes().find(|envelope| is_key_of(key, envelope.hash))?;
     let mut equal = world.envelopes().filter(|envelope| envelope.hash == first.hash);
-    equal.nth(older(first) as usize).map(|envelope| envelope.id)
+    equal.nth(key.wrapping_sub(first.hash) as usize).map(|envelope| envelope.id)
 }
 
 /// The key of a message. Equal messages have one key, unless their link keeps their order.

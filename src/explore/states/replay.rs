@@ -1,13 +1,13 @@
 //! From the steps of a search to the actions that repeat them in a whole world.
 
-use super::branch::Branch;
 use super::expand::Transition;
 use super::moves::Move;
+use super::time::solutions;
 use super::worlds::{Situation, Worlds};
 use crate::explore::search::Space;
 use crate::model::action::{Action, ActionKind};
 use crate::model::command::Command;
-use crate::model::ids::NodeId;
+use crate::model::ids::{MessageId, NodeId};
 use crate::world::{Envelope, SplitWorld, World};
 
 /// The step after which a run has no more faults, and timers cost nothing. It is no action.
@@ -16,6 +16,24 @@ pub(in crate::explore) const END_OF_FAULTS: Move = Move::Act(ActionKind::Wait);
 /// The step that marks the beginning of a loop.
 pub(in crate::explore) fn loop_mark() -> Move {
     Move::Act(Command::Loop.at(NodeId(0)))
+}
+
+/// A world with the actions that led to it.
+struct Replay {
+    world: World,
+    actions: Vec<Action>,
+}
+
+impl Replay {
+    fn apply(&mut self, action: Action) -> Option<()> {
+        self.world.apply(&action).ok().map(|()| self.actions.push(action))
+    }
+
+    fn drop_all(&mut self, messages: Vec<MessageId>) -> Option<()> {
+        messages
+            .into_iter()
+            .try_for_each(|it| self.apply(ActionKind::Drop(it).at(self.world.now_ms())))
+    }
 }
 
 impl Worlds {
@@ -34,35 +52,70 @@ impl Worlds {
         Some((step, transitions.pop()?, next))
     }
 
+    /// The transition of each step, and the states from the initial one on. Only a state knows which outcomes
+    /// and times a step stands for; without either, no state is computed.
+    fn path(&self, steps: &[Move]) -> (Vec<Transition>, Vec<Situation>) {
+        let (mut transitions, mut states) = (Vec::new(), self.initial());
+        states.retain(|state| self.origin().is_randomised() || state.annex.is_some());
+        for (index, step) in steps.iter().enumerate() {
+            let mut transition = Transition { step: Some(step.clone()), ..Transition::default() };
+            let next = states.get(index).and_then(|state| match step {
+                _ if *step == END_OF_FAULTS => Some(state.clone().without_faults()),
+                _ if *step == loop_mark() => Some(state.clone()),
+                _ => {
+                    let next;
+                    (_, transition, next) = self.successor(state, &mut |other, _| other == step)?;
+                    Some(next)
+                }
+            });
+            states.extend(next);
+            transitions.push(transition);
+        }
+        (transitions, states)
+    }
+
     /// A run as the actions that repeat it in the world that it begins in.
     pub fn actions(&self, steps: &[Move]) -> Option<Vec<Action>> {
-        let (mut world, mut actions) = (self.origin().clone(), Vec::new());
-        // Only a state knows which outcomes a step stands for.
-        let mut state = self.initial().pop().filter(|_| world.is_randomised());
-        let mut is_fair = false;
-        for step in steps {
-            let (mut plain, mut branch) = (Some(step.clone()), Branch::default());
-            if *step == END_OF_FAULTS {
-                (state, plain, is_fair) = (state.map(Situation::without_faults), None, true);
-            } else if let Some(before) = state.as_ref().filter(|_| *step != loop_mark()) {
-                let next = self.successor(before, &mut |other, _| other == step);
-                state = next.map(|(_, transition, next)| {
-                    (plain, branch) = (transition.step, transition.branch);
-                    next
-                });
+        let (transitions, states) = self.path(steps);
+        let (solutions, mut is_fair) = (solutions(&states), false);
+        let mut replay = Replay { world: self.origin().clone(), actions: Vec::new() };
+        replay.drop_all(self.origin().severed_messages())?;
+        for (index, Transition { mut step, branch, .. }) in transitions.into_iter().enumerate() {
+            let choice = if step.is_some() { Command::Choice } else { Command::InitialChoice };
+            if step == Some(END_OF_FAULTS) {
+                is_fair = true;
+                step = (!replay.world.broken_links().is_empty())
+                    .then_some(Move::Act(ActionKind::HealAll));
             }
-            let choice = if plain.is_some() { Command::Choice } else { Command::InitialChoice };
+            let target = states.get(index + 1);
+            if let Some(target) = target {
+                let at_ms;
+                (at_ms, step) =
+                    self.concrete([&states[index], target], step, &solutions[index + 1]);
+                if at_ms > replay.world.now_ms() {
+                    replay.apply(ActionKind::Wait.at(at_ms))?;
+                }
+            }
+            let first_new = MessageId(replay.world.messages_sent());
             let choices = branch.outcomes.iter().map(|&(node, it)| Move::Act(choice(it).at(node)));
-            for step in choices.chain(plain) {
-                step.carry_out(&mut world, self.plan(), &mut |action| actions.push(action))?;
+            for step in choices.chain(step) {
+                step.carry_out(&mut replay.world, self.plan(), &mut |action| {
+                    replay.actions.push(action)
+                })?;
+            }
+            if let Some(annex) = target.and_then(|target| target.annex.as_ref()) {
+                let lost = replay
+                    .world
+                    .envelopes()
+                    .filter(|it| it.id >= first_new && annex.broken_links.lose(it));
+                replay.drop_all(lost.map(|it| it.id).collect())?;
             }
             // A loop must end with the very messages with which it began.
-            while is_fair && let Some(action) = self.removal(&world) {
-                world.apply(&action).ok()?;
-                actions.push(action);
+            while is_fair && let Some(action) = self.removal(&replay.world) {
+                replay.apply(action)?;
             }
         }
-        Some(actions)
+        Some(replay.actions)
     }
 
     /// The action that removes a message which the search has left out, if there is one.

@@ -44,6 +44,12 @@ impl Verdicts {
 impl Worlds {
     /// The verdict of a property. A function that fails is false.
     pub(in crate::explore) fn is_true(&self, property: &Handler, state: &Situation) -> bool {
+        if self.goals().iter().any(|goal| goal.line == property.line)
+            && self.has_open_verdicts(state)
+        {
+            // The goal is judged in the cases of the state.
+            return false;
+        }
         let before = state.before().filter(|_| property.reads_before());
         let messages = if property.reads_messages() { &state.messages[..] } else { &[] };
         let earlier = before.map_or(0, |before| before.projection());

@@ -8,7 +8,7 @@
 //! fire when the search wants them to and messages take as long as it wants, so a clock would only
 //! set states apart that are the same; but some protocols compare clocks with moments that they remember
 //! (leases, certificates), and for these time has to pass. What clocks show is part of the state; how
-//! long a timer has still to run is not.
+//! long a timer has still to run is not. Source code that calls `now()` has [symbolic time](super::time).
 //!
 //! **Loss** is a message that is never delivered: no step, no budget, and every message stays
 //! deliverable until it is delivered or dead. Liveness and ordered links can tell that from a loss; there a
@@ -24,20 +24,20 @@ use super::annex::Annex;
 use super::base_state::{BaseState, BaseStates, locked};
 use super::branch::{Branch, Branches};
 use super::copies::CopyBound;
-use super::deadlines::Deadlines;
 use super::evidence::{CycleEvidence, Evidence};
 use super::expand::{Caches, Expansion, Scope, Transition};
 use super::moves::Move;
 use super::orbits::Orbits;
 use super::reactions::Reactions;
 use super::symmetry::{Flying, Renamings, Sums};
+use super::time::Time;
 use super::verdicts::Verdicts;
 use crate::explore::request::Judged;
 use crate::explore::request::liveness;
 use crate::explore::request::{Goal, Plan};
 use crate::explore::search::{Finding, Pruned, Space, Visit};
 use crate::history::promise::is_telling;
-use crate::model::budget::{Budget, Surprise};
+use crate::model::budget::Budget;
 use crate::model::ids::{Endpoint, NodeId};
 use crate::protocol::Sheet;
 use crate::protocol::node_module::DigestCheck;
@@ -82,15 +82,8 @@ impl Situation {
 
     /// The same world, in which only messages, timers, retries and actions happen from now on.
     pub(in crate::explore) fn without_faults(self) -> Self {
-        Situation { left: self.fair_budget(), called: 0, is_fair: true, ..self }
-    }
-
-    /// The budget after the end of faults, and after each change of a node from then on. Time passes until it
-    /// has outlasted all deadlines; if it went on, no state would repeat.
-    pub(super) fn fair_budget(&self) -> Budget {
-        const WAITS: u8 = 4;
-        let reads_clock = self.base.split.config().declares(|it| it.reads_clock);
-        Budget::default().with(Surprise::Wait, if reads_clock { WAITS } else { 0 })
+        let annex = self.annex.map(Annex::without_faults);
+        Situation { left: Budget::default(), called: 0, is_fair: true, annex, ..self }
     }
 
     pub(in crate::explore) fn is_fair(&self) -> bool {
@@ -141,7 +134,7 @@ pub struct Worlds {
     /// True if a reaction and its verdict are all that a transition needs.
     pub(super) is_direct: bool,
     pub(super) verdicts: Verdicts,
-    pub(super) deadlines: Deadlines,
+    pub(super) time: Time,
     /// The transitions of each handler, within the budget and after the end of faults.
     pub(super) handlers: Vec<[AtomicU64; 2]>,
     is_counting: AtomicBool,
@@ -190,7 +183,7 @@ impl Worlds {
             copies: CopyBound::new(origin.config()),
             abstraction: None,
             nested_reactions: Mutex::default(),
-            deadlines: Deadlines::default(),
+            time: Time::default(),
             within_budget: OnceLock::new(),
             digests: Mutex::default(),
             keeps_order,
@@ -301,7 +294,9 @@ impl Worlds {
 
     /// The state of a world in which the search has done nothing.
     fn first(&self, world: World, start: Option<&Branch>) -> Situation {
-        let (base, messages) = self.bases.of(world.clone().searched(), &self.plan);
+        let mut searched = world.clone().searched();
+        searched.forget_broken_links();
+        let (base, messages) = self.bases.of(searched, &self.plan);
         let annex = Annex::first(&world, &base, start);
         Situation { base, messages, left: self.plan.budget, called: 0, annex, is_fair: false }
     }

@@ -9,7 +9,7 @@ use stdx::stable_hash::hash_of;
 
 type Timer = (NodeId, TimerId);
 
-/// The possible due times of running timers. One that is not in it may fire at any time.
+/// The possible due times of running timers. A timer that is not in the zone may fire at any time.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Zone {
     /// Sorted. Moment 0 is the present, and moment `i + 1` the due time of timer `i`.

@@ -56,6 +56,7 @@ pub(super) struct Checked<'a> {
     messages: Vec<(u16, u16, &'a language::Message)>,
     ghost: Option<&'a Graph>,
     now_ms: u64,
+    symbolic_now: Option<&'a language::Value>,
     setup: Setup,
 }
 
@@ -97,6 +98,7 @@ impl<'a> Checked<'a> {
             messages: if property.reads_messages() { messages(code, cluster) } else { Vec::new() },
             ghost: code.ghost(cluster.state.variables),
             now_ms: cluster.state.now_ms,
+            symbolic_now: cluster.state.symbolic_now,
             setup,
         }
     }
@@ -149,6 +151,7 @@ impl<'a> Checked<'a> {
         (snapshot.nodes, snapshot.everyone, snapshot.before) = (&nodes, &everyone, &before);
         (snapshot.messages, snapshot.ghost, snapshot.now_ms) =
             (&self.messages, self.ghost, self.now_ms as i64);
+        snapshot.symbolic_now = self.symbolic_now;
         let mut random = |least, _| least;
         visit(&snapshot, self.setup.surroundings(&mut random))
     }

@@ -62,6 +62,7 @@ fn step(
     environment.everyone = &everyone;
     environment.ghost = node.code.ghost(&variables);
     environment.now_ms = now_ms as i64;
+    environment.symbolic_now = oracle.symbolic_now.cloned();
     environment.down = oracle.down;
     environment.restarts = oracle.restarts;
     environment.choose = Some(&mut choose);
@@ -126,7 +127,7 @@ pub(super) fn start(context: &mut Context<'_, Written>, code: Arc<Code>, disk: &
         (Arc::new(Setup::new(context.node_count, context.settings)), &code.program);
     let state = program.ghost_in(setup.nodes, &setup.settings).and_then(|ghost| {
         if context.ghost_variables().is_none() {
-            *context.ghost_variables() = ghost.map(hashed);
+            *context.ghost_variables() = ghost.map(HashedValues::of);
         }
         program.node_in(context.me.0, disk.state.as_deref(), setup.nodes, &setup.settings)
     });
@@ -141,10 +142,6 @@ pub(super) fn start(context: &mut Context<'_, Written>, code: Arc<Code>, disk: &
             Node { failure: Some(problem.to_string().into()), ..Node::new(code, setup, state) }
         }
     }
-}
-
-fn hashed(values: Graph) -> Arc<HashedValues> {
-    Arc::new(HashedValues { hash: hash_of(&values), values: Arc::new(values) })
 }
 
 /// Lets an event happen to a node. One whose handler fails leaves the node as it was, and the reason in it.
@@ -191,7 +188,7 @@ pub(super) fn happen(context: &mut Context<'_, Written>, node: &mut Node, event:
     }
     node.failure = None;
     if let Some(values) = ghost {
-        *context.ghost_variables() = Some(hashed(values));
+        *context.ghost_variables() = Some(HashedValues::of(values));
     }
     if done.node != *node.state {
         if !peers.is_empty() {

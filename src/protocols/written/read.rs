@@ -156,6 +156,7 @@ fn declarations(code: &Arc<Code>) -> Declarations {
         reads_messages: properties().any(|property| property.reads_messages()),
         reads_before: properties().any(|property| property.reads_before()),
         reads_clock: design.reads_clock,
+        has_streams: design.is_stream(),
         detects_failures: design.detects_failures,
         has_shared_actions: program.has_shared_actions(),
         has_liveness: !program.goals.is_empty(),

@@ -14,7 +14,7 @@ use crate::model::schedule::Schedule;
 use crate::model::view::Field;
 use crate::protocol::cluster::ClusterState;
 use crate::protocol::machine::Renamer;
-use crate::protocol::source_code::{ChangedPart, GhostVariables, SourceCode};
+use crate::protocol::source_code::{ChangedPart, GhostVariables, MapSymbolic, SourceCode};
 use crate::protocol::tolerance::{FaultKind, Tolerance};
 use crate::protocol::wording::NodeStep;
 use crate::protocol::{Cluster, Opaque, seen};
@@ -222,6 +222,21 @@ impl SourceCode for Code {
             Some(changed_parts(program, field, [old?, new?], index))
         };
         node.map_or_else(of_ghost, of_node).unwrap_or_default()
+    }
+
+    fn map_symbolic(&self, state: &Opaque, map: MapSymbolic<'_>) -> Option<Opaque> {
+        let state: &dyn Any = &**state;
+        if let Some(node) = state.downcast_ref::<Node>() {
+            let state = Arc::new(node.state.map_symbolic(map)?);
+            return Some(Arc::new(Node { state, disk: Default::default(), ..node.clone() }));
+        }
+        if let Some(disk) = state.downcast_ref::<Disk>() {
+            let state = Some(Arc::new(disk.state.as_ref()?.map_symbolic(map)?));
+            return Some(Arc::new(Disk { state, ..disk.clone() }));
+        }
+        let mut message = seen::<Message>(state).clone();
+        message.held.fields = message.held.fields.map_symbolic(map)?;
+        Some(Arc::new(message))
     }
 
     fn ghost_fields(&self, variables: &GhostVariables) -> Vec<Field> {

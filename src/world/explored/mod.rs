@@ -7,6 +7,7 @@ mod reaction;
 mod renamed;
 mod split_world;
 mod state_hash;
+pub(super) mod symbolic_time;
 
 pub(crate) use reaction::{HandlerResult, KnownNodes, Stimulus};
 pub(crate) use renamed::{Component, RenamedParts};

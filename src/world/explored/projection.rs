@@ -20,7 +20,9 @@ impl SplitWorld {
 
     /// The same with ghost variables and time.
     pub fn projection_with_rest(&self) -> u64 {
-        self.projection() ^ self.checked.hash.wrapping_add(self.rest.world.now_ms)
+        self.projection()
+            ^ self.checked.hash.wrapping_add(self.rest.world.now_ms)
+            ^ self.rest.world.symbolic_hash()
     }
 
     pub(super) fn projection_of(&self, id: NodeId, slot: &NodeSlot) -> u64 {
@@ -68,6 +70,7 @@ impl World {
     pub(crate) fn leave_search(&mut self, before: Option<&SplitWorld>) {
         self.is_searched = false;
         self.before = before.map_or_else(Vec::new, |before| before.nodes.to_vec());
+        self.make_concrete();
         self.observe_messages();
     }
 

@@ -40,8 +40,12 @@ impl Stimulus<'_> {
     /// That of an action which is about no message, if it is one.
     pub fn of(kind: &ActionKind, world: &SplitWorld) -> Option<Self> {
         match *kind {
-            // It moves the clock.
-            ActionKind::Fire { .. } if world.config().declares(|it| it.reads_clock) => None,
+            // A module's timer moves the clock.
+            ActionKind::Fire { .. }
+                if world.config().declares(|it| it.reads_clock && it.code.is_none()) =>
+            {
+                None
+            }
             ActionKind::Crash(node) => Some(Stimulus::Crash(node)),
             ActionKind::Restart(node) => Some(Stimulus::Restart(node)),
             ActionKind::Fire { node, timer } => Some(Stimulus::Timer(node, timer)),

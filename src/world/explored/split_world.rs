@@ -278,6 +278,7 @@ impl World {
             && self.history.is_same(&other.history)
             && self.network.has_cuts_of(&other.network)
             && self.failed_sites == other.failed_sites
+            && self.symbolic_hash() == other.symbolic_hash()
             && self.violations.len() == other.violations.len()
             && (self.rules, self.rules_split) == (other.rules, other.rules_split)
             && (self.now_ms, self.acknowledged, self.next_session)

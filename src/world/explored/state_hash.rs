@@ -40,6 +40,7 @@ impl World {
         let place = (u64::from(name.0) + 1).wrapping_mul(NODE);
         let mut clock = scramble(slot.clock.local_ms(self.now_ms));
         if self.config.declares(|it| it.reads_clock) {
+            clock ^= self.symbolic_hash();
             // A timer that fires moves the clock to its due time.
             clock = slot.timers.iter().fold(clock, |hash, it| hash_of(&(hash, it.due_local_ms)));
         }
@@ -62,7 +63,12 @@ impl World {
         for violation in &self.violations {
             violation.invariant.hash(&mut hasher);
         }
-        (self.now_ms, self.acknowledged, self.rules.0, Added::<u32>(self.failed_sites))
+        (
+            self.now_ms ^ self.symbolic_hash(),
+            self.acknowledged,
+            self.rules.0,
+            Added::<u32>(self.failed_sites),
+        )
             .hash(&mut hasher);
         let cuts = (0..).map(NodeId).zip(self.network.cuts());
         let cuts = cuts.filter(|(_, unreachable)| !unreachable.is_empty());

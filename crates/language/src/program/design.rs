@@ -41,6 +41,7 @@ pub struct Design {
     pub(super) field_spots: Vec<Spot>,
     /// True if each link delivers in order.
     pub is_ordered: bool,
+    is_stream: bool,
     /// The nodes that may crash, ascending; `None` for all.
     pub may_crash: Option<Vec<u16>>,
     /// True if a crashed node never restarts.
@@ -124,6 +125,11 @@ impl Program {
 }
 
 impl Design {
+    /// True if a link between nodes loses only a suffix of its messages, as a TCP connection does.
+    pub fn is_stream(&self) -> bool {
+        self.is_stream
+    }
+
     /// True if the source calls `choose(…, fair=True)`.
     pub fn has_fair_choices(&self) -> bool {
         self.has_fair_choices
@@ -148,6 +154,10 @@ impl Design {
             ("may_crash", _) => self.take_may_crash(name, graph)?,
             ("ordered", Value::Bool(value)) => self.is_ordered = *value,
             ("symmetric", Value::Bool(value)) => self.symmetric = value.then_some(name.spot),
+            ("ordered", Value::Text(word)) if **word == *"stream" => {
+                (self.is_ordered, self.is_stream) = (true, true)
+            }
+            ("ordered", _) => return expected(name, "True, False, \"stream\""),
             ("restarts", Value::Bool(value)) => self.stays_down = !value,
             ("crash_loses_messages", Value::Bool(value)) => {
                 self.crash_loses_messages = Some(*value)

@@ -18,7 +18,7 @@ impl<O: Observer> Run<'_, O> {
             Builtin::Sum => {
                 let mut sum = Value::Int(0);
                 for value in all {
-                    if value.number().is_none() {
+                    if !value.is_symbolic() && value.number().is_none() {
                         return problem(
                             spot,
                             format!("only numbers can be added up, not {}", self.kind(&value)),
@@ -106,7 +106,9 @@ impl<O: Observer> Run<'_, O> {
     pub(super) fn sum_from(&mut self, call: &Call) -> Checked<Value> {
         let all = self.gathered(&call.arguments[0], call.spot)?;
         match self.value(&call.arguments[1])? {
-            Value::Text(_) => problem(call.spot, "texts are not added up: write “\"\".join(…)”"),
+            start @ Value::Text(_) if !start.is_symbolic() => {
+                problem(call.spot, "texts are not added up: write “\"\".join(…)”")
+            }
             start => all
                 .iter()
                 .try_fold(start, |sum, it| self.binary(Operator::Add, &sum, it, call.spot)),

@@ -5,12 +5,14 @@ use super::{Observation, Observer, Run};
 use crate::event::{Effect, Message};
 use crate::problem::{Checked, Spot, problem};
 use crate::resolve::no_handler;
+use crate::symbolic;
 use crate::tree::{Builtin, Call, Callee, Expression, Operator};
 use crate::value::{Object, Value};
 use stdx::worded;
 
 /// The work of sending a message without values, in half units.
 const SEND_WORK: u64 = 8;
+const DELAY_MS_MAX: i64 = 86_400_000;
 
 impl<O: Observer> Run<'_, O> {
     /// Refuses to act where only looking is allowed.
@@ -61,7 +63,10 @@ impl<O: Observer> Run<'_, O> {
             }
             Callee::SetTimer(timer) => {
                 self.acting(spot)?;
-                let times = self.values(arguments)?;
+                let mut times = self.values(arguments)?;
+                if self.environment.symbolic_now.is_some() {
+                    symbolic::take_delays(&mut times, DELAY_MS_MAX);
+                }
                 let least = self.milliseconds(&times[0], spot)?;
                 let most = times.get(1).map_or(Ok(least), |most| self.milliseconds(most, spot))?;
                 if most < least {
@@ -74,6 +79,9 @@ impl<O: Observer> Run<'_, O> {
                 self.acting(spot)?;
                 self.effects.push(Effect::StopTimer { timer });
                 Ok(Value::None)
+            }
+            Callee::Builtin(Builtin::Print) => {
+                symbolic::printing(arguments, || self.builtin(Builtin::Print, call))
             }
             Callee::Builtin(builtin) => self.builtin(builtin, call),
             Callee::Sort => self.sort(call),
@@ -122,6 +130,7 @@ impl<O: Observer> Run<'_, O> {
     fn is_instance(&self, value: &Value, name: &Value) -> bool {
         let Value::Text(name) = name else { return false };
         match (&**name, value, self.object(value)) {
+            (name, ..) if value.is_symbolic() => name == "int",
             ("bool" | "int", Value::Bool(_), _)
             | ("int", Value::Int(_), _)
             | ("str", Value::Text(_), _)
@@ -135,10 +144,9 @@ impl<O: Observer> Run<'_, O> {
     }
 
     fn milliseconds(&self, value: &Value, spot: Spot) -> Checked<u32> {
-        const MOST: i64 = 86_400_000;
         match value.number() {
-            Some(time) if (1..=MOST).contains(&time) => Ok(time as u32),
-            _ => problem(spot, format!("expected milliseconds from 1 to {MOST}")),
+            Some(time) if (1..=DELAY_MS_MAX).contains(&time) => Ok(time as u32),
+            _ => problem(spot, format!("expected milliseconds from 1 to {DELAY_MS_MAX}")),
         }
     }
 
@@ -202,7 +210,11 @@ impl<O: Observer> Run<'_, O> {
             }
             Now => {
                 self.has_read_clock = true;
-                Ok(Value::Int(self.environment.now_ms))
+                Ok(self
+                    .environment
+                    .symbolic_now
+                    .clone()
+                    .unwrap_or(Value::Int(self.environment.now_ms)))
             }
             IsUp => {
                 Ok(Value::Bool(!self.environment.down.contains(&self.node_number(&first, spot)?)))
@@ -252,12 +264,21 @@ impl<O: Observer> Run<'_, O> {
                 _ => problem(spot, "expected a text of one letter"),
             },
             Len => match &first {
-                Value::Text(_) => Ok(Value::Int(self.len_of(&first) as i64)),
+                Value::Text(_) if !first.is_symbolic() => {
+                    Ok(Value::Int(self.len_of(&first) as i64))
+                }
                 Value::Object(number) if !self.heap.object(*number).is_record() => {
                     Ok(Value::Int(self.len_of(&first) as i64))
                 }
                 _ => problem(spot, format!("{} has no length", self.kind(&first))),
             },
+            Abs if first.is_symbolic() => {
+                match self.less(&first, &Value::Int(0), spot, 0, false)? {
+                    true => self.binary(Operator::Subtract, &Value::Int(0), &first, spot),
+                    false => Ok(first),
+                }
+            }
+            Int if first.is_symbolic() => Ok(first),
             Abs => match first.number().and_then(i64::checked_abs) {
                 Some(number) => Ok(Value::Int(number)),
                 None => problem(spot, format!("expected a number, found {}", self.kind(&first))),

@@ -1,0 +1,113 @@
+//! The transitions of [symbolic time](crate::explore::states::time).
+
+use super::{Caches, Expansion, Scope, Step};
+use crate::explore::search::{Space, Visit};
+use crate::explore::states::base_state::locked;
+use crate::explore::states::branch::Branch;
+use crate::explore::states::effect::Memory;
+use crate::explore::states::moves::Move;
+use crate::explore::states::time::{Delay, Timing};
+use crate::explore::states::worlds::{Situation, Worlds};
+use crate::model::action::ActionKind;
+use crate::world::bounds::SPAN_MS_MAX;
+
+impl Expansion<'_> {
+    /// Visits the cases of a split, or the wait after the end of faults. Returns true if these successors
+    /// cover all runs from the state.
+    pub(super) fn split_or_wait(&mut self, timing: &Timing, scope: Scope) -> bool {
+        let &Situation { left, called, is_fair, .. } = self.state;
+        let wait = &Step { step: &Move::Wait, key: Move::Wait.key(), message: None, left, called };
+        if let Some(cases) = self.space.cases(self.state, None) {
+            // A fair cycle cannot avoid an outcome of a draw for ever, so it cannot stay before a deadline.
+            let mut draw = Branch::default();
+            draw.lottery = 1;
+            for (index, case) in
+                cases.into_iter().enumerate().filter(|_| scope != Scope::FirstMessage)
+            {
+                self.visit_state(wait, &Move::Wait.in_case(index + 1), &draw, case);
+            }
+            return true;
+        }
+        if !is_fair || scope == Scope::FirstMessage {
+            return false;
+        }
+        let delay = self.space.delay(self.state, timing);
+        match delay {
+            Delay::Nothing => {}
+            Delay::NewMoment(_) | Delay::Extended(_) if !self.waits_for_messages(wait.step) => {
+                // A wait may take no time. An extension must not be forced, since a split would undo it.
+                let is_forced = matches!(delay, Delay::NewMoment(_));
+                self.visit_later(wait, delay.state());
+                return is_forced;
+            }
+            _ => self.record(wait, &Branch::default(), false),
+        }
+        false
+    }
+
+    /// Makes a move that advances a clock. Returns false for any other move.
+    pub(super) fn act_in_time(
+        &mut self,
+        caches: &mut Caches<'_>,
+        step: &Step<'_>,
+        timing: &Timing,
+    ) -> bool {
+        let (space, state) = (self.space, self.state);
+        match *step.step {
+            Move::Wait => self.visit_later(step, space.delay(state, timing).state()),
+            Move::Act(ActionKind::JumpClock { node, ahead_ms }) => {
+                let offers = step.step.offers(space.plan());
+                locked(&space.bases.evidence).offers |= offers;
+                let lengths =
+                    if offers == 0 { [1, ahead_ms.min(SPAN_MS_MAX)] } else { [ahead_ms; 2] };
+                self.visit_later(step, space.jumped(state, node, lengths));
+            }
+            Move::Act(ActionKind::Fire { node, timer }) if !self.waits_for_messages(step.step) => {
+                let due = space.when_due(state, timing, (node, timer));
+                if due.is_empty() && state.is_fair {
+                    self.record(step, &Branch::default(), false);
+                }
+                let cases = due
+                    .into_iter()
+                    .flat_map(|due| space.cases(&due, Some(step.step)).unwrap_or(vec![due]));
+                cases.enumerate().for_each(|(index, case)| self.fire(caches, step, index, &case));
+            }
+            _ => return false,
+        }
+        true
+    }
+
+    /// Fires a timer in one of the states in which it is due.
+    fn fire(&mut self, caches: &mut Caches<'_>, step: &Step<'_>, index: usize, due: &Situation) {
+        let visit: Visit<'_, Worlds> =
+            &mut |name, fingerprint, make| (self.visit)(&name.in_case(index), fingerprint, make);
+        let mut nested = Expansion::new(self.space, due, visit, self.transitions.as_deref_mut());
+        nested.goes_on = self.goes_on;
+        let (nodes, reactions) = (self.space.origin().config().nodes, &mut *caches.reactions);
+        reactions.enter(nodes);
+        nested.act_as(
+            &mut Caches { memory: &mut Memory::default(), reactions },
+            step,
+            step.step,
+            None,
+        );
+        reactions.enter(nodes);
+        self.goes_on = nested.goes_on;
+    }
+
+    /// Visits the state after a wait or a jump.
+    fn visit_later(&mut self, step: &Step<'_>, next: Option<Situation>) {
+        let (Some(next), branch) = (next, &Branch::default()) else { return };
+        self.space.note_transition(self.state, &step.left);
+        let annex = self.space.annex_after(&next, step.step, branch);
+        let next = Situation { left: step.left, called: step.called, annex, ..next };
+        self.visit_state(step, step.step, branch, next);
+    }
+
+    fn visit_state(&mut self, step: &Step<'_>, name: &Move, branch: &Branch, next: Situation) {
+        if self.goes_on {
+            self.record(step, branch, true);
+            self.goes_on = (self.visit)(name, self.space.fingerprint(&next), &mut || next.clone());
+        }
+    }
+}

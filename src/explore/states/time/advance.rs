@@ -1,0 +1,148 @@
+//! The three ways in which clocks advance: a wait, a jump, and a timer that falls due.
+
+use std::sync::atomic::Ordering::Relaxed;
+
+use language::Value;
+use language::symbolic::{Constraints, Term};
+
+use super::timing::Timer;
+use super::{TimeGap, Timing};
+use crate::explore::states::base_state::locked;
+use crate::explore::states::worlds::{Situation, Worlds};
+use crate::model::ids::NodeId;
+
+/// The most waits, jumps and timers with a range whose lengths one state keeps apart.
+const VARIABLES_MAX: usize = 32;
+
+/// The result of a wait.
+pub(in crate::explore::states) enum Delay {
+    /// The wait ends at a new variable.
+    NewMoment(Situation),
+    /// Nothing remembers the present moment, so its variable has only lost its upper bounds.
+    Extended(Situation),
+    /// The state includes all later times already, or a timer has to fire first.
+    Nothing,
+    /// Time could pass, but the search cannot follow.
+    Stalled,
+}
+
+impl Delay {
+    pub fn state(self) -> Option<Situation> {
+        match self {
+            Delay::NewMoment(next) | Delay::Extended(next) => Some(next),
+            Delay::Nothing | Delay::Stalled => None,
+        }
+    }
+}
+
+impl Worlds {
+    /// Lets any time pass, or none.
+    pub(in crate::explore::states) fn delay(&self, state: &Situation, timing: &Timing) -> Delay {
+        let unstored = timing.now.as_variable().filter(|it| !is_stored(state, timing, *it));
+        if let Some(delayed) = unstored.and_then(|it| timing.constraints.delayed(it)) {
+            let next = self.advanced(state, timing, &delayed, timing.now.clone(), Vec::new());
+            let is_too_late = || locked(&self.bases.evidence).time_gaps.contains(&TimeGap::TooLate);
+            return match next.filter(|next| next != timing).and_then(|it| self.retimed(state, it)) {
+                Some(next) => Delay::Extended(next),
+                None if state.is_fair && is_too_late() => self.stall(state),
+                None => Delay::Nothing,
+            };
+        }
+        // Waits are free after the end of faults, and a periodic guard would split each of them anew.
+        if timing.variables() >= VARIABLES_MAX || (state.is_fair && unstored.is_some()) {
+            return self.stall(state);
+        }
+        let next = self.advanced(
+            state,
+            timing,
+            &timing.constraints,
+            timing.constraints.next_variable(),
+            Vec::new(),
+        );
+        next.and_then(|it| self.retimed(state, it)).map_or(Delay::Nothing, Delay::NewMoment)
+    }
+
+    fn stall(&self, state: &Situation) -> Delay {
+        match state.is_fair {
+            true => self.time.has_stalled.store(true, Relaxed),
+            false => self.note_gap(TimeGap::TooComplex),
+        }
+        Delay::Stalled
+    }
+
+    /// The timing at a later moment that satisfies these guards.
+    fn advanced(
+        &self,
+        state: &Situation,
+        timing: &Timing,
+        constraints: &Constraints,
+        now: Term,
+        mut guards: Vec<Term>,
+    ) -> Option<Timing> {
+        guards.push(now.minus(&timing.now));
+        guards.extend(timing.urgency(&now, &state.base.split, self.origin()));
+        let mut next = timing.clone();
+        (next.constraints, next.now) = (self.assume(constraints, &guards)?, now);
+        locked(&self.bases.evidence).has_time_passed |= next.now != timing.now;
+        Some(next)
+    }
+
+    /// The state after a jump of a clock, by a length within these milliseconds.
+    pub(in crate::explore::states) fn jumped(
+        &self,
+        state: &Situation,
+        node: NodeId,
+        [least, most]: [u32; 2],
+    ) -> Option<Situation> {
+        let (mut timing, mut length) = (state.timing()?.clone(), Term::constant(most));
+        if least != most {
+            length = timing.constraints.next_variable();
+            let guards =
+                [length.minus(&Term::constant(least)), Term::constant(most).minus(&length)];
+            timing.constraints = self.assume(&timing.constraints, &guards)?;
+        }
+        timing.jumps[node.index()] = timing.jumps[node.index()].plus(&length);
+        locked(&self.bases.evidence).has_time_passed = true;
+        self.retimed(state, timing)
+    }
+
+    /// The states in which a timer is about to fire: at its due time, or now if it is overdue.
+    pub(in crate::explore::states) fn when_due(
+        &self,
+        state: &Situation,
+        timing: &Timing,
+        timer: Timer,
+    ) -> Vec<Situation> {
+        let Some([earliest, latest]) = timing.due(timer, self.origin()) else {
+            let is_running = self.origin().node_clock(timer.0).rate_permille() > 0;
+            return is_running.then(|| state.clone()).into_iter().collect();
+        };
+        let moment = if earliest == latest {
+            latest.clone()
+        } else if timing.variables() < VARIABLES_MAX {
+            timing.constraints.next_variable()
+        } else {
+            self.stall(state);
+            latest.clone()
+        };
+        let guards = vec![moment.minus(&earliest), latest.minus(&moment)];
+        let on_time = self.advanced(state, timing, &timing.constraints, moment, guards);
+        let overdue = self.assume(&timing.constraints, &[latest.minus(&timing.now).complement()]);
+        let on_time = on_time.and_then(|it| self.retimed(state, it));
+        on_time.into_iter().chain(overdue.and_then(|it| self.narrowed(state, it))).collect()
+    }
+}
+
+/// True if a value or a timer depends on a variable.
+fn is_stored(state: &Situation, timing: &Timing, variable: usize) -> bool {
+    let mut is_stored =
+        timing.timers.iter().flat_map(|(_, due)| due).any(|it| it.mentions(variable));
+    let visit = &mut |term: &Term, _| {
+        is_stored |= term.mentions(variable);
+        Value::None
+    };
+    let mut world = state.base.split.whole();
+    world.map_symbolic(visit);
+    state.messages.iter().for_each(|it| drop(world.map_message(&it.envelope, visit)));
+    is_stored
+}

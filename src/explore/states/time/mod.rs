@@ -1,0 +1,133 @@
+//! Time for source code that calls `now()`. A wait has any length, so the moment at which it ends is a
+//! variable, and a state stands for all solutions of its constraints, like a zone of a timed automaton.
+//!
+//! Code runs on [symbolic numbers](language::symbolic). If the constraints do not decide one of its guards,
+//! the state is [split](split) before any other transition. So each transition is valid for all solutions,
+//! and a solution of a run's last state gives the run its times.
+
+mod advance;
+mod concrete;
+mod split;
+mod timing;
+
+use std::sync::atomic::{AtomicBool, Ordering::Relaxed};
+use std::sync::{Arc, Mutex};
+
+use language::Value;
+use language::symbolic::{Constraints, Dependencies, Term};
+use serde::{Deserialize, Serialize};
+
+use super::base_state::locked;
+use super::symmetry::Flying;
+use super::worlds::{Situation, Worlds};
+use crate::model::action::ActionKind;
+use crate::model::ids::NodeId;
+use crate::world::bounds::CLOCK_MS_MAX;
+pub(super) use advance::Delay;
+pub(super) use concrete::solutions;
+use stdx::fingerprint_table::FingerprintTable;
+use stdx::stable_hash::hash_of;
+pub(super) use timing::Timing;
+
+/// Ten years. The report states that no run lasts longer, so that code can say “never” by a large number.
+const NEVER_MS: i128 = 3650 * 86_400_000;
+
+/// A reason why some times were not covered.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
+pub(in crate::explore) enum TimeGap {
+    /// The code uses the exact value of a time that has many.
+    ExactValue,
+    /// There are too many variables or cases, or the solver gave up.
+    TooComplex,
+    /// A guard changes later than a world's clock can show.
+    TooLate,
+}
+
+/// The caches of a search.
+#[derive(Default)]
+pub(super) struct Time {
+    /// By all that decides a handler or the properties.
+    dependencies: Mutex<FingerprintTable<Arc<Dependencies>>>,
+    conjunctions: Mutex<FingerprintTable<Option<Arc<Constraints>>>>,
+    has_stalled: AtomicBool,
+}
+
+impl Situation {
+    pub(super) fn timing(&self) -> Option<&Timing> {
+        self.annex.as_ref()?.timing.as_ref()
+    }
+}
+
+impl Worlds {
+    /// True if time could not go on in some state after the end of faults, so that cycles may be missing.
+    pub(in crate::explore) fn has_time_stalled(&self) -> bool {
+        self.time.has_stalled.load(Relaxed)
+    }
+
+    fn note_gap(&self, gap: TimeGap) {
+        locked(&self.bases.evidence).add_time_gap(gap);
+    }
+
+    /// False for a time that no run reaches.
+    fn is_reachable(&self, time_ms: i128) -> bool {
+        if (i128::from(CLOCK_MS_MAX) + 1..NEVER_MS).contains(&time_ms) {
+            self.note_gap(TimeGap::TooLate);
+        }
+        time_ms <= CLOCK_MS_MAX.into()
+    }
+
+    /// The constraints with more guards `term >= 0`, if a run can satisfy them.
+    fn assume(&self, constraints: &Constraints, guards: &[Term]) -> Option<Arc<Constraints>> {
+        let solve = || {
+            let all = constraints
+                .and(guards)
+                .inspect_err(|_| self.note_gap(TimeGap::TooComplex))
+                .ok()??;
+            self.is_reachable(all.solution().iter().copied().max().unwrap_or(0))
+                .then(|| Arc::new(all))
+        };
+        locked(&self.time.conjunctions).get_or_make(hash_of(&(constraints, guards)), solve).clone()
+    }
+
+    /// The state with another timing: all its times are evaluated anew, and the invariants are checked.
+    fn retimed(&self, state: &Situation, timing: Timing) -> Option<Situation> {
+        let (origin, values) = (self.origin(), timing.constraints.solution());
+        let now_ms = Some(timing.now.value(values)).filter(|it| self.is_reachable(*it))? as u64;
+        let evaluate = |term: &Term| Value::symbolic(term, term.value(values) as i64);
+        let map = &mut |term: &Term, _| evaluate(term);
+
+        let mut world = state.base.split.whole();
+        world.map_symbolic(map);
+        let clocks = (0..).map(NodeId).zip(&timing.jumps).map(|(node, jumps)| {
+            let mut clock = origin.node_clock(node);
+            clock.jump(jumps.value(values) as u32);
+            (clock, evaluate(&timing.local(node, origin)))
+        });
+        world.set_time((now_ms, evaluate(&timing.now)), clocks.collect());
+        for (timer, [_, latest]) in &timing.timers {
+            world.set_due_time(*timer, latest.value(values) as u64);
+        }
+        world.apply(&ActionKind::Wait.at(now_ms)).ok()?;
+
+        let mut annex = (**state.annex.as_ref()?).clone();
+        if let Some(before) = &mut annex.before {
+            let mut earlier = before.split.whole();
+            earlier.map_symbolic(map);
+            *before = self.bases.of(earlier, self.plan()).0;
+        }
+        let retime = |message: &Arc<Flying>| {
+            let Some(mapped) = origin.map_message(&message.envelope, map) else {
+                return Arc::clone(message);
+            };
+            let exact = &self.bases.known(vec![Arc::new(mapped)])[0];
+            match &self.abstraction {
+                Some(abstraction) if message.is_summary => abstraction.summary(exact),
+                _ => Arc::clone(exact),
+            }
+        };
+        let messages = state.messages.iter().map(retime).collect();
+        annex.timing = Some(timing);
+        let (base, annex) = (self.bases.of(world, self.plan()).0, Some(annex.hashed()));
+        Some(Situation { base, messages, annex, ..*state })
+    }
+}

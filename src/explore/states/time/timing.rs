@@ -1,0 +1,86 @@
+//! The times of a state as terms, and the ways in which they advance.
+
+use std::sync::Arc;
+
+use language::symbolic::{Constraints, Term};
+
+use crate::model::ids::{NodeId, TimerId};
+use crate::world::{SplitWorld, Status, World};
+
+pub(super) type Timer = (NodeId, TimerId);
+
+/// The symbolic part of a state. The world shows all times at the constraints' solution.
+#[derive(Clone, Default, PartialEq, Hash)]
+pub(in crate::explore::states) struct Timing {
+    pub constraints: Arc<Constraints>,
+    pub now: Term,
+    /// For each node, the sum of its clock's jumps in the search.
+    pub(super) jumps: Vec<Term>,
+    /// The earliest and the latest due time of each timer on its node's clock, sorted by timer. A running
+    /// timer without an entry may fire at any time.
+    pub(super) timers: Vec<(Timer, [Term; 2])>,
+    /// In a proof of liveness, the timers that were set after the end of faults; sorted.
+    repeating: Vec<Timer>,
+}
+
+impl Timing {
+    pub fn new(world: &World) -> Self {
+        let jumps = vec![Term::default(); world.config().nodes.into()];
+        let timers =
+            world.local_due_times().map(|(timer, due_ms)| (timer, [due_ms; 2].map(Term::constant)));
+        Timing {
+            now: Term::constant(world.now_ms()),
+            jumps,
+            timers: timers.collect(),
+            ..Timing::default()
+        }
+    }
+
+    pub fn variables(&self) -> usize {
+        self.constraints.solution().len()
+    }
+
+    /// The reading of a node's clock. A search changes no rate, so the origin has them all.
+    pub(super) fn local(&self, node: NodeId, origin: &World) -> Term {
+        origin.node_clock(node).local_term(&self.now).plus(&self.jumps[node.index()])
+    }
+
+    /// The earliest and the latest due time in true time; `None` also if the clock stands still.
+    pub(super) fn due(&self, timer @ (node, _): Timer, origin: &World) -> Option<[Term; 2]> {
+        let (_, [earliest, latest]) = self.timers.iter().find(|(other, _)| *other == timer)?;
+        let true_time =
+            |due: &Term| origin.node_clock(node).true_term(&due.minus(&self.jumps[node.index()]));
+        Some([true_time(earliest)?, true_time(latest)?])
+    }
+
+    /// With timers in order, the guards which say that a moment is not beyond any due time.
+    pub(super) fn urgency(&self, moment: &Term, world: &SplitWorld, origin: &World) -> Vec<Term> {
+        let is_in_order = origin.config().design().is_some_and(|it| it.has_ordered_timers);
+        let timers = self
+            .timers
+            .iter()
+            .filter(|((node, _), _)| is_in_order && world.status(*node) == Status::Up);
+        timers.filter_map(|(timer, _)| Some(self.due(*timer, origin)?[1].minus(moment))).collect()
+    }
+
+    pub fn remove_timers(&mut self, is_removed: impl Fn(Timer) -> bool) {
+        self.timers.retain(|(timer, _)| !is_removed(*timer));
+    }
+
+    /// Starts a timer with its least and greatest delay.
+    pub fn arm(&mut self, timer: Timer, delays: [Term; 2], origin: &World) {
+        self.remove_timers(|other| other == timer);
+        let (index, now) =
+            (self.timers.partition_point(|it| it.0 < timer), self.local(timer.0, origin));
+        self.timers.insert(index, (timer, delays.map(|delay| now.plus(&delay))));
+    }
+
+    /// Forgets the due time of a timer that was just set, unless for the first time. That adds runs, and lets
+    /// states repeat although the timer does.
+    pub fn widen(&mut self, timer: Timer, is_set_by_itself: bool) {
+        match self.repeating.binary_search(&timer) {
+            Err(index) if !is_set_by_itself => self.repeating.insert(index, timer),
+            _ => self.remove_timers(|other| other == timer),
+        }
+    }
+}
