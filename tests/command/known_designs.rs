@@ -220,6 +220,9 @@ fn a_task_grades_every_kind_of_property_under_the_teachers_assumptions() {
         (RIGHT, "del (my.served[:])", "but not change it"),
         (RIGHT, "my.served: list = []", "but not change it"),
         ("# top", "cluster(ordered=True)", "may use “cluster”"),
+        ("# top", "def action_x(): pass\nfairness(x='strong')", "may use “fairness”"),
+        ("# top", "def action_x(everyone): everyone[0].done = True", "may use “everyone”"),
+        (RIGHT, "choose([0, 1], fair=True)", "may use “choose”"),
         ("# top", "budget(crashes=0)", "may use “budget”"),
         ("# top", "def choose(options):\n    return 1", "may use “choose”"),
     ] {
