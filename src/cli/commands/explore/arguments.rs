@@ -64,7 +64,7 @@ pub struct ExploreArguments {
     /// Ballots, views and epochs count as terms.
     #[arg(long, alias = "timely", help_heading = EVENTS)]
     drop_stale: bool,
-    /// The length of a wait, if the budget has waits.
+    /// The length of a wait; for source code, the longest clock jump.
     #[arg(long, value_name = "MS", help_heading = EVENTS)]
     wait: Option<u32>,
     /// Also check this property or consistency model.
