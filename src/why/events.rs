@@ -81,7 +81,7 @@ pub(super) fn events(timeline: &Timeline, length: u64, roots: Vec<u32>) -> Event
             lane: actor.map(lane),
             text: match Command::of(kind) {
                 Some(Command::Loop) if u64::from(step) == length => {
-                    "nothing can happen any more".to_owned()
+                    "nothing more has to happen".to_owned()
                 }
                 _ if is_recent => sentence(transition),
                 _ => transition.event().english(),

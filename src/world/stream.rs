@@ -19,6 +19,10 @@ impl BrokenLinks {
         self.0.is_empty()
     }
 
+    pub fn iter(&self) -> impl Iterator<Item = Link> {
+        self.0.iter().copied()
+    }
+
     /// True if a message would be lost if it were sent now.
     pub fn lose(&self, message: &Envelope) -> bool {
         self.0.iter().any(|link| message.link() == Some(*link))

@@ -388,7 +388,7 @@ fn a_liveness_property_that_is_true_now_may_still_fail_later() {
     let steps = "nodes 1\npace by-hand\naction n1 want\nchoose n1 0\ndeliver n1->n1 Answer\nloop";
     let analysis = analysed(&written(steps, source), 400);
     assert_shares(&given(&analysis), 0, &[0.5, 0.5, 0.5, 1.0]);
-    assert_eq!(analysis.events(0).steps[3].text, "nothing can happen any more");
+    assert_eq!(analysis.events(0).steps[3].text, "nothing more has to happen");
 }
 
 #[test]

@@ -16,7 +16,7 @@ const STATES_MAX: usize = 4 * RUN_STEPS;
 /// A value must rise from each of so many parts of the run to the next.
 const PARTS: usize = 16;
 
-/// The names of what grows in a run from a state, through states that `is_followed` accepts.
+/// The names of the values that grow in a run from a state, through states that `is_followed` accepts.
 pub(super) fn growing(
     worlds: &Worlds,
     start: &Situation,
@@ -24,10 +24,10 @@ pub(super) fn growing(
 ) -> Option<String> {
     let run = long_run(worlds, start, is_followed).filter(|run| run.len() >= PARTS)?;
     let mut peaks: SortedMap<String, [u64; PARTS]> = SortedMap::new();
-    for (place, state) in run.iter().enumerate() {
+    for (index, state) in run.iter().enumerate() {
         for (name, magnitude) in state.world().magnitudes() {
             let mut known = peaks.get(&name).copied().unwrap_or_default();
-            let peak = &mut known[place * PARTS / run.len()];
+            let peak = &mut known[index * PARTS / run.len()];
             *peak = magnitude.max(*peak);
             peaks.insert(name, known);
         }

@@ -26,7 +26,7 @@ impl Labeller {
     ) -> u32 {
         let &Transition { event, fairness, takes_extra_copy, .. } = transition;
         let (satisfies, requires) = conditions(transition, all);
-        let draw = transition.branch.lottery;
+        let draw = transition.branch.draw;
         let draw = (draw != 0).then(|| hash_of(&(event, draw, takes_extra_copy)));
         let words = [event, draw.unwrap_or(0), satisfies.len() as u64];
         let words = words.iter().chain(&satisfies).chain(&requires);

@@ -13,13 +13,13 @@ use super::base_state::locked;
 use super::copies::{copies, is_first_copy};
 use super::expand::{Scope, Transition};
 use super::moves::Move;
-use super::symmetry::Flying;
+use super::symmetry::InFlight;
 use super::worlds::{Situation, Worlds};
 use crate::explore::search::{Space, Visit};
 use stdx::fingerprint_table::FingerprintTable;
 use stdx::stable_hash::scramble;
 
-type Messages = Vec<Arc<Flying>>;
+type Messages = Vec<Arc<InFlight>>;
 
 pub(super) struct Abstraction {
     /// The most copies that are counted exactly.
@@ -29,7 +29,7 @@ pub(super) struct Abstraction {
     /// Repeating timers then also lose their due times, if the code reads the clock.
     pub is_coarse: bool,
     /// An exact copy and the summary of each message that has exceeded the threshold.
-    summarised: Mutex<FingerprintTable<[Arc<Flying>; 2]>>,
+    summarised: Mutex<FingerprintTable<[Arc<InFlight>; 2]>>,
 }
 
 impl Abstraction {
@@ -84,7 +84,7 @@ impl Abstraction {
             {
                 let mut network: Messages = [exact].into_iter().chain(messages).cloned().collect();
                 cases.push((state.with_messages(network.clone()), Scope::FirstMessage, true));
-                let shares_link = |it: &Arc<Flying>| (it.from, it.to) == (exact.from, exact.to);
+                let shares_link = |it: &Arc<InFlight>| (it.from, it.to) == (exact.from, exact.to);
                 // If later copies were lost, the last one is ahead of the summary's position.
                 if summary.is_ordered && messages[..index].iter().any(shares_link) {
                     network.remove(index + 1);
@@ -96,7 +96,7 @@ impl Abstraction {
     }
 
     /// The summary of a message.
-    pub fn summary(&self, exact: &Arc<Flying>) -> Arc<Flying> {
+    pub fn summary(&self, exact: &Arc<InFlight>) -> Arc<InFlight> {
         Arc::clone(
             &locked(&self.summarised)
                 .get_or_make(exact.hash, || [Arc::clone(exact), summary_of(exact)])[1],
@@ -135,7 +135,7 @@ impl Abstraction {
 /// The possible networks after a step. A loss may spare some copies of each summary that it removes.
 fn networks_after(state: &Situation, step: &Move, next: &Situation) -> Vec<Messages> {
     let mut networks = vec![next.messages.to_vec()];
-    let is_lost = |summary: &&Arc<Flying>| {
+    let is_lost = |summary: &&Arc<InFlight>| {
         matches!(step, Move::Drop(_))
             && summary.is_summary
             && summary.is_ordered
@@ -150,9 +150,9 @@ fn networks_after(state: &Situation, step: &Move, next: &Situation) -> Vec<Messa
     networks
 }
 
-fn summary_of(message: &Flying) -> Arc<Flying> {
+fn summary_of(message: &InFlight) -> Arc<InFlight> {
     let parts: Vec<u64> = message.parts.iter().map(|part| scramble(*part)).collect();
-    Arc::new(Flying { is_summary: true, parts: parts[..].into(), ..message.clone() })
+    Arc::new(InFlight { is_summary: true, parts: parts[..].into(), ..message.clone() })
 }
 
 impl Situation {

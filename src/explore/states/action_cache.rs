@@ -11,8 +11,8 @@ use std::sync::Arc;
 use language::{Cells, Location, Patch};
 
 use super::branch::Branches;
-use super::effect::Reaction;
-use super::reactions::Call;
+use super::effect::LocalTransition;
+use super::local_cache::Call;
 use crate::model::command::OUTCOMES_MAX;
 use crate::model::ids::NodeId;
 use crate::world::KnownNodes;
@@ -36,7 +36,7 @@ enum Vertex {
 
 struct Leaf {
     /// The transition in the state in which the branch ran.
-    reaction: Reaction,
+    local: LocalTransition,
     patch: Patch,
     /// The key of the node after the branch, without its fields.
     key: u64,
@@ -65,7 +65,7 @@ impl ActionCache {
         call: &Call<'_>,
         action: usize,
         nodes: &mut KnownNodes,
-    ) -> Option<Vec<Arc<Reaction>>> {
+    ) -> Option<Vec<Arc<LocalTransition>>> {
         let (world, (node, event)) = (&call.base.split, call.stimulus.identity()?);
         self.deficits.resize(self.deficits.len().max(action + 1), 0);
         if self.deficits[action] > DEFICIT_MAX {
@@ -101,8 +101,8 @@ impl ActionCache {
                 }
                 Some(Vertex::Disabled) => {}
                 Some(Vertex::Enabled(leaf)) => {
-                    let reaction = leaf.apply(call, &mut self.cells, unchanged, nodes)?;
-                    enabled.extend(call.if_enabled(reaction).map(Arc::new));
+                    let local = leaf.apply(call, &mut self.cells, unchanged, nodes)?;
+                    enabled.extend(call.if_enabled(local).map(Arc::new));
                 }
             }
             count += 1;
@@ -130,9 +130,9 @@ impl ActionCache {
 
     /// Runs the first branch that begins with the present outcomes, and adds its path to the tree.
     fn learn(&mut self, call: &Call<'_>, root: u64, nodes: &mut KnownNodes) -> Option<()> {
-        let (reaction, record) = call.run(&self.outcomes, true, &mut Branches::new(), nodes)?;
+        let (local, record) = call.run(&self.outcomes, true, &mut Branches::new(), nodes)?;
         let record = Arc::unwrap_or_clone(record?);
-        let has_failed = !call.base.split.is_patchable(&reaction.handled);
+        let has_failed = !call.base.split.is_patchable(&local.handled);
         let footprint = record.footprint.filter(|_| !record.has_large_choice && !has_failed)?;
         let (mut key, mut choices) = (root, record.choices.iter());
         for read in footprint.reads {
@@ -145,10 +145,10 @@ impl ActionCache {
         }
         // A write that changes nothing here, such as a swap of equal lists, may do so in another state.
         let patch = footprint.patch;
-        let reaction = if patch.is_empty() { call.if_enabled(reaction) } else { Some(reaction) };
-        let leaf = reaction.map(|reaction| {
-            let key = call.base.split.result_key_without_fields(&reaction.handled);
-            Box::new(Leaf { reaction, patch, key })
+        let local = if patch.is_empty() { call.if_enabled(local) } else { Some(local) };
+        let leaf = local.map(|local| {
+            let key = call.base.split.result_key_without_fields(&local.handled);
+            Box::new(Leaf { local, patch, key })
         });
         self.vertices.insert(key, leaf.map_or(Vertex::Disabled, Vertex::Enabled));
         Some(())
@@ -163,8 +163,9 @@ impl Leaf {
         cells: &mut Cells,
         unchanged: u64,
         nodes: &mut KnownNodes,
-    ) -> Option<Reaction> {
-        let (world, Reaction { handled, branch, sent, .. }) = (&call.base.split, &self.reaction);
+    ) -> Option<LocalTransition> {
+        let (world, LocalTransition { handled, branch, sent, .. }) =
+            (&call.base.split, &self.local);
         let handled = match cells.hash_after(&self.patch)? {
             // As in a handler, such a node keeps its sharing.
             hash if hash == unchanged => {
@@ -176,6 +177,6 @@ impl Leaf {
                 world.with_fields(handled, child(self.key, hash), fields, nodes)
             }
         }?;
-        Some(call.reaction(handled, branch.clone(), Arc::clone(sent)))
+        Some(call.local(handled, branch.clone(), Arc::clone(sent)))
     }
 }

@@ -1,33 +1,28 @@
-//! Worlds without their messages, and what each move makes of them, remembered.
+//! Base states: worlds without their messages in flight.
 //!
-//! What an action does depends on the world without the other messages in flight, and many states
-//! differ in these alone. So a state is kept as a *base state* (a world whose network is empty), shared with
-//! all states of the same base state, beside a list of messages.
+//! Many states differ only in their messages, and a transition does not depend on messages other than its
+//! own. So states share a base state, which caches its successors.
 //!
-//! Most moves are messages, timers and actions at nodes. What a node makes of one does not depend on the
-//! other nodes, so that is remembered by node and message for all base states, ten to twenty times fewer
-//! than pairs of base state and message ([`Reaction`]); and so is what checkers make of it, as long as they
-//! look at no other node. Both change a base state's sums by so much, whichever base state it is: so most
-//! successors are found to be known from a few additions, and where one is new its base state is put
-//! together of what is there already ([`SplitWorld`]).
+//! Most transitions run one handler at one node. Such a [`LocalTransition`] is cached by node state and
+//! event, of which there are ten to twenty times fewer than pairs of base state and event. It changes the
+//! sums of any base state by the same amount, and a new successor is assembled from existing nodes
+//! ([`SplitWorld`]). Other transitions, and those that violate an invariant, go through [`World::apply`].
 //!
-//! Other moves, and those of which checkers found something false, are carried out by [`World::apply`], and
-//! each base state remembers what they made of it.
-//!
-//! A base state lives as long as a state of the frontier needs it; one that is gone and needed again is
-//! made again.
+//! A base state lives while a state of the frontier refers to it, and is rebuilt if it is needed again.
 
 use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError, Weak};
 
 use super::branch::Branches;
-use super::effect::{Effect, Errand, LostMessages, Made, Memory, Outcome, Reaction};
+use super::effect::{
+    ClientTransition, Effect, LocalTransition, LostMessages, Outcome, Recipe, SuccessorCache,
+};
 use super::enabled::EnabledMoves;
 use super::evidence::Evidence;
 use super::lies::claims;
+use super::local_cache::LocalCache;
 use super::moves::Move;
-use super::reactions::Reactions;
 use super::symmetry::SymmetryHashes;
-use super::symmetry::{Flying, Renamings, Sums};
+use super::symmetry::{InFlight, Renamings, Sums};
 use crate::explore::request::Plan;
 use crate::explore::search::Finding;
 use crate::model::action::ActionKind;
@@ -41,14 +36,14 @@ use stdx::stable_hash::{hash_of, scramble};
 /// A world without messages in flight.
 pub(super) struct BaseState {
     pub split: SplitWorld,
-    /// Its sum under each renaming.
+    /// The sum under each renaming.
     pub sums: SymmetryHashes,
-    /// The enabled moves: those of the base state before it, or else looked up when first needed.
+    /// The predecessor's enabled moves, if they still apply. Otherwise `enabled` is filled on demand.
     inherited: Option<Arc<EnabledMoves>>,
     enabled: OnceLock<Arc<EnabledMoves>>,
-    /// The violation that the base state shows by itself, where messages have nothing to do with it.
+    /// The cached finding of the properties that do not read messages.
     finding: OnceLock<Option<Box<Finding>>>,
-    pub memory: Mutex<Memory>,
+    pub successors: Mutex<SuccessorCache>,
 }
 
 /// All base states that are in use, by their sums.
@@ -56,8 +51,8 @@ pub(super) struct BaseStates {
     pub renamings: Renamings,
     table: Mutex<Table>,
     /// Locked once for the expansion of a state.
-    pub reactions: Mutex<Reactions>,
-    /// The step since when what clients saw is part of a base state, where it is.
+    pub locals: Mutex<LocalCache>,
+    /// The step from which the client history is part of a base state, if it is.
     history_since: Option<u64>,
     /// Gathered where handlers run, which is far less often than their results are used.
     pub evidence: Mutex<Evidence>,
@@ -69,12 +64,12 @@ struct Table {
     /// The size at which entries of dropped base states are swept out.
     sweep_at: usize,
     /// Messages that were sent, by their hashes.
-    messages: FingerprintTable<Arc<Flying>>,
-    lists: FingerprintTable<Arc<[Arc<Flying>]>>,
-    /// Irrelevant messages of receivers, by the hashes of the receivers.
+    messages: FingerprintTable<Arc<InFlight>>,
+    lists: FingerprintTable<Arc<[Arc<InFlight>]>>,
+    /// The obsolete messages of receivers, by the receivers' hashes.
     lost: FingerprintTable<Arc<LostMessages>>,
     /// The results of clients' moves, by the address of the rest of the world and the move.
-    errands: FingerprintTable<Arc<Errand>>,
+    client_transitions: FingerprintTable<Arc<ClientTransition>>,
     /// The enabled moves besides messages and calls, by all that decides them.
     enabled: FingerprintTable<Arc<EnabledMoves>>,
     renamed: RenamedParts,
@@ -89,54 +84,53 @@ pub(super) fn locked<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
 }
 
 impl BaseStates {
-    /// None yet, of worlds that are alike so; what clients saw since a step is part of them, or not.
     pub fn new(renamings: Renamings, history_since: Option<u64>) -> Self {
         BaseStates {
             renamings,
             table: Mutex::default(),
-            reactions: Mutex::default(),
+            locals: Mutex::default(),
             history_since,
             evidence: Mutex::default(),
         }
     }
 
     /// The base state of a world, and the messages in flight that are not lost.
-    pub fn of(&self, mut world: World, plan: &Plan) -> (Arc<BaseState>, Box<[Arc<Flying>]>) {
+    pub fn of(&self, mut world: World, plan: &Plan) -> (Arc<BaseState>, Box<[Arc<InFlight>]>) {
         let messages = self.take_messages(&mut world);
-        let (sums, apart) = self.apart(world, Default::default(), None);
-        let base = locked(&self.table).base(&sums, || BaseState::new(apart, &sums));
+        let (sums, split) = self.split(world, Default::default(), None);
+        let base = locked(&self.table).base(&sums, || BaseState::new(split, &sums));
         let kept = without_lost(&messages, &base.split, plan);
         (base, kept.unwrap_or_else(|| messages.iter().cloned().collect()))
     }
 
-    /// A world whose messages have been taken out and its sums, after an action in which these rules decided
-    /// something, or would have; what is like in another base state is shared with it.
-    fn apart(
+    /// Splits a world without messages, sharing equal components with `other`, and computes its sums.
+    /// `decided` has the applied and the missed rules of the last action.
+    fn split(
         &self,
         world: World,
         decided: (RuleSet, RuleSet),
         other: Option<&BaseState>,
     ) -> (Vec<u64>, SplitWorld) {
         let table = &mut *locked(&self.table);
-        let sums = self.renamings.core_sums(&world, self.history_since, &mut table.renamed);
+        let sums = self.renamings.base_sums(&world, self.history_since, &mut table.renamed);
         (sums, SplitWorld::of(world, decided, other.map(|other| &other.split)))
     }
 
-    /// The messages in flight in a world, taken out and known by their hashes.
-    fn take_messages(&self, world: &mut World) -> Arc<[Arc<Flying>]> {
-        self.known(world.take_messages())
+    /// Removes the messages from a world, and interns them.
+    fn take_messages(&self, world: &mut World) -> Arc<[Arc<InFlight>]> {
+        self.intern(world.take_messages())
     }
 
-    /// Messages with their parts.
-    pub fn known(&self, messages: Vec<Arc<Envelope>>) -> Arc<[Arc<Flying>]> {
+    /// Interns a list of messages.
+    pub fn intern(&self, messages: Vec<Arc<Envelope>>) -> Arc<[Arc<InFlight>]> {
         let table = &mut *locked(&self.table);
         let known = messages.into_iter().map(|envelope| {
-            let make = || Arc::new(self.renamings.flying(Arc::clone(&envelope)));
+            let make = || Arc::new(self.renamings.in_flight(Arc::clone(&envelope)));
             Arc::clone(table.messages.get_or_make(envelope.hash, make))
         });
         let known: Vec<_> = known.collect();
-        // Many handlers send the same.
-        let key = known.iter().fold(0, |key, flying| scramble(key ^ flying.hash));
+        // Many transitions send equal lists.
+        let key = known.iter().fold(0, |key, message| scramble(key ^ message.hash));
         Arc::clone(table.lists.get_or_make(key, || known.into()))
     }
 
@@ -145,41 +139,41 @@ impl BaseStates {
         self.renamings.node_change(&base.split, handled, &mut locked(&self.table).renamed)
     }
 
-    /// The base state of these sums after a node's handler.
-    pub fn after_reaction(
+    /// The interned successor by a local transition.
+    pub fn after_local(
         &self,
         before: &BaseState,
         sums: &[u64],
-        reaction: &Reaction,
+        local: &LocalTransition,
         checked: &GhostState,
     ) -> Arc<BaseState> {
-        locked(&self.table).base(sums, || before.after(sums, reaction, checked))
+        locked(&self.table).base(sums, || before.after(sums, local, checked))
     }
 
-    /// The irrelevant messages of a receiver, by its hash.
+    /// The obsolete messages of a receiver, by the receiver's hash.
     pub fn lost_at(&self, hash: u64) -> Arc<LostMessages> {
         Arc::clone(locked(&self.table).lost.get_or_make(hash, Arc::default))
     }
 
-    /// Appends the effect of each branch of a move on a base state; none if it is impossible. `message` is
-    /// the message that the move is about. Returns the base states that were made, which would be dropped.
+    /// Appends the effect of each branch of a move; none if the move is disabled. Returns the new base
+    /// states, which the caller must keep alive.
     pub fn effects(
         &self,
         base: &BaseState,
         step: &Move,
         message: Option<&Envelope>,
         plan: &Plan,
-        known: &mut Reactions,
+        known: &mut LocalCache,
         effects: &mut Vec<Effect>,
     ) -> Vec<Arc<BaseState>> {
         let (mut made, mut branches) = (Vec::new(), Branches::new());
-        if let Some(reactions) = known.of(self, base, (step, message), plan) {
-            for reaction in &*reactions {
-                if let Some(checked) = known.observed(base, reaction) {
-                    effects.push(self.at_node(base, Arc::clone(reaction), checked, plan));
+        if let Some(locals) = known.of(self, base, (step, message), plan) {
+            for local in &*locals {
+                if let Some(checked) = known.observed(base, local) {
+                    effects.push(self.at_node(base, Arc::clone(local), checked, plan));
                 } else if let Some((effect, after, _)) = self.carry_out(
                     base,
-                    (step, &reaction.branch.outcomes),
+                    (step, &local.branch.outcomes),
                     message,
                     plan,
                     &mut branches,
@@ -192,8 +186,10 @@ impl BaseStates {
         }
         let address = Arc::as_ptr(base.split.rest()).addr() as u64;
         let key = is_of_client(step, message, plan).then(|| hash_of(&(address, step.key())));
-        if let Some(errand) = key.and_then(|key| locked(&self.table).errands.get(key).cloned()) {
-            effects.push(at_client(base, errand, plan));
+        if let Some(transition) =
+            key.and_then(|key| locked(&self.table).client_transitions.get(key).cloned())
+        {
+            effects.push(at_client(base, transition, plan));
             return made;
         }
         while let Some(outcomes) = branches.take()
@@ -201,7 +197,7 @@ impl BaseStates {
                 self.carry_out(base, (step, &outcomes), message, plan, &mut branches)
         {
             if let Some(key) = key {
-                self.remember_errand(key, base, &effect, rest);
+                self.cache_client_transition(key, base, &effect, rest);
             }
             effects.push(effect);
             made.push(after);
@@ -213,12 +209,12 @@ impl BaseStates {
     fn at_node(
         &self,
         base: &BaseState,
-        reaction: Arc<Reaction>,
+        local: Arc<LocalTransition>,
         checked: GhostState,
         plan: &Plan,
     ) -> Effect {
         let mut after = base.sums.clone();
-        after.add(&reaction.change);
+        after.add(&local.change);
         if !base.split.remembers(&checked) {
             let table = &mut *locked(&self.table);
             after.add(&self.renamings.checked_change(&base.split, &checked, &mut table.renamed));
@@ -226,30 +222,36 @@ impl BaseStates {
         Effect {
             after,
             base: Weak::new(),
-            // What is lost at a node stays lost, so its earlier state may judge a message to itself.
-            kept: without_lost(&reaction.sent, &base.split, plan),
-            made: Made::AtNode(reaction, checked),
+            // An obsolete message stays obsolete, so the sender's earlier state may judge one to itself.
+            kept: without_lost(&local.sent, &base.split, plan),
+            recipe: Recipe::AtNode(local, checked),
         }
     }
 
     /// Remembers the effect of a client's move for all base states with the same rest.
-    fn remember_errand(&self, key: u64, base: &BaseState, effect: &Effect, rest: Arc<Remainder>) {
-        if let (sums, Made::Whole(outcome)) = (&effect.after, &effect.made) {
+    fn cache_client_transition(
+        &self,
+        key: u64,
+        base: &BaseState,
+        effect: &Effect,
+        rest: Arc<Remainder>,
+    ) {
+        if let (sums, Recipe::Whole(outcome)) = (&effect.after, &effect.recipe) {
             let mut change = Sums::ZERO;
             change.add(sums);
-            change.take(&base.sums);
-            let errand = Errand {
+            change.subtract(&base.sums);
+            let transition = ClientTransition {
                 _before: Arc::clone(base.split.rest()),
                 rest,
                 change: SymmetryHashes::from(&change.0[..sums.len()]),
                 outcome: Arc::clone(outcome),
             };
-            locked(&self.table).errands.get_or_make(key, || Arc::new(errand));
+            locked(&self.table).client_transitions.get_or_make(key, || Arc::new(transition));
         }
     }
 
-    /// The base state after a move that made this of one.
-    pub fn core_after(
+    /// The target of a cached effect, rebuilt if it has been dropped.
+    pub fn target_of(
         &self,
         before: &BaseState,
         effect: &Effect,
@@ -258,15 +260,13 @@ impl BaseStates {
         plan: &Plan,
     ) -> Option<Arc<BaseState>> {
         let sums = &effect.after;
-        let made = || match &effect.made {
-            Made::AtNode(reaction, checked) => {
-                Some(self.after_reaction(before, sums, reaction, checked))
-            }
-            Made::AtClient(errand) => {
-                let after = || BaseState::new(before.split.with_rest(&errand.rest), sums);
+        let made = || match &effect.recipe {
+            Recipe::AtNode(local, checked) => Some(self.after_local(before, sums, local, checked)),
+            Recipe::AtClient(transition) => {
+                let after = || BaseState::new(before.split.with_rest(&transition.rest), sums);
                 Some(locked(&self.table).base(sums, after))
             }
-            Made::Whole(outcome) => {
+            Recipe::Whole(outcome) => {
                 let step = (step, &*outcome.branch.outcomes);
                 Some(self.carry_out(before, step, message, plan, &mut Branches::new())?.1)
             }
@@ -274,8 +274,7 @@ impl BaseStates {
         effect.base.upgrade().or_else(made)
     }
 
-    /// The effect of a move on a base state when it is carried out, the base state after it, and the rest
-    /// of the world after it.
+    /// Applies a move to the whole world. Returns its effect, the successor and the successor's remainder.
     fn carry_out(
         &self,
         base: &BaseState,
@@ -306,16 +305,16 @@ impl BaseStates {
         };
         let decided = (world.last().applied, world.last().missed);
         let sent = self.take_messages(&mut world);
-        let (sums, apart) = self.apart(world, decided, Some(base));
-        // Of two worlds of the same sums the first stays, but each client goes on from what it saw.
-        let rest = Arc::clone(apart.rest());
-        let after = locked(&self.table).base(&sums, || BaseState::new(apart, &sums));
+        let (sums, split) = self.split(world, decided, Some(base));
+        // Interning may return an equivalent world, but the client cache needs this exact remainder.
+        let rest = Arc::clone(split.rest());
+        let after = locked(&self.table).base(&sums, || BaseState::new(split, &sums));
         let judged = |touched| (touched, self.lost_at(after.split.endpoint_hash(touched)));
         let effect = Effect {
             after: after.sums.clone(),
             base: Arc::downgrade(&after),
             kept: without_lost(&sent, &after.split, plan),
-            made: Made::Whole(Arc::new(Outcome {
+            recipe: Recipe::Whole(Arc::new(Outcome {
                 branch,
                 sent,
                 touched: touched.filter(|_| plan.loses_any()).map(judged),
@@ -350,30 +349,30 @@ fn is_of_client(step: &Move, message: Option<&Envelope>, plan: &Plan) -> bool {
 }
 
 /// The effect of the same client's move in another base state that shares the rest.
-fn at_client(base: &BaseState, errand: Arc<Errand>, plan: &Plan) -> Effect {
+fn at_client(base: &BaseState, transition: Arc<ClientTransition>, plan: &Plan) -> Effect {
     let mut after = base.sums.clone();
-    after.add(&errand.change);
+    after.add(&transition.change);
     Effect {
         after,
         base: Weak::new(),
-        kept: without_lost(&errand.outcome.sent, &base.split, plan),
-        made: Made::AtClient(errand),
+        kept: without_lost(&transition.outcome.sent, &base.split, plan),
+        recipe: Recipe::AtClient(transition),
     }
 }
 
-/// The messages that are not lost already, if some of them are.
+/// The messages that are not obsolete; `None` if that is all of them.
 fn without_lost(
-    sent: &[Arc<Flying>],
-    apart: &SplitWorld,
+    sent: &[Arc<InFlight>],
+    split: &SplitWorld,
     plan: &Plan,
-) -> Option<Box<[Arc<Flying>]>> {
-    let is_kept = |flying: &&Arc<Flying>| !plan.loses(apart, &flying.envelope);
-    let is_whole = !plan.loses_any() || sent.iter().all(|flying| is_kept(&flying));
+) -> Option<Box<[Arc<InFlight>]>> {
+    let is_kept = |message: &&Arc<InFlight>| !plan.loses(split, &message.envelope);
+    let is_whole = !plan.loses_any() || sent.iter().all(|message| is_kept(&message));
     (!is_whole).then(|| sent.iter().filter(is_kept).cloned().collect())
 }
 
 impl Table {
-    /// The base state of these sums, that of this world where there is none.
+    /// Interns a base state by its sums.
     fn base(&mut self, sums: &[u64], make: impl FnOnce() -> BaseState) -> Arc<BaseState> {
         let hash = sums[0];
         let known = self.bases.get_mut(hash);
@@ -403,20 +402,20 @@ impl BaseState {
             inherited: None,
             enabled: OnceLock::new(),
             finding: OnceLock::new(),
-            memory: Mutex::default(),
+            successors: Mutex::default(),
         }
     }
 
-    /// The base state of these sums after a node's handler, shared with no other state.
-    pub fn after(&self, sums: &[u64], reaction: &Reaction, checked: &GhostState) -> Self {
+    /// The successor by a local transition, not interned.
+    pub fn after(&self, sums: &[u64], local: &LocalTransition, checked: &GhostState) -> Self {
         let same = self
             .inherited
             .as_ref()
             .or(self.enabled.get())
-            .filter(|it| it.are_of_outline && reaction.handled.keeps_outline);
+            .filter(|it| it.are_of_outline && local.handled.keeps_outline);
         BaseState {
             inherited: same.cloned(),
-            ..BaseState::new(self.split.adopted(&reaction.handled, checked), sums)
+            ..BaseState::new(self.split.adopted(&local.handled, checked), sums)
         }
     }
 
@@ -427,7 +426,7 @@ impl BaseState {
             .unwrap_or_else(|| self.enabled.get_or_init(|| bases.enabled(self, plan)))
     }
 
-    /// The violation found in it, looked for once.
+    /// The finding in this base state, computed once.
     pub fn finding(&self, look: impl FnOnce(&SplitWorld) -> Option<Finding>) -> Option<Finding> {
         let found = self.finding.get_or_init(|| look(&self.split).map(Box::new));
         found.as_deref().cloned()

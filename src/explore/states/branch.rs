@@ -1,5 +1,5 @@
-//! One way in which a move can go: a move whose handler makes choices has a branch for each combination of
-//! their outcomes.
+//! Nondeterministic choice: a move has a branch for each combination of the outcomes of its handler's
+//! choices.
 
 use super::evidence::Evidence;
 use super::moves::Move;
@@ -9,13 +9,13 @@ use crate::protocol::TimerChange;
 use crate::protocol::choice::{Record, next_outcomes};
 use stdx::stable_hash::{hash_of, scramble};
 
-/// The outcomes of a move's choices, and what a search must know of its handler.
+/// The outcomes of a move's choices, with the handler's effects on timers and fairness.
 #[derive(Clone, Default)]
 pub(in crate::explore) struct Branch {
     pub outcomes: Box<[(NodeId, u16)]>,
     hash: u64,
     /// Equal for the branches of a move between which chance alone decides; zero without chance.
-    pub lottery: u64,
+    pub draw: u64,
     /// See [`Record::handler`].
     pub handler: Option<u16>,
     pub timers: Box<[(NodeId, TimerChange)]>,
@@ -23,7 +23,7 @@ pub(in crate::explore) struct Branch {
 }
 
 impl Branch {
-    /// Of a handler, whose first `fixed` choices had their outcomes before the search began.
+    /// The branch that a handler took. The scenario has set the outcomes of its first `fixed` choices.
     pub(super) fn new(record: Option<&Record>, fixed: usize) -> Self {
         let Some(record) = record else { return Branch::default() };
         let choices = record.choices.get(fixed..).unwrap_or_default();
@@ -32,7 +32,7 @@ impl Branch {
         let chosen = choices.iter().rposition(|it| !it.is_random).map_or(0, |last| last + 1);
         Branch {
             hash: hash_of(&outcomes),
-            lottery: if chosen < choices.len() { hash_of(&outcomes[..chosen]) } else { 0 },
+            draw: if chosen < choices.len() { hash_of(&outcomes[..chosen]) } else { 0 },
             outcomes,
             handler: record.handler,
             timers: record.timers.as_slice().into(),
@@ -41,13 +41,13 @@ impl Branch {
     }
 
     /// The step that stands for this branch of a move, if the move has choices. [`Move`] is released and has
-    /// no place for outcomes, so it is the delivery of a hash that no message has.
+    /// no room for outcomes, so it is the delivery of a hash that no message has.
     pub(super) fn step(&self, step: &Move) -> Option<Move> {
         (!self.outcomes.is_empty()).then(|| Move::Deliver(scramble(step.key() ^ self.hash)))
     }
 }
 
-/// The branches of one move, in order. Each tells which choices there are, and so which branch is next.
+/// Enumerates the branches of a move. Running a branch reveals its choices, and so the next branch.
 pub(super) struct Branches {
     next: Option<Vec<(NodeId, u16)>>,
     count: u16,

@@ -8,7 +8,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicU32, Ordering::Relaxed};
 
 use super::moves::Move;
-use super::symmetry::Flying;
+use super::symmetry::InFlight;
 use super::worlds::Situation;
 use crate::world::Config;
 use crate::world::bounds::RECEIVER_MESSAGES_MAX;
@@ -39,7 +39,7 @@ impl CopyBound {
         &self,
         state: &Situation,
         step: &Move,
-        sent: &[Arc<Flying>],
+        sent: &[Arc<InFlight>],
         changes_node: bool,
     ) -> bool {
         let first_bound = match step {
@@ -72,10 +72,10 @@ impl CopyBound {
     }
 }
 
-pub(super) fn copies(messages: &[Arc<Flying>], hash: u64) -> usize {
+pub(super) fn copies(messages: &[Arc<InFlight>], hash: u64) -> usize {
     messages.iter().filter(|it| it.hash == hash).count()
 }
 
-pub(super) fn is_first_copy(messages: &[Arc<Flying>], index: usize) -> bool {
+pub(super) fn is_first_copy(messages: &[Arc<InFlight>], index: usize) -> bool {
     messages[..index].iter().rev().all(|it| it.hash != messages[index].hash)
 }

@@ -1,61 +1,58 @@
-//! Cached effects of moves on base states ([`super::base_state`]), and where they are cached.
+//! The successor cache of a [base state](super::base_state).
 //!
-//! A base state remembers what each move made of it ([`Memory`]). There are many of these, so each is
-//! small: what a node makes of a message ([`Reaction`]), what a client makes of one ([`Errand`]) and which
-//! messages are lost at a receiver ([`LostMessages`]) are the same for many base states, and held once for
-//! all.
+//! There are many entries, so each is small. Base states share their [`LocalTransition`]s,
+//! [`ClientTransition`]s and [`LostMessages`].
 
 use std::ops::Range;
 use std::sync::{Arc, Mutex, MutexGuard, Weak};
 
 use super::base_state::{BaseState, locked};
 use super::branch::Branch;
-use super::symmetry::Flying;
+use super::symmetry::InFlight;
 use super::symmetry::SymmetryHashes;
 use crate::model::ids::Endpoint;
 use crate::world::{GhostState, HandlerResult, Remainder};
 
 /// The effects of moves on a base state, by the moves' keys.
 #[derive(Default)]
-pub(super) struct Memory {
-    /// Each with the end of its effects, one for each branch.
+pub(super) struct SuccessorCache {
+    /// The key of each move, with the end of its range in `effects`.
     keys: Vec<(u64, usize)>,
     pub effects: Vec<Effect>,
 }
 
-/// The cached effect of a move on a base state. Kept small, because many are held: facts that others hold
-/// are not in it.
+/// The cached effect of one transition on a base state.
 pub(super) struct Effect {
-    /// The sums of the base state after it.
+    /// The sums of the successor.
     pub after: SymmetryHashes,
-    /// The base state after it, if it was ever made, and is there still.
+    /// The successor, while some state refers to it.
     pub base: Weak<BaseState>,
-    pub made: Made,
-    /// The messages that are not lost already, if some of them are.
-    pub kept: Option<Box<[Arc<Flying>]>>,
+    pub recipe: Recipe,
+    /// The sent messages that are not obsolete; `None` if that is all of them.
+    pub kept: Option<Box<[Arc<InFlight>]>>,
 }
 
-/// The origin of a base state.
-pub(super) enum Made {
-    /// A node's handler ran, and checkers remember this.
-    AtNode(Arc<Reaction>, GhostState),
-    /// A client did something, and nothing changed but the rest.
-    AtClient(Arc<Errand>),
-    /// A move was carried out.
+/// The way to rebuild a successor.
+pub(super) enum Recipe {
+    /// A local transition, with the ghost state after it.
+    AtNode(Arc<LocalTransition>, GhostState),
+    /// A transition that changes no node.
+    AtClient(Arc<ClientTransition>),
+    /// Any other transition, which is applied to the whole world.
     Whole(Arc<Outcome>),
 }
 
 /// The result of a move besides the base state.
 pub(super) struct Outcome {
     pub branch: Branch,
-    pub sent: Arc<[Arc<Flying>]>,
-    /// The endpoint that changed, with its cache of messages that are now irrelevant.
+    pub sent: Arc<[Arc<InFlight>]>,
+    /// The endpoint that changed, with its cache of obsolete messages.
     pub touched: Option<(Endpoint, Arc<LostMessages>)>,
 }
 
-/// The effect of a message to a client, or of its call, in any base state that has the same rest.
-pub(super) struct Errand {
-    /// The rest before it. While it is held no other has its address, by which this is found.
+/// A delivery to a client, or a client's call, in any base state with the same remainder.
+pub(super) struct ClientTransition {
+    /// The source's remainder. Its address is the cache key, so it must stay allocated.
     pub _before: Arc<Remainder>,
     pub rest: Arc<Remainder>,
     /// The change of the sums.
@@ -63,89 +60,88 @@ pub(super) struct Errand {
     pub outcome: Arc<Outcome>,
 }
 
-/// The effect of a message on a node, in any base state.
-pub(super) struct Reaction {
+/// One branch of a handler, in any base state in which the handler reads the same values.
+pub(super) struct LocalTransition {
     pub handled: HandlerResult,
     pub branch: Branch,
-    /// True if it changes nothing and sends nothing.
+    /// True if the handler changes nothing and sends nothing.
     pub is_idle: bool,
-    pub sent: Arc<[Arc<Flying>]>,
+    pub sent: Arc<[Arc<InFlight>]>,
     /// The change of the sums by the node's new state.
     pub change: SymmetryHashes,
-    /// The irrelevant messages of the node after it.
+    /// The obsolete messages of the node in its new state.
     pub lost: Option<Arc<LostMessages>>,
 }
 
-/// The messages that are lost at one receiver in its present state: those that can never matter again, and
-/// late ones.
+/// For one state of a receiver, whether a search discards each message as obsolete or stale.
 #[derive(Default)]
 pub(super) struct LostMessages(Mutex<Vec<(u64, bool)>>);
 
-/// What a branch of a move does, borrowed from wherever it is cached.
-pub(super) struct Consequence<'a> {
-    /// The sums of the base state after it.
+/// The effect of a transition, borrowed from any of the caches.
+pub(super) struct EffectView<'a> {
+    /// The sums of the successor.
     pub sums: &'a [u64],
     pub branch: &'a Branch,
-    /// The messages sent, without those that are lost already, and the number of these.
-    pub sent: &'a [Arc<Flying>],
+    /// The sent messages that are not obsolete, and the number of the others.
+    pub sent: &'a [Arc<InFlight>],
     pub lost: usize,
-    /// The endpoint that changed, with its cache of messages that are now irrelevant.
+    /// The endpoint that changed, with its cache of obsolete messages.
     pub touched: Option<(Endpoint, &'a LostMessages)>,
 }
 
-impl Reaction {
-    pub fn consequence<'a>(&'a self, sums: &'a [u64]) -> Consequence<'a> {
+impl LocalTransition {
+    pub fn view<'a>(&'a self, sums: &'a [u64]) -> EffectView<'a> {
         let touched = self.lost.as_deref().map(|lost| (Endpoint::Node(self.handled.node), lost));
-        Consequence { sums, branch: &self.branch, sent: &self.sent, lost: 0, touched }
+        EffectView { sums, branch: &self.branch, sent: &self.sent, lost: 0, touched }
     }
 }
 
 impl Outcome {
-    fn consequence<'a>(&'a self, sums: &'a [u64]) -> Consequence<'a> {
+    fn view<'a>(&'a self, sums: &'a [u64]) -> EffectView<'a> {
         let touched = self.touched.as_ref().map(|(touched, lost)| (*touched, &**lost));
-        Consequence { sums, branch: &self.branch, sent: &self.sent, lost: 0, touched }
+        EffectView { sums, branch: &self.branch, sent: &self.sent, lost: 0, touched }
     }
 }
 
 impl Effect {
     #[inline]
-    pub fn consequence(&self) -> Consequence<'_> {
-        let all = match &self.made {
-            Made::AtNode(reaction, _) => reaction.consequence(&self.after),
-            Made::AtClient(errand) => errand.outcome.consequence(&self.after),
-            Made::Whole(outcome) => outcome.consequence(&self.after),
+    pub fn view(&self) -> EffectView<'_> {
+        let all = match &self.recipe {
+            Recipe::AtNode(local, _) => local.view(&self.after),
+            Recipe::AtClient(transition) => transition.outcome.view(&self.after),
+            Recipe::Whole(outcome) => outcome.view(&self.after),
         };
         let sent = self.kept.as_deref().unwrap_or(all.sent);
-        Consequence { sent, lost: all.sent.len() - sent.len(), ..all }
+        EffectView { sent, lost: all.sent.len() - sent.len(), ..all }
     }
 }
 
-impl Memory {
-    /// Reads what an expansion is about to read; see [`crate::explore::Space::prefetch`].
+impl SuccessorCache {
+    /// Loads the entries into the processor's cache; see [`crate::explore::Space::prefetch`].
     pub fn prefetch(&self) {
         let first = self.keys.first().map_or(0, |(key, _)| *key);
         let word = |effect: &Effect| {
-            let Consequence { sums, sent, .. } = effect.consequence();
+            let EffectView { sums, sent, .. } = effect.view();
             sums[0] ^ sums[sums.len() - 1] ^ (sent.len() + effect.base.strong_count()) as u64
         };
         std::hint::black_box(self.effects.iter().fold(first, |sum, effect| sum ^ word(effect)));
     }
 
     /// Makes room for the first moves, which saves growing step by step.
-    pub fn expect(&mut self, moves: usize) {
+    pub fn reserve(&mut self, moves: usize) {
         if self.keys.is_empty() {
             self.keys.reserve_exact(moves);
             self.effects.reserve_exact(moves);
         }
     }
 
-    /// The places of what a move made of the base state.
-    pub fn places(&self, key: u64) -> Option<Range<usize>> {
-        let place = self.keys.iter().position(|(known, _)| *known == key)?;
-        Some(place.checked_sub(1).map_or(0, |last| self.keys[last].1)..self.keys[place].1)
+    /// The indices of a move's cached effects.
+    pub fn indices(&self, key: u64) -> Option<Range<usize>> {
+        let index = self.keys.iter().position(|(known, _)| *known == key)?;
+        Some(index.checked_sub(1).map_or(0, |last| self.keys[last].1)..self.keys[index].1)
     }
 
-    /// Remembers the effects that `add` appends for a move; their places.
+    /// Caches the effects that `add` appends for a move, and returns their indices.
     pub fn insert(&mut self, key: u64, add: impl FnOnce(&mut Vec<Effect>)) -> Range<usize> {
         let first = self.effects.len();
         add(&mut self.effects);
@@ -160,13 +156,13 @@ impl LostMessages {
         locked(&self.0)
     }
 
-    /// True if the message of a hash is lost, as `look` says of one that was never asked about.
+    /// True if the message with this hash is discarded. `look` decides on a cache miss.
     pub fn loses(known: &mut Vec<(u64, bool)>, hash: u64, look: impl FnOnce() -> bool) -> bool {
         match known.binary_search_by_key(&hash, |(hash, _)| *hash) {
-            Ok(place) => known[place].1,
-            Err(place) => {
+            Ok(index) => known[index].1,
+            Err(index) => {
                 let is_lost = look();
-                known.insert(place, (hash, is_lost));
+                known.insert(index, (hash, is_lost));
                 is_lost
             }
         }

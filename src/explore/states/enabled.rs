@@ -1,6 +1,5 @@
-//! The moves besides messages and calls that are enabled in a base state, in a fixed order: what busy
-//! clients do, nodes, the rest. It is the same for all states of a base state but for what their budgets
-//! allow.
+//! The enabled moves of a base state, other than deliveries and calls, in a fixed order: waiting clients,
+//! nodes, repairs, time, offers. The budget is a further guard, which each state applies itself.
 
 use super::lies::{Claims, Lie, lies};
 use super::moves::Move;
@@ -13,7 +12,7 @@ use crate::world::{SplitWorld, Status, World};
 
 /// The enabled moves of a base state.
 pub(super) struct EnabledMoves {
-    /// Moves, what each costs, and the bit of those that are on offer: each happens once.
+    /// Each move with its cost, and with its bit if it is an offer, which happens at most once.
     pub moves: Box<[(Move, Option<Surprise>, u32)]>,
     /// The moves after the end of faults, with their keys: timers, retries and actions.
     pub fair: Box<[(Move, u64)]>,
@@ -25,7 +24,7 @@ pub(super) struct EnabledMoves {
     pub failure: Option<String>,
     /// The clients that may call an operation.
     pub callers: Box<[ClientId]>,
-    /// The number of clients that are left out because another one is like them.
+    /// The number of clients that client symmetry prunes.
     pub equal: u64,
     /// The number of moves that the plan never allows.
     pub never: u64,
@@ -35,7 +34,7 @@ pub(super) struct EnabledMoves {
     pub are_of_outline: bool,
 }
 
-struct Listed<'a> {
+struct MoveList<'a> {
     plan: &'a Plan,
     moves: Vec<(Move, Option<Surprise>, u32)>,
     never: u64,
@@ -43,7 +42,7 @@ struct Listed<'a> {
     is_repaired: bool,
 }
 
-impl Listed<'_> {
+impl MoveList<'_> {
     fn surprise(&mut self, surprise: Surprise, step: Move) {
         if self.plan.budget.of(surprise) == 0 || self.plan.is_narrowed(surprise) {
             self.never += 1;
@@ -81,7 +80,7 @@ impl Listed<'_> {
         }
         self.fair.extend(world.timer_ids(node).map(|timer| ActionKind::Fire { node, timer }));
         let (config, commands) = (world.config(), 0..world.sheet().commands.len() as u8);
-        for command in commands.clone().map(|place| config.command(place, node)) {
+        for command in commands.clone().map(|index| config.command(index, node)) {
             if let Command::Action(_) = command {
                 self.moves.push((Move::Act(command.at(node)), None, 0));
                 self.fair.push(command.at(node));
@@ -103,9 +102,9 @@ impl Listed<'_> {
             self.never += 1;
             return;
         }
-        for place in commands {
+        for index in commands {
             for argument in (0..world.config().nodes).map(NodeId) {
-                match config.command(place, argument) {
+                match config.command(index, argument) {
                     Command::Action(_) => {}
                     Command::Plain(_) if argument != node => {}
                     command => self.surprise(Surprise::Command, Move::Act(command.at(node))),
@@ -115,14 +114,14 @@ impl Listed<'_> {
     }
 }
 
-impl Listed<'_> {
+impl MoveList<'_> {
     /// Adds the moves that are offered by name, where they are possible.
     fn offered(&mut self, world: &World) {
         let first = self.plan.offers.len();
-        for (place, kind) in self.plan.acts.iter().enumerate() {
+        for (index, kind) in self.plan.acts.iter().enumerate() {
             let Some(surprise) = surprise_of(kind) else { continue };
             if self.plan.budget.of(surprise) > 0 && world.check(kind).is_ok() {
-                let bit = 1 << (first + place);
+                let bit = 1 << (first + index);
                 self.moves.push((Move::Act(kind.clone()), Some(surprise), bit));
             }
         }
@@ -130,21 +129,20 @@ impl Listed<'_> {
 }
 
 impl EnabledMoves {
-    /// True if the outline of a world decides them. Other offered moves may depend on anything.
+    /// True if a world's outline determines its enabled moves. Some offers may depend on anything.
     fn follow_outline(plan: &Plan) -> bool {
         use ActionKind::{Command, Corrupt, Fire};
         plan.acts.iter().all(|kind| matches!(kind, Command { .. } | Corrupt(_) | Fire { .. }))
     }
 
-    /// All besides liars that decides what may happen in a world, as 64 bits.
+    /// A hash of all inputs of the guards, except the liars' claims.
     pub fn key(world: &SplitWorld, plan: &Plan) -> u64 {
         if Self::follow_outline(plan) { world.outline() } else { world.identity() }
     }
 
-    /// Lists them.
     pub fn of(world: &World, plan: &Plan, claims: Claims) -> Self {
         let mut listed =
-            Listed { plan, moves: Vec::new(), never: 0, fair: Vec::new(), is_repaired: true };
+            MoveList { plan, moves: Vec::new(), never: 0, fair: Vec::new(), is_repaired: true };
         let (mut callers, mut equal, mut is_first_fresh) = (Vec::new(), 0, true);
         for client in (0..world.config().clients).map(ClientId) {
             if !world.is_idle(client) {
@@ -188,7 +186,7 @@ impl EnabledMoves {
             callers: callers.into(),
             equal,
 
-            // What a design does not declare is no step of it.
+            // An undeclared fault is no transition of a design, so it is not counted as pruned.
             never: if world.config().is_design() { 0 } else { listed.never },
             is_whole: world.is_whole(),
             are_of_outline: Self::follow_outline(plan) && !world.config().has_lies(),

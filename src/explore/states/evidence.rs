@@ -1,4 +1,4 @@
-//! What a search has exercised and judged. Workers of a parallel search add theirs together.
+//! The coverage and the verdicts of a search. The workers of a parallel search merge their evidence.
 
 use serde::{Deserialize, Serialize};
 
@@ -53,7 +53,7 @@ pub struct Evidence {
 pub(in crate::explore) struct CycleEvidence {
     /// True if all states within the budget were seen before.
     pub follows_complete_search: bool,
-    /// What seems to grow without bound within the budget.
+    /// The values that seem to grow without bound within the budget.
     pub growing: Option<String>,
     /// Whether the result of the first search holds beyond its bound on copies.
     pub safety: Option<Verdict>,
@@ -83,7 +83,7 @@ pub(in crate::explore) enum Verdict {
 }
 
 impl Evidence {
-    /// Adds that of another part of the same search.
+    /// Merges the evidence of another part of the same search.
     pub fn add(&mut self, other: Evidence) {
         self.coverage.add(other.coverage);
         self.offers |= other.offers;
@@ -126,8 +126,8 @@ impl Evidence {
 
     fn add_lines(&mut self, lines: &[u32]) {
         for line in lines {
-            if let Err(place) = self.lines.binary_search(line) {
-                self.lines.insert(place, *line);
+            if let Err(index) = self.lines.binary_search(line) {
+                self.lines.insert(index, *line);
             }
         }
     }
@@ -173,7 +173,7 @@ impl Evidence {
         self.histories.len()
     }
 
-    /// The reason for each of them that stayed undecided.
+    /// The reason for each history that stayed undecided.
     pub fn undecided(&self) -> impl Iterator<Item = &str> {
         self.histories.iter().filter_map(|(_, why)| why.as_deref())
     }

@@ -1,26 +1,27 @@
-//! All that may happen next in one state, in a fixed order: messages, calls, the rest.
+//! The successor function. Transitions come in a fixed order: messages, client calls, lies, other moves.
 
+mod network_change;
 mod timed;
 
 use std::sync::Arc;
 
 use language::Fairness;
 
-use super::annex::Annex;
 use super::base_state::BaseState;
 use super::branch::Branch;
-use super::effect::{Consequence, LostMessages, Memory};
+use super::effect::{EffectView, LostMessages, SuccessorCache};
 use super::enabled::EnabledMoves;
 use super::lies::Lie;
+use super::local_cache::LocalCache;
 use super::moves::Move;
-use super::reactions::Reactions;
-use super::symmetry::{Flying, Sums};
+use super::symmetry::{InFlight, Sums};
 use super::worlds::{Situation, Worlds};
 use crate::explore::request::Plan;
 use crate::explore::search::{Pruned, Visit};
 use crate::model::budget::{Budget, Surprise};
 use crate::model::ids::{ClientId, Endpoint, NodeId};
 use crate::world::{Envelope, Status};
+use network_change::NetworkChange;
 
 /// A transition in detail, for the search for fair cycles and for replays.
 #[derive(Clone, Default)]
@@ -49,115 +50,57 @@ pub(super) enum Scope {
     FairActions,
 }
 
-/// One state being expanded.
+/// The generation of one state's successors.
 pub(super) struct Expansion<'a> {
     space: &'a Worlds,
     state: &'a Situation,
     enabled: &'a EnabledMoves,
-    /// The sums of its messages' parts.
+    /// The sums of the messages in flight.
     network: Sums,
-    /// The parts of what may still happen.
-    rest: Sums,
-
+    /// The hashes of the remaining budget and offers.
+    budget: Sums,
     visit: Visit<'a, Worlds>,
     pruned: Pruned,
     goes_on: bool,
-    /// Where they are asked for.
+    /// Collects the details of the transitions, if the caller wants them.
     transitions: Option<&'a mut Vec<Transition>>,
 }
 
 /// The caches that an expansion holds.
 pub(super) struct Caches<'a> {
-    /// That of its base state.
-    pub memory: &'a mut Memory,
-    pub reactions: &'a mut Reactions,
+    /// Successor cache of the base state.
+    pub successors: &'a mut SuccessorCache,
+    pub locals: &'a mut LocalCache,
 }
 
-/// A move in a state: about which message, and what may still happen after it.
+/// A move, with the index of the message that it consumes and the successor's budget and used offers.
 struct Step<'a> {
     step: &'a Move,
-    /// The key of its cached effect.
+    /// The key in the successor cache.
     key: u64,
     message: Option<usize>,
     left: Budget,
     called: u32,
 }
 
-/// The change of the messages in flight: one goes, some are lost, and some come.
-struct Change<'a> {
-    without: Option<usize>,
-    lost: Vec<usize>,
-    sent: &'a [Arc<Flying>],
-}
-
-impl Change<'_> {
-    fn messages<'a>(&'a self, state: &'a Situation) -> impl Iterator<Item = &'a Arc<Flying>> {
-        let stays = |place: &usize| self.without != Some(*place) && !self.lost.contains(place);
-        let kept = state.messages.iter().enumerate().filter(move |(place, _)| stays(place));
-        kept.map(|(_, flying)| flying).chain(self.sent)
-    }
-
-    /// The same in pieces, if none is lost: by far the most.
-    fn pieces<'a>(&'a self, state: &'a Situation) -> [&'a [Arc<Flying>]; 3] {
-        let (before, after) = state.messages.split_at(self.without.unwrap_or(state.messages.len()));
-        [before, after.get(1..).unwrap_or_default(), self.sent]
-    }
-
-    /// The least sum of the state after it, from those of the messages before, of the rest and of the base.
-    #[inline]
-    fn least_sum(&self, state: &Situation, [network, rest]: [&Sums; 2], base: &[u64]) -> u64 {
-        let gone = self.without.iter().chain(&self.lost).map(|place| &state.messages[*place]);
-        if let [base] = base {
-            let sum = base.wrapping_add(network.0[0]).wrapping_add(rest.0[0]);
-            let sum = self.sent.iter().fold(sum, |sum, flying| sum.wrapping_add(flying.parts[0]));
-            return gone.fold(sum, |sum, flying| sum.wrapping_sub(flying.parts[0]));
-        }
-        let mut sums = *network;
-        sums.add(base);
-        self.sent.iter().for_each(|flying| sums.add(&flying.parts));
-        gone.for_each(|flying| sums.take(&flying.parts));
-        sums.least_with(&rest.0[..base.len()])
-    }
-
-    fn situation(
-        &self,
-        state: &Situation,
-        base: Arc<BaseState>,
-        left: Budget,
-        called: u32,
-        annex: Option<Arc<Annex>>,
-    ) -> Situation {
-        let gone = usize::from(self.without.is_some()) + self.lost.len();
-        let mut messages = Vec::with_capacity(state.messages.len() + self.sent.len() - gone);
-        if self.lost.is_empty() {
-            self.pieces(state).into_iter().for_each(|piece| messages.extend_from_slice(piece));
-        } else {
-            messages.extend(self.messages(state).cloned());
-        }
-        let messages = messages.into_boxed_slice();
-        Situation { base, messages, left, called, annex, is_fair: state.is_fair }
-    }
-}
-
-/// The base state after a move, when it is asked for.
-type Ask<'a> = &'a mut dyn FnMut() -> Arc<BaseState>;
+/// Builds the successor's base state on demand.
+type LazyBase<'a> = &'a mut dyn FnMut() -> Arc<BaseState>;
 
 impl<'a> Expansion<'a> {
     pub fn new(
         space: &'a Worlds,
         state: &'a Situation,
-
         visit: Visit<'a, Worlds>,
         transitions: Option<&'a mut Vec<Transition>>,
     ) -> Self {
-        let (network, rest) =
-            (state.network(), space.bases.renamings.rest(&state.left, state.called));
+        let (network, budget) =
+            (state.network(), space.bases.renamings.budget(&state.left, state.called));
         Expansion {
             space,
             state,
             enabled: state.base.enabled(&space.bases, space.plan()),
             network,
-            rest,
+            budget,
             visit,
             pruned: Pruned::default(),
             goes_on: true,
@@ -165,8 +108,8 @@ impl<'a> Expansion<'a> {
         }
     }
 
-    /// Looks at all that may happen.
-    pub fn take(&mut self, caches: &mut Caches<'_>, scope: Scope) -> Pruned {
+    /// Visits the successors, and returns the numbers of pruned transitions.
+    pub fn run(&mut self, caches: &mut Caches<'_>, scope: Scope) -> Pruned {
         if self.state.timing().is_some_and(|timing| self.split_or_wait(timing, scope)) {
             return self.pruned;
         }
@@ -188,37 +131,37 @@ impl<'a> Expansion<'a> {
         self.pruned.equal += self.enabled.equal;
         self.pruned.budget += self.enabled.never;
         let moves = &self.enabled.moves;
-        for (place, (step, cost, bit)) in moves.iter().enumerate() {
-            // Each offer happens once; of equal ones the first goes first.
+        for (index, (step, cost, bit)) in moves.iter().enumerate() {
+            // Each offer happens once. Equal offers are used in their order.
             let is_left = |bit: u32| bit != 0 && self.state.called & bit == 0;
             let is_first_left = |(other, _, bit): &(Move, _, u32)| other == step && is_left(*bit);
             let is_over = self.state.called & bit != 0;
-            if is_over || (*bit != 0 && moves[..place].iter().any(is_first_left)) {
+            if is_over || (*bit != 0 && moves[..index].iter().any(is_first_left)) {
                 self.pruned.equal += u64::from(!is_over);
                 self.pruned.budget += u64::from(is_over);
                 continue;
             }
             let left = match cost {
-                Some(surprise) => self.price(*surprise),
+                Some(surprise) => self.spend(*surprise),
                 None => Some(self.state.left),
             };
             if let Some(left) = left {
                 let called = self.state.called | bit;
-                // Small numbers, which no hash of a message or call is.
-                self.act(caches, &Step { step, key: place as u64, message: None, left, called });
+                // An index is too small to collide with the hash of a message or call.
+                self.act(caches, &Step { step, key: index as u64, message: None, left, called });
             }
         }
         self.pruned
     }
 
-    /// The budget after a surprise; `None`, and counted, where it is used up.
-    fn price(&mut self, surprise: Surprise) -> Option<Budget> {
+    /// The budget after an event; `None` if the event is pruned for lack of budget.
+    fn spend(&mut self, surprise: Surprise) -> Option<Budget> {
         let left = self.state.left.less(surprise);
         self.pruned.budget += u64::from(left.is_none());
         left
     }
 
-    /// Makes a move.
+    /// Visits the successors by one move.
     fn act(&mut self, caches: &mut Caches<'_>, step: &Step<'_>) {
         let state = self.state;
         if state
@@ -231,16 +174,16 @@ impl<'a> Expansion<'a> {
             caches,
             step,
             step.step,
-            step.message.map(|place| &*state.messages[place].envelope),
+            step.message.map(|index| &*state.messages[index].envelope),
         );
     }
 
-    /// Makes a move whose effect is that of `like`, which is about this message.
+    /// Visits the successors by a move that acts as another: a lie or an ordered duplicate is a delivery.
     fn act_as(
         &mut self,
         caches: &mut Caches<'_>,
         step: &Step<'_>,
-        like: &Move,
+        acts_as: &Move,
         envelope: Option<&Envelope>,
     ) {
         if !self.goes_on {
@@ -248,37 +191,37 @@ impl<'a> Expansion<'a> {
         }
         let (space, state) = (self.space, self.state);
         let (bases, plan) = (&space.bases, space.plan());
-        let is_allowed = state.annex.as_ref().is_none_or(|annex| annex.allows(like))
-            && !self.waits_for_messages(like);
+        let is_allowed = state.extension.as_ref().is_none_or(|extension| extension.allows(acts_as))
+            && !self.waits_for_messages(acts_as);
         if is_allowed && space.is_direct {
-            let known = &mut *caches.reactions;
-            let done = self.act_directly(known, step, like, envelope).or_else(|| {
-                let reactions = known.of(bases, &state.base, (like, envelope), plan)?;
-                reactions.iter().try_for_each(|it| known.observed(&state.base, it).map(drop))?;
-                self.act_directly(known, step, like, envelope)
+            let known = &mut *caches.locals;
+            let done = self.act_directly(known, step, acts_as, envelope).or_else(|| {
+                let locals = known.of(bases, &state.base, (acts_as, envelope), plan)?;
+                locals.iter().try_for_each(|it| known.observed(&state.base, it).map(drop))?;
+                self.act_directly(known, step, acts_as, envelope)
             });
             if done.is_some() {
                 return;
             }
         }
         let mut _kept_alive = Vec::new();
-        let places = match is_allowed {
-            true => caches.memory.places(step.key).unwrap_or_else(|| {
-                caches.memory.insert(step.key, |all| {
+        let indices = match is_allowed {
+            true => caches.successors.indices(step.key).unwrap_or_else(|| {
+                caches.successors.insert(step.key, |all| {
                     _kept_alive =
-                        bases.effects(&state.base, like, envelope, plan, caches.reactions, all)
+                        bases.effects(&state.base, acts_as, envelope, plan, caches.locals, all)
                 })
             }),
             false => 0..0,
         };
-        if places.is_empty() && state.is_fair && !like.is_action() {
+        if indices.is_empty() && state.is_fair && !acts_as.is_action() {
             // A timer that is not due yet must still fire at some time.
             self.record(step, &Branch::default(), false);
         }
-        for effect in &mut caches.memory.effects[places] {
+        for effect in &mut caches.successors.effects[indices] {
             let mut known = None;
-            self.branch(step, like, &effect.consequence(), &mut || {
-                let made = || bases.core_after(&state.base, effect, like, envelope, plan);
+            self.branch(step, acts_as, &effect.view(), &mut || {
+                let made = || bases.target_of(&state.base, effect, acts_as, envelope, plan);
                 let Some(base) = known.take().or_else(made) else {
                     unreachable!("what was possible in a base is possible in it again")
                 };
@@ -290,60 +233,67 @@ impl<'a> Expansion<'a> {
         }
     }
 
-    /// Makes a move without the base state's memory, if its reactions and their verdicts are known. In many
-    /// designs few states share a base state, and remembering costs more than two lookups.
+    /// Bypasses the successor cache, if the local transitions and their verdicts are cached. In many designs
+    /// few states share a base state, so filling that cache costs more than two lookups.
     fn act_directly(
         &mut self,
-        known: &mut Reactions,
+        known: &mut LocalCache,
         step: &Step<'_>,
-        like: &Move,
+        acts_as: &Move,
         envelope: Option<&Envelope>,
     ) -> Option<()> {
         let (bases, base) = (&self.space.bases, &self.state.base);
-        let (key, _) = known.key(base, (like, envelope))?;
-        let reactions = known.known(key)?;
+        let (key, _) = known.key(base, (acts_as, envelope))?;
+        let locals = known.known(key)?;
         // No branch may be taken unless all can.
-        if !reactions.iter().skip(1).all(|reaction| known.known_view(base, reaction).is_some()) {
+        if !locals.iter().skip(1).all(|local| known.known_view(base, local).is_some()) {
             return None;
         }
-        for reaction in reactions.iter() {
-            let checked = known.known_view(base, reaction)?;
-            let mut sum = base.sums[0].wrapping_add(reaction.change[0]);
-            if reaction.handled.writes_ghost {
+        for local in locals.iter() {
+            let checked = known.known_view(base, local)?;
+            let mut sum = base.sums[0].wrapping_add(local.change[0]);
+            if local.handled.writes_ghost {
                 sum = sum.wrapping_add(base.split.checked_change(checked));
             }
             let after = &mut || {
                 if !known.sharing.pays() {
-                    return Arc::new(base.after(&[sum], reaction, checked));
+                    return Arc::new(base.after(&[sum], local, checked));
                 }
-                let after = bases.after_reaction(base, &[sum], reaction, checked);
+                let after = bases.after_local(base, &[sum], local, checked);
                 known.sharing.looked_up(Arc::strong_count(&after) > 1);
                 after
             };
-            self.branch(step, like, &reaction.consequence(&[sum]), after);
+            self.branch(step, acts_as, &local.view(&[sum]), after);
         }
         Some(())
     }
 
-    /// Takes one branch of a move.
-    fn branch(&mut self, step: &Step<'_>, like: &Move, effect: &Consequence<'_>, base: Ask<'_>) {
+    /// Visits the successor by one branch of a move, unless a guard or a reduction excludes it.
+    fn branch(
+        &mut self,
+        step: &Step<'_>,
+        acts_as: &Move,
+        effect: &EffectView<'_>,
+        base: LazyBase<'_>,
+    ) {
         if !self.goes_on {
             return;
         }
         let (space, state) = (self.space, self.state);
         let (bases, plan) = (&space.bases, space.plan());
-        let Consequence { sums, branch, mut sent, .. } = *effect;
-        let annex = space.annex_after(state, like, branch);
+        let EffectView { sums, branch, mut sent, .. } = *effect;
+        let extension = space.extension_after(state, acts_as, branch);
         let kept: Vec<_>;
-        if let Some(broken) = annex.as_ref().map(|it| &it.broken_links).filter(|it| !it.is_empty())
+        if let Some(broken) =
+            extension.as_ref().map(|it| &it.broken_links).filter(|it| !it.is_empty())
         {
             kept = sent.iter().filter(|it| !broken.lose(&it.envelope)).cloned().collect();
             sent = &kept;
         }
-        let is_same_core = sums[0] == state.base.sums[0];
+        let is_same_base = sums[0] == state.base.sums[0];
         let mut left = step.left;
-        if space.copies.blocks(state, like, sent, !is_same_core) && space.abstraction.is_none() {
-            let Some(less) = self.price(Surprise::Retry) else {
+        if space.copies.blocks(state, acts_as, sent, !is_same_base) && space.abstraction.is_none() {
+            let Some(less) = self.spend(Surprise::Retry) else {
                 space.copies.note_blocked(state);
                 return self.record(step, branch, false);
             };
@@ -355,38 +305,38 @@ impl<'a> Expansion<'a> {
         {
             space.count(handler, state.is_fair);
         }
-        // A message that is used up is missed by liveness, and makes way on an ordered link.
-        let is_missed = || {
+        // Merely consuming a message matters to liveness, and unblocks an ordered link.
+        let is_observable = || {
             step.message
                 .is_some_and(|used| plan.needs_messages() || state.messages[used].is_ordered)
                 || state.is_fair
                 || (!branch.timers.is_empty()
-                    && state.annex.as_ref().is_some_and(|it| it.has_due_times()))
+                    && state.extension.as_ref().is_some_and(|it| it.has_due_times()))
         };
-        if plan.reductions.idle && sent.is_empty() && is_same_core && !is_missed() {
+        if plan.reductions.idle && sent.is_empty() && is_same_base && !is_observable() {
             self.pruned.idle += 1;
             return;
         }
         let lost = match effect.touched {
-            _ if let Some(node) = like.loses_inbox(space.origin()) => (0..state.messages.len())
-                .filter(|place| state.messages[*place].to == node)
+            _ if let Some(node) = acts_as.loses_inbox(space.origin()) => (0..state.messages.len())
+                .filter(|index| state.messages[*index].to == node)
                 .collect(),
-            Some(touched) if !is_same_core => lost(plan, state, step, touched, base),
+            Some(touched) if !is_same_base => lost(plan, state, step, touched, base),
             _ => Vec::new(),
         };
         self.pruned.dead += (effect.lost + lost.len()) as u64;
-        let change = Change { without: step.message, lost, sent };
+        let change = NetworkChange { consumed: step.message, lost, sent };
         let is_same = left == state.left && step.called == state.called;
         let other;
-        let rest = if is_same {
-            &self.rest
+        let budget = if is_same {
+            &self.budget
         } else {
-            other = bases.renamings.rest(&left, step.called);
+            other = bases.renamings.budget(&left, step.called);
             &other
         };
-        let least = change.least_sum(state, [&self.network, rest], sums);
-        let fingerprint = state.fingerprint(least.wrapping_add(order(self, &change)), &annex);
-        let mut make = || change.situation(state, base(), left, step.called, annex.clone());
+        let least = change.least_sum(state, [&self.network, budget], sums);
+        let fingerprint = state.fingerprint(least.wrapping_add(order(self, &change)), &extension);
+        let mut make = || change.situation(state, base(), left, step.called, extension.clone());
         self.record(step, branch, true);
         self.goes_on = (self.visit)(
             branch.step(step.step).as_ref().unwrap_or(step.step),
@@ -399,23 +349,26 @@ impl<'a> Expansion<'a> {
         let (state, plan) = (self.state, self.space.plan());
         let copied = state.left.less(Surprise::Duplicate);
         let dropped = state.left.less(Surprise::Drop);
-        for (place, flying) in state.messages.iter().enumerate() {
-            let envelope = &flying.envelope;
-            let before = &state.messages[..place];
-            let is_ordered = flying.is_ordered;
-            let equal = || before.iter().filter(|other| other.hash == flying.hash);
+        for (index, message) in state.messages.iter().enumerate() {
+            let envelope = &message.envelope;
+            let before = &state.messages[..index];
+            let is_ordered = message.is_ordered;
+            let equal = || before.iter().filter(|other| other.hash == message.hash);
             if plan.reductions.equal && !is_ordered && equal().next().is_some() {
                 self.pruned.equal += 1;
                 continue;
             }
-            let (hash, called) = (flying.hash, state.called);
+            let (hash, called) = (message.hash, state.called);
             let stream = || self.space.origin().config().stream_of(envelope);
             if let Some(left) = copied.filter(|_| stream().is_none()) {
                 let step =
                     Step { step: &Move::Duplicate(hash), key: hash, message: None, left, called };
                 if !is_ordered {
-                    let sent = [Arc::clone(flying)];
-                    self.remain(&step, &Change { without: None, lost: Vec::new(), sent: &sent });
+                    let sent = [Arc::clone(message)];
+                    self.change_network(
+                        &step,
+                        &NetworkChange { consumed: None, lost: Vec::new(), sent: &sent },
+                    );
                 } else if self.can_arrive(envelope, before) {
                     self.act_as(caches, &step, &Move::Deliver(hash), Some(envelope));
                 }
@@ -426,20 +379,23 @@ impl<'a> Expansion<'a> {
                 && (state.base.split.is_undeliverable(envelope) || is_orphan(state, envelope));
             if let Some(left) = if is_free { Some(state.left) } else { dropped } {
                 let suffix = |link| {
-                    (place + 1..state.messages.len())
+                    (index + 1..state.messages.len())
                         .filter(|later| state.messages[*later].envelope.link() == Some(link))
                         .collect()
                 };
-                let change = Change {
-                    without: Some(place),
+                let change = NetworkChange {
+                    consumed: Some(index),
                     lost: stream().map_or_else(Vec::new, suffix),
                     sent: &[],
                 };
                 let older = if is_ordered { equal().count() as u64 } else { 0 };
                 let step = &Move::Drop(hash.wrapping_add(older));
-                self.remain(&Step { step, key: hash, message: None, left, called }, &change);
+                self.change_network(
+                    &Step { step, key: hash, message: None, left, called },
+                    &change,
+                );
             }
-            self.deliver(caches, place);
+            self.deliver(caches, index);
         }
     }
 
@@ -487,7 +443,7 @@ impl<'a> Expansion<'a> {
     }
 
     /// True if a message can arrive while these older ones are in flight.
-    fn can_arrive(&self, envelope: &Envelope, before: &[Arc<Flying>]) -> bool {
+    fn can_arrive(&self, envelope: &Envelope, before: &[Arc<InFlight>]) -> bool {
         // On a link that keeps the order only the oldest can arrive.
         let is_behind = self.space.keeps_order()
             && before
@@ -501,11 +457,11 @@ impl<'a> Expansion<'a> {
         for Lie { step, envelope } in &self.enabled.lies {
             // Most lies are ignored, and checkers need not look at those.
             let event = (&Move::Deliver(envelope.hash), Some(&**envelope));
-            let reactions = caches.reactions.of(&self.space.bases, base, event, self.space.plan());
-            if reactions.is_some_and(|all| all.iter().all(|reaction| reaction.is_idle)) {
+            let locals = caches.locals.of(&self.space.bases, base, event, self.space.plan());
+            if locals.is_some_and(|all| all.iter().all(|local| local.is_idle)) {
                 self.pruned.idle += 1;
             } else if self.can_arrive(envelope, messages)
-                && self.state.annex.as_ref().is_none_or(|it| !it.broken_links.lose(envelope))
+                && self.state.extension.as_ref().is_none_or(|it| !it.broken_links.lose(envelope))
             {
                 let key = envelope.hash;
                 let step = Step { step, key, message: None, left: *left, called: *called };
@@ -514,27 +470,27 @@ impl<'a> Expansion<'a> {
         }
     }
 
-    /// A move after which all but the messages is as it was.
-    fn remain(&mut self, step: &Step<'_>, change: &Change<'_>) {
+    /// Visits a successor that has the same base state.
+    fn change_network(&mut self, step: &Step<'_>, change: &NetworkChange<'_>) {
         if !self.goes_on {
             return;
         }
         let state = self.state;
         self.space.note_transition(state, &step.left);
-        let rest = self.space.bases.renamings.rest(&step.left, step.called);
-        let least = change.least_sum(state, [&self.network, &rest], &state.base.sums);
+        let budget = self.space.bases.renamings.budget(&step.left, step.called);
+        let least = change.least_sum(state, [&self.network, &budget], &state.base.sums);
         let (base, branch) = (&state.base, &Branch::default());
-        let annex = self.space.annex_after(state, step.step, branch);
-        let fingerprint = state.fingerprint(least.wrapping_add(order(self, change)), &annex);
+        let extension = self.space.extension_after(state, step.step, branch);
+        let fingerprint = state.fingerprint(least.wrapping_add(order(self, change)), &extension);
         let mut make =
-            || change.situation(state, Arc::clone(base), step.left, step.called, annex.clone());
+            || change.situation(state, Arc::clone(base), step.left, step.called, extension.clone());
         self.record(step, branch, true);
         self.goes_on = (self.visit)(step.step, fingerprint, &mut make);
     }
 
     fn calls(&mut self, caches: &mut Caches<'_>) {
         for client in &self.enabled.callers {
-            if let Some(left) = self.price(Surprise::Operation) {
+            if let Some(left) = self.spend(Surprise::Operation) {
                 self.call(caches, *client, left);
             }
         }
@@ -544,7 +500,7 @@ impl<'a> Expansion<'a> {
         let (state, plan) = (self.state, self.space.plan());
         for offer in 0..plan.offers.len() {
             let bit = 1_u32 << offer;
-            if state.called & bit != 0 || (plan.reductions.equal && self.is_taken_first(offer)) {
+            if state.called & bit != 0 || (plan.reductions.equal && self.has_earlier_twin(offer)) {
                 continue;
             }
             for node in (0..state.base.split.config().nodes).map(NodeId) {
@@ -555,8 +511,8 @@ impl<'a> Expansion<'a> {
         }
     }
 
-    /// True if an equal operation stands before it on offer and has not been called.
-    fn is_taken_first(&self, offer: usize) -> bool {
+    /// True if an equal operation is offered earlier and is still unused.
+    fn has_earlier_twin(&self, offer: usize) -> bool {
         let offers = &self.space.plan().offers;
         let is_left = |other: usize| self.state.called & 1 << other == 0;
         (0..offer).any(|other| offers[other] == offers[offer] && is_left(other))
@@ -571,31 +527,33 @@ fn is_orphan(state: &Situation, envelope: &Envelope) -> bool {
         && envelope.from.node().is_some_and(|node| world.status(node) == Status::Down)
 }
 
-/// The order of messages after a step, where a link keeps it.
-fn order(turn: &Expansion<'_>, change: &Change<'_>) -> u64 {
-    match turn.space.keeps_order() {
-        true if change.lost.is_empty() => turn.space.order_of(&change.pieces(turn.state)),
-        true => turn.space.order_of(&[&change.messages(turn.state).cloned().collect::<Vec<_>>()]),
+/// The hash of the successor's message order on ordered links.
+fn order(expansion: &Expansion<'_>, change: &NetworkChange<'_>) -> u64 {
+    match expansion.space.keeps_order() {
+        true if change.lost.is_empty() => expansion.space.order_of(&change.pieces(expansion.state)),
+        true => expansion
+            .space
+            .order_of(&[&change.messages(expansion.state).cloned().collect::<Vec<_>>()]),
         false => 0,
     }
 }
 
-/// The places of the messages that are lost from now on.
+/// The indices of the messages that the transition makes obsolete.
 fn lost(
     plan: &Plan,
     state: &Situation,
     step: &Step<'_>,
     (touched, before): (Endpoint, &LostMessages),
-    base: Ask<'_>,
+    base: LazyBase<'_>,
 ) -> Vec<usize> {
     let (mut lost, mut known) = (Vec::new(), None);
-    for (place, flying) in state.messages.iter().enumerate() {
-        let is_concerned = flying.to == touched && Some(place) != step.message;
-        let asks = || plan.loses(&base().split, &flying.envelope);
+    for (index, message) in state.messages.iter().enumerate() {
+        let is_concerned = message.to == touched && Some(index) != step.message;
+        let asks = || plan.loses(&base().split, &message.envelope);
         if is_concerned
-            && LostMessages::loses(known.get_or_insert_with(|| before.known()), flying.hash, asks)
+            && LostMessages::loses(known.get_or_insert_with(|| before.known()), message.hash, asks)
         {
-            lost.push(place);
+            lost.push(index);
         }
     }
     lost

@@ -1,8 +1,7 @@
-//! Hints of worlds for searches that do not look at everything.
+//! Heuristics for the guided and the swarm search, the same for all protocols.
 //!
-//! No protocol provides anything: what looks near is counted from the goal's own conditions and from
-//! the rules that are off and would have decided something, and what looks new is told from which
-//! nodes run, which timers they have running and which rules decided the last action.
+//! Nearness to a finding comes from the goal's conditions and from missed rules. Novelty comes from the
+//! running nodes, their timers, and the rules that the last action applied.
 
 use std::hash::{Hash, Hasher};
 

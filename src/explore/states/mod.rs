@@ -1,9 +1,14 @@
-//! Worlds as states to search: what is shared between them, what may happen in each, and which of them are
-//! one.
+//! The state space of a scenario: states, their fingerprints, and the successor function.
+//!
+//! - A *state* ([`Situation`]) is a [base state](base_state), the messages in flight, the remaining budget,
+//!   and an [extension] that only some designs need.
+//! - A *move* ([`Move`]) is a delivery, a timer, an action or a fault. It has one *transition* for each
+//!   [branch] of its handler's choices. [`enabled`] lists the moves, and [`expand`] generates the successors.
+//! - A *fingerprint* comes from a *sum* of the hashes of a state's components. A transition changes few
+//!   components, so a known successor is recognised without being built.
 
 mod abstraction;
 mod action_cache;
-mod annex;
 mod base_state;
 mod branch;
 mod copies;
@@ -12,12 +17,13 @@ mod effect;
 mod enabled;
 mod evidence;
 mod expand;
+mod extension;
 mod follow_up;
 mod hints;
 mod lies;
+mod local_cache;
 mod moves;
 mod orbits;
-mod reactions;
 mod replay;
 mod shared_actions;
 mod sharing;

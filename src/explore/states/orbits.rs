@@ -10,9 +10,9 @@
 use std::ops::Range;
 use std::sync::Mutex;
 
-use super::annex::Annex;
 use super::base_state::locked;
-use super::symmetry::Flying;
+use super::extension::Extension;
+use super::symmetry::InFlight;
 use super::worlds::{Situation, Worlds};
 use crate::explore::request::{Plan, history_sum};
 use crate::model::budget::Surprise;
@@ -54,8 +54,8 @@ enum Term<'a> {
     /// A node one step earlier, for properties that read `before`.
     Before(&'a SplitWorld, Component),
     /// With the number of messages ahead of it, on an ordered link.
-    Message(&'a Flying, usize),
-    Annex(&'a Annex),
+    Message(&'a InFlight, usize),
+    Extension(&'a Extension),
 }
 
 impl Orbits {
@@ -133,14 +133,14 @@ impl Orbits {
             Term::Message(message, ahead) => {
                 hash_of(&(origin.renamed_message(&message.envelope, renamer, names), ahead))
             }
-            Term::Annex(annex) => annex.renamed_hash(names),
+            Term::Extension(extension) => extension.renamed_hash(names),
         }
     }
 }
 
 /// The terms of a state, each after a key that determines its hashes.
 fn terms(state: &Situation) -> Vec<(u64, Term<'_>)> {
-    let Situation { base, messages, annex, left: _, called: _, is_fair: _ } = state;
+    let Situation { base, messages, extension, left: _, called: _, is_fair: _ } = state;
     let mut terms = Vec::with_capacity(usize::from(base.split.config().nodes) + messages.len() + 3);
     terms.extend(base.split.components().map(|(key, it)| (key, Term::World(&base.split, it))));
     let rest = terms.iter().fold(base.sums[0], |sum, (key, _)| sum.wrapping_sub(*key));
@@ -151,7 +151,7 @@ fn terms(state: &Situation) -> Vec<(u64, Term<'_>)> {
             older.iter().filter(|it| (it.from, it.to) == (message.from, message.to)).count();
         terms.push((scramble(message.hash ^ ahead as u64), Term::Message(message, ahead)));
     }
-    terms.extend(annex.as_ref().map(|annex| (annex.hash, Term::Annex(annex))));
+    terms.extend(extension.as_ref().map(|extension| (extension.hash, Term::Extension(extension))));
     if let Some(before) = state.before() {
         let nodes = before.components().filter(|(_, it)| matches!(it, Component::Node(_)));
         terms.extend(nodes.map(|(key, it)| (!key, Term::Before(before, it))));

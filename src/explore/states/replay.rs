@@ -56,7 +56,7 @@ impl Worlds {
     /// and times a step stands for; without either, no state is computed.
     fn path(&self, steps: &[Move]) -> (Vec<Transition>, Vec<Situation>) {
         let (mut transitions, mut states) = (Vec::new(), self.initial());
-        states.retain(|state| self.origin().is_randomised() || state.annex.is_some());
+        states.retain(|state| self.origin().is_randomised() || state.extension.is_some());
         for (index, step) in steps.iter().enumerate() {
             let mut transition = Transition { step: Some(step.clone()), ..Transition::default() };
             let next = states.get(index).and_then(|state| match step {
@@ -103,11 +103,11 @@ impl Worlds {
                     replay.actions.push(action)
                 })?;
             }
-            if let Some(annex) = target.and_then(|target| target.annex.as_ref()) {
+            if let Some(extension) = target.and_then(|target| target.extension.as_ref()) {
                 let lost = replay
                     .world
                     .envelopes()
-                    .filter(|it| it.id >= first_new && annex.broken_links.lose(it));
+                    .filter(|it| it.id >= first_new && extension.broken_links.lose(it));
                 replay.drop_all(lost.map(|it| it.id).collect())?;
             }
             // A loop must end with the very messages with which it began.

@@ -6,7 +6,7 @@
 
 use std::sync::Arc;
 
-use super::effect::Reaction;
+use super::effect::LocalTransition;
 use crate::model::ids::NodeId;
 use stdx::fingerprint_table::FingerprintTable;
 use stdx::stable_hash::scramble;
@@ -18,7 +18,7 @@ const ENTRIES_MAX: usize = 1 << 18;
 #[derive(Clone)]
 pub(super) struct Leaf {
     /// `None` if the action is disabled with these outcomes.
-    pub reaction: Option<Arc<Reaction>>,
+    pub local: Option<Arc<LocalTransition>>,
     /// The outcomes for the next call, if there is one.
     pub next: Option<Outcomes>,
 }

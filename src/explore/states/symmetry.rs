@@ -1,19 +1,12 @@
-//! Symmetry reduction: states are one if they differ in the order of messages, in the names of nodes that
-//! are alike, or in values that are alike whichever is which.
+//! Symmetry reduction for built-in protocols: states that differ by a renaming of nodes or
+//! [values](super::values) get one fingerprint. Designs use [`super::orbits`].
 //!
-//! A state has a sum under each renaming of nodes and of values ([`crate::protocol::symmetry`],
-//! [`super::values`]); the least of them names it whichever way round it stands, since the
-//! renamings are a group. The sums add up from parts (the world without its messages, each message,
-//! and what may still happen) that are hashed once, so that a successor costs an addition a
-//! renaming and part. Nothing is ever renamed: a search goes on from the state that it reached, and
-//! its run is an ordinary one.
+//! A state has a sum under each [renaming](crate::protocol::symmetry). The renamings form a group, so the
+//! least sum is canonical. The base state, each message and the budget are hashed once for each renaming, and
+//! a successor's sums take only additions. No state is ever renamed, so a counterexample is an ordinary run.
 //!
-//! **Whose nodes are alike.** Raft's alone. Paxos, Multi-Paxos, ABD and the stores without a leader compare
-//! names where numbers are equal (ballots, tags, timestamps); a round-robin gives each node its turn (total
-//! order), a ring its keys (quorum), and whom a node tells next follows from its name (gossip, chains of
-//! backups); two and three phases, Paxos Commit, the bank and shared memory give nodes a part of their own: a
-//! coordinator, shards with accounts of their own, a writer. Of the models of specifications each counts what
-//! others have counted, who took no nodes for one either.
+//! Only Raft has symmetric nodes. The other protocols break ties by name, order their nodes or have fixed
+//! roles. The models of specifications use no symmetry, so that their counts match the published ones.
 
 use std::ops::Deref;
 use std::sync::Arc;
@@ -28,29 +21,28 @@ use crate::world::{Envelope, GhostState, HandlerResult, RenamedParts, SplitWorld
 use stdx::stable_hash::{hash_of, scramble};
 
 /// The most renamings, those of four nodes.
-pub(super) const NAMINGS_MAX: usize = 24;
+pub(super) const RENAMINGS_MAX: usize = 24;
 
-/// A sum under each renaming; beyond those that are tried, zeros.
+/// A sum under each renaming. Unused entries are zero.
 #[derive(Clone, Copy)]
-pub(super) struct Sums(pub [u64; NAMINGS_MAX]);
+pub(super) struct Sums(pub [u64; RENAMINGS_MAX]);
 
-/// The renamings under which a search takes states for one.
+/// The symmetry group of a search.
 pub(super) struct Renamings {
-    /// Those of the nodes for the first of the values, for the second, and so on; none where neither are
-    /// alike.
+    /// All node renamings for each value renaming in turn; empty if the group is trivial.
     names: Vec<Renaming>,
-    /// The number of orders that stand for one renaming of the values.
+    /// The number of node renamings.
     orders: usize,
     values: Vec<Values>,
     is_idle_told: bool,
-    /// A world, whose protocol says what a message reads as under other names.
+    /// Provides the protocol, which hashes renamed messages.
     origin: World,
 }
 
-/// A message in flight, with its part of the state's sum under each renaming.
+/// A message in flight, with its hash under each renaming.
 #[derive(Clone)]
-pub(super) struct Flying {
-    /// The envelope's hash and link, where they are at hand.
+pub(super) struct InFlight {
+    /// The hash and the link are copied from the envelope, to save an indirection.
     pub hash: u64,
     pub from: Endpoint,
     pub is_ordered: bool,
@@ -58,13 +50,13 @@ pub(super) struct Flying {
     pub is_summary: bool,
     pub to: Endpoint,
     pub parts: SymmetryHashes,
-    /// The hash of what the properties of source code can see of it.
+    /// A hash of the fields that the properties of source code read.
     pub projection: u64,
     pub envelope: Arc<Envelope>,
 }
 
 impl Renamings {
-    /// Those that keep a world's nodes, its network and the plan as they are.
+    /// The renamings that preserve a world's nodes, its network and the plan.
     pub fn new(origin: &World, plan: &Plan) -> Self {
         // Rotations alone keep the order in which a client asks node after node.
         let is_ring = plan.budget.of(Surprise::Retry) > 0;
@@ -80,11 +72,11 @@ impl Renamings {
         let mut nodes = vec![Renaming::default()];
         if is_tried {
             nodes = renamings(origin.config().nodes, is_ring);
-            nodes.truncate(if nodes.len() > NAMINGS_MAX { 1 } else { NAMINGS_MAX });
+            nodes.truncate(if nodes.len() > RENAMINGS_MAX { 1 } else { RENAMINGS_MAX });
         }
         let mut values = value_renamings(origin, plan);
         let orders = nodes.len();
-        if orders * values.len() > NAMINGS_MAX {
+        if orders * values.len() > RENAMINGS_MAX {
             values.truncate(1);
         }
         let of_values = |values: &Values| {
@@ -99,8 +91,8 @@ impl Renamings {
         Renamings { names, orders, values, is_idle_told, origin: origin.clone() }
     }
 
-    /// The sums of a world without messages; what clients saw since a step is part of it, or not.
-    pub fn core_sums(
+    /// The sums of a base state, including the client history from a step on, if one is given.
+    pub fn base_sums(
         &self,
         world: &World,
         history_since: Option<u64>,
@@ -111,7 +103,7 @@ impl Renamings {
             false => world.core_sums(&self.names, known),
         };
         if let Some(since) = history_since {
-            // No node's name stands in it.
+            // A history names no node.
             for (sums, values) in sums.chunks_mut(self.orders).zip(&self.values) {
                 let seen = history_sum(world, since, &values.texts);
                 sums.iter_mut().for_each(|sum| *sum = sum.wrapping_add(seen));
@@ -120,13 +112,13 @@ impl Renamings {
         sums
     }
 
-    /// The parts of what may still happen: what is left of the budget, and the operations called.
-    pub fn rest(&self, left: &Budget, called: u32) -> Sums {
-        let mut rest = Sums::ZERO;
-        for (parts, values) in rest.0.chunks_mut(self.orders).zip(&self.values) {
+    /// The hash of the remaining budget and of the used offers, under each renaming.
+    pub fn budget(&self, left: &Budget, called: u32) -> Sums {
+        let mut sums = Sums::ZERO;
+        for (parts, values) in sums.0.chunks_mut(self.orders).zip(&self.values) {
             parts.fill(hash_of(&(left, values.called(called))));
         }
-        rest
+        sums
     }
 
     /// The change of a world's sums when a node has handled a message.
@@ -157,14 +149,14 @@ impl Renamings {
         }
     }
 
-    /// A message with its parts.
-    pub fn flying(&self, envelope: Arc<Envelope>) -> Flying {
+    /// Hashes a message under each renaming.
+    pub fn in_flight(&self, envelope: Arc<Envelope>) -> InFlight {
         let part = |names| scramble(self.origin.renamed_hash(&envelope, names));
         let parts = match self.names.is_empty() {
             true => SymmetryHashes::One(scramble(envelope.hash)),
             false => SymmetryHashes::Many(self.names.iter().map(part).collect()),
         };
-        Flying {
+        InFlight {
             is_summary: false,
             hash: envelope.hash,
             to: envelope.to,
@@ -178,8 +170,7 @@ impl Renamings {
 }
 
 impl Sums {
-    /// No parts.
-    pub const ZERO: Self = Sums([0; NAMINGS_MAX]);
+    pub const ZERO: Self = Sums([0; RENAMINGS_MAX]);
 
     pub fn add(&mut self, parts: &[u64]) {
         for (sum, part) in self.0.iter_mut().zip(parts) {
@@ -187,26 +178,24 @@ impl Sums {
         }
     }
 
-    /// Takes parts away.
-    pub fn take(&mut self, parts: &[u64]) {
+    pub fn subtract(&mut self, parts: &[u64]) {
         for (sum, part) in self.0.iter_mut().zip(parts) {
             *sum = sum.wrapping_sub(*part);
         }
     }
 
-    /// The least sum with these parts, whatever the names.
+    /// The least sum over all renamings, after adding these hashes.
     pub fn least_with(&self, parts: &[u64]) -> u64 {
         let sums = self.0.iter().zip(parts).map(|(sum, part)| sum.wrapping_add(*part));
         sums.min().unwrap_or_default()
     }
 }
 
-/// As many numbers as there are renamings.
+/// A hash under each renaming.
 #[derive(Clone)]
 pub(super) enum SymmetryHashes {
-    /// Nothing is ever renamed.
+    /// The group is trivial, and nothing is allocated.
     One(u64),
-    /// One for each renaming.
     Many(Box<[u64]>),
 }
 

@@ -1,20 +1,13 @@
-//! Value symmetry: two states that differ in which value is which have the
-//! same future, where the protocol treats values alike and what may be called stays the same.
+//! Value symmetry: if a protocol only compares values for equality, permuting them gives an equivalent state.
 //!
-//! **Which values.** Those that an operation on offer writes or proposes, that are no key too, that the
-//! protocol says are like any other ([`crate::protocol::symmetry::Symmetry::is_like_others`]), and
-//! of which nothing tells in the world that the search begins in. A renaming of them must turn the
-//! operations on offer into each other: with `put x 1`, `put x 2` and `get x` the values 1 and 2
-//! can be each other, with `put y 2` they cannot. What was called then reads under other names,
-//! too: a bit for the other operation.
+//! A value is renamed if an offered operation writes or proposes it, it is no key, the initial state does not
+//! contain it, and [the protocol allows it](crate::protocol::symmetry::Symmetry::is_like_others). A renaming
+//! must map the offers onto themselves: `put x 1` and `put x 2` can be swapped, unless `put y 2` is offered
+//! too.
 //!
-//! **Where not.** Operations that make another value out of one (`append`, `transfer`, `stamp`), a goal that
-//! a scenario may expect, since it may name a value, and messages in order; nor where `answered` is looked
-//! for, as what heals when is drawn from what messages hold. A value may stand in the words that say why
-//! a property is false: the property is the same, and the run that is told is the one that was found.
-//! Multi-Paxos, total order and primary and backup keep sums and chains of hashes in place of what clients
-//! wrote, where only Raft makes its chain anew; shared memory tells torn words side by side, and money is
-//! counted: their protocols say that no value is like another.
+//! The reduction is off for operations that compute values, for goals that may name one, for ordered links,
+//! and for `answered`, whose repair schedule is drawn from the contents of messages. Protocols that store
+//! hashes of values, return torn words or count money allow no renaming.
 
 use crate::explore::request::{Goal, Plan};
 use crate::model::budget::Surprise;
@@ -23,24 +16,24 @@ use crate::model::operation::{Operation, Text};
 use crate::protocol::symmetry::renamings;
 use crate::world::World;
 
-/// The most values that are each other: of four there are as many orders as of four nodes.
+/// The most values that are permuted: 24 renamings, as for four nodes.
 const VALUES_MAX: usize = 4;
 
-/// Other values for some.
+/// A permutation of values.
 pub(super) struct Values {
-    /// Each value that is another one.
+    /// Each renamed value with its image.
     pub texts: Vec<(Text, Text)>,
-    /// The offer that each operation on offer turns into.
+    /// The index of each offer's image.
     pub offers: Vec<usize>,
 }
 
-/// The renamings of values that keep the plan as it is, a group; first the one that changes nothing.
+/// The group of value renamings that preserve the plan, with the identity first.
 pub(super) fn value_renamings(origin: &World, plan: &Plan) -> Vec<Values> {
     let values = if has_values(origin, plan) { equal_values(origin, plan) } else { Vec::new() };
     let orders = renamings(values.len() as u16, false);
     let other = |names: &crate::protocol::symmetry::Renaming| {
-        let renamed = |place: usize| &values[names.node(NodeId(place as u16)).index()];
-        let all = (0..values.len()).map(|place| (values[place].clone(), renamed(place).clone()));
+        let renamed = |index: usize| &values[names.node(NodeId(index as u16)).index()];
+        let all = (0..values.len()).map(|index| (values[index].clone(), renamed(index).clone()));
         let texts: Vec<(Text, Text)> = all.filter(|(value, other)| value != other).collect();
         let offers = other_offers(&plan.offers, &texts)?;
         Some(Values { texts, offers })
@@ -64,7 +57,7 @@ fn has_values(origin: &World, plan: &Plan) -> bool {
         && origin.history().records().iter().all(|record| keeps_values(&record.operation))
 }
 
-/// The values that can be each other as far as the protocol and the world are concerned.
+/// The values that the protocol and the initial state treat alike.
 fn equal_values(origin: &World, plan: &Plan) -> Vec<Text> {
     let is_key = |value: &Text| {
         plan.offers
@@ -95,7 +88,7 @@ fn values(operation: &Operation) -> Vec<&Text> {
     }
 }
 
-/// An operation with other values in it.
+/// An operation with its values renamed.
 fn renamed(operation: &Operation, texts: &[(Text, Text)]) -> Operation {
     let mut renamed = operation.clone();
     let read = |text: &mut Text| {
@@ -116,23 +109,24 @@ fn renamed(operation: &Operation, texts: &[(Text, Text)]) -> Operation {
     renamed
 }
 
-/// The offer that each operation on offer turns into; `None` where one turns into an operation that is not
-/// on offer as often. Equal ones keep their order.
+/// The index of each offer's image; `None` unless the renaming permutes the offers. Equal offers keep their
+/// order.
 fn other_offers(offers: &[Operation], texts: &[(Text, Text)]) -> Option<Vec<usize>> {
     let mut others = Vec::new();
     for offer in offers {
         let other = renamed(offer, texts);
-        let mut places = (0..offers.len()).filter(|place| offers[*place] == other);
-        others.push(places.find(|place| !others.contains(place))?);
+        let mut indices = (0..offers.len()).filter(|index| offers[*index] == other);
+        others.push(indices.find(|index| !others.contains(index))?);
     }
     Some(others)
 }
 
 impl Values {
-    /// The bits of what the operations called become.
+    /// Renames a set of used offers. The bits above the operations are actions, which have no values.
     pub fn called(&self, called: u32) -> u32 {
-        let set = (0..).zip(&self.offers).filter(|(place, _)| called & 1 << *place != 0);
-        set.fold(0, |bits, (_, other): (u32, &usize)| bits | 1 << *other)
+        let set = (0..).zip(&self.offers).filter(|(index, _)| called & 1 << *index != 0);
+        let actions = called & u32::MAX.unbounded_shl(self.offers.len() as u32);
+        set.fold(actions, |bits, (_, other): (u32, &usize)| bits | 1 << *other)
     }
 }
 

@@ -15,7 +15,7 @@ use stdx::stable_hash::scramble;
 /// The verdicts of a search so far.
 pub(super) struct Verdicts {
     known: Mutex<FingerprintTable<bool>>,
-    /// The invariants that read messages, by their places; the world checks the others.
+    /// The invariants that read messages, by their indices; the world checks the others.
     invariants: Vec<(u8, Handler)>,
     /// The `sometimes_` functions, with true once a state has made them true.
     sometimes: Vec<(Handler, AtomicBool)>,
@@ -55,7 +55,7 @@ impl Worlds {
         let earlier = before.map_or(0, |before| before.projection());
         let mut key =
             state.base.split.projection_with_rest() ^ scramble(earlier ^ u64::from(property.line));
-        key = messages.iter().fold(key, |key, flying| key.wrapping_add(flying.projection));
+        key = messages.iter().fold(key, |key, message| key.wrapping_add(message.projection));
         key = scramble(key ^ self.order_of(&[messages]));
         *locked(&self.verdicts.known).get_or_make(key, || {
             let messages: Vec<&Envelope> = messages.iter().map(|it| &*it.envelope).collect();
@@ -77,10 +77,10 @@ impl Worlds {
 
     /// True if an invariant that reads messages is false, and is looked for.
     pub(super) fn has_bad_messages(&self, state: &Situation) -> bool {
-        self.verdicts.invariants.iter().any(|(place, invariant)| {
+        self.verdicts.invariants.iter().any(|(index, invariant)| {
             self.plan().properties.invariants
                 && !self.is_true(invariant, state)
-                && self.ignored().iter().all(|known| known.invariant != *place)
+                && self.ignored().iter().all(|known| known.invariant != *index)
         })
     }
 }

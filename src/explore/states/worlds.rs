@@ -1,18 +1,17 @@
-//! The worlds of a scenario as a space to search: every order of events within a budget.
+//! The state space of a scenario: every interleaving of events within a budget.
 //!
-//! A step is an ordinary action, and does what [`World::apply`] does everywhere else, so what a
-//! search finds is a run like any other. Any message in flight may arrive and any running timer may
-//! fire, at any moment; what else may happen is bounded by kind ([`crate::model::budget`]).
+//! Each transition does what [`World::apply`] does, so a counterexample is an ordinary run. In any state, any
+//! message in flight may arrive and any running timer may fire. The [budget](crate::model::budget) bounds the
+//! other events.
 //!
-//! **Time stands still**, unless a search may let it pass: then it passes by one span at a time. Timers
-//! fire when the search wants them to and messages take as long as it wants, so a clock would only
-//! set states apart that are the same; but some protocols compare clocks with moments that they remember
-//! (leases, certificates), and for these time has to pass. What clocks show is part of the state; how
-//! long a timer has still to run is not. Source code that calls `now()` has [symbolic time](super::time).
+//! **Time stands still** unless the budget has waits, since a clock would only tell equivalent states apart.
+//! Built-in protocols with leases need waits, which have one fixed length. Clock readings are part of a
+//! state; the remaining durations of timers are not. Source code that calls `now()` has [symbolic
+//! time](super::time).
 //!
-//! **Loss** is a message that is never delivered: no step, no budget, and every message stays
-//! deliverable until it is delivered or dead. Liveness and ordered links can tell that from a loss; there a
-//! message is dropped, at the cost of a budget or because its receiver is down or cut off.
+//! **A lost message** is usually one that is never delivered, which needs no transition and no budget.
+//! Liveness and ordered links can tell delay from loss. There a drop is a transition, which costs budget
+//! unless the receiver is down or cut off.
 
 use std::sync::atomic::{AtomicBool, AtomicU16, AtomicU64, Ordering::Relaxed};
 use std::sync::{Arc, Mutex, MutexGuard, OnceLock};
@@ -20,16 +19,16 @@ use std::sync::{Arc, Mutex, MutexGuard, OnceLock};
 use language::Handler;
 
 use super::abstraction::Abstraction;
-use super::annex::Annex;
 use super::base_state::{BaseState, BaseStates, locked};
 use super::branch::{Branch, Branches};
 use super::copies::CopyBound;
 use super::evidence::{CycleEvidence, Evidence};
 use super::expand::{Caches, Expansion, Scope, Transition};
+use super::extension::Extension;
+use super::local_cache::LocalCache;
 use super::moves::Move;
 use super::orbits::Orbits;
-use super::reactions::Reactions;
-use super::symmetry::{Flying, Renamings, Sums};
+use super::symmetry::{InFlight, Renamings, Sums};
 use super::time::Time;
 use super::verdicts::Verdicts;
 use crate::explore::request::Judged;
@@ -45,45 +44,48 @@ use crate::world::{SplitWorld, Violation, World};
 use stdx::sorted_map::SortedMap;
 use stdx::stable_hash::scramble;
 
-/// A world on the way, and what may still happen to it.
+/// A state of a search: a world with the remaining budget.
 #[derive(Clone)]
 pub struct Situation {
     pub(super) base: Arc<BaseState>,
     /// The messages in flight, oldest first.
-    pub(super) messages: Box<[Arc<Flying>]>,
+    pub(super) messages: Box<[Arc<InFlight>]>,
     pub(super) left: Budget,
     /// A bit for each operation or other action on offer that has happened.
     pub(super) called: u32,
-    pub(super) annex: Option<Arc<Annex>>,
+    pub(super) extension: Option<Arc<Extension>>,
     /// True after the end of faults.
     pub(super) is_fair: bool,
 }
 
 impl Situation {
-    /// The sums of the messages' parts.
+    /// The sums of the messages in flight.
     pub(super) fn network(&self) -> Sums {
         let mut sums = Sums::ZERO;
-        self.messages.iter().for_each(|flying| sums.add(&flying.parts));
+        self.messages.iter().for_each(|message| sums.add(&message.parts));
         sums
     }
 
-    /// The fingerprint of itself or of a successor, from the sum of all other parts.
-    pub(super) fn fingerprint(&self, sum: u64, annex: &Option<Arc<Annex>>) -> u64 {
-        scramble(sum ^ annex.as_ref().map_or(0, |annex| annex.hash) ^ u64::from(self.is_fair))
+    /// The fingerprint of this state or of a successor, from the sum of its other components.
+    pub(super) fn fingerprint(&self, sum: u64, extension: &Option<Arc<Extension>>) -> u64 {
+        scramble(
+            sum ^ extension.as_ref().map_or(0, |extension| extension.hash)
+                ^ u64::from(self.is_fair),
+        )
     }
 
     pub(super) fn before(&self) -> Option<&SplitWorld> {
-        Some(&self.annex.as_ref()?.before.as_ref()?.split)
+        Some(&self.extension.as_ref()?.before.as_ref()?.split)
     }
 
     fn is_unstarted(&self) -> bool {
-        self.annex.as_ref().is_some_and(|annex| annex.is_unstarted)
+        self.extension.as_ref().is_some_and(|extension| extension.is_unstarted)
     }
 
     /// The same world, in which only messages, timers, retries and actions happen from now on.
     pub(in crate::explore) fn without_faults(self) -> Self {
-        let annex = self.annex.map(Annex::without_faults);
-        Situation { left: Budget::default(), called: 0, is_fair: true, annex, ..self }
+        let extension = self.extension.map(Extension::without_faults);
+        Situation { left: Budget::default(), called: 0, is_fair: true, extension, ..self }
     }
 
     pub(in crate::explore) fn is_fair(&self) -> bool {
@@ -92,7 +94,7 @@ impl Situation {
 
     /// A dead end as properties see it in the long run: one step earlier it was the same.
     pub(in crate::explore) fn stuttered(&self) -> Self {
-        Situation { annex: None, ..self.clone() }
+        Situation { extension: None, ..self.clone() }
     }
 
     pub(in crate::explore) fn message_count(&self) -> usize {
@@ -109,18 +111,18 @@ impl Situation {
         self.called
     }
 
-    /// The world. Its message ids are its own.
+    /// The state as a world. Message ids differ from those of a replay.
     pub fn world(&self) -> World {
         let mut world = self.base.split.whole();
-        for flying in &self.messages {
-            let _ = world.put_back(&flying.envelope);
+        for message in &self.messages {
+            let _ = world.put_back(&message.envelope);
         }
         world.leave_search(self.before());
         world
     }
 }
 
-/// The worlds that can be reached from one within a plan.
+/// The state space that is reachable from a world within a plan.
 pub struct Worlds {
     origin: World,
     plan: Plan,
@@ -131,7 +133,7 @@ pub struct Worlds {
     judged: Judged,
     /// True if a finding needs the whole world with its messages.
     needs_worlds: bool,
-    /// True if a reaction and its verdict are all that a transition needs.
+    /// True if a successor follows from a local transition and its cached verdict alone.
     pub(super) is_direct: bool,
     pub(super) verdicts: Verdicts,
     pub(super) time: Time,
@@ -144,9 +146,9 @@ pub struct Worlds {
     pub(in crate::explore) copies: CopyBound,
     pub(super) abstraction: Option<Abstraction>,
     /// The handler cache of an expansion within another, as for a dead end.
-    nested_reactions: Mutex<Reactions>,
+    nested_locals: Mutex<LocalCache>,
     cycles: Mutex<CycleEvidence>,
-    /// What seems to grow without bound within the budget, once that has been asked.
+    /// The values that seem to grow without bound within the budget; probed on demand.
     pub(in crate::explore) growing: OnceLock<Option<String>>,
     /// The evidence before the search for cycles, which goes beyond the budget only in part.
     within_budget: OnceLock<Evidence>,
@@ -158,7 +160,7 @@ impl Worlds {
     /// The worlds that can be reached from `origin`.
     pub fn new(origin: World, plan: Plan) -> Self {
         let plan = plan.sound(&origin);
-        // Of what clients saw a goal can tell as well as a model can.
+        // The client history is part of a state if a consistency model or a goal reads it.
         let tells = plan.properties.has_models() || plan.goal.iter().any(Goal::tells_of_history);
         let history_since = tells.then(|| origin.step());
         let bases = BaseStates::new(Renamings::new(&origin, &plan), history_since);
@@ -182,7 +184,7 @@ impl Worlds {
             growing: OnceLock::new(),
             copies: CopyBound::new(origin.config()),
             abstraction: None,
-            nested_reactions: Mutex::default(),
+            nested_locals: Mutex::default(),
             time: Time::default(),
             within_budget: OnceLock::new(),
             digests: Mutex::default(),
@@ -260,25 +262,25 @@ impl Worlds {
         // If the caches are in use by another state, work without them.
         let (mut locks, mut spare) = (
             (
-                state.base.memory.try_lock(),
-                self.bases.reactions.try_lock().or_else(|_| self.nested_reactions.try_lock()),
+                state.base.successors.try_lock(),
+                self.bases.locals.try_lock().or_else(|_| self.nested_locals.try_lock()),
             ),
             None,
         );
-        let (memory, reactions) = match &mut locks {
-            (Ok(memory), Ok(reactions)) => (&mut **memory, &mut **reactions),
+        let (successors, locals) = match &mut locks {
+            (Ok(successors), Ok(locals)) => (&mut **successors, &mut **locals),
             _ => {
-                let (memory, reactions) = spare.get_or_insert_default();
-                (memory, reactions)
+                let (successors, locals) = spare.get_or_insert_default();
+                (successors, locals)
             }
         };
-        memory.prefetch();
+        successors.prefetch();
         if !self.is_direct {
-            memory.expect(state.messages.len() + 2);
+            successors.reserve(state.messages.len() + 2);
         }
-        reactions.enter(self.origin.config().nodes);
+        locals.enter(self.origin.config().nodes);
         Expansion::new(self, state, visit, transitions)
-            .take(&mut Caches { memory, reactions }, scope)
+            .run(&mut Caches { successors, locals }, scope)
     }
 
     /// The next branch of the first start of source code.
@@ -292,13 +294,13 @@ impl Worlds {
         Some((world, branch))
     }
 
-    /// The state of a world in which the search has done nothing.
+    /// An initial state.
     fn first(&self, world: World, start: Option<&Branch>) -> Situation {
         let mut searched = world.clone().searched();
         searched.forget_broken_links();
         let (base, messages) = self.bases.of(searched, &self.plan);
-        let annex = Annex::first(&world, &base, start);
-        Situation { base, messages, left: self.plan.budget, called: 0, annex, is_fair: false }
+        let extension = Extension::first(&world, &base, start);
+        Situation { base, messages, left: self.plan.budget, called: 0, extension, is_fair: false }
     }
 
     /// Counts a transition of a handler. Each worker has a space of its own, so nothing races.
@@ -355,8 +357,7 @@ impl Worlds {
         evidence
     }
 
-    /// The number of histories judged, the number of those that stayed undecided, and
-    /// for, and why of one of them.
+    /// The numbers of judged and of undecided histories, and the reason for one undecided history.
     pub fn judged(&self) -> (u64, u64, Option<String>) {
         self.judged.counts()
     }
@@ -366,7 +367,7 @@ impl Worlds {
         self.judged.histories()
     }
 
-    /// What the states so far have exercised and judged.
+    /// The evidence from the states visited so far.
     pub fn evidence(&self) -> Evidence {
         let mut evidence = self.liveness_evidence();
         evidence.handlers = self.handlers.iter().map(|[it, _]| it.load(Relaxed)).collect();
@@ -383,8 +384,7 @@ impl Worlds {
         Evidence { histories: self.judged.histories(), ..evidence }
     }
 
-    /// The violations from before the search began, which are not its findings. One in the initial state is,
-    /// if invariants are looked for.
+    /// The violations that the scenario's own steps caused, which are no findings of the search.
     pub fn ignored(&self) -> &[Violation] {
         let is_checked = self.plan.goal.is_empty() && self.plan.properties.invariants;
         if is_checked && self.origin.step() == 0 { &[] } else { self.origin.violations() }
@@ -419,7 +419,7 @@ impl Worlds {
         (self.is_design() && is_bad()).then(|| self.violated(state.world().violations()))?
     }
 
-    /// The first invariant that is false, if they are looked for.
+    /// The first violated invariant, if the plan checks invariants.
     fn violated(&self, violations: &[Violation]) -> Option<Finding> {
         let violation = violations.get(self.ignored().len());
         let violation = violation.filter(|_| self.plan.properties.invariants)?;
@@ -428,17 +428,16 @@ impl Worlds {
         Some(Finding::Violation { property, why: violation.why.clone() })
     }
 
-    /// A hash of the order in which messages stand, where a link
-    /// keeps the order.
-    pub(super) fn order_of(&self, pieces: &[&[Arc<Flying>]]) -> u64 {
+    /// A hash of the order of the messages on ordered links.
+    pub(super) fn order_of(&self, pieces: &[&[Arc<InFlight>]]) -> u64 {
         if !self.keeps_order {
             return 0;
         }
         // Each message counts with the number of those before it on its link.
         let (mut counts, mut others) = ([[0_u16; 8]; 8], SortedMap::new());
         let mut sum = 0_u64;
-        for flying in pieces.iter().copied().flatten().filter(|flying| flying.is_ordered) {
-            let before = match (flying.from, flying.to) {
+        for message in pieces.iter().copied().flatten().filter(|message| message.is_ordered) {
+            let before = match (message.from, message.to) {
                 (Endpoint::Node(from @ NodeId(..8)), Endpoint::Node(to @ NodeId(..8))) => {
                     let count = &mut counts[from.index()][to.index()];
                     std::mem::replace(count, *count + 1)
@@ -450,7 +449,7 @@ impl Worlds {
                     before
                 }
             };
-            sum = sum.wrapping_add(scramble(!flying.hash ^ u64::from(before)));
+            sum = sum.wrapping_add(scramble(!message.hash ^ u64::from(before)));
         }
         sum
     }
@@ -469,7 +468,7 @@ impl Space for Worlds {
             self.start(&mut Branches::new()).filter(|_| self.origin.step() == 0).map(|(_, it)| it);
         let mut first = self.first(self.origin.clone(), start.as_ref());
         if start.is_some_and(|start| !start.outcomes.is_empty()) {
-            first.annex = Some(Annex::unstarted());
+            first.extension = Some(Extension::unstarted());
         }
         vec![first]
     }
@@ -494,9 +493,9 @@ impl Space for Worlds {
             std::hint::black_box(states.iter().fold(0, |sum, (_, state)| sum ^ word(state)));
         };
         read(&|state| {
-            let last = state.messages.last().map_or(0, |flying| Arc::as_ptr(flying).addr());
+            let last = state.messages.last().map_or(0, |message| Arc::as_ptr(message).addr());
             (last + Arc::strong_count(&state.base)) as u64
-                ^ u64::from(state.base.memory.is_poisoned())
+                ^ u64::from(state.base.successors.is_poisoned())
                 ^ state.base.split.checked().hash()
                 ^ state.base.sums.len() as u64
         });
@@ -514,9 +513,9 @@ impl Space for Worlds {
         let order = self.order_of(&[&state.messages]);
         let mut sums = state.network();
         sums.add(&state.base.sums);
-        let rest = self.bases.renamings.rest(&state.left, state.called);
-        let least = sums.least_with(&rest.0[..state.base.sums.len()]);
-        state.fingerprint(least.wrapping_add(order), &state.annex)
+        let budget = self.bases.renamings.budget(&state.left, state.called);
+        let least = sums.least_with(&budget.0[..state.base.sums.len()]);
+        state.fingerprint(least.wrapping_add(order), &state.extension)
     }
 
     fn finding(&self, state: &Situation) -> Option<Finding> {
@@ -545,7 +544,7 @@ impl Worlds {
         }
         match self.plan.goal.is_empty() && !self.plan.properties.has_models() {
             true => self.violated(state.base.split.violations()),
-            false => state.base.finding(|apart| self.finding_in(&apart.whole())),
+            false => state.base.finding(|split| self.finding_in(&split.whole())),
         }
     }
 }

@@ -35,34 +35,34 @@ impl Zone {
 
     /// False if another timer must fire first.
     pub fn can_fire(&self, timer: Timer) -> bool {
-        self.timers.binary_search(&timer).map_or(true, |place| self.bounds[0][place + 1] >= 0)
+        self.timers.binary_search(&timer).map_or(true, |index| self.bounds[0][index + 1] >= 0)
     }
 
     /// Moves the present to the due time of a timer that can fire, and removes it.
     pub fn fire(&mut self, timer: Timer) {
-        let Ok(place) = self.timers.binary_search(&timer) else { return };
-        self.bounds[place + 1][0] = 0;
+        let Ok(index) = self.timers.binary_search(&timer) else { return };
+        self.bounds[index + 1][0] = 0;
         self.tighten();
         self.remove(|other| other == timer);
     }
 
     pub fn remove(&mut self, is_removed: impl Fn(Timer) -> bool) {
-        while let Some(place) = self.timers.iter().position(|timer| is_removed(*timer)) {
-            self.timers.remove(place);
-            self.bounds.remove(place + 1);
-            self.bounds.iter_mut().for_each(|row| _ = row.remove(place + 1));
+        while let Some(index) = self.timers.iter().position(|timer| is_removed(*timer)) {
+            self.timers.remove(index);
+            self.bounds.remove(index + 1);
+            self.bounds.iter_mut().for_each(|row| _ = row.remove(index + 1));
         }
     }
 
     /// Starts a timer now, for a time within these milliseconds.
     pub fn arm(&mut self, timer: Timer, least: i64, most: i64) {
         self.remove(|other| other == timer);
-        let place = self.timers.partition_point(|other| *other < timer);
+        let index = self.timers.partition_point(|other| *other < timer);
         let mut own: Vec<i64> = self.bounds[0].iter().map(|bound| bound + most).collect();
-        own.insert(place + 1, 0);
-        self.bounds.iter_mut().for_each(|row| row.insert(place + 1, row[0] - least));
-        self.bounds.insert(place + 1, own);
-        self.timers.insert(place, timer);
+        own.insert(index + 1, 0);
+        self.bounds.iter_mut().for_each(|row| row.insert(index + 1, row[0] - least));
+        self.bounds.insert(index + 1, own);
+        self.timers.insert(index, timer);
     }
 
     /// Lets any time pass, up to the first due time.

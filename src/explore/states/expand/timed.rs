@@ -4,7 +4,7 @@ use super::{Caches, Expansion, Scope, Step};
 use crate::explore::search::{Space, Visit};
 use crate::explore::states::base_state::locked;
 use crate::explore::states::branch::Branch;
-use crate::explore::states::effect::Memory;
+use crate::explore::states::effect::SuccessorCache;
 use crate::explore::states::moves::Move;
 use crate::explore::states::time::{Delay, Timing};
 use crate::explore::states::worlds::{Situation, Worlds};
@@ -20,7 +20,7 @@ impl Expansion<'_> {
         if let Some(cases) = self.space.cases(self.state, None) {
             // A fair cycle cannot avoid an outcome of a draw for ever, so it cannot stay before a deadline.
             let mut draw = Branch::default();
-            draw.lottery = 1;
+            draw.draw = 1;
             for (index, case) in
                 cases.into_iter().enumerate().filter(|_| scope != Scope::FirstMessage)
             {
@@ -83,15 +83,15 @@ impl Expansion<'_> {
             &mut |name, fingerprint, make| (self.visit)(&name.in_case(index), fingerprint, make);
         let mut nested = Expansion::new(self.space, due, visit, self.transitions.as_deref_mut());
         nested.goes_on = self.goes_on;
-        let (nodes, reactions) = (self.space.origin().config().nodes, &mut *caches.reactions);
-        reactions.enter(nodes);
+        let (nodes, locals) = (self.space.origin().config().nodes, &mut *caches.locals);
+        locals.enter(nodes);
         nested.act_as(
-            &mut Caches { memory: &mut Memory::default(), reactions },
+            &mut Caches { successors: &mut SuccessorCache::default(), locals },
             step,
             step.step,
             None,
         );
-        reactions.enter(nodes);
+        locals.enter(nodes);
         self.goes_on = nested.goes_on;
     }
 
@@ -99,8 +99,8 @@ impl Expansion<'_> {
     fn visit_later(&mut self, step: &Step<'_>, next: Option<Situation>) {
         let (Some(next), branch) = (next, &Branch::default()) else { return };
         self.space.note_transition(self.state, &step.left);
-        let annex = self.space.annex_after(&next, step.step, branch);
-        let next = Situation { left: step.left, called: step.called, annex, ..next };
+        let extension = self.space.extension_after(&next, step.step, branch);
+        let next = Situation { left: step.left, called: step.called, extension, ..next };
         self.visit_state(step, step.step, branch, next);
     }
 

@@ -3,7 +3,7 @@
 use language::Value;
 
 use crate::explore::states::moves::{Move, is_key_of};
-use crate::explore::states::symmetry::Flying;
+use crate::explore::states::symmetry::InFlight;
 use crate::explore::states::worlds::{Situation, Worlds};
 use crate::model::action::ActionKind;
 
@@ -34,7 +34,7 @@ impl Worlds {
         let (Some(before), Some(after)) = (source.timing(), target.timing()) else {
             return (0, step);
         };
-        let hash = |message: &Flying| {
+        let hash = |message: &InFlight| {
             let mapped = self.origin().map_message(&message.envelope, &mut |term, _| {
                 Value::Int(term.value(values) as i64)
             });

@@ -18,7 +18,7 @@ use language::symbolic::{Constraints, Dependencies, Term};
 use serde::{Deserialize, Serialize};
 
 use super::base_state::locked;
-use super::symmetry::Flying;
+use super::symmetry::InFlight;
 use super::worlds::{Situation, Worlds};
 use crate::model::action::ActionKind;
 use crate::model::ids::NodeId;
@@ -54,7 +54,7 @@ pub(super) struct Time {
 
 impl Situation {
     pub(super) fn timing(&self) -> Option<&Timing> {
-        self.annex.as_ref()?.timing.as_ref()
+        self.extension.as_ref()?.timing.as_ref()
     }
 }
 
@@ -109,25 +109,25 @@ impl Worlds {
         }
         world.apply(&ActionKind::Wait.at(now_ms)).ok()?;
 
-        let mut annex = (**state.annex.as_ref()?).clone();
-        if let Some(before) = &mut annex.before {
+        let mut extension = (**state.extension.as_ref()?).clone();
+        if let Some(before) = &mut extension.before {
             let mut earlier = before.split.whole();
             earlier.map_symbolic(map);
             *before = self.bases.of(earlier, self.plan()).0;
         }
-        let retime = |message: &Arc<Flying>| {
+        let retime = |message: &Arc<InFlight>| {
             let Some(mapped) = origin.map_message(&message.envelope, map) else {
                 return Arc::clone(message);
             };
-            let exact = &self.bases.known(vec![Arc::new(mapped)])[0];
+            let exact = &self.bases.intern(vec![Arc::new(mapped)])[0];
             match &self.abstraction {
                 Some(abstraction) if message.is_summary => abstraction.summary(exact),
                 _ => Arc::clone(exact),
             }
         };
         let messages = state.messages.iter().map(retime).collect();
-        annex.timing = Some(timing);
-        let (base, annex) = (self.bases.of(world, self.plan()).0, Some(annex.hashed()));
-        Some(Situation { base, messages, annex, ..*state })
+        extension.timing = Some(timing);
+        let (base, extension) = (self.bases.of(world, self.plan()).0, Some(extension.hashed()));
+        Some(Situation { base, messages, extension, ..*state })
     }
 }

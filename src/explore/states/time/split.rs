@@ -59,12 +59,12 @@ impl Worlds {
         state: &Situation,
         constraints: Arc<Constraints>,
     ) -> Option<Situation> {
-        let mut annex = (**state.annex.as_ref()?).clone();
-        let timing = annex.timing.as_mut()?;
+        let mut extension = (**state.extension.as_ref()?).clone();
+        let timing = extension.timing.as_mut()?;
         let former = std::mem::replace(&mut timing.constraints, constraints);
         match former.solution() == timing.constraints.solution() {
-            true => Some(Situation { annex: Some(annex.hashed()), ..state.clone() }),
-            false => self.retimed(state, annex.timing?),
+            true => Some(Situation { extension: Some(extension.hashed()), ..state.clone() }),
+            false => self.retimed(state, extension.timing?),
         }
     }
 

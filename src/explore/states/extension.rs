@@ -21,7 +21,7 @@ type TimerChanges<'a> = &'a [(NodeId, TimerChange)];
 
 /// The components of a state besides its world, its messages and its budget.
 #[derive(Clone, Default)]
-pub(super) struct Annex {
+pub(super) struct Extension {
     /// True if the choices of `on_start` are yet to be made.
     pub is_unstarted: bool,
     /// For timers in order, unless the code reads the clock.
@@ -34,7 +34,7 @@ pub(super) struct Annex {
     pub hash: u64,
 }
 
-impl Annex {
+impl Extension {
     pub fn hashed(mut self) -> Arc<Self> {
         let before = self.before.as_ref().map(|base| base.split.projection());
         self.hash =
@@ -44,15 +44,19 @@ impl Annex {
 
     /// The hash with the nodes renamed. [`super::orbits`] renames `before`.
     pub fn renamed_hash(&self, names: &Renaming) -> u64 {
-        let Annex { is_unstarted, zone, before: _, hash: _ } = self;
-        hash_of(&(is_unstarted, zone.as_ref().map(|zone| zone.renamed_hash(names))))
+        // Code that reads the clock gets no symmetry reduction.
+        let Extension { is_unstarted, zone, broken_links, timing: _, before: _, hash: _ } = self;
+        let links =
+            broken_links.iter().map(|(from, to)| hash_of(&(names.node(from), names.node(to))));
+        let zone = zone.as_ref().map(|zone| zone.renamed_hash(names));
+        hash_of(&(is_unstarted, zone, links.fold(0, u64::wrapping_add)))
     }
 
     pub fn unstarted() -> Arc<Self> {
-        Annex { is_unstarted: true, ..Annex::default() }.hashed()
+        Extension { is_unstarted: true, ..Extension::default() }.hashed()
     }
 
-    /// The annex of an initial state. `start` has the timers of `on_start`, if nothing has happened since.
+    /// The extension of an initial state. `start` has the timers of `on_start`, if nothing has happened since.
     pub fn first(
         world: &World,
         base: &Arc<BaseState>,
@@ -64,19 +68,23 @@ impl Annex {
         let reads_before =
             by_state.chain(&program.goals).chain(&design.sometimes).any(|it| it.reads_before());
         let before = reads_before.then(|| Arc::clone(base));
-        let mut annex =
-            Annex { before, broken_links: world.broken_links().clone(), ..Annex::default() };
+        let mut extension = Extension {
+            before,
+            broken_links: world.broken_links().clone(),
+            ..Extension::default()
+        };
         if design.reads_clock {
-            update_timing(annex.timing.insert(Timing::new(world)), changes, Vec::new(), world);
+            update_timing(extension.timing.insert(Timing::new(world)), changes, Vec::new(), world);
         } else if design.has_ordered_timers {
-            let zone = annex.zone.insert(Zone::new());
+            let zone = extension.zone.insert(Zone::new());
             for (timer, due_ms) in world.due_times() {
                 let left_ms = due_ms.saturating_sub(world.now_ms()) as i64;
                 zone.arm(timer, left_ms, left_ms);
             }
             update_zone(zone, changes, world);
         }
-        (annex.has_due_times() || reads_before || design.is_stream()).then(|| annex.hashed())
+        (extension.has_due_times() || reads_before || design.is_stream())
+            .then(|| extension.hashed())
     }
 
     pub fn has_due_times(&self) -> bool {
@@ -93,45 +101,51 @@ impl Annex {
         }
     }
 
-    /// The annex at the end of faults, when all connections reopen.
+    /// The extension at the end of faults, when all connections reopen.
     pub fn without_faults(self: Arc<Self>) -> Arc<Self> {
         match self.broken_links.is_empty() {
             true => self,
-            false => Annex { broken_links: BrokenLinks::default(), ..(*self).clone() }.hashed(),
+            false => Extension { broken_links: BrokenLinks::default(), ..(*self).clone() }.hashed(),
         }
     }
 }
 
 impl Worlds {
-    /// The annex of the successor by a branch of a move.
+    /// The extension of the successor by a branch of a move.
     #[inline]
-    pub(super) fn annex_after(
+    pub(super) fn extension_after(
         &self,
         state: &Situation,
         step: &Move,
         branch: &Branch,
-    ) -> Option<Arc<Annex>> {
-        let annex = state.annex.as_ref()?;
+    ) -> Option<Arc<Extension>> {
+        let extension = state.extension.as_ref()?;
         let is_plain = matches!(step, Move::Deliver(_)) || step.is_action();
-        Some(match is_plain && branch.timers.is_empty() && annex.before.is_none() {
-            true => Arc::clone(annex),
-            false => self.updated(Annex::clone(annex), state, step, branch).hashed(),
+        Some(match is_plain && branch.timers.is_empty() && extension.before.is_none() {
+            true => Arc::clone(extension),
+            false => self.updated(Extension::clone(extension), state, step, branch).hashed(),
         })
     }
 
-    fn updated(&self, mut annex: Annex, state: &Situation, step: &Move, branch: &Branch) -> Annex {
+    fn updated(
+        &self,
+        mut extension: Extension,
+        state: &Situation,
+        step: &Move,
+        branch: &Branch,
+    ) -> Extension {
         use ActionKind::{Corrupt, Crash, Fire, JumpClock};
         let fired =
             if let Move::Act(Fire { node, timer }) = *step { Some((node, timer)) } else { None };
         let stops =
             |owner| matches!(*step, Move::Act(Crash(node) | Corrupt(node)) if node == owner);
-        if let Some(zone) = &mut annex.zone {
+        if let Some(zone) = &mut extension.zone {
             let jumps = |owner| matches!(*step, Move::Act(JumpClock { node, .. }) if node == owner);
             fired.into_iter().for_each(|timer| zone.fire(timer));
             zone.remove(|(owner, _)| stops(owner) || jumps(owner));
             update_zone(zone, &branch.timers, self.origin());
         }
-        if let Some(timing) = &mut annex.timing {
+        if let Some(timing) = &mut extension.timing {
             timing.remove_timers(|timer| fired == Some(timer) || stops(timer.0));
             update_timing(timing, &branch.timers, self.delays(state, step, branch), self.origin());
             let widens = state.is_fair && self.abstraction.as_ref().is_some_and(|it| it.is_coarse);
@@ -142,19 +156,19 @@ impl Worlds {
             }
         }
         match step {
-            Move::Act(action) => annex.broken_links.reopen(action),
+            Move::Act(action) => extension.broken_links.reopen(action),
             Move::Drop(key) => {
                 let lost = state.messages.iter().find(|it| is_key_of(*key, it.hash));
                 if let Some(link) =
                     lost.and_then(|it| self.origin().config().stream_of(&it.envelope))
                 {
-                    annex.broken_links.insert(link);
+                    extension.broken_links.insert(link);
                 }
             }
             _ => {}
         }
-        annex.before = annex.before.map(|_| Arc::clone(&state.base));
-        annex
+        extension.before = extension.before.map(|_| Arc::clone(&state.base));
+        extension
     }
 }
 

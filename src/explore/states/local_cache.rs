@@ -7,11 +7,11 @@ use std::sync::Arc;
 use super::action_cache::ActionCache;
 use super::base_state::{BaseState, BaseStates, locked};
 use super::branch::{Branch, Branches};
-use super::effect::Reaction;
+use super::effect::LocalTransition;
 use super::moves::Move;
 use super::shared_actions::{DecisionTrees, Leaf, Outcomes};
 use super::sharing::Sharing;
-use super::symmetry::Flying;
+use super::symmetry::InFlight;
 use crate::explore::request::Plan;
 use crate::model::command::OUTCOMES_MAX;
 use crate::model::ids::NodeId;
@@ -20,7 +20,7 @@ use crate::world::{Envelope, GhostState, HandlerResult, KnownNodes, Stimulus};
 use stdx::fingerprint_table::FingerprintTable;
 use stdx::stable_hash::{hash_of, scramble};
 
-/// The most events whose reactions are cached. The nodes of designs are small, and slow to run.
+/// The most events whose transitions are cached. The nodes of designs are small, and slow to run.
 const EVENTS_MAX: usize = 1 << 17;
 const DESIGN_EVENTS_MAX: usize = if cfg!(target_arch = "wasm32") { EVENTS_MAX } else { 1 << 19 };
 /// The most while the cache is seldom hit, as with a single node.
@@ -29,13 +29,13 @@ const EVENTS_MIN: usize = 1 << 10;
 /// A move, and the message that it is about.
 type Event<'a> = (&'a Move, Option<&'a Envelope>);
 
-/// The caches. All calls are about the base state that was entered last.
+/// All calls refer to the base state that was entered last.
 #[derive(Default)]
-pub(super) struct Reactions {
+pub(super) struct LocalCache {
     /// The enabled branches of events, by [`Call::key`].
-    reactions: FingerprintTable<Arc<[Arc<Reaction>]>>,
+    locals: FingerprintTable<Arc<[Arc<LocalTransition>]>>,
     hits: Cell<u64>,
-    /// The ghost state after a reaction, for protocols that hash all of their ghost state; `None` if the
+    /// The ghost state after a transition, for protocols that hash all of their ghost state; `None` if the
     /// invariants read more than the key covers, or are violated.
     views: FingerprintTable<Option<GhostState>>,
     /// Ghost states by their hash, for the same protocols.
@@ -49,10 +49,10 @@ pub(super) struct Reactions {
     trees: DecisionTrees,
     actions: ActionCache,
     /// The key and the branches that were computed last. They are valid for this base state only.
-    last: Option<(u64, Arc<[Arc<Reaction>]>)>,
+    last: Option<(u64, Arc<[Arc<LocalTransition>]>)>,
 }
 
-impl Reactions {
+impl LocalCache {
     pub fn enter(&mut self, nodes: u16) {
         self.handling_keys.clear();
         self.handling_keys.resize(nodes.into(), None);
@@ -78,46 +78,46 @@ impl Reactions {
     }
 
     #[inline]
-    fn view_key(&self, base: &BaseState, reaction: &Reaction) -> Option<u64> {
+    fn view_key(&self, base: &BaseState, local: &LocalTransition) -> Option<u64> {
         let own = (*self.observing_key.get_or_init(|| base.split.observing_key()))?;
-        Some(own.wrapping_add(reaction.handled.observing_key))
+        Some(own.wrapping_add(local.handled.observing_key))
     }
 
-    /// What [`Reactions::of`] has returned for a key.
+    /// The cached result of [`LocalCache::of`].
     #[inline]
-    pub fn known(&self, key: u64) -> Option<&Arc<[Arc<Reaction>]>> {
+    pub fn known(&self, key: u64) -> Option<&Arc<[Arc<LocalTransition>]>> {
         match &self.last {
             Some((last, all)) if *last == key => Some(all),
-            _ => self.reactions.get(key).inspect(|_| self.hits.set(self.hits.get() + 1)),
+            _ => self.locals.get(key).inspect(|_| self.hits.set(self.hits.get() + 1)),
         }
     }
 
-    /// What [`Reactions::observed`] would return, if that is known to be a ghost state.
+    /// The cached result of [`LocalCache::observed`], if no invariant is violated.
     #[inline]
     pub fn known_view<'a>(
         &'a self,
         base: &'a BaseState,
-        reaction: &Reaction,
+        local: &LocalTransition,
     ) -> Option<&'a GhostState> {
-        if reaction.handled.is_unseen {
+        if local.handled.is_unseen {
             return Some(base.split.checked());
         }
-        self.views.get(self.view_key(base, reaction)?)?.as_ref()
+        self.views.get(self.view_key(base, local)?)?.as_ref()
     }
 
     /// The ghost state after a handler; `None` if an invariant is violated.
-    pub fn observed(&mut self, base: &BaseState, reaction: &Reaction) -> Option<GhostState> {
-        if reaction.handled.is_unseen {
+    pub fn observed(&mut self, base: &BaseState, local: &LocalTransition) -> Option<GhostState> {
+        if local.handled.is_unseen {
             return Some(base.split.checked().clone());
         }
-        let Some(key) = self.view_key(base, reaction) else {
-            return base.split.observed(&reaction.handled).0;
+        let Some(key) = self.view_key(base, local) else {
+            return base.split.observed(&local.handled).0;
         };
         let known = self.views.get(key).cloned();
         if let Some(Some(checked)) = known {
             return Some(checked);
         }
-        let (checked, read_other_node) = base.split.observed(&reaction.handled);
+        let (checked, read_other_node) = base.split.observed(&local.handled);
 
         // Many transitions yield the same ghost state, so it is interned.
         let checked = checked
@@ -136,7 +136,7 @@ impl Reactions {
         base: &BaseState,
         event: Event<'_>,
         plan: &Plan,
-    ) -> Option<Arc<[Arc<Reaction>]>> {
+    ) -> Option<Arc<[Arc<LocalTransition>]>> {
         let ((key, stimulus), (step, _)) = (self.key(base, event)?, event);
         if let Some(known) = self.known(key) {
             return Some(Arc::clone(known));
@@ -154,18 +154,18 @@ impl Reactions {
         };
         let all = cached.or_else(|| call.run_all(&mut self.nodes))?;
         let all = if all.is_empty() { Arc::default() } else { Arc::from(all) };
-        let len = self.reactions.len();
+        let len = self.locals.len();
         let len_max = if config.is_design() { DESIGN_EVENTS_MAX } else { EVENTS_MAX };
         if len >= len_max || (len >= EVENTS_MIN && self.hits.get() < len as u64 / 8) {
-            self.reactions.clear();
+            self.locals.clear();
             self.hits.set(0);
         }
-        self.reactions.insert(key, Arc::clone(&all));
+        self.locals.insert(key, Arc::clone(&all));
         Some(Arc::clone(&self.last.insert((key, all)).1))
     }
 
     /// The enabled branches of an action on `everyone`; see [`super::shared_actions`].
-    fn of_shared_action(&mut self, call: &Call<'_>) -> Option<Vec<Arc<Reaction>>> {
+    fn of_shared_action(&mut self, call: &Call<'_>) -> Option<Vec<Arc<LocalTransition>>> {
         let nodes: Vec<u64> = ((0..).map(NodeId).zip(&mut self.handling_keys))
             .map(|(id, key)| *key.get_or_insert_with(|| call.base.split.handling_key(id)))
             .collect();
@@ -178,15 +178,15 @@ impl Reactions {
             } else {
                 let mut branches = Branches::new();
                 branches.take();
-                let (reaction, record) =
+                let (local, record) =
                     call.run(&outcomes.list, false, &mut branches, &mut self.nodes)?;
-                let reaction = call.if_enabled(reaction).map(Arc::new);
+                let local = call.if_enabled(local).map(Arc::new);
                 let next =
                     branches.take().map(|it| Outcomes { hash: hash_of(&it), list: it.into() });
                 let accessed = record.as_ref().map_or(&[][..], |record| &record.accessed);
-                self.trees.insert(root, &nodes, accessed, Leaf { reaction, next })
+                self.trees.insert(root, &nodes, accessed, Leaf { local, next })
             };
-            all.extend(leaf.reaction.clone());
+            all.extend(leaf.local.clone());
             next.clone_from(&leaf.next);
         }
         if next.is_some() {
@@ -209,11 +209,11 @@ pub(super) struct Call<'a> {
 
 impl Call<'_> {
     /// Runs every branch, and returns the enabled ones.
-    fn run_all(&self, nodes: &mut KnownNodes) -> Option<Vec<Arc<Reaction>>> {
+    fn run_all(&self, nodes: &mut KnownNodes) -> Option<Vec<Arc<LocalTransition>>> {
         let (mut all, mut branches) = (Vec::new(), Branches::new());
         while let Some(outcomes) = branches.take() {
-            let (reaction, _) = self.run(&outcomes, false, &mut branches, nodes)?;
-            all.extend(self.if_enabled(reaction).map(Arc::new));
+            let (local, _) = self.run(&outcomes, false, &mut branches, nodes)?;
+            all.extend(self.if_enabled(local).map(Arc::new));
         }
         Some(all)
     }
@@ -225,37 +225,37 @@ impl Call<'_> {
         wants_footprint: bool,
         branches: &mut Branches,
         nodes: &mut KnownNodes,
-    ) -> Option<(Reaction, Option<Arc<Record>>)> {
+    ) -> Option<(LocalTransition, Option<Arc<Record>>)> {
         let world = &self.base.split;
         let (mut handled, sent) =
             world.handled(self.key, self.stimulus, outcomes, wants_footprint, nodes)?;
         let (record, fixed) = (handled.record.take(), world.outcomes_set(handled.node));
         let branch = branches.ran(record.as_deref(), fixed, &mut locked(&self.bases.evidence));
-        Some((self.reaction(handled, branch, self.bases.known(sent)), record))
+        Some((self.local(handled, branch, self.bases.intern(sent)), record))
     }
 
-    pub fn reaction(
+    pub fn local(
         &self,
         handled: HandlerResult,
         branch: Branch,
-        sent: Arc<[Arc<Flying>]>,
-    ) -> Reaction {
+        sent: Arc<[Arc<InFlight>]>,
+    ) -> LocalTransition {
         let Call { bases, base, plan, .. } = self;
         let lost = plan.loses_any().then(|| bases.lost_at(base.split.hash_after(&handled)));
         let change = bases.node_change(base, &handled);
         let is_idle = sent.is_empty() && change[0] == 0 && !handled.writes_ghost;
-        Reaction { handled, branch, is_idle, sent, change, lost }
+        LocalTransition { handled, branch, is_idle, sent, change, lost }
     }
 
     /// Adds a branch to the evidence. A branch of an action is disabled if it has no effect.
-    pub fn if_enabled(&self, reaction: Reaction) -> Option<Reaction> {
-        let (evidence, coverage) = (&mut *locked(&self.bases.evidence), reaction.handled.coverage);
-        if reaction.is_idle && reaction.branch.timers.is_empty() && self.step.is_action() {
+    pub fn if_enabled(&self, local: LocalTransition) -> Option<LocalTransition> {
+        let (evidence, coverage) = (&mut *locked(&self.bases.evidence), local.handled.coverage);
+        if local.is_idle && local.branch.timers.is_empty() && self.step.is_action() {
             evidence.coverage.miss(coverage.missed());
             return None;
         }
         evidence.coverage.add(coverage);
         evidence.offers |= self.step.offers(self.plan);
-        Some(reaction)
+        Some(local)
     }
 }
