@@ -52,6 +52,8 @@ struct ObjectCell {
     children: Vec<u32>,
     /// The hash of everything but the numbers of the children.
     content: u64,
+    /// The hash with those numbers.
+    hash: u64,
     len: usize,
     kind: Kinds,
 }
@@ -59,21 +61,13 @@ struct ObjectCell {
 impl ObjectCell {
     fn new(object: &Arc<Object>, mut renumber: impl FnMut(u32) -> u32) -> Self {
         let (mut hasher, mut children) = (StableHasher::default(), Vec::new());
-        match &**object {
-            Object::Range(..) => object.hash(&mut hasher),
-            Object::Record(kind, _) => kind.hash(&mut hasher),
-            _ => {}
-        }
-        (std::mem::discriminant(&**object), object.len()).hash(&mut hasher);
-        object.each(&mut |value| match value {
-            Value::Object(number) => {
-                children.push(renumber(*number));
-                Value::Object(0).hash(&mut hasher);
-            }
-            plain => plain.hash(&mut hasher),
+        object.hash_renumbered(&mut hasher, |child| {
+            children.push(renumber(child));
+            0
         });
         let (content, len, kind) = (hasher.finish(), object.len(), Kinds::of(object));
-        ObjectCell { object: Arc::clone(object), children, content, len, kind }
+        let hash = children.iter().fold(content, |hash, child| hash_of(&(hash, child)));
+        ObjectCell { object: Arc::clone(object), children, content, hash, len, kind }
     }
 
     /// The object with these numbers for its children.
@@ -213,10 +207,7 @@ impl Cells {
     pub fn read(&self, location: Location) -> u64 {
         match location {
             Location::Field(index) => hash_of(&self.fields[index as usize]),
-            Location::Object(number) => {
-                let cell = &self.objects[number as usize];
-                cell.children.iter().fold(cell.content, |hash, child| hash_of(&(hash, child)))
-            }
+            Location::Object(number) => self.objects[number as usize].hash,
         }
     }
 
@@ -267,7 +258,7 @@ impl Cells {
 
 impl Program {
     /// The node with a copy of an object for each reference to it, where the program cannot tell a copy from
-    /// the original. So states that differ only in such sharing become equal. `None` leaves the node as it is.
+    /// the original. So states that differ only in such sharing become equal. `None` means no change.
     pub fn unshared(&self, node: &Node) -> Option<Node> {
         if self.kinds_with_identity() == Kinds::ALL {
             return None;

@@ -25,6 +25,7 @@ mod event;
 mod footprint;
 mod format;
 mod lies;
+mod lookup;
 mod parse;
 mod print;
 mod problem;

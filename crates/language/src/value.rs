@@ -8,6 +8,7 @@
 
 use std::cell::{Cell, RefCell};
 use std::cmp::Ordering;
+use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
 use crate::footprint::Location;
@@ -133,6 +134,24 @@ impl Object {
             }),
             Object::Range(..) => {}
         }
+    }
+
+    /// Hashes the object with other numbers for the objects in it.
+    pub(crate) fn hash_renumbered(
+        &self,
+        hasher: &mut impl Hasher,
+        mut renumber: impl FnMut(u32) -> u32,
+    ) {
+        match self {
+            Object::Range(..) => self.hash(hasher),
+            Object::Record(kind, _) => kind.hash(hasher),
+            _ => {}
+        }
+        (std::mem::discriminant(self), self.len()).hash(hasher);
+        self.each(&mut |value| match value {
+            Value::Object(number) => Value::Object(renumber(*number)).hash(hasher),
+            plain => plain.hash(hasher),
+        });
     }
 
     pub(crate) fn each_mut(&mut self, visit: &mut impl FnMut(&mut Value)) {

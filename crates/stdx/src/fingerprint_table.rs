@@ -51,7 +51,17 @@ impl<V> FingerprintTable<V> {
 
     /// The value of a fingerprint, made if there is none. A table that is full forgets all values first.
     pub fn get_or_make(&mut self, fingerprint: u64, make: impl FnOnce() -> V) -> &V {
-        if self.len() >= LEN_MAX && self.get(fingerprint).is_none() {
+        self.get_or_make_within(LEN_MAX, fingerprint, make)
+    }
+
+    /// The same for a table that is full with so many values.
+    pub fn get_or_make_within(
+        &mut self,
+        len_max: usize,
+        fingerprint: u64,
+        make: impl FnOnce() -> V,
+    ) -> &V {
+        if self.len() >= len_max && self.get(fingerprint).is_none() {
             self.0.clear();
         }
         let entry = self.0.entry(fingerprint, |(key, _)| *key == fingerprint, |(key, _)| *key);

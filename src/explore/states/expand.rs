@@ -87,6 +87,7 @@ struct Step<'a> {
 type LazyBase<'a> = &'a mut dyn FnMut() -> Arc<BaseState>;
 
 impl<'a> Expansion<'a> {
+    #[inline(always)]
     pub fn new(
         space: &'a Worlds,
         state: &'a Situation,
@@ -162,6 +163,7 @@ impl<'a> Expansion<'a> {
     }
 
     /// Visits the successors by one move.
+    #[inline(always)]
     fn act(&mut self, caches: &mut Caches<'_>, step: &Step<'_>) {
         let state = self.state;
         if state
@@ -399,6 +401,7 @@ impl<'a> Expansion<'a> {
         }
     }
 
+    #[inline(always)]
     fn deliver(&mut self, caches: &mut Caches<'_>, index: usize) {
         let &Situation { ref messages, left, called, .. } = self.state;
         if self.can_arrive(&messages[index].envelope, &messages[..index]) {
@@ -411,6 +414,7 @@ impl<'a> Expansion<'a> {
     }
 
     /// The guard of `messages_outrun_timers`: no time passes while a message could arrive.
+    #[inline]
     fn waits_for_messages(&self, step: &Move) -> bool {
         let Situation { base, messages, is_fair, .. } = self.state;
         *is_fair

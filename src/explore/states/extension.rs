@@ -56,7 +56,7 @@ impl Extension {
         Extension { is_unstarted: true, ..Extension::default() }.hashed()
     }
 
-    /// The extension of an initial state. `start` has the timers of `on_start`, if nothing has happened since.
+    /// The extension of an initial state. `start` has the timers of `on_start`, if nothing happened since.
     pub fn first(
         world: &World,
         base: &Arc<BaseState>,
@@ -112,7 +112,7 @@ impl Extension {
 
 impl Worlds {
     /// The extension of the successor by a branch of a move.
-    #[inline]
+    #[inline(always)]
     pub(super) fn extension_after(
         &self,
         state: &Situation,
@@ -123,18 +123,19 @@ impl Worlds {
         let is_plain = matches!(step, Move::Deliver(_)) || step.is_action();
         Some(match is_plain && branch.timers.is_empty() && extension.before.is_none() {
             true => Arc::clone(extension),
-            false => self.updated(Extension::clone(extension), state, step, branch).hashed(),
+            false => self.updated(extension, state, step, branch),
         })
     }
 
     fn updated(
         &self,
-        mut extension: Extension,
+        former: &Extension,
         state: &Situation,
         step: &Move,
         branch: &Branch,
-    ) -> Extension {
+    ) -> Arc<Extension> {
         use ActionKind::{Corrupt, Crash, Fire, JumpClock};
+        let mut extension = former.clone();
         let fired =
             if let Move::Act(Fire { node, timer }) = *step { Some((node, timer)) } else { None };
         let stops =
@@ -168,7 +169,7 @@ impl Worlds {
             _ => {}
         }
         extension.before = extension.before.map(|_| Arc::clone(&state.base));
-        extension
+        extension.hashed()
     }
 }
 

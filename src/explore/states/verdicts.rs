@@ -12,6 +12,9 @@ use crate::world::{Config, Envelope};
 use stdx::fingerprint_table::FingerprintTable;
 use stdx::stable_hash::scramble;
 
+/// The most cached verdicts, which take 18 MB.
+const KNOWN_MAX: usize = 900_000;
+
 /// The verdicts of a search so far.
 pub(super) struct Verdicts {
     known: Mutex<FingerprintTable<bool>>,
@@ -57,7 +60,7 @@ impl Worlds {
             state.base.split.projection_with_rest() ^ scramble(earlier ^ u64::from(property.line));
         key = messages.iter().fold(key, |key, message| key.wrapping_add(message.projection));
         key = scramble(key ^ self.order_of(&[messages]));
-        *locked(&self.verdicts.known).get_or_make(key, || {
+        *locked(&self.verdicts.known).get_or_make_within(KNOWN_MAX, key, || {
             let messages: Vec<&Envelope> = messages.iter().map(|it| &*it.envelope).collect();
             state.base.split.is_true(property, before, &messages).unwrap_or_else(|why| {
                 locked(&self.bases.evidence).add_failure(property.line, why);

@@ -11,7 +11,7 @@ use crate::tree::{
     Block, Builtin, Call, Callee, Comparison, Expression, Input, Method, Name, Operator, Place,
     Shape, Statement, Target,
 };
-use crate::value::{Graph, Heap, Value};
+use crate::value::{Graph, Value};
 use stdx::stable_hash::StableHasher;
 
 /// Bits for what a value may be or contain.
@@ -82,14 +82,26 @@ impl Program {
 }
 
 fn hash(mut hasher: StableHasher<'_>, graph: &Graph, places: &[usize]) -> u64 {
-    let roots = places.iter().filter_map(|place| graph.roots.get(*place));
-    if roots.clone().any(|root| matches!(root, Value::Object(_))) {
-        // The numbers of objects depend on the other fields, so they are given anew.
-        let mut heap = Heap::default();
-        heap.load(graph);
-        heap.graph(&roots.cloned().collect::<Vec<_>>()).hash(&mut hasher);
-    } else {
-        roots.for_each(|root| root.hash(&mut hasher));
+    // The numbers of objects depend on the other fields, so they are given anew.
+    let (mut numbers, mut reached) =
+        (vec![None; graph.objects.len()], Vec::with_capacity(graph.objects.len()));
+    let mut renumber = |old: u32, reached: &mut Vec<u32>| {
+        *numbers[old as usize].get_or_insert_with(|| {
+            reached.push(old);
+            reached.len() as u32
+        })
+    };
+    for root in places.iter().filter_map(|place| graph.roots.get(*place)) {
+        match root {
+            Value::Object(old) => Value::Object(renumber(*old, &mut reached)).hash(&mut hasher),
+            plain => plain.hash(&mut hasher),
+        }
+    }
+    let mut next = 0;
+    while let Some(&old) = reached.get(next) {
+        graph.objects[old as usize]
+            .hash_renumbered(&mut hasher, |child| renumber(child, &mut reached));
+        next += 1;
     }
     hasher.finish()
 }
