@@ -1446,8 +1446,8 @@ export type Name = {
  */
 text: string,
 /**
- * `field`, `message`, `timer`, `rule`, `number` or `function`; of the language `builtin`, `method` or
- * `word`.
+ * `field`, `message`, `timer`, `rule`, `number`, `function`, or `member` for a field of a dataclass; of
+ * the language `builtin`, `method`, `module` or `word`.
  */
 kind: string,
 /**

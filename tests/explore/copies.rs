@@ -151,3 +151,25 @@ fn no_proof_contradicts_a_search_with_a_wide_bound() {
     }
     assert!(proofs >= 10 && hidden >= 10, "{proofs} proofs, {hidden} hidden runs");
 }
+
+#[test]
+fn the_alternating_bit_is_proved_with_an_action_that_retransmits() {
+    let source = "cluster(nodes=2, ordered=$)\nbudget(drops=2)\nmemory(next=0, got=[])
+def action_send():\n  if me == 0 and my.next < 3: send(1, Data(my.next % 2, my.next))
+def on_Data(sender, bit, value):
+  if bit == len(my.got) % 2: my.got.append(value)
+  send(0, Ack(bit))
+def on_Ack(sender, bit): my.next += my.next < 3 and bit == my.next % 2
+def always_in_order(nodes): return nodes[1].got == list(range(len(nodes[1].got)))
+def eventually_done(nodes): return len(nodes[1].got) == 3";
+    verdicts(source, &[("True", "holds"), ("'stream'", "holds"), ("False", "violated")]);
+}
+
+#[test]
+fn copies_after_the_faults_add_no_runs_within_the_budget() {
+    let source = "cluster(nodes=1)\nbudget(timers=1)\nmemory(got=[])\ndef action_start():
+  if not my.got:\n    my.got.append(0)\n    timeout_t()
+def timeout_t():\n  send(0, M())\n  set_timer('t', 5)\ndef on_M(sender): my.got.append(1)
+def eventually_got(nodes): return 1 in nodes[0].got";
+    assert_eq!(search(source, "states 30").verdict(), "holds");
+}

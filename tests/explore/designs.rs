@@ -312,7 +312,7 @@ def always_so(everyone): return sum(a.left for a in everyone) == 8 and len(ghost
 fn a_sweep_sees_a_short_moment_after_a_long_timeout() {
     for (moment, fails) in [(1, false), (2, true)] {
         let scenario = text::parse(&format!(
-            "protocol written\nprogram\ncluster(nodes=1)\nbudget(timers=1)\nmemory(x=0)
+            "protocol written\nprogram\ncluster(nodes=1)\nbudget(timers=0)\nmemory(x=0)
 def on_start(): set_timer('t', 30 * 1000)
 def timeout_t():
   my.x = 1

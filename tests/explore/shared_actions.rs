@@ -5,15 +5,15 @@ use consensus_playground::scenario::{text, transcript};
 use super::designs::{search, verdicts};
 
 const COPY: &str = "cluster(nodes=3)
-disk(log=[])
+disk(kept=[])
 memory(seen=0)
 def action_copy(everyone):
-    everyone[me].log.append(me)
+    everyone[me].kept.append(me)
     for n in everyone[:2]:
-        n.log = my.log
+        n.kept = my.kept
         n.seen += 1
 def action_add():
-    my.log.append(7)
+    my.kept.append(7)
 ";
 
 #[track_caller]
@@ -27,20 +27,23 @@ fn run(steps: &str) -> String {
 
 #[test]
 fn each_node_gets_a_copy_and_the_transcript_shows_it() {
-    let lines = run("action n3 copy; action n1 add; expect n2 log [2]; expect n3 log [2]");
+    let lines = run("action n3 copy; action n1 add; expect n2 kept [2]; expect n3 kept [2]");
     assert_eq!(lines.matches("seen").count() - run("").matches("seen").count(), 2, "{lines}");
 }
 
 #[test]
 fn writes_to_another_disk_last_unless_it_is_held() {
-    run("action n3 copy; crash n2; restart n2; expect n2 log [2]; expect n2 seen 0");
-    run("hold-disk n2; action n3 copy; expect n2 log [2]; crash n2; restart n2; expect n2 log []");
+    run("action n3 copy; crash n2; restart n2; expect n2 kept [2]; expect n2 seen 0");
+    run(
+        "hold-disk n2; action n3 copy; expect n2 kept [2]; crash n2; restart n2; expect n2 kept []",
+    );
 }
 
 #[test]
 fn a_node_that_does_not_run_cannot_be_changed() {
     for fault in ["crash", "pause"] {
-        let lines = run(&format!("{fault} n2; action n3 copy; expect n1 seen 0; expect n3 log []"));
+        let lines =
+            run(&format!("{fault} n2; action n3 copy; expect n1 seen 0; expect n3 kept []"));
         assert!(lines.contains("it would change n2"), "{lines}");
     }
     let source = "cluster(nodes=2)\nbudget(crashes=1)\ndisk(d=0)\nmemory(m=0)

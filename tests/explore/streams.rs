@@ -54,6 +54,11 @@ def always_so(nodes, messages): return nodes[0].sent < 3 or [m.n for m in messag
 #[test]
 fn the_end_of_faults_reopens_a_connection() {
     verdicts(RETRANSMITTING, &[("set_timer('t', 50)", "holds"), ("pass", "violated")]);
+    let source = format!(
+        "cluster(nodes=2, ordered='stream')\nbudget(drops=1)\n{ENTRIES}
+def eventually_always_sent(nodes): return nodes[0].sent == 3"
+    );
+    assert!(search(&source, "").caveat("beyond-budget").text.contains("reconnects"));
 }
 
 #[test]

@@ -118,7 +118,8 @@ def on_Grant(sender): my.has = True\ndef eventually_has(nodes): return nodes[1].
 
 #[test]
 fn times_that_were_not_covered_make_a_search_inconclusive() {
-    let source = "cluster(nodes=1)\nbudget(waits=1)\ndef on_start(): send(0, Go())\ndef on_Go(sender): assert $";
+    let source = "cluster(nodes=1)\nbudget(waits=1)\ndef on_start(): send(0, Go())
+def on_Go(sender): assert $";
     for (condition, hint) in [
         ("str(now()) != '77'", "--wait"),
         ("now() * now() != 49", "--wait"),
@@ -132,4 +133,20 @@ fn times_that_were_not_covered_make_a_search_inconclusive() {
     }
     assert_eq!(search(&source.replace('$', "str(now()) != '77'"), "wait 77").verdict(), "violated");
     verdicts(source, &[("now() < 10 ** 18", "holds"), ("now() < 5 or len(now())", "violated")]);
+}
+
+#[test]
+fn a_periodic_timer_passes_every_deadline() {
+    let source =
+        "cluster(nodes=1)\nbudget(timers=1)\nmemory(done=False)\ndef on_start(): timeout_t()
+def timeout_t():\n  my.done = my.done or $\n  set_timer('t', 100)
+def eventually_always_done(nodes): return nodes[0].done";
+    verdicts(source, &[("now() >= 500", "holds")]);
+    for wrong in ["now() == 500", "500 < now() < 900", "now() >= 500 and choose([False, True])"] {
+        assert_ne!(
+            search(&source.replace('$', wrong), "states 2000").verdict(),
+            "holds",
+            "{wrong}"
+        );
+    }
 }

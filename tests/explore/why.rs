@@ -174,16 +174,16 @@ fn a_search_finds_a_shorter_way_than_the_run_took() {
 
 #[test]
 #[ignore = "large"]
-fn figure_8_is_rare_and_gets_distances() {
-    let run = given(&analysed(&preset("raft/figure-8-without-the-rule"), 16));
-    assert!(run.is_rare);
+fn the_reduced_figure_8_is_rare_and_gets_distances() {
+    let run = analysed(&preset("raft/figure-8-without-the-rule"), 16).report().runs.remove(1);
+    assert!(run.is_reduced && run.is_rare);
     assert_eq!(
         (run.missing_rules[0].step, &*run.missing_rules[0].rule),
-        (61, "commit-only-own-term")
+        (31, "commit-only-own-term")
     );
     // After the commit: n5 restarts, times out twice, and gets two votes.
-    assert_eq!((run.distances[62].steps, run.distances[62].is_exact), (7, true));
-    assert!(!run.distances[0].is_exact && run.distances[0].steps < run.length);
+    assert_eq!(run.distances[31].steps, 7);
+    assert!(!run.distances[0].is_exact && run.distances[36].is_exact);
 }
 
 #[test]

@@ -13,6 +13,8 @@ pub(super) const RUN_STEPS: usize = 1024;
 const MESSAGES_MAX: usize = 128;
 /// The most states that are expanded to find the run.
 const STATES_MAX: usize = 4 * RUN_STEPS;
+/// Symbolic times make each step slow, so the run also ends after so many calls of their solver.
+const SOLVER_CALLS_MAX: usize = 4 * RUN_STEPS;
 /// A value must rise from each of so many parts of the run to the next.
 const PARTS: usize = 16;
 
@@ -48,9 +50,11 @@ fn long_run(
     is_followed: &dyn Fn(&Situation) -> bool,
 ) -> Option<Vec<Situation>> {
     let (mut run, mut seen) = (vec![start.clone()], FingerprintTable::default());
+    let solver_calls_max = worlds.solver_calls() + SOLVER_CALLS_MAX;
     for _ in 0..STATES_MAX {
-        let last = run.last()?;
+        let last = run.last().filter(|it| !it.is_fair() || !worlds.has_time_stalled())?;
         if run.len() == RUN_STEPS
+            || worlds.solver_calls() > solver_calls_max
             || last.message_count() > MESSAGES_MAX << worlds.copies.doublings.load(Relaxed)
         {
             return Some(run);

@@ -115,7 +115,10 @@ impl LassoSearch {
         let is_hopeless =
             |most| self.growing.is_some() && (states >= most || self.depth >= 2 * RUN_STEPS);
         let is_full = states > self.limit.states || self.limit.if_growing.is_some_and(is_hopeless);
-        if self.violation.is_some() || (!is_full && self.graph.len() < self.examined_at) {
+        // With summaries, values can grow even within the budget.
+        let is_abstract_prefix = |state: &Situation| !state.is_fair() && state.has_summary();
+        let size = if is_abstract_prefix(&state) { states as usize } else { self.graph.len() };
+        if self.violation.is_some() || (!is_full && size < self.examined_at) {
             return None;
         }
         self.examined_at *= GROWTH;
@@ -123,7 +126,8 @@ impl LassoSearch {
             return Some(Verdict::Violated);
         }
         if self.growing.is_none() {
-            self.growing = growing(worlds, &state, &|state| self.is_vertex(worlds, state));
+            self.growing =
+                growing(worlds, &state, &|it| is_abstract_prefix(it) || self.is_vertex(worlds, it));
         }
         is_full.then(|| self.growing.take().map_or(Verdict::TooLarge(states), Verdict::Unbounded))
     }

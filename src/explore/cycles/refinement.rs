@@ -2,7 +2,7 @@
 //!
 //! A *bounded* search has only real runs, and is complete if its bound blocked nothing. An *abstract* search
 //! covers all runs, and is a proof if it finds nothing. If neither decides, the bound and the threshold of
-//! the abstraction are doubled. Each round has half the states of the last, which limits the total.
+//! the abstraction are doubled. Each round has at most half the states of the last.
 
 use std::sync::atomic::Ordering::Relaxed;
 
@@ -17,6 +17,10 @@ use crate::explore::states::{DOUBLINGS_MAX, Move, Verdict, Worlds};
 const BOUNDED_STATES_FIRST: u64 = 50_000;
 /// A search in which time has stalled can prove nothing, and only looks for a short counterexample.
 const STALLED_STATES_MAX: u64 = 5_000;
+/// With so many calls of the solver for times, a search counts as having reached both limits above.
+const SOLVER_CALLS_MAX: usize = 2_000;
+/// States with many copies are slow, so the second round gets only these and a sixteenth of the limit.
+const WIDENED_STATES: u64 = 100_000;
 
 #[derive(Clone)]
 pub(super) enum Question {
@@ -56,7 +60,9 @@ impl Pass {
         let search = match self {
             Pass::Liveness(worlds, search) => {
                 let verdict = search.go_on(worlds);
-                let ends = verdict.is_some() || search.states() > STALLED_STATES_MAX;
+                let ends = verdict.is_some()
+                    || search.states() > STALLED_STATES_MAX
+                    || worlds.solver_calls() > SOLVER_CALLS_MAX;
                 let gives_up =
                     ends && worlds.has_time_stalled() && verdict != Some(Verdict::Violated);
                 return if gives_up {
@@ -84,8 +90,10 @@ impl Pass {
     }
 
     fn is_large_and_incomplete(&self) -> bool {
-        matches!(self, Pass::Liveness(worlds, search)
-            if search.states() > BOUNDED_STATES_FIRST && worlds.copies.has_blocked())
+        let Pass::Liveness(worlds, search) = self else { return false };
+        let is_large =
+            search.states() > BOUNDED_STATES_FIRST || worlds.solver_calls() > SOLVER_CALLS_MAX;
+        is_large && worlds.copies.has_blocked()
     }
 }
 
@@ -202,8 +210,12 @@ impl Refinement {
         if self.doublings == DOUBLINGS_MAX {
             return Some(Verdict::NetworkFull);
         }
+        let states = self.limit.states;
+        self.limit.states = match self.doublings {
+            0 => (states / 2).min(WIDENED_STATES + states / 16),
+            _ => states / 2,
+        };
         self.doublings += 1;
-        self.limit.states /= 2;
         self.bounded = Some(Pass::new(&self.question, worlds.bounded(self.doublings), self.limit));
         self.has_tried_proof = false;
         None

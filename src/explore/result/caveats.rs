@@ -330,6 +330,16 @@ pub fn run_caveats(worlds: &Worlds, run: &FoundRun) -> Vec<Caveat> {
         let text = "This run has more timers than the budget: the check of liveness came upon it.";
         caveats.push(Caveat::note("beyond-budget", text.to_owned()));
     }
+    let heals = run.actions.iter().any(|action| action.kind == ActionKind::HealAll);
+    if heals
+        && world.config().has_streams()
+        && !worlds.origin().has_cuts()
+        && worlds.plan().budget.of(Surprise::Cut) == 0
+    {
+        let text = "At “heal” the faults end and a broken stream reconnects, \
+                    as the check of liveness assumes.";
+        caveats.push(Caveat::note("beyond-budget", text.to_owned()));
+    }
     caveats.extend(slow_message(worlds).filter(|_| has_slow_message));
     let sees_running_alone = |it: &language::Handler| {
         !(it.inputs.is_empty() || it.reads_everyone() || it.reads_messages() || it.reads_before())

@@ -244,7 +244,11 @@ fn assumptions(worlds: &Worlds) -> Vec<String> {
         (
             origin.keeps_order() && config.has_streams(),
             "A link between nodes is a stream: after a loss it loses all later messages, until either end \
-             restarts, a partition heals or the faults end.",
+             restarts or a partition heals. --budget +cuts=1 tries such a reconnection.",
+        ),
+        (
+            origin.keeps_order() && config.has_streams() && !worlds.goals().is_empty(),
+            "For liveness, a broken stream also reconnects when the faults end.",
         ),
         (
             reads_clock,

@@ -35,11 +35,15 @@ pub(super) fn open_liveness(worlds: &Worlds, evidence: &Evidence) -> Vec<Caveat>
 fn reason(name: &str, verdict: Option<&Verdict>) -> Option<String> {
     Some(match verdict {
         Some(Verdict::Holds | Verdict::Violated) => return None,
-        Some(Verdict::Unbounded(growing)) if growing.ends_with("now()") => worded!(
-            "{0} is undecided: no state repeats in some runs, since now() grows without bound. Use \
+        Some(Verdict::Unbounded(growing) | Verdict::GrowsWithDelay(growing))
+            if growing.ends_with("now()") =>
+        {
+            worded!(
+                "{0} is undecided: no state repeats in some runs, since now() grows without bound. Use \
              timers for deadlines to get a verdict.",
-            name
-        ),
+                name
+            )
+        }
         Some(Verdict::Unbounded(growing)) => worded!(
             "{0} is undecided: no state repeats in some runs, since these seem to grow without \
              bound: {1}. Bound them to get a verdict.",

@@ -30,6 +30,8 @@ pub(super) struct Abstraction {
     pub is_coarse: bool,
     /// An exact copy and the summary of each message that has exceeded the threshold.
     summarised: Mutex<FingerprintTable<[Arc<InFlight>; 2]>>,
+    /// The messages that have exceeded the threshold before the end of faults. Others stay exact until then.
+    exceeded_within_budget: Mutex<FingerprintTable<()>>,
 }
 
 impl Abstraction {
@@ -38,6 +40,7 @@ impl Abstraction {
             threshold: 2 << doublings,
             is_coarse: doublings == 0,
             summarised: Mutex::default(),
+            exceeded_within_budget: Mutex::default(),
         }
     }
 
@@ -60,7 +63,7 @@ impl Abstraction {
             all.extend(blocked);
             for (transition, (step, next)) in taken.into_iter().zip(successors) {
                 for mut messages in networks_after(state, &step, &next) {
-                    let merged = self.summarise(&mut messages);
+                    let merged = self.summarise(&mut messages, next.is_fair);
                     let next = next.with_messages(messages);
                     all.push(Transition { takes_extra_copy, merged, ..transition.clone() });
                     if !visit(&step, worlds.fingerprint(&next), &mut || next.clone()) {
@@ -104,8 +107,9 @@ impl Abstraction {
     }
 
     /// Replaces copies by summaries. Returns the hashes of the messages that gained extra copies.
-    fn summarise(&self, messages: &mut Messages) -> Vec<u64> {
+    fn summarise(&self, messages: &mut Messages, is_fair: bool) -> Vec<u64> {
         let (mut summarised, mut merged) = (locked(&self.summarised), Vec::new());
+        let mut within_budget = locked(&self.exceeded_within_budget);
         let firsts = (0..messages.len()).filter(|index| is_first_copy(messages, *index));
         for first in firsts.map(|index| Arc::clone(&messages[index])).collect::<Messages>() {
             let (hash, count) = (first.hash, copies(messages, first.hash));
@@ -114,7 +118,11 @@ impl Abstraction {
             }
             let Some([_, summary]) = summarised.get(hash) else { continue };
             let has_summary = messages.iter().any(|it| it.hash == hash && it.is_summary);
-            if !(self.is_coarse || has_summary || count > self.threshold) {
+            if count > self.threshold && !is_fair {
+                within_budget.insert(hash, ());
+            }
+            let is_coarse = self.is_coarse && (is_fair || within_budget.get(hash).is_some());
+            if !(is_coarse || has_summary || count > self.threshold) {
                 continue;
             }
             let (exact, mut seen) = (usize::from(first.is_ordered && !first.is_summary), 0);
@@ -132,22 +140,45 @@ impl Abstraction {
     }
 }
 
-/// The possible networks after a step. A loss may spare some copies of each summary that it removes.
+/// The possible networks after a step. There are several if an ordered link loses summarised copies.
 fn networks_after(state: &Situation, step: &Move, next: &Situation) -> Vec<Messages> {
-    let mut networks = vec![next.messages.to_vec()];
-    let is_lost = |summary: &&Arc<InFlight>| {
-        matches!(step, Move::Drop(_))
-            && summary.is_summary
-            && summary.is_ordered
-            && !state.is_fair
-            && !next.messages.iter().any(|it| Arc::ptr_eq(it, summary))
-    };
-    for summary in state.messages.iter().filter(is_lost) {
-        let count = networks.len();
-        networks.extend_from_within(..);
-        networks[count..].iter_mut().for_each(|network| network.push(Arc::clone(summary)));
+    if state.is_fair || !matches!(step, Move::Drop(_)) {
+        return vec![next.messages.to_vec()];
     }
-    networks
+    let (messages, mut kept) = (&state.messages, next.messages.iter().peekable());
+    // Lost messages leave gaps, so that all indices stay valid.
+    let slots: Vec<_> =
+        messages.iter().map(|it| kept.next_if(|kept| Arc::ptr_eq(kept, it))).collect();
+    let mut networks = vec![slots.clone()];
+    for (last, summary) in
+        messages.iter().enumerate().filter(|(_, it)| it.is_summary && it.is_ordered)
+    {
+        let first = messages[..last].iter().position(|it| it.hash == summary.hash);
+        match (first.filter(|first| slots[*first].is_none()), slots[last]) {
+            // Some copies of the lost summary may be spared.
+            (None, None) => {
+                let count = networks.len();
+                networks.extend_from_within(..);
+                networks[count..].iter_mut().for_each(|network| network[last] = Some(summary));
+            }
+            (Some(first), Some(_)) => return without_first_copy(messages, first, last),
+            _ => {}
+        }
+    }
+    networks.into_iter().map(|slots| slots.into_iter().flatten().cloned().collect()).collect()
+}
+
+/// The networks after the loss of a first copy. The next copy is anywhere up to the summary, and may be the
+/// last one.
+fn without_first_copy(messages: &[Arc<InFlight>], first: usize, summary: usize) -> Vec<Messages> {
+    let at = |index| {
+        let mut with_more = messages.to_vec();
+        with_more[first..=index].rotate_left(1);
+        let mut with_one = with_more.clone();
+        with_one.remove(summary);
+        [with_more, with_one]
+    };
+    (first..summary).flat_map(at).collect()
 }
 
 fn summary_of(message: &InFlight) -> Arc<InFlight> {

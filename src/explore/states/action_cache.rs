@@ -1,7 +1,7 @@
 //! The transitions of actions, cached by the parts of the node that each branch reads.
 //!
-//! Every action is tried in every state, with every outcome of its choices. Most branches read a few fields and
-//! find their guard false, so a cache by the whole node would run them again for each change elsewhere.
+//! Every action is tried in every state, with every outcome of its choices. Most branches read a few fields
+//! and find their guard false. A cache by the whole node would run them again for each change elsewhere.
 //!
 //! Each action has a decision tree, which grows by a path whenever the interpreter runs a branch. A vertex is
 //! stored under the hash of the answers that lead to it.

@@ -1,7 +1,7 @@
 //! Symmetry reduction for designs with `symmetric=True`. The *orbit* of a state is the set of its renamings,
 //! and all states of an orbit get one fingerprint.
 //!
-//! As in [`super::symmetry`], that fingerprint is the least of the state's renamed hashes, and the search goes
+//! As in [`super::symmetry`], that fingerprint is the least of the state's renamed hashes. The search goes
 //! on from the state that it has reached. But a design may have too many nodes to try all renamings. So each
 //! node gets a *signature*: the state's hash when only that node is told from the others. Nodes are numbered
 //! in the order of their signatures, and only ties are tried in several orders (Bošnački, Dams and
@@ -59,7 +59,7 @@ enum Term<'a> {
 }
 
 impl Orbits {
-    /// `None` unless the design declares symmetry and the plan asks for it. An error says why it cannot apply.
+    /// `None` unless the design declares symmetry and the plan asks for it. An error names an obstacle.
     pub fn new(
         origin: &World,
         plan: &Plan,
@@ -200,7 +200,9 @@ impl Worlds {
     /// The sentence of a report on whether the search uses a declared symmetry.
     pub(in crate::explore) fn symmetry_in_words(&self) -> Option<String> {
         Some(match self.orbits.as_ref()? {
-            Ok(_) => "The nodes are symmetric: for safety, states that differ only in their names count once.".into(),
+            Ok(_) => "The nodes are symmetric: for safety, states that differ \
+                    only in their names count once."
+                .into(),
             Err(why) => worded!("Symmetry is not used: {0}.", why),
         })
     }

@@ -8,7 +8,7 @@ use xshell::{Shell, cmd};
 use crate::project::{Project, text};
 
 /// What crates.io accepts.
-const ARCHIVE_BYTES_MAX: u64 = 10_000_000;
+const ARCHIVE_BYTES_MAX: u64 = 10 << 20;
 
 /// Fails if a crate lacks a file that it needs, or is too large.
 pub fn check(project: &Project) -> Result<()> {

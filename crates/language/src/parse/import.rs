@@ -118,7 +118,7 @@ impl Parser<'_> {
         Ok(text)
     }
 
-    /// Takes `module.member` or an alias if that is next, and returns the member's name. `is_call` requires an
+    /// Takes `module.member` or an alias if next, and returns the member's name. `is_call` requires an
     /// opening bracket behind, because a variable may hide the imported name.
     pub(super) fn imported(&mut self, is_call: bool) -> Checked<Option<Arc<str>>> {
         let Some(Import { alias, module, member }) =

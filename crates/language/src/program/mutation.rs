@@ -1,5 +1,5 @@
-//! Which kinds of object in a node can be changed in place. For the other kinds, no program can tell one shared
-//! object from two equal ones.
+//! Which kinds of object in a node can be changed in place. For the other kinds, no program can tell one
+//! shared object from two equal ones.
 //!
 //! This is Steensgaard's points-to analysis: values that can flow into each other form one *class*, and all
 //! members of a class's collections form another. Keys are not followed, because they cannot change.

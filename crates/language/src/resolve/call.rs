@@ -47,7 +47,8 @@ impl Scope<'_, '_> {
         }
         if let Some(place) = self.known.functions.iter().position(|it| it.name == *name) {
             if self.known.functions[place].takes_record {
-                let text = "a handler that takes a whole record cannot be called: move its body to a function";
+                let text = "a handler that takes a whole record cannot be called: \
+                    move its body to a function";
                 return problem(spot, text);
             }
             call.callee = Callee::Function(place as u16);

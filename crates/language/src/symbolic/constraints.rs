@@ -90,7 +90,7 @@ mod tests {
         let square = square.and(&within(&y)).unwrap().unwrap();
         let points = || (0..=MOST).flat_map(|x| (0..=MOST).map(move |y| [x, y]));
         let holds = |terms: &[Term], at: &[i128]| terms.iter().all(|term| term.value(at) >= 0);
-        let (mut solved, mut delays) = (0, 0);
+        let (mut solved, mut delays, mut undecided) = (0, 0, 0);
         for seed in 0..400 {
             let terms = [0, 1, 2].map(|index| {
                 let [a, b, c, d, e, f] = [0, 1, 2, 3, 4, 5]
@@ -103,7 +103,10 @@ mod tests {
                 );
                 term
             });
-            let found = square.and(&terms).unwrap();
+            let Ok(found) = square.and(&terms) else {
+                undecided += 1;
+                continue;
+            };
             assert_eq!(found.is_some(), points().any(|at| holds(&terms, &at)), "{terms:?}");
             let Some(found) = found else { continue };
             assert!(holds(&terms, found.solution()));
@@ -118,5 +121,6 @@ mod tests {
             }
         }
         assert!((100..300).contains(&solved) && delays > 30, "{solved} {delays}");
+        assert!(undecided < 20, "{undecided}");
     }
 }

@@ -13,6 +13,8 @@ use crate::model::ids::NodeId;
 
 /// The most waits, jumps and timers with a range whose lengths one state keeps apart.
 const VARIABLES_MAX: usize = 32;
+/// After the end of faults, more variables nearly always mean that a repeating step stores the time.
+const FAIR_VARIABLES_MAX: usize = 14;
 
 /// The result of a wait.
 pub(in crate::explore::states) enum Delay {
@@ -49,7 +51,7 @@ impl Worlds {
             };
         }
         // Waits are free after the end of faults, and a periodic guard would split each of them anew.
-        if timing.variables() >= VARIABLES_MAX || (state.is_fair && unstored.is_some()) {
+        if !may_add_variable(state, timing) || (state.is_fair && unstored.is_some()) {
             return self.stall(state);
         }
         let next = self.advanced(
@@ -119,7 +121,7 @@ impl Worlds {
         };
         let moment = if earliest == latest {
             latest.clone()
-        } else if timing.variables() < VARIABLES_MAX {
+        } else if may_add_variable(state, timing) {
             timing.constraints.next_variable()
         } else {
             self.stall(state);
@@ -131,6 +133,10 @@ impl Worlds {
         let on_time = on_time.and_then(|it| self.retimed(state, it));
         on_time.into_iter().chain(overdue.and_then(|it| self.narrowed(state, it))).collect()
     }
+}
+
+fn may_add_variable(state: &Situation, timing: &Timing) -> bool {
+    timing.variables() < if state.is_fair { FAIR_VARIABLES_MAX } else { VARIABLES_MAX }
 }
 
 /// True if a value or a timer depends on a variable.

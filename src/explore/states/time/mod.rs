@@ -64,6 +64,11 @@ impl Worlds {
         self.time.has_stalled.load(Relaxed)
     }
 
+    /// The number of cached results of the solver, as a measure of its effort.
+    pub(in crate::explore) fn solver_calls(&self) -> usize {
+        locked(&self.time.conjunctions).len()
+    }
+
     fn note_gap(&self, gap: TimeGap) {
         locked(&self.bases.evidence).add_time_gap(gap);
     }

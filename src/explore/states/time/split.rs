@@ -137,6 +137,13 @@ impl Worlds {
                 events.extend(self.event(state, step));
             }
         }
+        for (step, _) in enabled.fair.iter().filter(|_| state.is_fair) {
+            if let Move::Act(ActionKind::Fire { node, timer }) = *step
+                && state.timing().is_some_and(|it| it.due((node, timer), self.origin()).is_none())
+            {
+                events.extend(self.event(state, step));
+            }
+        }
         for &client in enabled.callers.iter().filter(|_| state.left.of(Surprise::Operation) > 0) {
             for offer in
                 (0..self.plan().offers.len() as u8).filter(|it| state.called >> it & 1 == 0)

@@ -274,7 +274,10 @@ impl Walk<'_> {
 
     fn operation(&mut self, operator: Operator, left: &E, right: &E) -> Id {
         let (one, other) = (self.operand(left), self.operand(right));
-        let is_single = |it: &E| matches!(it, E::List(all) | E::Tuple(all) if all.len() == 1 && !all[0].is_star());
+        let is_single = |it: &E| match it {
+            E::List(all) | E::Tuple(all) => all.len() == 1 && !all[0].is_star(),
+            _ => false,
+        };
         for (side, list, count) in [(left, one, other), (right, other, one)] {
             if operator == Operator::Multiply && is_single(side) {
                 let (range, member) = (self.range(count), self.part_value(list, Part::Member));

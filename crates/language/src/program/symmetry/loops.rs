@@ -260,13 +260,17 @@ impl Walk<'_> {
             let mut writes = accesses.iter().filter(|it| it.mode != Mode::Read);
             let lasts = writes.clone().any(|it| !matches!(it.location, Location::Variable(..)));
             let is_selective = |exit: &&Exit| {
-                exit.effect.is_none() || exit.effect != it.exits[0].effect || (lasts && !exit.is_violation)
+                exit.effect.is_none()
+                    || exit.effect != it.exits[0].effect
+                    || (lasts && !exit.is_violation)
             };
             if let Some(exit) = it.exits.iter().find(is_selective) {
-                let why = "the loop ends here at the first node that fits; use “choose(…)”, “all(…)” or “any(…)”";
+                let why = "the loop ends here at the first node that fits; \
+                    use “choose(…)”, “all(…)” or “any(…)”";
                 return Some((exit.spot, why));
             }
-            let why = "the effect of this line depends on the order of a loop over nodes; collect the values first";
+            let why = "the effect of this line depends on the order of a loop over nodes; \
+                    collect the values first";
             writes.find(conflicts).map(|write| (write.spot, why))
         })
     }

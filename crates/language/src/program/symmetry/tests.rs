@@ -1,3 +1,5 @@
+//! Code that the symmetry check must accept or refuse.
+
 use crate::Program;
 
 /// Each case is the body of an action, or whole functions. `#!` marks the line that must be refused.
