@@ -70,11 +70,11 @@ pub(super) fn jumps(curve: &[Share], fault: u32) -> Vec<Rise> {
 }
 
 /// Sorts jumps, the most important first. The violation itself at the step `symptom` explains nothing.
-/// Futures make no requests of their own, so the factor of a request would always be the largest.
-pub(super) fn rank(jumps: &mut Vec<Rise>, symptom: u32, is_request: &dyn Fn(u32) -> bool) {
+/// An inflated factor counts as two at most: futures make no requests, so a request would always win.
+pub(super) fn rank(jumps: &mut Vec<Rise>, symptom: u32, is_inflated: &dyn Fn(u32) -> bool) {
     compact_sort::by_number(jumps, |rise| match rise.after.step {
         step if step == symptom => u64::MAX,
-        step if is_request(step) => !u64::from(100 + rise.points()),
+        step if is_inflated(step) => !u64::from(100 + rise.points()),
         _ => !(1 + rise.factor()),
     });
 }

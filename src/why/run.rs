@@ -119,7 +119,16 @@ impl Run {
         let Futures { failure, length, .. } = &self.futures;
         let mut rises = jumps::jumps(curve, self.curve.suspect);
         let symptom = if failure.is_liveness() { 0 } else { *length as u32 };
-        jumps::rank(&mut rises, symptom, &|step| self.curve.inputs.origin(step) == Origin::User);
+        // Futures seldom fire timers. That inflates the factor of a timer which only starts a race.
+        let steps = Vec::from_iter(rises.iter().map(|rise| rise.after.step));
+        let starts_race = |step: u32| {
+            let action = self.timeline.action(BranchId(0), u64::from(step) - 1);
+            action.is_some_and(|it| matches!(it.kind, ActionKind::Fire { .. }))
+                && steps.contains(&(step + 1))
+        };
+        let is_inflated =
+            |step| self.curve.inputs.origin(step) == Origin::User || starts_race(step);
+        jumps::rank(&mut rises, symptom, &is_inflated);
         let jump = |jumps::Rise { before, after }| Jump {
             step: after.step,
             before: before.percent(),

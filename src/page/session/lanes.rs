@@ -261,7 +261,9 @@ fn usual_marks(before: Option<&World>, world: &World, id: NodeId, marks: &mut Ve
     } else if world.config().is_design() {
         if let Some(field) = changed_field(&earlier, &now) {
             let part = before.and_then(|it| world.changed_parts(it, Some(id), &field.name).pop());
-            let (text, note) = match part {
+            // A card words collections and `None`, which a part has in Python's notation.
+            let is_plain = |text: &str| !text.contains(['(', '[', '{']) && !text.contains("None");
+            let (text, note) = match part.filter(|part| is_plain(&part.assignment())) {
                 Some(part) => (part.assignment(), part.path),
                 None => (field.value.clone(), field.name.clone()),
             };
