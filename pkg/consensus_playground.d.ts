@@ -1176,7 +1176,7 @@ export type Lasso = {
      */
     start: number,
     /**
-     * The step whose state is that of `start` again. It is `start` if nothing can happen any more.
+     * The step whose state is that of `start` again. It is `start` at a dead end.
      */
     end: number,
     /**
@@ -1448,8 +1448,8 @@ export type Name = {
      */
     text: string,
     /**
-     * `field`, `message`, `timer`, `rule`, `number` or `function`; of the language `builtin`, `method` or
-     * `word`.
+     * `field`, `message`, `timer`, `rule`, `number`, `function`, or `member` for a field of a dataclass; of
+     * the language `builtin`, `method`, `module` or `word`.
      */
     kind: string,
     /**

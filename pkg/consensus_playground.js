@@ -4007,7 +4007,7 @@ function __wbg_get_imports() {
             const ret = BigInt.asUintN(64, arg0);
             return ret;
         },
-        build_f656254b4d00fcb722d3c8b5f: function() {
+        build_9d49a5ba215e02f73b0d98afb: function() {
             const table = wasm.__wbindgen_externrefs;
             table.set(0, undefined);
             table.set(1024, undefined);
