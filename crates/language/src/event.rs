@@ -350,6 +350,7 @@ impl Program {
         environment: Environment<'_>,
         observer: impl Observer,
     ) -> Step {
+        // Rebuilt because `choose` is invariant in its lifetime, which must shrink to the run's.
         let Environment {
             ghost,
             now_ms,

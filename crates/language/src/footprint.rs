@@ -26,13 +26,24 @@ pub enum Location {
     Object(u32),
 }
 
-/// What one run of a handler read and wrote of its node.
+/// One of the inputs that decide what a handler does.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Read {
+    /// The first access to a cell of the handler's own node.
+    Cell(Location),
+    /// The first access to another node, by an action on `everyone`.
+    Node(u16),
+    /// A call of `random`, or of `choose` with several options.
+    Choice,
+}
+
+/// The reads of one run of a handler, and its writes to its own node.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Footprint {
-    /// The first access to each cell, in order. `None` stands for a call of `random`, or of `choose` with
-    /// several options.
-    pub reads: Vec<Option<Location>>,
+    /// The reads, in order.
+    pub reads: Vec<Read>,
     /// The writes. Each cell that is written also counts as read.
     pub patch: Patch,
 }

@@ -46,7 +46,7 @@ pub use event::{
     Choice, Done, Effect, Environment, Event, Item, Message, NODE_VALUES_MAX, Node, Step,
     Surroundings, Verdict,
 };
-pub use footprint::{Cells, Footprint, Location, Patch};
+pub use footprint::{Cells, Footprint, Location, Patch, Read};
 pub use parse::modules;
 pub use problem::{Problem, Spot, Suggestion, perhaps};
 pub use program::sentence::{EventFields, SentenceInputs};

@@ -17,7 +17,7 @@ mod record;
 mod slice;
 
 use crate::event::{Effect, Environment, Surroundings};
-use crate::footprint::Location;
+use crate::footprint::{Location, Read};
 use crate::problem::{Checked, Spot, follow_on, problem};
 use crate::program::{NODE, Program};
 use crate::tree::{
@@ -340,12 +340,12 @@ impl<'a, O: Observer> Run<'a, O> {
 
     fn own(&self, field: &Field) -> Value {
         let place = self.program.places[usize::from(NODE)][usize::from(field.number)];
-        self.heap.log(Some(Location::Field(place.into())));
+        self.heap.log(Read::Cell(Location::Field(place.into())));
         self.my.get(usize::from(place)).cloned().unwrap_or_default()
     }
 
     fn own_mut(&mut self, index: u16) -> &mut Value {
-        self.heap.log(Some(Location::Field(index.into())));
+        self.heap.log(Read::Cell(Location::Field(index.into())));
         &mut self.my[usize::from(index)]
     }
 

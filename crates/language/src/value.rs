@@ -11,7 +11,7 @@ use std::cmp::Ordering;
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
-use crate::footprint::Location;
+use crate::footprint::{Location, Read};
 
 /// A value: a plain one, or an object by its number.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -197,7 +197,7 @@ pub struct Heap {
     /// The units of work of the event so far. It is kept here, because looking at values is work too.
     work: Cell<u64>,
     /// See [`crate::Footprint::reads`].
-    reads: Option<RefCell<Vec<Option<Location>>>>,
+    reads: Option<RefCell<Vec<Read>>>,
 }
 
 impl Heap {
@@ -207,18 +207,18 @@ impl Heap {
         self.held.iter().for_each(|held| held.is_watched.set(true));
     }
 
-    /// Logs the first access to a cell, or with `None` a choice.
+    /// Logs a choice, or the first access to a cell or node.
     #[inline(never)]
-    pub fn log(&self, read: Option<Location>) {
+    pub fn log(&self, read: Read) {
         if let Some(mut reads) = self.reads.as_ref().map(RefCell::borrow_mut)
-            && (read.is_none() || !reads.contains(&read))
+            && (read == Read::Choice || !reads.contains(&read))
         {
             reads.push(read);
         }
     }
 
     /// Ends the log, and returns it.
-    pub fn take_reads(&mut self) -> Option<Vec<Option<Location>>> {
+    pub fn take_reads(&mut self) -> Option<Vec<Read>> {
         self.reads.take().map(RefCell::into_inner)
     }
 
@@ -227,7 +227,7 @@ impl Heap {
         let held = &self.held[number as usize];
         if held.is_watched.get() {
             held.is_watched.set(false);
-            self.log(Some(Location::Object(number)));
+            self.log(Read::Cell(Location::Object(number)));
         }
         held
     }

@@ -5,10 +5,12 @@
 //!
 //! Each action has a decision tree, which grows by a path whenever the interpreter runs a branch. A vertex is
 //! stored under the hash of the answers that lead to it.
+//!
+//! For an action on `everyone` the unit of reading is a whole node, so its transitions need no patch.
 
 use std::sync::Arc;
 
-use language::{Cells, Location, Patch};
+use language::{Cells, Location, Patch, Read};
 
 use super::branch::Branches;
 use super::effect::LocalTransition;
@@ -22,16 +24,21 @@ use stdx::stable_hash::scramble;
 /// With more vertices, the trees are dropped.
 const VERTICES_MAX: usize = 400_000;
 /// An action is no longer cached once it has had so many more misses than hits.
-const DEFICIT_MAX: i64 = 4_096;
+const DEFICIT_MAX: i64 = 32_768;
 
 enum Vertex {
     /// Has a child for each content of a cell.
-    Read(Location),
+    Cell(Location),
+    /// Has a child for each state of another node.
+    Node(NodeId),
     /// Has a child for each of so many outcomes.
     Choice(u16),
     /// The branch does nothing.
     Disabled,
-    Enabled(Box<Leaf>),
+    /// The branch writes some cells of its node.
+    Patched(Box<Leaf>),
+    /// The branch of an action on `everyone`.
+    Shared(Arc<LocalTransition>),
 }
 
 struct Leaf {
@@ -74,9 +81,17 @@ impl ActionCache {
         if self.vertices.len() > VERTICES_MAX {
             self.vertices.clear();
         }
-        self.cells.load(world.config().code()?.program(), world.patchable_fields(node)?);
-        let unchanged = self.cells.hash_after(&Patch::default())?;
-        let root = child(world.key_without_fields(node), event);
+        // Outcomes that the scenario has set are no choices of the search.
+        if world.outcomes_set(node) > 0 {
+            return None;
+        }
+        let (root, unchanged) = if call.is_shared {
+            (call.key, None)
+        } else {
+            self.cells.load(world.config().code()?.program(), world.patchable_fields(node)?);
+            let unchanged = self.cells.hash_after(&Patch::default())?;
+            (child(world.key_without_fields(node), event), Some(unchanged))
+        };
         let (mut enabled, mut key, mut count) = (Vec::new(), root, 0);
         self.outcomes.clear();
         self.choices.clear();
@@ -89,7 +104,11 @@ impl ActionCache {
                     self.vertices.get(key)?;
                     continue;
                 }
-                Some(Vertex::Read(location)) => {
+                Some(Vertex::Node(other)) => {
+                    key = child(key, world.handling_key(*other));
+                    continue;
+                }
+                Some(Vertex::Cell(location)) => {
                     key = child(key, self.cells.read(*location));
                     continue;
                 }
@@ -100,8 +119,9 @@ impl ActionCache {
                     continue;
                 }
                 Some(Vertex::Disabled) => {}
-                Some(Vertex::Enabled(leaf)) => {
-                    let local = leaf.apply(call, &mut self.cells, unchanged, nodes)?;
+                Some(Vertex::Shared(local)) => enabled.push(Arc::clone(local)),
+                Some(Vertex::Patched(leaf)) => {
+                    let local = leaf.apply(call, &mut self.cells, unchanged?, nodes)?;
                     enabled.extend(call.if_enabled(local).map(Arc::new));
                 }
             }
@@ -132,25 +152,38 @@ impl ActionCache {
     fn learn(&mut self, call: &Call<'_>, root: u64, nodes: &mut KnownNodes) -> Option<()> {
         let (local, record) = call.run(&self.outcomes, true, &mut Branches::new(), nodes)?;
         let record = Arc::unwrap_or_clone(record?);
-        let has_failed = !call.base.split.is_patchable(&local.handled);
+        let world = &call.base.split;
+        let has_failed = !call.is_shared && !world.is_patchable(&local.handled);
         let footprint = record.footprint.filter(|_| !record.has_large_choice && !has_failed)?;
         let (mut key, mut choices) = (root, record.choices.iter());
         for read in footprint.reads {
             let (vertex, answer) = match read {
-                Some(location) => (Vertex::Read(location), self.cells.read(location)),
-                None => choices.next().map(|it| (Vertex::Choice(it.count), it.outcome.into()))?,
+                // The root covers the action's own node.
+                Read::Cell(_) if call.is_shared => continue,
+                Read::Cell(location) => (Vertex::Cell(location), self.cells.read(location)),
+                Read::Node(other) => {
+                    (Vertex::Node(NodeId(other)), world.handling_key(NodeId(other)))
+                }
+                Read::Choice => {
+                    choices.next().map(|it| (Vertex::Choice(it.count), it.outcome.into()))?
+                }
+                _ => return None,
             };
             self.vertices.insert(key, vertex);
             key = child(key, answer);
         }
-        // A write that changes nothing here, such as a swap of equal lists, may do so in another state.
-        let patch = footprint.patch;
-        let local = if patch.is_empty() { call.if_enabled(local) } else { Some(local) };
-        let leaf = local.map(|local| {
-            let key = call.base.split.result_key_without_fields(&local.handled);
-            Box::new(Leaf { local, patch, key })
-        });
-        self.vertices.insert(key, leaf.map_or(Vertex::Disabled, Vertex::Enabled));
+        let leaf = if call.is_shared {
+            call.if_enabled(local).map(|local| Vertex::Shared(Arc::new(local)))
+        } else {
+            // A write that changes nothing here, such as a swap of equal lists, may do so in another state.
+            let patch = footprint.patch;
+            let local = if patch.is_empty() { call.if_enabled(local) } else { Some(local) };
+            local.map(|local| {
+                let key = world.result_key_without_fields(&local.handled);
+                Vertex::Patched(Box::new(Leaf { local, patch, key }))
+            })
+        };
+        self.vertices.insert(key, leaf.unwrap_or(Vertex::Disabled));
         Some(())
     }
 }

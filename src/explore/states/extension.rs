@@ -173,7 +173,7 @@ impl Worlds {
     }
 }
 
-/// Applies a handler's changes, and lets time pass. A search changes no rate, so the origin has them all.
+/// Applies a handler's timer changes, and lets time pass. Clock rates never change, so `origin` gives them.
 fn update_zone(zone: &mut Zone, changes: TimerChanges<'_>, origin: &World) {
     for &(node, change) in changes {
         match change {

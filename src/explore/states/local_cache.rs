@@ -9,16 +9,14 @@ use super::base_state::{BaseState, BaseStates, locked};
 use super::branch::{Branch, Branches};
 use super::effect::LocalTransition;
 use super::moves::Move;
-use super::shared_actions::{DecisionTrees, Leaf, Outcomes};
 use super::sharing::Sharing;
 use super::symmetry::InFlight;
 use crate::explore::request::Plan;
-use crate::model::command::OUTCOMES_MAX;
 use crate::model::ids::NodeId;
 use crate::protocol::choice::Record;
 use crate::world::{Envelope, GhostState, HandlerResult, KnownNodes, Stimulus};
 use stdx::fingerprint_table::FingerprintTable;
-use stdx::stable_hash::{hash_of, scramble};
+use stdx::stable_hash::scramble;
 
 /// The most events whose transitions are cached. The nodes of designs are small, and slow to run.
 const EVENTS_MAX: usize = 1 << 17;
@@ -45,8 +43,6 @@ pub(super) struct LocalCache {
     observing_key: OnceCell<Option<u64>>,
     pub sharing: Sharing,
     nodes: KnownNodes,
-    /// The results of actions on `everyone`.
-    trees: DecisionTrees,
     actions: ActionCache,
     /// The key and the branches that were computed last. They are valid for this base state only.
     last: Option<(u64, Arc<[Arc<LocalTransition>]>)>,
@@ -141,12 +137,11 @@ impl LocalCache {
         if let Some(known) = self.known(key) {
             return Some(Arc::clone(known));
         }
-        let (call, config) = (Call { bases, base, plan, step, stimulus, key }, base.split.config());
+        let config = base.split.config();
+        let is_shared =
+            matches!(stimulus, Stimulus::Command(_, action, _) if config.is_shared_action(action));
+        let call = Call { bases, base, plan, step, stimulus, key, is_shared };
         let cached = match stimulus {
-            Stimulus::Command(_, action, _) if config.is_shared_action(action) => {
-                let all = self.of_shared_action(&call)?;
-                return Some(Arc::clone(&self.last.insert((key, all.into())).1));
-            }
             Stimulus::Command(_, action, _) if step.is_action() => {
                 self.actions.branches(&call, action.into(), &mut self.nodes)
             }
@@ -160,39 +155,10 @@ impl LocalCache {
             self.locals.clear();
             self.hits.set(0);
         }
-        self.locals.insert(key, Arc::clone(&all));
+        if !is_shared {
+            self.locals.insert(key, Arc::clone(&all));
+        }
         Some(Arc::clone(&self.last.insert((key, all)).1))
-    }
-
-    /// The enabled branches of an action on `everyone`; see [`super::shared_actions`].
-    fn of_shared_action(&mut self, call: &Call<'_>) -> Option<Vec<Arc<LocalTransition>>> {
-        let nodes: Vec<u64> = ((0..).map(NodeId).zip(&mut self.handling_keys))
-            .map(|(id, key)| *key.get_or_insert_with(|| call.base.split.handling_key(id)))
-            .collect();
-        let (mut all, mut next) = (Vec::new(), Some(Outcomes::default()));
-        for _ in 0..OUTCOMES_MAX {
-            let Some(outcomes) = next.take() else { break };
-            let root = call.key ^ outcomes.hash;
-            let leaf = if let Some(leaf) = self.trees.get(root, &nodes) {
-                leaf
-            } else {
-                let mut branches = Branches::new();
-                branches.take();
-                let (local, record) =
-                    call.run(&outcomes.list, false, &mut branches, &mut self.nodes)?;
-                let local = call.if_enabled(local).map(Arc::new);
-                let next =
-                    branches.take().map(|it| Outcomes { hash: hash_of(&it), list: it.into() });
-                let accessed = record.as_ref().map_or(&[][..], |record| &record.accessed);
-                self.trees.insert(root, &nodes, accessed, Leaf { local, next })
-            };
-            all.extend(leaf.local.clone());
-            next.clone_from(&leaf.next);
-        }
-        if next.is_some() {
-            locked(&call.bases.evidence).has_large_choice = true;
-        }
-        Some(all)
     }
 }
 
@@ -205,6 +171,8 @@ pub(super) struct Call<'a> {
     pub stimulus: Stimulus<'a>,
     /// A hash of the stimulus and of all that its node can see.
     pub key: u64,
+    /// True for an action on `everyone`. The key does not cover the other nodes that it reads.
+    pub is_shared: bool,
 }
 
 impl Call<'_> {

@@ -25,7 +25,6 @@ mod local_cache;
 mod moves;
 mod orbits;
 mod replay;
-mod shared_actions;
 mod sharing;
 mod symmetry;
 mod time;

@@ -323,7 +323,7 @@ impl<O: Observer> Run<'_, O> {
                 self.acting(spot)?;
                 match (values[0].number(), values[1].number()) {
                     (Some(least), Some(most)) if least <= most => {
-                        self.heap.log(None);
+                        self.heap.log(crate::Read::Choice);
                         Ok(Value::Int((self.surroundings.random)(least, most).clamp(least, most)))
                     }
                     _ => problem(spot, "expected two numbers, the smaller one first"),

@@ -124,7 +124,7 @@ impl<O: Observer> Run<'_, O> {
             );
         };
         if last > 0 {
-            self.heap.log(None);
+            self.heap.log(crate::Read::Choice);
         }
         let place = match &mut self.environment.choose {
             Some(choose) => choose(last + 1),

@@ -65,6 +65,7 @@ impl<O: Observer> Run<'_, O> {
         };
         if !self.others.accessed.contains(&number) {
             self.others.accessed.push(number);
+            self.heap.log(crate::Read::Node(number));
         }
         Ok(&mut fields[usize::from(index)])
     }

@@ -60,7 +60,7 @@ impl Constraints {
         Some(Constraints { terms, solution: self.solution.clone() })
     }
 
-    /// Turns a solution of [`Constraints::delayed`] into one of these constraints.
+    /// Takes a solution of [`Constraints::delayed`], and lowers the variable until `self` holds too.
     pub fn undo_delay(&self, variable: usize, values: &mut [i128]) {
         if self.terms.iter().any(|term| term.value(values) < 0) {
             values[variable] =

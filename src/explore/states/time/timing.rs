@@ -40,7 +40,7 @@ impl Timing {
         self.constraints.solution().len()
     }
 
-    /// The reading of a node's clock. A search changes no rate, so the origin has them all.
+    /// The reading of a node's clock. Clock rates never change in a search, so `origin` gives them.
     pub(super) fn local(&self, node: NodeId, origin: &World) -> Term {
         origin.node_clock(node).local_term(&self.now).plus(&self.jumps[node.index()])
     }
