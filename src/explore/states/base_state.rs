@@ -250,8 +250,8 @@ impl BaseStates {
         }
     }
 
-    /// The target of a cached effect, rebuilt if it has been dropped.
-    pub fn target_of(
+    /// Rebuilds the target of a cached effect.
+    pub fn rebuilt_target(
         &self,
         before: &BaseState,
         effect: &Effect,
@@ -260,7 +260,7 @@ impl BaseStates {
         plan: &Plan,
     ) -> Option<Arc<BaseState>> {
         let sums = &effect.after;
-        let made = || match &effect.recipe {
+        match &effect.recipe {
             Recipe::AtNode(local, checked) => Some(self.after_local(before, sums, local, checked)),
             Recipe::AtClient(transition) => {
                 let after = || BaseState::new(before.split.with_rest(&transition.rest), sums);
@@ -270,8 +270,7 @@ impl BaseStates {
                 let step = (step, &*outcome.branch.outcomes);
                 Some(self.carry_out(before, step, message, plan, &mut Branches::new())?.1)
             }
-        };
-        effect.base.upgrade().or_else(made)
+        }
     }
 
     /// Applies a move to the whole world. Returns its effect, the successor and the successor's remainder.

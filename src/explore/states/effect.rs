@@ -12,6 +12,7 @@ use super::symmetry::InFlight;
 use super::symmetry::SymmetryHashes;
 use crate::model::ids::Endpoint;
 use crate::world::{GhostState, HandlerResult, Remainder};
+use stdx::fingerprint_table::FingerprintTable;
 
 /// The effects of moves on a base state, by the moves' keys.
 #[derive(Default)]
@@ -75,7 +76,7 @@ pub(super) struct LocalTransition {
 
 /// For one state of a receiver, whether a search discards each message as obsolete or stale.
 #[derive(Default)]
-pub(super) struct LostMessages(Mutex<Vec<(u64, bool)>>);
+pub(super) struct LostMessages(Mutex<FingerprintTable<bool>>);
 
 /// The effect of a transition, borrowed from any of the caches.
 pub(super) struct EffectView<'a> {
@@ -121,8 +122,10 @@ impl SuccessorCache {
     pub fn prefetch(&self) {
         let first = self.keys.first().map_or(0, |(key, _)| *key);
         let word = |effect: &Effect| {
-            let EffectView { sums, sent, .. } = effect.view();
-            sums[0] ^ sums[sums.len() - 1] ^ (sent.len() + effect.base.strong_count()) as u64
+            let EffectView { sums, sent, touched, .. } = effect.view();
+            let node =
+                touched.and_then(|(endpoint, _)| endpoint.node()).map_or(0, |node| node.index());
+            sums[0] ^ sums[sums.len() - 1] ^ (node + sent.len() + effect.base.strong_count()) as u64
         };
         std::hint::black_box(self.effects.iter().fold(first, |sum, effect| sum ^ word(effect)));
     }
@@ -152,19 +155,7 @@ impl SuccessorCache {
 
 impl LostMessages {
     /// The cached answers, by the messages' hashes.
-    pub fn known(&self) -> MutexGuard<'_, Vec<(u64, bool)>> {
+    pub fn known(&self) -> MutexGuard<'_, FingerprintTable<bool>> {
         locked(&self.0)
-    }
-
-    /// True if the message with this hash is discarded. `look` decides on a cache miss.
-    pub fn loses(known: &mut Vec<(u64, bool)>, hash: u64, look: impl FnOnce() -> bool) -> bool {
-        match known.binary_search_by_key(&hash, |(hash, _)| *hash) {
-            Ok(index) => known[index].1,
-            Err(index) => {
-                let is_lost = look();
-                known.insert(index, (hash, is_lost));
-                is_lost
-            }
-        }
     }
 }

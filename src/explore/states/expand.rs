@@ -79,7 +79,8 @@ struct Step<'a> {
     /// The key in the successor cache.
     key: u64,
     message: Option<usize>,
-    left: Budget,
+    /// Borrowed, because repeated copies of its odd size stall the processor's loads.
+    left: &'a Budget,
     called: u32,
 }
 
@@ -119,7 +120,7 @@ impl<'a> Expansion<'a> {
             return self.pruned;
         }
         self.messages(caches);
-        if let &Situation { is_fair: true, left, called, .. } = self.state {
+        if let &Situation { is_fair: true, ref left, called, .. } = self.state {
             for &(ref step, key) in &self.enabled.fair {
                 if scope == Scope::All || self.fairness(step) != Fairness::None {
                     self.act(caches, &Step { step, key, message: None, left, called });
@@ -142,10 +143,8 @@ impl<'a> Expansion<'a> {
                 self.pruned.budget += u64::from(is_over);
                 continue;
             }
-            let left = match cost {
-                Some(surprise) => self.spend(*surprise),
-                None => Some(self.state.left),
-            };
+            let less = cost.and_then(|surprise| self.spend(surprise));
+            let left = if cost.is_some() { less.as_ref() } else { Some(&self.state.left) };
             if let Some(left) = left {
                 let called = self.state.called | bit;
                 // An index is too small to collide with the hash of a message or call.
@@ -223,13 +222,16 @@ impl<'a> Expansion<'a> {
         for effect in &mut caches.successors.effects[indices] {
             let mut known = None;
             self.branch(step, acts_as, &effect.view(), &mut || {
-                let made = || bases.target_of(&state.base, effect, acts_as, envelope, plan);
+                if let Some(base) = effect.base.upgrade() {
+                    return base;
+                }
+                let made = || bases.rebuilt_target(&state.base, effect, acts_as, envelope, plan);
                 let Some(base) = known.take().or_else(made) else {
-                    unreachable!("what was possible in a base is possible in it again")
+                    unreachable!("a cached transition stays enabled in its base state")
                 };
                 Arc::clone(known.insert(base))
             });
-            if let Some(base) = known.filter(|base| Arc::as_ptr(base) != effect.base.as_ptr()) {
+            if let Some(base) = known {
                 effect.base = Arc::downgrade(&base);
             }
         }
@@ -293,15 +295,17 @@ impl<'a> Expansion<'a> {
             sent = &kept;
         }
         let is_same_base = sums[0] == state.base.sums[0];
+        let after_retry;
         let mut left = step.left;
         if space.copies.blocks(state, acts_as, sent, !is_same_base) && space.abstraction.is_none() {
             let Some(less) = self.spend(Surprise::Retry) else {
                 space.copies.note_blocked(state);
                 return self.record(step, branch, false);
             };
-            left = less;
+            after_retry = less;
+            left = &after_retry;
         }
-        space.note_transition(state, &left);
+        space.note_transition(state, left);
         if let Some(handler) = branch.handler
             && (state.is_fair || self.transitions.is_none())
         {
@@ -328,17 +332,17 @@ impl<'a> Expansion<'a> {
         };
         self.pruned.dead += (effect.lost + lost.len()) as u64;
         let change = NetworkChange { consumed: step.message, lost, sent };
-        let is_same = left == state.left && step.called == state.called;
+        let is_same = *left == state.left && step.called == state.called;
         let other;
         let budget = if is_same {
             &self.budget
         } else {
-            other = bases.renamings.budget(&left, step.called);
+            other = bases.renamings.budget(left, step.called);
             &other
         };
         let least = change.least_sum(state, [&self.network, budget], sums);
         let fingerprint = state.fingerprint(least.wrapping_add(order(self, &change)), &extension);
-        let mut make = || change.situation(state, base(), left, step.called, extension.clone());
+        let mut make = || change.situation(state, base(), *left, step.called, extension.clone());
         self.record(step, branch, true);
         self.goes_on = (self.visit)(
             branch.step(step.step).as_ref().unwrap_or(step.step),
@@ -362,7 +366,7 @@ impl<'a> Expansion<'a> {
             }
             let (hash, called) = (message.hash, state.called);
             let stream = || self.space.origin().config().stream_of(envelope);
-            if let Some(left) = copied.filter(|_| stream().is_none()) {
+            if let Some(left) = copied.as_ref().filter(|_| stream().is_none()) {
                 let step =
                     Step { step: &Move::Duplicate(hash), key: hash, message: None, left, called };
                 if !is_ordered {
@@ -379,7 +383,7 @@ impl<'a> Expansion<'a> {
             let is_free = !self.enabled.is_whole
                 && (is_ordered || plan.needs_messages())
                 && (state.base.split.is_undeliverable(envelope) || is_orphan(state, envelope));
-            if let Some(left) = if is_free { Some(state.left) } else { dropped } {
+            if let Some(left) = if is_free { Some(&state.left) } else { dropped.as_ref() } {
                 let suffix = |link| {
                     (index + 1..state.messages.len())
                         .filter(|later| state.messages[*later].envelope.link() == Some(link))
@@ -403,7 +407,7 @@ impl<'a> Expansion<'a> {
 
     #[inline(always)]
     fn deliver(&mut self, caches: &mut Caches<'_>, index: usize) {
-        let &Situation { ref messages, left, called, .. } = self.state;
+        let &Situation { ref messages, ref left, called, .. } = self.state;
         if self.can_arrive(&messages[index].envelope, &messages[..index]) {
             let key = messages[index].hash;
             self.act(
@@ -468,7 +472,7 @@ impl<'a> Expansion<'a> {
                 && self.state.extension.as_ref().is_none_or(|it| !it.broken_links.lose(envelope))
             {
                 let key = envelope.hash;
-                let step = Step { step, key, message: None, left: *left, called: *called };
+                let step = Step { step, key, message: None, left, called: *called };
                 self.act_as(caches, &step, &Move::Deliver(key), Some(envelope));
             }
         }
@@ -480,14 +484,15 @@ impl<'a> Expansion<'a> {
             return;
         }
         let state = self.state;
-        self.space.note_transition(state, &step.left);
-        let budget = self.space.bases.renamings.budget(&step.left, step.called);
+        self.space.note_transition(state, step.left);
+        let budget = self.space.bases.renamings.budget(step.left, step.called);
         let least = change.least_sum(state, [&self.network, &budget], &state.base.sums);
         let (base, branch) = (&state.base, &Branch::default());
         let extension = self.space.extension_after(state, step.step, branch);
         let fingerprint = state.fingerprint(least.wrapping_add(order(self, change)), &extension);
-        let mut make =
-            || change.situation(state, Arc::clone(base), step.left, step.called, extension.clone());
+        let mut make = || {
+            change.situation(state, Arc::clone(base), *step.left, step.called, extension.clone())
+        };
         self.record(step, branch, true);
         self.goes_on = (self.visit)(step.step, fingerprint, &mut make);
     }
@@ -495,12 +500,12 @@ impl<'a> Expansion<'a> {
     fn calls(&mut self, caches: &mut Caches<'_>) {
         for client in &self.enabled.callers {
             if let Some(left) = self.spend(Surprise::Operation) {
-                self.call(caches, *client, left);
+                self.call(caches, *client, &left);
             }
         }
     }
 
-    fn call(&mut self, caches: &mut Caches<'_>, client: ClientId, left: Budget) {
+    fn call(&mut self, caches: &mut Caches<'_>, client: ClientId, left: &Budget) {
         let (state, plan) = (self.state, self.space.plan());
         for offer in 0..plan.offers.len() {
             let bit = 1_u32 << offer;
@@ -555,7 +560,7 @@ fn lost(
         let is_concerned = message.to == touched && Some(index) != step.message;
         let asks = || plan.loses(&base().split, &message.envelope);
         if is_concerned
-            && LostMessages::loses(known.get_or_insert_with(|| before.known()), message.hash, asks)
+            && *known.get_or_insert_with(|| before.known()).get_or_make(message.hash, asks)
         {
             lost.push(index);
         }

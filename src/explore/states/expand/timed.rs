@@ -15,7 +15,7 @@ impl Expansion<'_> {
     /// Visits the cases of a split, or the wait after the end of faults. Returns true if these successors
     /// cover all runs from the state.
     pub(super) fn split_or_wait(&mut self, timing: &Timing, scope: Scope) -> bool {
-        let &Situation { left, called, is_fair, .. } = self.state;
+        let &Situation { ref left, called, is_fair, .. } = self.state;
         let wait = &Step { step: &Move::Wait, key: Move::Wait.key(), message: None, left, called };
         if let Some(cases) = self.space.cases(self.state, None) {
             // A fair cycle cannot avoid an outcome of a draw for ever, so it cannot stay before a deadline.
@@ -98,9 +98,9 @@ impl Expansion<'_> {
     /// Visits the state after a wait or a jump.
     fn visit_later(&mut self, step: &Step<'_>, next: Option<Situation>) {
         let (Some(next), branch) = (next, &Branch::default()) else { return };
-        self.space.note_transition(self.state, &step.left);
+        self.space.note_transition(self.state, step.left);
         let extension = self.space.extension_after(&next, step.step, branch);
-        let next = Situation { left: step.left, called: step.called, extension, ..next };
+        let next = Situation { left: *step.left, called: step.called, extension, ..next };
         self.visit_state(step, step.step, branch, next);
     }
 
