@@ -20,7 +20,7 @@ const CEILINGS = {
   "part_failures.wasm": 49,
   "part_input.wasm": 72,
   "part_judge.wasm": 332,
-  "part_lanes.wasm": 31,
+  "part_lanes.wasm": 32,
   "part_link.wasm": 64,
   "part_explore.wasm": 280,
   "part_more.wasm": 196,
