@@ -70,7 +70,8 @@ pub(super) fn jumps(curve: &[Share], fault: u32) -> Vec<Rise> {
 }
 
 /// Sorts jumps, the most important first. The violation itself at the step `symptom` explains nothing.
-/// An inflated factor counts as two at most: futures make no requests, so a request would always win.
+/// `is_inflated` marks steps that random futures seldom take, such as requests. Their factors would always
+/// be the largest, so they are ranked by percentage points, on a scale from factor 1 to factor 2.
 pub(super) fn rank(jumps: &mut Vec<Rise>, symptom: u32, is_inflated: &dyn Fn(u32) -> bool) {
     compact_sort::by_number(jumps, |rise| match rise.after.step {
         step if step == symptom => u64::MAX,

@@ -350,7 +350,8 @@ impl Program {
         environment: Environment<'_>,
         observer: impl Observer,
     ) -> Step {
-        // Rebuilt because `choose` is invariant in its lifetime, which must shrink to the run's.
+        // The run needs an environment with a shorter lifetime. The `&mut dyn` in `choose` prevents an
+        // implicit conversion, so the struct is rebuilt.
         let Environment {
             ghost,
             now_ms,

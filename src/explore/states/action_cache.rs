@@ -6,7 +6,8 @@
 //! Each action has a decision tree, which grows by a path whenever the interpreter runs a branch. A vertex is
 //! stored under the hash of the answers that lead to it.
 //!
-//! For an action on `everyone` the unit of reading is a whole node, so its transitions need no patch.
+//! An action on `everyone` is keyed by the whole state of each node that it reads, so its cached transition
+//! is reused unchanged.
 
 use std::sync::Arc;
 
@@ -81,7 +82,7 @@ impl ActionCache {
         if self.vertices.len() > VERTICES_MAX {
             self.vertices.clear();
         }
-        // Outcomes that the scenario has set are no choices of the search.
+        // The trees try every outcome of a choice, which is wrong if the scenario has fixed one.
         if world.outcomes_set(node) > 0 {
             return None;
         }
@@ -158,7 +159,7 @@ impl ActionCache {
         let (mut key, mut choices) = (root, record.choices.iter());
         for read in footprint.reads {
             let (vertex, answer) = match read {
-                // The root covers the action's own node.
+                // The root's key already includes the whole state of the action's own node.
                 Read::Cell(_) if call.is_shared => continue,
                 Read::Cell(location) => (Vertex::Cell(location), self.cells.read(location)),
                 Read::Node(other) => {
@@ -175,7 +176,8 @@ impl ActionCache {
         let leaf = if call.is_shared {
             call.if_enabled(local).map(|local| Vertex::Shared(Arc::new(local)))
         } else {
-            // A write that changes nothing here, such as a swap of equal lists, may do so in another state.
+            // Keep every branch that writes: a swap of two lists has no effect while they are equal, but
+            // the same patch also applies to states in which they differ.
             let patch = footprint.patch;
             let local = if patch.is_empty() { call.if_enabled(local) } else { Some(local) };
             local.map(|local| {

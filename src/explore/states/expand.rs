@@ -79,7 +79,7 @@ struct Step<'a> {
     /// The key in the successor cache.
     key: u64,
     message: Option<usize>,
-    /// Borrowed, because repeated copies of its odd size stall the processor's loads.
+    /// A reference, because copying the budget for each transition is measurably slower.
     left: &'a Budget,
     called: u32,
 }

@@ -261,7 +261,8 @@ fn usual_marks(before: Option<&World>, world: &World, id: NodeId, marks: &mut Ve
     } else if world.config().is_design() {
         if let Some(field) = changed_field(&earlier, &now) {
             let part = before.and_then(|it| world.changed_parts(it, Some(id), &field.name).pop());
-            // A card words collections and `None`, which a part has in Python's notation.
+            // A changed part prints collections and `None` as Python does. For those values, use the
+            // field's text, which matches the node's card.
             let is_plain = |text: &str| !text.contains(['(', '[', '{']) && !text.contains("None");
             let (text, note) = match part.filter(|part| is_plain(&part.assignment())) {
                 Some(part) => (part.assignment(), part.path),
