@@ -4007,7 +4007,7 @@ function __wbg_get_imports() {
             const ret = BigInt.asUintN(64, arg0);
             return ret;
         },
-        build_a0e8347a53fc42cea437b92b4: function() {
+        build_db84d94ac030615f9a946de56: function() {
             const table = wasm.__wbindgen_externrefs;
             table.set(0, undefined);
             table.set(1024, undefined);
