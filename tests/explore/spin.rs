@@ -6,8 +6,7 @@ fn search(model: &str, header: &str) -> SearchResult {
     let read = |folder| {
         std::fs::read_to_string(format!("{}/{folder}/{model}.py", env!("CARGO_MANIFEST_DIR")))
     };
-    let source =
-        read("benches/spin").or_else(|_| read("src/protocols/written/texts/designs")).unwrap();
+    let source = read("benches/spin").or_else(|_| read("examples/protocols/designs")).unwrap();
     let run = Run::parse(&format!("protocol written\n{header}\nprogram\n{source}")).unwrap();
     run.explore().finish().unwrap()
 }

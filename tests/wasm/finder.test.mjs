@@ -20,7 +20,7 @@ test("all that the table names is there, and every run and built-in source has a
   for (const { said, shown } of table.terms) assert.deepEqual([said, shown.filter((id) => !known.has(id))], [said, []]);
   const listed = subjects.map(({ protocol, id }) => `${protocol} ${id}`).sort();
   assert.deepEqual(listed, [...new Set(scenarios.map(({ protocol, subject }) => `${protocol} ${subject}`))].sort());
-  const sources = readdirSync(new URL("../../src/protocols/written/texts/", import.meta.url));
+  const sources = readdirSync(new URL("../../examples/protocols/", import.meta.url));
   assert.equal(subjects.filter(({ nodes }) => nodes).length, sources.filter((name) => name.endsWith(".py")).length);
   for (const { name, about } of subjects) assert.ok(name.en.length <= 18 && /\p{Script=Han}/u.test(about.zh), name.en);
 });

@@ -22,6 +22,7 @@ const SOURCES: &[&str] = &[
     "package-lock.json",
     "src",
     "crates",
+    "examples/protocols",
     "modules",
     "xtask/src/modules.rs",
     "xtask/src/paths.rs",
