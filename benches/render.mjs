@@ -10,7 +10,7 @@ import { median, print } from "./figures.mjs";
 const REPEATS = 5;
 const RUNS = 20;
 const binary = process.env.PLAYGROUND_BINARY;
-const [program, ...first] = binary ? [binary] : [process.execPath, "xtask/npm/cli.js"];
+const [program, ...first] = binary ? [binary] : [process.execPath, "npm/cli.js"];
 const folder = mkdtempSync(join(tmpdir(), "render-"));
 
 const scenarios = JSON.parse(readFileSync("pkg/scenarios.json", "utf8"));

@@ -17,7 +17,7 @@ const copy = (from, to = from) => cpSync(join(root, from), join(out, to));
 
 const [{ files }] = Object.values(JSON.parse(execSync("npm pack --dry-run --json", { cwd: root, encoding: "utf8" })));
 for (const { path } of files) copy(path);
-copy("xtask/npm/README.md", "README.md");
+copy("npm/README.md", "README.md");
 
 const manifest = JSON.parse(readFileSync(join(root, "package.json"), "utf8"));
 delete manifest.private;

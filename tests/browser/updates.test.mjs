@@ -202,7 +202,7 @@ test("a server's error is a failed download, which can be tried again", async (c
 });
 
 test("an export has all that the pages fetch", async (context) => {
-  const exported = writtenBuild((folder) => execFileSync(process.execPath, ["xtask/npm/cli.js", "export", folder]));
+  const exported = writtenBuild((folder) => execFileSync(process.execPath, ["npm/cli.js", "export", folder]));
   const { host, page, go } = await visitor(context, exported);
   for (const path of [...PAGES, "?lesson=election&lang=zh", `host.html?${AUTO}&${COMMIT}`])
     await go(path).then(() => runs(page));

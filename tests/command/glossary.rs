@@ -147,7 +147,7 @@ fn scenarios_and_lessons_use_no_retired_word() {
 
 #[test]
 fn the_manual_uses_no_retired_word() {
-    let paths = ["README.md", "CHANGELOG.md", "docs", "crates", "xtask/npm", "benches"];
+    let paths = ["README.md", "CHANGELOG.md", "docs", "crates", "npm", "benches"];
     check_files(&paths, ".md", |text| {
         let prose = text.split("```").step_by(2).flat_map(|part| part.split("\n\n"));
         prose.flat_map(|block| block.split("\n|")).flat_map(|block| block.split("\n- ")).collect()

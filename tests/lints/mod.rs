@@ -8,8 +8,8 @@ use std::path::{Path, PathBuf};
 
 use consensus_playground::protocols::REGISTRY;
 
-const FOLDERS: [&str; 8] =
-    ["src", "crates", "modules", "xtask", "www", "tests", "benches", "examples/protocols"];
+const FOLDERS: [&str; 9] =
+    ["src", "crates", "modules", "npm", "xtask", "www", "tests", "benches", "examples/protocols"];
 const FILE_LINES_MAX: usize = 600;
 const RUST_COLUMNS_MAX: usize = 110;
 

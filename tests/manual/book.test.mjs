@@ -19,7 +19,7 @@ const filesBelow = (folder, name = /./) =>
     .map((path) => join(folder, path))
     .filter((path) => name.test(path) && statSync(path).isFile())
     .sort();
-const SOURCES = ["benches", "crates", "docs", "examples", "modules", "src", "tests", "www", "xtask"];
+const SOURCES = ["benches", "crates", "docs", "examples", "modules", "npm", "src", "tests", "www", "xtask"];
 const sources = (name) => [
   ...readdirSync(".").filter((path) => name.test(path)),
   ...SOURCES.flatMap((folder) => filesBelow(folder, name)),

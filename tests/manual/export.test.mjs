@@ -27,9 +27,9 @@ function workspace(context) {
     fs.writeFileSync(join(cwd, path), text);
   };
   for (const path of [...HOSTED, "pkg/npm/auto.js", "pkg/node.js"]) write(`package/${path}`, "1");
-  for (const path of ["package.json", "xtask/npm"]) fs.cpSync(path, join(cwd, "package", path), { recursive: true });
+  for (const path of ["package.json", "npm"]) fs.cpSync(path, join(cwd, "package", path), { recursive: true });
   const run = (...words) =>
-    spawnSync(process.execPath, ["package/xtask/npm/cli.js", "export", ...words], { cwd, encoding: "utf8" });
+    spawnSync(process.execPath, ["package/npm/cli.js", "export", ...words], { cwd, encoding: "utf8" });
   const files = () =>
     Object.fromEntries(
       fs

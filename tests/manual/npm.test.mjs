@@ -71,7 +71,7 @@ test("the command explains itself, and refuses what it cannot do", () => {
 });
 
 test("the path that npx has cached from a release still runs the command", async (context) => {
-  const { address, stop } = await startServer("xtask/npm/serve.js", ["--port", "0"]);
+  const { address, stop } = await startServer("npm/serve.js", ["--port", "0"]);
   context.after(stop);
   assert.equal((await fetch(address)).status, 200);
 });

@@ -12,7 +12,7 @@ import { replayPage } from "../../www/features/share/replay-page.js";
 import { Fonts } from "../../xtask/render/fonts.js";
 import { BINARY } from "../browser/files.mjs";
 
-const NPM = [process.execPath, resolve("xtask/npm/cli.js")];
+const NPM = [process.execPath, resolve("npm/cli.js")];
 const RUN = "protocol raft\ntitle Café <b>&] *x*\nnodes 3\nrun 400\n";
 const BLOCK = `~~~consensus\n${RUN}~~~`;
 const SITE = "--site https://example.org/play";

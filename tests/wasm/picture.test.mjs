@@ -205,7 +205,7 @@ test("the README's animation is what the command draws today", (context) => {
   const folder = mkdtempSync(join(tmpdir(), "picture-"));
   context.after(() => rmSync(folder, { recursive: true }));
   const [file, now] = ["docs/figure-8.svg", join(folder, "now.svg")];
-  const command = "xtask/npm/cli.js render raft/figure-8 --animate --width 880 -o";
+  const command = "npm/cli.js render raft/figure-8 --animate --width 880 -o";
   execFileSync(process.execPath, [...command.split(" "), now], { cwd: root });
   assert.ok(readFileSync(now).equals(readFileSync(new URL(file, root))), `run: node ${command} ${file}`);
 });

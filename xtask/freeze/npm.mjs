@@ -39,4 +39,4 @@ function freeze(/** @type {string} */ declarations, /** @type {string} */ name) 
 }
 
 freeze("pkg/consensus_playground", "core");
-freeze("xtask/npm/element", "element");
+freeze("npm/element", "element");

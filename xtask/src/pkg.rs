@@ -34,7 +34,7 @@ const GLUE: [&str; 3] =
 /// The manifest that Node needs to import the glue. The npm package has the one at the root.
 const PACKAGE: &str = "{\n  \"private\": true,\n  \"type\": \"module\"\n}\n";
 /// The core as Node imports it, with all its modules.
-const NODE: &str = include_str!("../npm/node.js");
+const NODE: &str = include_str!("../../npm/node.js");
 
 /// The folders in the package with the bundled page, with what is embedded elsewhere, with the page of
 /// people's own programs, with the figure of consistency and Compare, and with the command `render`. Nothing

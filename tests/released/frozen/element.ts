@@ -1,6 +1,6 @@
-// The released declarations of xtask/npm/element.d.ts. Written by xtask/freeze/npm.mjs; do not edit.
+// The released declarations of npm/element.d.ts. Written by xtask/freeze/npm.mjs; do not edit.
 
-import type * as present from "../../../xtask/npm/element.js";
+import type * as present from "../../../npm/element.js";
 
 declare namespace released {
   export const NAME: "consensus-playground";

@@ -7,7 +7,7 @@ import { dirname, join, posix, relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import { fail, readArguments } from "./command.js";
 
-const ROOT = fileURLToPath(new URL("../../", import.meta.url));
+const ROOT = fileURLToPath(new URL("../", import.meta.url));
 const USAGE = `Writes the files that a site must host, for the page and for embedded runs.
 
 Usage: npx consensus-playground export DIR

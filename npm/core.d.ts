@@ -1,5 +1,5 @@
-export * from "../../pkg/consensus_playground.js";
-export { default } from "../../pkg/consensus_playground.js";
+export * from "../pkg/consensus_playground.js";
+export { default } from "../pkg/consensus_playground.js";
 
 // The core's classes name it, and an application's `lib` need not have it.
 declare global {

@@ -5,7 +5,7 @@ import { createServer } from "node:http";
 import { extname } from "node:path";
 import { fail, readArguments } from "./command.js";
 
-const ROOT = new URL("../../", import.meta.url);
+const ROOT = new URL("../", import.meta.url);
 const USAGE = `Serves Consensus Playground and its manual on this machine.
 
 Usage: npx consensus-playground [serve] [--port PORT]

@@ -9,7 +9,7 @@ import { fail } from "./command.js";
 const COMMANDS = {
   serve: { summary: "Serves the page and the manual on this machine (the default)", load: () => import("./server.js") },
   export: { summary: "Writes the files that a site must host", load: () => import("./export.js") },
-  render: { summary: "Draws a run as SVG, PNG or PDF", load: () => import("../../pkg/render/render.js") },
+  render: { summary: "Draws a run as SVG, PNG or PDF", load: () => import("../pkg/render/render.js") },
 };
 const summaries = Object.entries(COMMANDS).map(([name, { summary }]) => `  ${name.padEnd(8)}${summary}`);
 const USAGE = `Usage: npx consensus-playground [--port PORT]
@@ -26,7 +26,7 @@ const words = process.argv.slice(2);
 const [first = "serve", ...rest] = words;
 if (first === "-h" || first === "--help") console.log(USAGE);
 else if (words.includes("-V") || words.includes("--version")) {
-  const { name, version } = JSON.parse(readFileSync(new URL("../../package.json", import.meta.url), "utf8"));
+  const { name, version } = JSON.parse(readFileSync(new URL("../package.json", import.meta.url), "utf8"));
   console.log(name, version);
 } else if (Object.hasOwn(COMMANDS, first)) await (await COMMANDS[first].load()).run(rest);
 else if (first.startsWith("-")) await (await COMMANDS.serve.load()).run(words.filter((word) => word !== "serve"));
