@@ -6,10 +6,21 @@
 // the files that they link to, with the links adjusted.
 import { spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs";
+import {
+  appendFileSync,
+  cpSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  readdirSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join, posix, resolve } from "node:path";
 import { root } from "../replace.mjs";
+import { chineseTerms } from "./chinese-terms.mjs";
 import { SUMMARY, chapters, placeOf, withLinks } from "./links.mjs";
 import { mdbook } from "./mdbook.mjs";
 
@@ -54,6 +65,10 @@ for (const page of [SUMMARY, ...pages]) {
 }
 for (const name of ["book.toml", "theme"]) cpSync(join(root, "docs", name), join(book, name), { recursive: true });
 replaceIn(join(book, "theme/head.hbs"), "SITE_ROOT/", siteRoot);
+// The terms are written into the copy, so that the checksum covers them.
+const chineseSearch = join(book, "theme/chinese-search.js");
+const terms = `window.search.chineseTerms = ${JSON.stringify(chineseTerms())};`;
+writeFileSync(chineseSearch, `\n${terms}\n${readFileSync(chineseSearch, "utf8")}`);
 
 /** A hash of mdBook's input and output, and of the scripts that run it. */
 function checksum() {
@@ -85,6 +100,7 @@ if (status === 0) {
   // A book has one language, and browsers choose the glyphs of Chinese by this attribute.
   for (const page of pages.filter((name) => name.endsWith(".zh.md")))
     replaceIn(join(out, placeOf(page).replace(/md$/, "html")), "<main>", '<main lang="zh-Hans">');
+  appendFileSync(join(out, "searchindex.js"), readFileSync(chineseSearch));
   rmSync(join(out, ".nojekyll"));
   if (!process.exitCode) writeFileSync(join(out, CHECKSUM), checksum());
 }

@@ -41,3 +41,7 @@ export const placeOf = (file) =>
     .replace(/^docs\//, "")
     .replace(/README\.md$/, "index.md")
     .replace(/^(ARCHITECTURE|CHANGELOG)/, (name) => name.toLowerCase());
+
+/** The page of a subject of the gallery, as a path from the root. @param {string} id */
+export const subjectPage = (id) =>
+  id === "raft-rs" ? "docs/raft-rs.md" : `docs/protocols/${id.replaceAll("_", "-")}.md`;

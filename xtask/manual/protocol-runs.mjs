@@ -3,6 +3,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { setFlagsFromString } from "node:v8";
 import { root } from "../replace.mjs";
+import { subjectPage } from "./links.mjs";
 
 // Optimising the core would take several times as long as these short runs do.
 setFlagsFromString("--no-wasm-dynamic-tiering --no-wasm-tier-up");
@@ -72,7 +73,7 @@ export function protocols() {
   const entries = JSON.parse(read("pkg/scenarios.json"));
   const listed = entries.filter(({ unlisted }) => !unlisted);
   return [...new Set(listed.map(({ subject }) => subject))].map((id) => {
-    const page = id === "raft-rs" ? "docs/raft-rs.md" : `docs/protocols/${id.replaceAll("_", "-")}.md`;
+    const page = subjectPage(id);
     if (!existsSync(join(root, page))) throw new Error(`the protocol ${id} has no page; expected ${page}`);
     const scenarios = listed
       .filter(({ subject }) => subject === id)
