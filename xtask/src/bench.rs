@@ -1,5 +1,4 @@
-//! `cargo xtask bench`: Criterion natively, then the module in Node, then the page in Chromium; one
-//! table of all their figures, and one of what an action costs as clusters grow.
+//! `cargo xtask bench`: runs the benchmarks, group by group, and prints or writes their tables.
 
 use anyhow::{Context, Result, bail};
 use clap::Args;
@@ -29,6 +28,12 @@ pub struct Options {
     /// Replace the tables in benches/results.md.
     #[arg(long)]
     write: bool,
+    /// Measure only runs, the page, embeds and the editor.
+    #[arg(long)]
+    page: bool,
+    /// Measure only a slow network, `render`, Why, the table of failures and programs as nodes.
+    #[arg(long)]
+    tools: bool,
     /// Measure only what an action costs as clusters grow, and the modules' bytes.
     #[arg(long)]
     growth: bool,
@@ -55,6 +60,9 @@ struct Figure {
 pub fn run(project: &Project, options: &Options) -> Result<()> {
     let shell = &project.shell;
     setup::npm_packages(project)?;
+    if options.tools {
+        return tools(project, options.write);
+    }
     if options.growth {
         return growth(project, options.write);
     }
@@ -83,7 +91,7 @@ pub fn run(project: &Project, options: &Options) -> Result<()> {
     println!("\n== WebAssembly in Node ==");
     collect(cmd!(shell, "node benches/wasm.mjs").env("ACTIONS_BINARY", actions), &mut figures)?;
     println!("\n== the page in Chromium ==");
-    for script in ["page", "loading", "embeds", "writing"] {
+    for script in ["page", "embeds", "writing"] {
         let page = cmd!(shell, "node benches/{script}.mjs")
             .env("CHROMIUM_PATH", &chromium)
             .env("PLAYGROUND_BINARY", project.binary("release"));
@@ -95,10 +103,28 @@ pub fn run(project: &Project, options: &Options) -> Result<()> {
     if options.write {
         write(&project.root.join(RESULTS), MARKER, &table)?;
     }
+    if options.page {
+        return Ok(());
+    }
+    tools(project, options.write)?;
     growth(project, options.write)?;
     histories(project, options.write)?;
     explore(project, options.write)?;
     modules(project, options.write)
+}
+
+/// The times that a user waits for a download or a tool: a table for each script.
+fn tools(project: &Project, is_written: bool) -> Result<()> {
+    let shell = &project.shell;
+    cmd!(shell, "cargo build --release --locked --package node --example broadcast").run()?;
+    let _node = shell.push_env("NODE_BINARY", project.target.join("release/examples/broadcast"));
+    let _browser = shell.push_env("CHROMIUM_PATH", setup::chromium(project)?);
+    for name in ["loading", "render", "why", "failures", "programs"] {
+        println!("\n== {name} ==");
+        let marker = format!("<!-- {name} -->");
+        command_table(project, &format!("benches/{name}.mjs"), is_written.then_some(&marker))?;
+    }
+    Ok(())
 }
 
 /// Searches of a WebAssembly module, natively and in Chromium: a table of its own.
