@@ -1,13 +1,15 @@
-//! Containers, hashes, sorts, text formats and translatable messages that know nothing of protocols.
+//! Containers, hashes, algorithms, text formats and translatable messages that know nothing of protocols.
 
 pub mod added;
 pub mod compact_sort;
 pub mod conclusion;
+pub mod delta_debugging;
 pub mod fingerprint_table;
 pub mod mermaid;
 pub mod meter;
 pub mod one_line;
 mod phrase;
+pub mod scc;
 #[doc(hidden)]
 pub mod separator;
 pub mod sorted_map;
