@@ -21,6 +21,7 @@
 //! client is like those that have called nothing yet.
 
 mod cycles;
+mod ladder;
 mod request;
 mod result;
 mod search;
@@ -29,6 +30,7 @@ mod states;
 
 pub use crate::model::budget::{Budget, Surprise};
 pub use cycles::{is_endless, with_cycles};
+pub use ladder::Ladder;
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) use request::all_known;
 #[cfg(any(target_arch = "wasm32", test))]

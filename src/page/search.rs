@@ -3,14 +3,15 @@
 //!
 //! The form becomes the lines of a [`crate::explore::Request`], whose parser checks them.
 
-mod budgets;
 #[cfg(test)]
 mod tests;
 
 use serde::Serialize;
 
 use super::fields::Fields;
-use crate::explore::{self, Budget, Hunt, SearchOptions, Strategy, Surprise, kind_of_offer};
+use crate::explore::{
+    self, Budget, Hunt, Ladder, SearchOptions, Strategy, Surprise, kind_of_offer,
+};
 use crate::model::budget::MOST;
 use crate::model::ids::RuleSet;
 use crate::scenario::{Pace, Scenario, text};
@@ -305,7 +306,9 @@ impl SearchForm {
                 .map(|worker| (budget, Some(seed.wrapping_add(worker))))
                 .collect(),
             _ if self.search != options.searches[0] => vec![(budget, None)],
-            _ => budgets::levels(budget).into_iter().map(|level| (level, None)).collect(),
+            _ => {
+                Ladder::new(budget).up_to_target().into_iter().map(|level| (level, None)).collect()
+            }
         };
         let level = |(budget, seed): &(Budget, Option<u32>)| {
             let seed_line = seed.map_or(String::new(), |seed| format!("seed {seed}\n"));
@@ -316,7 +319,7 @@ impl SearchForm {
             let lines =
                 lines.iter().map(String::as_str).filter(is_kept).collect::<Vec<_>>().join("\n");
             let covered =
-                (0..).zip(&searches).filter(|(_, (other, _))| budgets::covers(*budget, *other));
+                (0..).zip(&searches).filter(|(_, (other, _))| Ladder::covers(*budget, *other));
             BudgetLevel {
                 budget: by_kind(*budget),
                 seed: *seed,

@@ -2,8 +2,8 @@
 
 use std::time::{Duration, Instant};
 
-use consensus_playground::explore::Progress;
-use consensus_playground::model::budget::{Budget, MOST};
+use consensus_playground::explore::{Ladder, Progress};
+use consensus_playground::model::budget::Budget;
 use serde_json::json;
 
 use super::arguments::{ExploreArguments, Query};
@@ -23,7 +23,8 @@ pub(super) fn explore(
 ) -> Result<Explored, Diagnostic> {
     let (deadline, given) = (Instant::now() + time, query.request.plan.budget);
     let kinds = given.numbers().filter(|number| *number > 0).count();
-    let mut budget = Budget::of_numbers(&given.numbers().map(|it| it.min(1)).collect::<Vec<_>>());
+    let ladder = Ladder::new(given);
+    let mut budget = ladder.first();
     let (mut levels, mut largest, mut unchanged) = (Vec::new(), None::<Explored>, 0);
     let mut exhausted = None;
     let (mut result, end) = loop {
@@ -37,10 +38,10 @@ pub(super) fn explore(
             );
         }
         exhausted = Some(budget.to_string());
-        let is_beyond = budget.numbers().zip(given.numbers()).any(|(now, given)| now > given);
+        let is_beyond = !Ladder::covers(given, budget);
         let is_same = largest.is_some_and(|last| last.distinct == distinct);
         unchanged = if is_beyond && is_same { unchanged + 1 } else { 0 };
-        budget = match raised(budget, given) {
+        budget = match ladder.after(budget) {
             None => break (explored, json!(LARGEST)),
             Some(_) if unchanged == kinds => break (explored, json!(SATURATED)),
             Some(_) if Instant::now() >= deadline => break (explored, json!(super::TIME_REACHED)),
@@ -57,15 +58,6 @@ pub(super) fn explore(
     }
     result.value["until"] = json!({ "exhausted": exhausted, "end": end, "levels": levels });
     Ok(result)
-}
-
-/// One more of the kind that is least ahead of the given budget. A kind that it lacks is an assumption of
-/// the user, and stays at zero.
-fn raised(budget: Budget, given: Budget) -> Option<Budget> {
-    let mut numbers: Vec<u8> = budget.numbers().collect();
-    let open = numbers.iter_mut().zip(given.numbers()).filter(|(now, _)| (1..MOST).contains(*now));
-    *open.min_by_key(|(now, given)| i16::from(**now) - i16::from(*given))?.0 += 1;
-    Some(Budget::of_numbers(&numbers))
 }
 
 /// Reads a time such as `500ms`, `60s`, `5m` or `2h`; a number alone is seconds.
