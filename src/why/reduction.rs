@@ -11,6 +11,7 @@ use crate::model::ids::{Endpoint, MessageId, RuleId, TimerId};
 use crate::protocol::tolerance::{FaultKind, Tolerance};
 use crate::world::World;
 use stdx::Phrase;
+use stdx::delta_debugging::Chunks;
 
 /// The entries between two worlds that are kept.
 const CHECKPOINT_ENTRIES: usize = 16;
@@ -63,8 +64,7 @@ pub(super) struct Reduction {
     checkpoints: Vec<World>,
     /// The edits of this pass. Later stretches are taken first, so that the places of the others stay.
     edits: Vec<Edit>,
-    /// The length of this pass's stretches; 0 before a round of passes.
-    stretch: usize,
+    chunks: Chunks,
     has_shrunk: bool,
     pub work: u64,
 }
@@ -86,7 +86,7 @@ impl Reduction {
             best: Replay::new(start.clone()),
             checkpoints: vec![start],
             edits: Vec::new(),
-            stretch: 0,
+            chunks: Chunks::backward(0),
             has_shrunk: true,
             work: 0,
         };
@@ -126,19 +126,19 @@ impl Reduction {
             return true;
         }
         let length = self.entries.len();
-        if self.stretch <= 1 {
+        if self.chunks.size() <= 1 {
             if !std::mem::take(&mut self.has_shrunk) {
                 return false;
             }
-            self.stretch = length.max(2);
+            self.chunks = Chunks::backward(length.max(2));
         }
-        self.stretch = self.stretch.min(length.max(1)).div_ceil(2);
-        for start in (0..length).step_by(self.stretch) {
-            let range = start..start + self.stretch;
-            self.edits.push(Edit::Untimed(range.clone()));
+        self.chunks.halve(length);
+        while let Some(range) = self.chunks.next_in_pass(length) {
             self.edits
-                .extend([Matching::Strict, Matching::Loose].map(|it| Edit::Cut(range.clone(), it)));
+                .extend([Matching::Loose, Matching::Strict].map(|it| Edit::Cut(range.clone(), it)));
+            self.edits.push(Edit::Untimed(range));
         }
+        self.edits.reverse();
         let mut all = Vec::new();
         for group in self.entries.iter().flat_map(groups) {
             if !all.contains(&group) {

@@ -29,6 +29,7 @@ use std::collections::BTreeMap;
 use super::compile::{Compiled, OPEN, Op};
 use super::machine::{Act, Whole};
 use stdx::compact_sort;
+use stdx::delta_debugging::Chunks;
 
 /// The result.
 pub(super) enum Arbitrated {
@@ -317,18 +318,15 @@ impl Arbiter<'_> {
         }
         // Readers are left out as long as the others still form a cycle.
         let mut culprits = all;
-        let mut size = culprits.len().div_ceil(2);
-        while size > 0 {
-            let mut at = 0;
-            while at < culprits.len() && tries > 0 {
-                let end = (at + size).min(culprits.len());
-                let rest = [&culprits[..at], &culprits[end..]].concat();
-                match self.order(&rest, &mut tries) {
-                    None if tries > 0 => culprits = rest,
-                    _ => at = end,
-                }
+        let mut chunks = Chunks::forward(culprits.len().div_ceil(2));
+        while tries > 0
+            && let Some(chunk) = chunks.next(culprits.len())
+        {
+            let rest = [&culprits[..chunk.start], &culprits[chunk.end..]].concat();
+            if self.order(&rest, &mut tries).is_none() && tries > 0 {
+                culprits = rest;
+                chunks.removed();
             }
-            size /= 2;
         }
         Arbitrated::Violated(culprits.iter().map(|(reader, _)| record(reader)).collect())
     }

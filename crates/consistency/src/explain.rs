@@ -8,6 +8,7 @@
 //! within a bound of steps; where that is reached, what is left is still a violation.
 
 use std::collections::BTreeMap;
+use std::ops::Range;
 
 use super::check::{Check, Purpose, SHORT_MAX};
 use super::compile::Op;
@@ -18,6 +19,7 @@ use super::record::{Answer, History};
 use super::verdict::{Limits, Violation};
 use super::words;
 use stdx::compact_sort::{self, pair};
+use stdx::delta_debugging::Chunks;
 
 /// Steps for one attempt to leave something out, and for all of them.
 const TRIAL_STEPS: u64 = 500_000;
@@ -45,8 +47,9 @@ pub(super) struct Explainer {
     stride: usize,
     phase: Phase,
     units: Vec<Vec<u32>>,
-    size: usize,
-    at: usize,
+    chunks: Chunks,
+    /// The range of `units` that the current trial leaves out.
+    proposed: Range<usize>,
     trial: Option<Trial>,
     trials: u64,
     used: u64,
@@ -102,8 +105,8 @@ impl Explainer {
             stride: usize::MAX,
             phase: Phase::Coarse,
             units: Vec::new(),
-            size: 0,
-            at: 0,
+            chunks: Chunks::forward(0),
+            proposed: 0..0,
             trial: None,
             trials: 0,
             used: 0,
@@ -112,7 +115,7 @@ impl Explainer {
             explainer.units = explainer.groups(|step| (step.key, number(step.act)));
             // Later values go first, so that an early violation stays.
             explainer.units.reverse();
-            explainer.size = explainer.units.len().div_ceil(2);
+            explainer.chunks = Chunks::forward(explainer.units.len().div_ceil(2));
         }
         explainer
     }
@@ -203,9 +206,9 @@ impl Explainer {
             self.bounds.0 = middle;
         }
         loop {
-            while self.at < self.units.len() {
-                let end = (self.at + self.size).min(self.units.len());
-                let mut gone = self.units[self.at..end].concat();
+            while let Some(chunk) = self.chunks.next_in_pass(self.units.len()) {
+                self.proposed = chunk.clone();
+                let mut gone = self.units[chunk].concat();
                 compact_sort::numbers(&mut gone);
                 let is_gone = |place: &u32| gone.binary_search(place).is_ok();
                 let kept: Vec<u32> =
@@ -219,16 +222,17 @@ impl Explainer {
                 if self.used >= ALL_STEPS {
                     return None;
                 }
-                self.at += self.size;
             }
-            self.at = 0;
-            self.size /= 2;
-            if self.phase == Phase::Coarse && self.size <= self.units.len() / COARSE_SHARES / 2 {
-                (self.phase, self.units, self.size) = (Phase::Returns, Vec::new(), 0);
+            self.chunks.halve(self.units.len());
+            if self.phase == Phase::Coarse
+                && self.chunks.size() <= self.units.len() / COARSE_SHARES / 2
+            {
+                (self.phase, self.units, self.chunks) =
+                    (Phase::Returns, Vec::new(), Chunks::forward(0));
                 self.start_cutting(history);
                 return self.propose(history);
             }
-            if self.size == 0 {
+            if self.chunks.size() == 0 {
                 let singles = || self.kept.iter().rev().map(|place| vec![*place]).collect();
                 (self.phase, self.units) = match self.phase {
                     Phase::Coarse | Phase::Returns => {
@@ -241,7 +245,7 @@ impl Explainer {
                     Phase::Operations => (Phase::OperationsAgain, singles()),
                     Phase::OperationsAgain => return None,
                 };
-                self.size = self.units.len().div_ceil(2).max(1);
+                self.chunks = Chunks::forward(self.units.len().div_ceil(2).max(1));
             }
         }
     }
@@ -260,11 +264,9 @@ impl Explainer {
             return;
         }
         if is_violated {
-            let end = (self.at + self.size).min(self.units.len());
-            self.units.drain(self.at..end);
+            self.units.drain(self.proposed.clone());
+            self.chunks.removed();
             self.kept = trial.kept;
-        } else {
-            self.at += self.size;
         }
     }
 

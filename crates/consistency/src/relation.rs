@@ -8,6 +8,7 @@ use std::collections::BTreeMap;
 use super::compile::{OPEN, Op};
 use super::machine::{Act, Machine};
 use stdx::compact_sort;
+use stdx::scc::Components;
 
 /// More writers of what was found are not listed: it costs the square.
 pub(super) const SOURCES_MAX: usize = 1 << 20;
@@ -64,19 +65,9 @@ pub(super) fn circle(count: usize, pairs: &[(u32, u32)]) -> Option<Vec<u32>> {
     while !std::mem::replace(&mut is_passed[op as usize], true) {
         op = *before.of(op).iter().find(|other| !is_sorted[**other as usize])?;
     }
-    let reached = |next: &Followers| {
-        let (mut is_reached, mut open) = (vec![false; count], vec![op]);
-        while let Some(op) = open.pop() {
-            for other in next.of(op) {
-                if !std::mem::replace(&mut is_reached[*other as usize], true) {
-                    open.push(*other);
-                }
-            }
-        }
-        is_reached
-    };
-    let (behind, ahead) = (reached(&after), reached(&before));
-    Some((0..count as u32).filter(|op| behind[*op as usize] && ahead[*op as usize]).collect())
+    let edges = |op: u32| 0..after.of(op).len();
+    let components = Components::new(count, edges, |op, edge| Some(after.of(op)[edge]));
+    Some((0..count as u32).filter(|other| components.joins(op, *other)).collect())
 }
 
 /// The operations that come directly after each.

@@ -12,7 +12,8 @@ use std::collections::VecDeque;
 
 use language::Fairness;
 
-use super::graph::{BLOCKED, Components, Condition, Graph};
+use super::graph::{BLOCKED, Condition, Graph};
+use stdx::scc::Components;
 
 #[derive(Debug, PartialEq, Eq)]
 pub(super) enum Cycle {

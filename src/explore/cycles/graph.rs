@@ -3,6 +3,7 @@
 use std::ops::Range;
 
 use language::Fairness;
+use stdx::scc::Components;
 
 /// The target of an edge that leaves the graph.
 pub(super) const OUTSIDE: u32 = u32::MAX;
@@ -46,25 +47,6 @@ pub(super) struct Graph {
     pub labels: Vec<Label>,
 }
 
-/// The strongly connected components of a graph.
-pub(super) struct Components {
-    /// The component of each vertex.
-    of: Vec<u32>,
-    /// All vertices, grouped by component.
-    members: Vec<u32>,
-}
-
-impl Components {
-    pub fn iter(&self) -> impl Iterator<Item = &[u32]> {
-        self.members.chunk_by(|a, b| self.joins(*a, *b))
-    }
-
-    /// True if the target of an edge is in the component of its source.
-    pub fn joins(&self, from: u32, to: u32) -> bool {
-        self.of.get(to as usize) == Some(&self.of[from as usize])
-    }
-}
-
 impl Graph {
     pub fn len(&self) -> usize {
         self.ends.len()
@@ -92,43 +74,9 @@ impl Graph {
         labels.filter(move |label| label.fairness == fairness).map(|label| label.event)
     }
 
-    /// The components of the subgraph of the kept edges, by Tarjan's algorithm without recursion.
+    /// The strongly connected components of the subgraph of the kept edges.
     pub fn components(&self, is_kept: &[bool]) -> Components {
-        const UNVISITED: u32 = 0;
-        /// As a low link, this hides a finished component from later vertices.
-        const FINISHED: u32 = u32::MAX;
-        let mut found = Components { of: vec![0; self.len()], members: Vec::new() };
-        let (mut low_links, mut visits) = (vec![UNVISITED; self.len()], 0);
-        let (mut stack, mut path) = (Vec::new(), Vec::new());
-        for root in 0..self.len() as u32 {
-            let mut next = (low_links[root as usize] == UNVISITED).then_some(root);
-            loop {
-                if let Some(vertex) = next.take() {
-                    visits += 1;
-                    low_links[vertex as usize] = visits;
-                    path.push((vertex as usize, visits, stack.len(), self.edges_from(vertex)));
-                    stack.push(vertex);
-                }
-                let Some((vertex, number, height, edges)) = path.last_mut() else { break };
-                if let Some(edge) = edges.find(|edge| is_kept[*edge]) {
-                    let to = self.edges[edge].to;
-                    match low_links[to as usize] {
-                        // The edge is looked at again on the way back.
-                        UNVISITED => (next, edges.start) = (Some(to), edge),
-                        low_link => low_links[*vertex] = low_link.min(low_links[*vertex]),
-                    }
-                    continue;
-                }
-                if low_links[*vertex] == *number {
-                    for member in stack.drain(*height..) {
-                        (found.of[member as usize], low_links[member as usize]) =
-                            (*number, FINISHED);
-                        found.members.push(member);
-                    }
-                }
-                path.pop();
-            }
-        }
-        found
+        let target = |_, edge: usize| is_kept[edge].then(|| self.edges[edge].to);
+        Components::new(self.len(), |vertex| self.edges_from(vertex), target)
     }
 }

@@ -8,10 +8,13 @@
 //! A shorter run must be one that the search could have found: no message overtakes another on an ordered
 //! link, and a message that a crash or a cut lost is not lost without it.
 
+use std::ops::Range;
+
 use crate::explore::search::{Finding, Space};
 use crate::explore::states::{Move, Situation, Worlds, key_of, message_of as find, violated_goal};
 use crate::model::action::{Action, ActionKind};
 use crate::world::World;
+use stdx::delta_debugging::Chunks;
 
 /// An action whose message is known by content.
 #[derive(Clone)]
@@ -51,15 +54,14 @@ pub fn minimise(worlds: &Worlds, actions: &[Action]) -> Vec<Action> {
     let mut best = actions.to_vec();
     // Later actions depend on earlier ones, so the last ones are tried first; each success may
     // make others possible.
-    let mut place = named.len();
-    while place > 0 {
-        place -= 1;
+    let mut chunks = Chunks::backward(1);
+    while let Some(chunk) = chunks.next(named.len()) {
         let mut fewer = named.clone();
-        fewer.remove(place);
+        fewer.drain(chunk);
         let Some(shorter) = replay(worlds, &fewer, &finding) else { continue };
         let Some((renamed, _)) = name(worlds, &shorter) else { continue };
         (best, named) = (shorter, renamed);
-        place = named.len();
+        chunks = Chunks::backward(1);
     }
     best
 }
@@ -74,9 +76,9 @@ pub(super) fn fewer_steps(
 ) -> Vec<Move> {
     /// Each attempt replays the run.
     const ATTEMPTS_MAX: usize = 400;
-    let without = |steps: &[Move], place: usize| {
+    let without = |steps: &[Move], chunk: Range<usize>| {
         let (mut state, mut taken) = (initial.clone(), Vec::new());
-        for step in steps[..place].iter().chain(&steps[place + 1..]) {
+        for step in steps[..chunk.start].iter().chain(&steps[chunk.end..]) {
             let Some((step, _, next)) = worlds.successor(&state, &mut |other, _| other == step)
             else {
                 continue;
@@ -89,11 +91,10 @@ pub(super) fn fewer_steps(
         }
         None
     };
-    let mut place = steps.len();
+    let mut chunks = Chunks::backward(1);
     for _ in 0..ATTEMPTS_MAX {
-        let Some(left_out) = place.checked_sub(1) else { break };
-        steps = without(&steps, left_out).unwrap_or(steps);
-        place = left_out.min(steps.len());
+        let Some(chunk) = chunks.next(steps.len()) else { break };
+        steps = without(&steps, chunk).unwrap_or(steps);
     }
     steps
 }

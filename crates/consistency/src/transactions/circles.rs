@@ -1,7 +1,8 @@
 //! Circles in the graph of dependencies: the shortest of a kind, and whether there is one.
 
-use super::graph::{Components, Edge, Graph, Kind, Kinds, View};
+use super::graph::{Edge, Graph, Kind, Kinds, View};
 use stdx::compact_sort;
+use stdx::scc::Components;
 
 /// An edge between two transactions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -46,7 +47,7 @@ impl Graph {
         for from in 0..self.transactions {
             let (components, outer) = around;
             let begin = node(outer, from, false);
-            if !components.is_in_circle(begin) {
+            if !components.is_on_cycle(begin) {
                 continue;
             }
             for edge in self.leaving(from).iter().filter(|edge| first & edge.kind.bit() != 0) {
@@ -55,14 +56,14 @@ impl Graph {
                     return best;
                 }
                 let is_anti = edge.kind == Kind::Anti;
-                let around = components.of[node(outer, edge.to, is_anti) as usize];
-                if around != components.of[begin as usize] {
+                let around = components.ids()[node(outer, edge.to, is_anti) as usize];
+                if around != components.ids()[begin as usize] {
                     continue;
                 }
                 let start = node(view, edge.to, is_anti);
                 let is_inside = |place: u32| {
                     [false, true].iter().any(|is_commit| {
-                        components.of[node(outer, place, *is_commit) as usize] == around
+                        components.ids()[node(outer, place, *is_commit) as usize] == around
                     })
                 };
                 let Some(end) =
@@ -182,7 +183,7 @@ impl Graph {
     ) -> Result<Option<u32>, ()> {
         let components = self.components(view);
         let mut order: Vec<u32> = (0..self.nodes(view)).collect();
-        compact_sort::by_number(&mut order, |node| u64::from(!components.of[*node as usize]));
+        compact_sort::by_number(&mut order, |node| u64::from(!components.ids()[*node as usize]));
         let mut slots = vec![0_u64; order.len()];
         for batch in leavers.chunks(64) {
             let mut bits = vec![0_u64; order.len()];

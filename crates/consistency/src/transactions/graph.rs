@@ -6,6 +6,7 @@
 
 use super::observed::{NOBODY, Observed};
 use stdx::compact_sort::{self, pair};
+use stdx::scc::Components;
 
 /// The kind of an edge.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -86,23 +87,6 @@ impl View {
             is_of_writers: false,
             but: NOBODY,
         }
-    }
-}
-
-/// The strongly connected components of a view, by node: those that others lead to have smaller numbers.
-pub(super) struct Components {
-    pub of: Vec<u32>,
-    sizes: Vec<u32>,
-}
-
-impl Components {
-    pub fn has_circle(&self) -> bool {
-        self.sizes.iter().any(|size| *size > 1)
-    }
-
-    /// True if a node is on a circle.
-    pub fn is_in_circle(&self, node: u32) -> bool {
-        self.sizes.get(self.of[node as usize] as usize).is_some_and(|size| *size > 1)
     }
 }
 
@@ -362,62 +346,17 @@ impl Graph {
 
     /// The strongly connected components (Tarjan 1972).
     pub fn components(&self, view: View) -> Components {
-        const NEW: u32 = u32::MAX;
-        let count = self.nodes(view) as usize;
-        let mut found = Components { of: vec![NEW; count], sizes: Vec::new() };
-        let mut low = vec![NEW; count];
-        let mut next = vec![0_u32; count];
-        let (mut stack, mut path) = (Vec::new(), Vec::new());
-        let mut number = 0;
-        for root in 0..count as u32 {
-            if low[root as usize] != NEW || self.is_left_out(view, Self::place(view, root)) {
-                continue;
-            }
-            let mut entered = Some(root);
-            loop {
-                if let Some(node) = entered.take() {
-                    // `of` keeps when a node was met for as long as it is on the stack.
-                    (low[node as usize], found.of[node as usize]) = (number, number);
-                    number += 1;
-                    next[node as usize] = self.edges_of(Self::place(view, node)).start;
-                    stack.push(node);
-                    path.push(node);
-                }
-                let Some(node) = path.last().copied() else { break };
-                let end = self.edges_of(Self::place(view, node)).end;
-                let at = next[node as usize];
-                let to = match at < end {
-                    true => self.step(view, node, &self.edges[at as usize]),
-                    // Reads come before writes.
-                    false if at == end && view.is_split && node % 2 == 0 => Some(node + 1),
-                    false => {
-                        path.pop();
-                        if let Some(before) = path.last() {
-                            low[*before as usize] = low[*before as usize].min(low[node as usize]);
-                        }
-                        if low[node as usize] == found.of[node as usize] {
-                            let size =
-                                stack.iter().rev().position(|one| *one == node).unwrap_or(0) + 1;
-                            for one in stack.drain(stack.len() - size..) {
-                                found.of[one as usize] = found.sizes.len() as u32;
-                                low[one as usize] = NEW - 1;
-                            }
-                            found.sizes.push(size as u32);
-                        }
-                        continue;
-                    }
-                };
-                next[node as usize] += 1;
-                match to {
-                    Some(to) if low[to as usize] == NEW => entered = Some(to),
-                    // One whose component is known says nothing.
-                    Some(to) if low[to as usize] != NEW - 1 => {
-                        low[node as usize] = low[node as usize].min(found.of[to as usize]);
-                    }
-                    _ => {}
-                }
-            }
-        }
-        found
+        let edges = |node: u32| {
+            let place = Self::place(view, node);
+            let range = self.edges_of(place);
+            // A snapshot node has one extra edge, which leads to the commit node of its transaction.
+            let end = range.end as usize + usize::from(view.is_split && node.is_multiple_of(2));
+            if self.is_left_out(view, place) { 0..0 } else { range.start as usize..end }
+        };
+        let target = |node: u32, edge: usize| {
+            let is_extra = view.is_split && edge == self.edges_of(node / 2).end as usize;
+            if is_extra { Some(node + 1) } else { self.step(view, node, &self.edges[edge]) }
+        };
+        Components::new(self.nodes(view) as usize, edges, target)
     }
 }

@@ -26,9 +26,10 @@ use crate::record::History;
 use crate::verdict::{Order, Verdict, Violation};
 use anomaly::{Wrong, found};
 use circles::Hop;
-use graph::{Components, Graph, Kinds, View};
+use graph::{Graph, Kinds, View};
 use observed::{NOBODY, Observed};
 use stdx::compact_sort;
+use stdx::scc::Components;
 
 /// Steps to look for a shorter circle, or for one of a worse kind.
 const SHORTER_STEPS: u64 = 5_000_000;
@@ -366,24 +367,24 @@ impl<'a> Transactions<'a> {
             Base::UpdateSerializable | Base::RepeatableRead | Base::Serializable => all,
         };
         let around = graph.components(widest);
-        if !around.has_circle() {
+        if !around.has_cycle() {
             return Ok(None);
         }
         for (first, view) in [(Kind::Write.bit(), writes), (Kind::Read.bit(), reads)] {
             let inner = graph.components(view);
-            if inner.has_circle() {
+            if inner.has_cycle() {
                 return Ok(seek(first | Kind::Write.bit(), view, (&inner, view)));
             }
         }
         let inner = graph.components(split);
         // Of readers it has at most one in a circle, so it looks for its own.
-        if inner.has_circle() && base != Base::UpdateSerializable {
+        if inner.has_cycle() && base != Base::UpdateSerializable {
             if let Some(single) = seek(ANTI, reads, (&inner, split)) {
                 return Ok(Some(single));
             }
             if base == Base::ParallelSnapshotIsolation {
                 let leavers: Vec<u32> =
-                    (0..graph.transactions).filter(|one| inner.is_in_circle(one * 2)).collect();
+                    (0..graph.transactions).filter(|one| inner.is_on_cycle(one * 2)).collect();
                 let search = |steps: &mut u64| graph.comes_back(ANTI, reads, &leavers, steps);
                 return match self.within(SURE_STEPS, search) {
                     Ok(None) => Ok(None),
@@ -405,12 +406,12 @@ impl<'a> Transactions<'a> {
         }
         let updates = View { is_of_writers: true, ..all };
         let inner = graph.components(updates);
-        if inner.has_circle() {
+        if inner.has_cycle() {
             return Ok(seek(ANTI, updates, (&inner, updates)));
         }
         let is_reader = |one: &u32| !self.observed.transactions[*one as usize].writes;
         let leavers: Vec<u32> = (0..graph.transactions)
-            .filter(|one| is_reader(one) && around.is_in_circle(*one))
+            .filter(|one| is_reader(one) && around.is_on_cycle(*one))
             .collect();
         match self.within(SURE_STEPS, |steps| graph.comes_back(all.kinds, updates, &leavers, steps))
         {
@@ -434,7 +435,7 @@ impl<'a> Transactions<'a> {
             return Err(UNORDERED);
         }
         let around = self.graph.components(all);
-        if !around.has_circle() {
+        if !around.has_cycle() {
             return Ok(self.sorted(&around, all));
         }
         if isolation.base == Base::CursorStability {
@@ -462,7 +463,7 @@ impl<'a> Transactions<'a> {
             .zip(&self.observed.keys)
             .filter(|(_, key)| key.is_list && key.others.len() > 1 && !is_free)
             .map(|(number, key)| (number, key.others.clone()))
-            .filter(|(_, others)| others.iter().any(|other| around.is_in_circle(*other)))
+            .filter(|(_, others)| others.iter().any(|other| around.is_on_cycle(*other)))
             .collect();
         let components = self.graph.components(view);
         if contested.is_empty() {
@@ -470,7 +471,7 @@ impl<'a> Transactions<'a> {
         }
         let place = |one: u32| if view.is_split { one * 2 + 1 } else { one };
         let transactions = &self.observed.transactions;
-        let by_graph = |one: u32| u64::from(!components.of[place(one) as usize]);
+        let by_graph = |one: u32| u64::from(!components.ids()[place(one) as usize]);
         let by_call = |one: u32| transactions[one as usize].call;
         let by_return = |one: u32| transactions[one as usize].returned.unwrap_or(u64::MAX);
         let ways: [&dyn Fn(u32) -> u64; 3] = [&by_graph, &by_return, &by_call];
@@ -480,7 +481,7 @@ impl<'a> Transactions<'a> {
                 let mut others = others.clone();
                 compact_sort::by_number(&mut others, |one| way(*one));
                 // Transactions outside every circle keep their order in the whole graph.
-                compact_sort::by_number(&mut others, |one| u64::from(!around.of[*one as usize]));
+                compact_sort::by_number(&mut others, |one| u64::from(!around.ids()[*one as usize]));
                 more.extend(others.windows(2).map(|both| (both[0], both[1], *key)));
             }
             let graph = self.graph.with(&more);
@@ -494,7 +495,7 @@ impl<'a> Transactions<'a> {
     /// The operations in the order of a view without circles. One that has a snapshot and a commit is there
     /// twice if it writes.
     fn sorted(&self, components: &Components, view: View) -> Vec<u32> {
-        self.ranked(&|node| !components.of[node], view)
+        self.ranked(&|node| !components.ids()[node], view)
     }
 
     /// Like the above, by the rank of each node.

@@ -5,6 +5,7 @@ use std::time::{Duration, Instant};
 use files::Diagnostic;
 use serde_json::json;
 use stdx::conclusion::{Conclusion, Findings, INTERRUPTED};
+use stdx::delta_debugging::Chunks;
 use stdx::wording::counted;
 
 use super::summary::{Summary, print_details, with_conclusion};
@@ -151,17 +152,15 @@ fn shorten(
     console: &mut Console<'_>,
 ) -> Result<(), Diagnostic> {
     let begun = Instant::now();
-    let mut place = 0;
-    // A fault and its end are two lines. What is left out at once is halved until it is one of these.
-    let mut size = (plan.settings.steps.len() / 2).next_power_of_two() * 2;
-    while size >= 2 && begun.elapsed() < SHORTENING && !(console.is_stopped)() {
+    // A fault and its end are two lines, so every chunk has an even size.
+    let mut chunks = Chunks::forward((plan.settings.steps.len() / 2).next_power_of_two() * 2);
+    while let Some(chunk) = chunks.next(plan.settings.steps.len())
+        && chunks.size() >= 2
+        && begun.elapsed() < SHORTENING
+        && !(console.is_stopped)()
+    {
         let settings = &plan.settings;
-        if place >= settings.steps.len() {
-            (place, size) = (0, size / 2);
-            continue;
-        }
-        let end = (place + size).min(settings.steps.len());
-        let without = [&settings.steps[..place], &settings.steps[end..]].concat();
+        let without = [&settings.steps[..chunk.start], &settings.steps[chunk.end..]].concat();
         let shorter = Settings { steps: without, ..settings.clone() };
         let again =
             run_silently(plan, &shorter, &format!("shortening seed {}", shorter.seed), console)?;
@@ -170,8 +169,7 @@ fn shorten(
             (found.run.conclusion, found.run.report.stop) =
                 (again.run.conclusion, again.run.report.stop);
             (found.notes, plan.settings) = (again.notes, shorter);
-        } else {
-            place = end;
+            chunks.removed();
         }
     }
     Ok(())
