@@ -14,7 +14,8 @@ mod history;
 use std::path::PathBuf;
 use std::time::Instant;
 
-use consistency::history_files::{BYTES_MAX, Checker, HistoryFile, Reading, Recorded, read};
+use consistency::checker::Checker;
+use consistency::formats::{BYTES_MAX, HistoryFile, Reading, Recorded, read};
 use consistency::{Limits, Model, judge};
 use history::{FIFTY_CLIENTS, Shape};
 

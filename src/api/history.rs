@@ -1,6 +1,7 @@
 //! Checking client histories against consistency models.
 
-use consistency::history_files::{Judging, judged, read};
+use consistency::formats::read;
+use consistency::report::{Judging, judged};
 use consistency::transactions::{BASES, Isolation};
 use consistency::{Limits, MODELS, Model};
 use stdx::conclusion::Conclusion;

@@ -1,6 +1,6 @@
 //! Recorded histories in the page: the history in a dropped folder.
 
-use consistency::history_files::history_in;
+use consistency::formats::history_in;
 use serde::Serialize;
 
 /// The files of a folder that make its history.

@@ -1,11 +1,11 @@
 //! The TypeScript declarations of all that `wasm.rs` answers: `types.d.ts`, which the page's JavaScript
 //! reads its types from, and which the package's own declarations contain.
 
-#[path = "../../crates/consistency/src/declared.rs"]
-mod declared;
+#[path = "../../crates/consistency/src/typescript.rs"]
+mod typescript;
 
-use declared::Declared;
 use ts_rs::TypeVisitor;
+use typescript::Declared;
 
 use super::session::{self, SessionError};
 use crate::{course, explore, protocol};

@@ -10,7 +10,8 @@ use std::path::Path;
 
 use any::any_history;
 use consensus_playground::model::operation::Text;
-use consistency::history_files::{FORMATS, Format, Recorded, judged, read, write};
+use consistency::formats::{FORMATS, Format, Recorded, read, write};
+use consistency::report::judged;
 use consistency::{
     Answer, Command, Contents, History, Limits, Model, OBJECTS, Object, Record, Step, Verdict,
     judge,
@@ -302,7 +303,7 @@ fn what_is_wrong_is_said_with_its_line() {
 
 #[test]
 fn a_file_that_is_too_large_is_refused() {
-    let long = " ".repeat(consistency::history_files::BYTES_MAX + 1);
+    let long = " ".repeat(consistency::formats::BYTES_MAX + 1);
     assert_eq!(complaint(&long, None, None), "line 1: a history has at most 67108864 bytes");
 }
 

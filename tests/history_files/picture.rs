@@ -1,6 +1,6 @@
 //! The part of a long history that is drawn.
 
-use consistency::history_files::{DRAWN_MAX, Left, shown};
+use consistency::report::{DRAWN_MAX, Left, shown};
 use consistency::{Limits, Model, Verdict, judge};
 
 use super::reads;

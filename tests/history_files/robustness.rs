@@ -1,6 +1,6 @@
 //! The operations that etcd's robustness tests store.
 
-use consistency::history_files::{Format, Recorded};
+use consistency::formats::{Format, Recorded};
 use consistency::{Answer, Command, Limits, Model, Object, Step, judge};
 
 use super::{complaint, held, reads, text};

@@ -5,7 +5,7 @@
 mod history;
 
 use consistency::Object;
-use consistency::history_files::Format;
+use consistency::formats::Format;
 use history::Shape;
 
 /// A name, the text, its format and object, and whether it is linearizable.

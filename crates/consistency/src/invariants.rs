@@ -2,13 +2,12 @@
 //! counter, the order in which writes come into sight. The rules are those of Jepsen's checkers for the
 //! tests of these names; each takes about n log n. None holds of a history that could not have broken it.
 
-use super::evidence::NO_WRITE;
-use super::record::{Answer, Command, History, Record, Step};
-use super::verdict::{Verdict, Violation};
-use super::words;
-use crate::Text;
-use stdx::compact_sort;
-use stdx::{Phrase, phrase};
+use stdx::{Phrase, compact_sort, phrase};
+
+use crate::history::evidence::NO_WRITE;
+use crate::history::label::client_phrase;
+use crate::history::{Answer, Command, History, Record, Step, Text};
+use crate::verdict::{Verdict, Violation};
 
 /// A property that one kind of test asks of its histories.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -117,7 +116,7 @@ fn returned(history: &History) -> impl Iterator<Item = (u32, u64, &Record)> {
 }
 
 fn client(history: &History, place: u32) -> Phrase {
-    words::name(history, history.records[place as usize].client)
+    client_phrase(history, history.records[place as usize].client)
 }
 
 fn whole(text: Option<&Text>) -> Option<i64> {

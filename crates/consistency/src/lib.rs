@@ -1,50 +1,32 @@
-//! Judges histories by consistency models.
+//! Checks recorded histories against consistency models and isolation levels.
 #![doc = include_str!("../README.md")]
 
-mod arbitration;
-mod check;
-mod compile;
-mod convergence;
-#[cfg(test)]
-mod declared;
-mod deed;
-mod direct;
-mod evidence;
-mod evident;
-mod explain;
-mod growing;
+pub mod checker;
+mod explanation;
+pub mod formats;
+pub mod history;
 pub mod history_files;
-mod intern;
 mod invariants;
-mod items;
-mod judge;
-mod machine;
-mod missing;
+mod linearizability;
 mod model;
-mod queues;
-mod read_committed;
-mod record;
-mod registers;
-mod relation;
+mod orderings;
+pub mod report;
 mod search;
-mod snapshot;
-mod stale;
 pub mod transactions;
 #[cfg(test)]
 mod types;
-mod values;
+#[cfg(test)]
+mod typescript;
 mod verdict;
-mod views;
-mod window;
-mod words;
-mod written;
 
-pub use deed::{Cells, Deed, Told, perform};
+pub use checker::{Judge, decide, judge};
+pub use history::{
+    Answer, Cells, Command, Contents, Deed, History, OBJECTS, Object, Record, Step, Text, Told,
+    Value, perform,
+};
 pub use invariants::{Bounds, Invariant};
-pub use judge::{Judge, Progress, decide, judge};
-pub use model::{Availability, IMPLICATIONS, MODELS, Model, ModelInfo, OBJECTS, Object};
-pub use record::{Answer, Command, Contents, History, Record, Step, Text, Value};
-pub use verdict::{Limits, Order, Verdict, Violation};
+pub use model::{Availability, IMPLICATIONS, MODELS, Model, ModelInfo};
+pub use verdict::{Limits, Order, Progress, Verdict, Violation};
 
-/// The types of what [`history_files`] serialises, as TypeScript declares them.
+/// The TypeScript declarations of the serialisable types in [`report`].
 pub const TYPES: &str = include_str!("types.d.ts");

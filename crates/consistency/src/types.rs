@@ -2,10 +2,10 @@
 
 use ts_rs::TypeVisitor;
 
-use crate::declared::Declared;
-use crate::history_files::{
+use crate::report::{
     CycleView, Facts, JudgedFile, LevelView, Models, Overview, PictureView, Standing,
 };
+use crate::typescript::Declared;
 
 #[test]
 fn the_types_are_those_of_rust() {

@@ -65,3 +65,19 @@ impl Verdict {
         }
     }
 }
+
+/// The progress of a check.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Progress {
+    /// It goes on: the parts that are done, of how many, and the orders tried in the present one.
+    Running {
+        /// Parts done.
+        done: u32,
+        /// Parts in all.
+        parts: u32,
+        /// Orders tried in the present part.
+        tried: u64,
+    },
+    /// It is over.
+    Done(Verdict),
+}

@@ -6,7 +6,7 @@ use clap::Args;
 use consensus_playground::check::{REPRODUCED, Replay};
 use consensus_playground::history::from_world;
 use consensus_playground::timeline::BranchId;
-use consistency::history_files;
+use consistency::formats;
 use files::Kind;
 use serde_json::json;
 use stdx::conclusion::Outcome;
@@ -125,5 +125,5 @@ fn history(run: &Run) -> Result<String, Diagnostic> {
     let timeline = run.timeline()?;
     let end = timeline.world_at(BranchId(0), timeline.length(BranchId(0)));
     let (history, object) = from_world(&end).map_err(|why| format!("--history: {why}"))?;
-    Ok(history_files::write(&history, object))
+    Ok(formats::write(&history, object))
 }

@@ -486,7 +486,7 @@ impl Session {
         world.history().records().iter().map(view).collect()
     }
 
-    /// The history up to the present moment, as lines that [`consistency::history_files::read`] takes;
+    /// The history up to the present moment, as lines that [`consistency::formats::read`] takes;
     /// the operations are those of [`Session::operations`], in the same order, after any that were
     /// open before the run.
     ///
@@ -496,7 +496,7 @@ impl Session {
         let world = self.world();
         let (history, object) = crate::history::from_world(world)
             .map_err(|why| SessionError::new("refused", "no-history", why.to_owned()))?;
-        Ok(consistency::history_files::write(&history, object))
+        Ok(consistency::formats::write(&history, object))
     }
 
     /// The action that leads from `index` to the next moment, in one line.

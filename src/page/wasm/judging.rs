@@ -1,7 +1,6 @@
 //! The door to the judge of recorded histories.
 
-use consistency::history_files;
-use consistency::{Limits, Model, judge};
+use consistency::{Limits, Model, formats, judge, report};
 use wasm_bindgen::prelude::*;
 
 use super::{count, plain, thrown};
@@ -22,7 +21,7 @@ pub fn judge_history(
     guarantee: Option<String>,
 ) -> Result<JsValue, JsValue> {
     let wrong = |error: String| thrown(SessionError::text(error));
-    let verdict = history_files::judged(
+    let verdict = report::judged(
         text,
         format.as_deref(),
         object.as_deref(),
@@ -37,7 +36,7 @@ pub fn judge_history(
 /// The fault in the text.
 #[wasm_bindgen(js_name = benchmarkHistory)]
 pub fn benchmark_history(text: &str, rounds: u32) -> Result<Option<bool>, JsValue> {
-    let recorded = history_files::read(text, None, None)
+    let recorded = formats::read(text, None, None)
         .map_err(|error| thrown(SessionError::text(error.to_string())))?;
     let mut holds = None;
     for _ in 0..rounds {
@@ -50,7 +49,7 @@ pub fn benchmark_history(text: &str, rounds: u32) -> Result<Option<bool>, JsValu
 /// The consistency models and which implies which.
 #[wasm_bindgen(js_name = consistencyModels, unchecked_return_type = "Models")]
 pub fn consistency_models() -> Result<JsValue, JsValue> {
-    plain(&history_files::models())
+    plain(&report::models())
 }
 
 /// The files that make the history of a folder, among paths with NUL between them; null if there is none.
@@ -59,10 +58,10 @@ pub fn history_in(paths: &str) -> Result<JsValue, JsValue> {
     plain(&history_files(&paths.split('\0').collect::<Vec<_>>()))
 }
 
-/// A history that is judged in slices. See [`history_files::Judging`].
+/// A history that is judged in slices. See [`report::Judging`].
 #[wasm_bindgen]
 pub struct Judging {
-    judging: history_files::Judging,
+    judging: report::Judging,
 }
 
 #[wasm_bindgen]
@@ -80,7 +79,7 @@ impl Judging {
     ) -> Result<Judging, JsValue> {
         let limits = Limits { steps: count(steps), memory_bytes: count(memory_bytes) };
         let (format, object) = (format.as_deref(), object.as_deref());
-        match history_files::Judging::open(text, format, object, models, limits) {
+        match report::Judging::open(text, format, object, models, limits) {
             Ok(judging) => Ok(Judging { judging }),
             Err((line, message)) => {
                 Err(thrown(SessionError { line, ..SessionError::text(message) }))

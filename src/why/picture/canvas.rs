@@ -2,7 +2,7 @@
 
 use std::fmt::Write;
 
-use consistency::history_files::escaped;
+use consistency::report::escaped;
 
 /// A colour: its variable in the page's palette, and its value in a file.
 #[derive(Clone, Copy, PartialEq, Eq)]

@@ -4,9 +4,10 @@
 //! takes as many edges as there are transactions, and rows of writers that come after a read, whichever of
 //! them is the next. An edge that leaves a point goes on with the edge that led there.
 
-use super::observed::{NOBODY, Observed};
 use stdx::compact_sort::{self, pair};
 use stdx::scc::Components;
+
+use super::inference::{NOBODY, Observed};
 
 /// The kind of an edge.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

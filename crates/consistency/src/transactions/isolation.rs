@@ -132,3 +132,41 @@ impl Isolation {
         out.map(|base| Isolation { base, reach }).collect()
     }
 }
+
+impl Anomaly {
+    /// True if no history that satisfies a level has it.
+    pub(super) fn excludes(self, base: Base, readers: usize) -> bool {
+        use Base::{
+            CursorStability, MonotonicAtomicView, ReadAtomic, ReadCommitted, ReadUncommitted,
+            RepeatableRead, Serializable, SnapshotIsolation, UpdateSerializable,
+        };
+        match self {
+            Anomaly::G0 | Anomaly::DuplicateElements => true,
+            Anomaly::FracturedRead => !matches!(
+                base,
+                ReadUncommitted | ReadCommitted | CursorStability | MonotonicAtomicView
+            ),
+            Anomaly::Vanishing => {
+                !matches!(base, ReadUncommitted | ReadCommitted | CursorStability)
+            }
+            Anomaly::LostUpdate => {
+                !matches!(base, ReadUncommitted | ReadCommitted | MonotonicAtomicView | ReadAtomic)
+            }
+            Anomaly::GSingle if base == UpdateSerializable => readers < 2,
+            Anomaly::GSingle => !matches!(
+                base,
+                ReadUncommitted
+                    | ReadCommitted
+                    | CursorStability
+                    | MonotonicAtomicView
+                    | ReadAtomic
+            ),
+            Anomaly::GNonadjacent | Anomaly::LongFork if base == SnapshotIsolation => true,
+            Anomaly::GNonadjacent | Anomaly::LongFork | Anomaly::G2Item | Anomaly::WriteSkew => {
+                matches!(base, RepeatableRead | Serializable)
+                    || base == UpdateSerializable && readers < 2
+            }
+            _ => base != ReadUncommitted,
+        }
+    }
+}

@@ -1,8 +1,8 @@
 //! A file passes only on evidence that could have shown a failure, and none of it is dropped without a word.
 
-use consistency::history_files::{
-    Answered, BYTES_MAX, Checker, HistoryFile, Judging, Reading, Subject,
-};
+use consistency::checker::{Answered, Checker};
+use consistency::formats::{BYTES_MAX, HistoryFile, Reading, Subject};
+use consistency::report::Judging;
 use consistency::transactions::Isolation;
 use consistency::{Bounds, Limits, Model, Verdict};
 

@@ -1,7 +1,8 @@
 //! One history in many forms, the types of its values, and its conclusion.
 
 use consistency::Limits;
-use consistency::history_files::{Judging, judged, read};
+use consistency::formats::read;
+use consistency::report::{Judging, judged};
 use stdx::conclusion::Outcome;
 
 const LINES: &str = r#"{"client":"A","call":1,"return":2,"do":"read","key":"x","found":null}

@@ -2,7 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use consistency::history_files::{BYTES_MAX, Checker, HistoryFile, Reading, read, write};
+use consistency::checker::Checker;
+use consistency::formats::{BYTES_MAX, HistoryFile, Reading, read, write};
 use consistency::{Answer, Command, History, Limits, Model, Object, Record, Value, Verdict, judge};
 use stdx::stable_hash::scramble;
 

@@ -2,6 +2,7 @@
 
 mod evidence;
 mod forms;
+mod layers;
 mod long;
 mod samples;
 mod transactions;

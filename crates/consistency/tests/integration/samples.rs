@@ -1,9 +1,8 @@
 //! Small histories of every kind that people have, each with its verdict and, where it does not hold, the
 //! reason.
 
-use consistency::history_files::{
-    Format, Judging, Reading, Recorded, Subject, VerdictView, read_as,
-};
+use consistency::formats::{Format, Reading, Recorded, Subject, read_as};
+use consistency::report::{Judging, VerdictView};
 use consistency::{Bounds, Limits, Model, Verdict, judge};
 
 /// A call and its return by one process, in EDN.

@@ -169,7 +169,7 @@ pub(super) fn written(workload: Workload, operations: &[Operation]) -> Option<St
         }
         _ => return None,
     };
-    Some(consistency::history_files::write(&history, object))
+    Some(consistency::formats::write(&history, object))
 }
 
 /// Transactions must be strictly serializable, or what else is asked for.

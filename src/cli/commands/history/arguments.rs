@@ -3,7 +3,7 @@
 use std::path::PathBuf;
 
 use clap::{Args, ValueEnum, value_parser};
-use consistency::history_files::{BYTES_MAX, FORMATS, Format, Reading, SUBJECTS, Subject};
+use consistency::formats::{BYTES_MAX, FORMATS, Format, Reading, SUBJECTS, Subject};
 use consistency::transactions::{BASES, Isolation};
 use consistency::{Bounds, Limits, MODELS, Model};
 

@@ -1,6 +1,8 @@
 //! The results for a history as JSON.
 
-use consistency::history_files::{Answered, client_name, label, named};
+use consistency::checker::Answered;
+use consistency::formats::{client_name, named};
+use consistency::history::label;
 use consistency::transactions::{Dependency, Finding};
 use consistency::{Order, Verdict};
 use serde_json::{Value, json};

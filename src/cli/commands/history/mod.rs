@@ -9,7 +9,8 @@ mod source;
 mod text;
 
 use consensus_playground::api::history_conclusion;
-use consistency::history_files::{Answered, BYTES_MAX, Checker, Strongest, is_table};
+use consistency::checker::{Answered, Checker, Strongest};
+use consistency::formats::{BYTES_MAX, is_table};
 use consistency::{Invariant, Model};
 use files::{Diagnostic, Input, Kind, Outputs};
 use serde_json::json;

@@ -4,7 +4,7 @@ use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 
 use consistency::Model;
-use consistency::history_files::{FileError, HistoryFile, RUN_FILES, history_in, is_table};
+use consistency::formats::{FileError, HistoryFile, RUN_FILES, history_in, is_table};
 use files::{Diagnostic, Input, Kind};
 use stdx::conclusion::Conclusion;
 

@@ -1,6 +1,8 @@
 //! The results for a history as text.
 
-use consistency::history_files::{Answered, Format, Recorded, client_name, label, short};
+use consistency::checker::Answered;
+use consistency::formats::{Format, Recorded, client_name};
+use consistency::history::{label, short};
 use consistency::transactions::{Finding, Isolation};
 use consistency::{Answer, Command, Object, Step, Verdict, Violation};
 use stdx::wording::counted;

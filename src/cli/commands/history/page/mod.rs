@@ -6,10 +6,10 @@
 
 use std::fmt::Write;
 
-use consistency::history_files::{
-    Answered, DRAWN_MAX, DrawnBar, Left, PictureView, Recorded, anomaly, client_name, escaped,
-    label, short, shown,
-};
+use consistency::checker::Answered;
+use consistency::formats::{Recorded, client_name};
+use consistency::history::{label, short};
+use consistency::report::{DRAWN_MAX, DrawnBar, Left, PictureView, anomaly, escaped, shown};
 use consistency::{Model, Order, Verdict};
 use stdx::conclusion::{Conclusion, Outcome};
 

@@ -1,0 +1,58 @@
+//! The one step from verdicts on a history to a [`Conclusion`].
+
+use stdx::conclusion::{Conclusion, Findings, LIMIT, NOTHING_CHECKED};
+use stdx::wording::counted;
+
+use crate::formats::HistoryFile;
+use crate::history::evidence::{NO_RESULT, NO_WRITE};
+use crate::model::Model;
+use crate::verdict::Verdict;
+
+const CONSISTENCY: &str = "consistency";
+const NOT_APPLICABLE: &str = "not-applicable";
+
+impl HistoryFile {
+    /// The conclusion from the verdict on a consistency model or isolation level of this name. A test with a
+    /// rule of its own goes by the test's name instead. A pass without evidence is inconclusive.
+    pub fn conclusion(&self, name: &str, verdict: &Verdict) -> Conclusion {
+        let subject = &self.recorded.subject;
+        let is_test = subject.invariant.is_some();
+        let is_adjective = name.ends_with("able");
+        let name = match Model::of_id(name) {
+            _ if is_test => format!("the {} test", subject.name),
+            Some(model) if !is_adjective && model < Model::StrictSerializable => {
+                format!("{name} consistency")
+            }
+            _ => name.to_owned(),
+        };
+        let (passes, fails) = match (is_test, is_adjective) {
+            (true, _) => ("passes", "fails"),
+            (_, true) => ("is", "is not"),
+            _ => ("satisfies", "violates"),
+        };
+        let unknown = |kind, why: &str| {
+            Conclusion::inconclusive(
+                kind,
+                format!("Cannot tell whether the history {passes} {name}: {why}."),
+            )
+        };
+        // The rule of a test asks for its own evidence.
+        match (verdict, self.lack.filter(|_| !is_test)) {
+            (Verdict::Violated(_), _) => {
+                Conclusion::violated(CONSISTENCY, format!("The history {fails} {name}."))
+            }
+            (Verdict::GaveUp(why), _) => unknown(LIMIT, why),
+            (Verdict::NotApplicable(why), _) if is_test || [NO_RESULT, NO_WRITE].contains(why) => {
+                unknown(NOTHING_CHECKED, why)
+            }
+            (Verdict::NotApplicable(why), _) => unknown(NOT_APPLICABLE, why),
+            (Verdict::Holds(_), Some(why)) => unknown(NOTHING_CHECKED, why),
+            (Verdict::Holds(_), None) => {
+                let count = self.recorded.history.records.len() as u64;
+                let text =
+                    format!("The history of {} {passes} {name}.", counted(count, "operation"));
+                Findings::default().evidence(count, text).conclude()
+            }
+        }
+    }
+}

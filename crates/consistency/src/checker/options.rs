@@ -1,0 +1,56 @@
+//! The options of `history` as a text, for callers that have no command line: the name of the object, which
+//! may be empty, and then a line for each option, such as `total-amount 100`.
+
+use stdx::worded;
+
+use crate::formats::{FORMATS, Reading, Subject};
+use crate::invariants::Bounds;
+use crate::transactions::Isolation;
+
+/// The way to read and judge a history.
+#[derive(Default)]
+pub(crate) struct Options<'a> {
+    pub reading: Reading<'a>,
+    pub bounds: Bounds,
+    /// The one level of isolation to judge.
+    pub level: Option<Isolation>,
+}
+
+pub(crate) fn unknown(what: &str, word: &str) -> String {
+    worded!("there is no {0} “{1}”", what, word)
+}
+
+impl<'a> Options<'a> {
+    pub fn parse(format: Option<&str>, object: Option<&'a str>) -> Result<Self, String> {
+        let mut options = Options::default();
+        if let Some(word) = format {
+            let found = FORMATS.iter().find(|(_, name, _)| *name == word);
+            options.reading.format = Some(found.ok_or_else(|| unknown("format", word))?.0);
+        }
+        let mut lines = object.unwrap_or_default().lines();
+        if let Some(word) = lines.next().filter(|word| !word.is_empty()) {
+            options.reading.subject =
+                Some(Subject::of(word).ok_or_else(|| unknown("object", word))?);
+        }
+        for line in lines {
+            let (name, value) = line.split_once(' ').unwrap_or((line, ""));
+            let no_number = |_| worded!("{0}: expected a whole number, found “{1}”", name, value);
+            match (name, value) {
+                ("initial", _) => options.reading.initial = Some(value),
+                ("nil", "value" | "unknown") => {
+                    options.reading.nil_is_unknown = Some(value == "unknown")
+                }
+                ("total-amount", _) => {
+                    options.bounds.total = Some(value.parse().map_err(no_number)?)
+                }
+                ("negative-balances", "allowed") => options.bounds.negative = true,
+                ("group-size", _) => options.bounds.group = Some(value.parse().map_err(no_number)?),
+                ("guarantee", _) => {
+                    options.level = Some(Isolation::of(value).ok_or_else(|| unknown(name, value))?)
+                }
+                _ => return Err(unknown("option", line)),
+            }
+        }
+        Ok(options)
+    }
+}

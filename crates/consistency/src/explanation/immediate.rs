@@ -1,0 +1,123 @@
+//! Verdicts that take no search: what nobody wrote, several values at once, and agreement in the end.
+
+use stdx::compact_sort;
+
+use super::sentences;
+use crate::history::compile::{Compiled, Op};
+use crate::history::specification::{Act, KeyAct};
+use crate::history::{History, Object};
+use crate::linearizability::grow_only_conflict::Clash;
+use crate::linearizability::stale_read::StaleRead;
+use crate::model::Model;
+use crate::orderings::eventual;
+use crate::orderings::strong_eventual::{self, Arbitrated};
+use crate::verdict::{Order, Verdict, Violation};
+
+/// The violation by a read of a value that was outdated, or not written.
+pub(crate) fn stale(
+    history: &History,
+    compiled: &Compiled,
+    model: Model,
+    StaleRead { reader, source, newer }: StaleRead,
+    violation: Violation,
+) -> Violation {
+    let place = |op: u32| compiled.ops[op as usize].record;
+    let record = |op: u32| &history.records[place(op) as usize];
+    let culprits: Vec<u32> =
+        [source, newer, Some(reader)].into_iter().flatten().map(place).collect();
+    let explanation = match newer {
+        Some(newer) => sentences::after(history, record(newer), record(reader)),
+        None => sentences::sentence(history, model, &culprits, violation.longest.viewer),
+    };
+    let at = record(reader).returned.unwrap_or_default();
+    Violation { at, explanation: explanation.english(), culprits, ..violation }
+}
+
+/// The violation that two operations on a set or list are.
+pub(crate) fn clashing(history: &History, compiled: &Compiled, clash: &Clash) -> Violation {
+    let (mut culprits, explanation) = describe(clash, history, compiled);
+    let explanation = explanation.english();
+    compact_sort::by_number(&mut culprits, |place| history.records[*place as usize].call);
+    let ends = culprits.iter().filter_map(|place| history.records[*place as usize].returned);
+    let at = ends.max().unwrap_or_default();
+    Violation { culprits, at, explanation, ..Violation::default() }
+}
+
+/// A read of several values side by side in an order of all operations, which leaves one.
+pub(crate) fn siblings(history: &History, compiled: &Compiled) -> Option<Verdict> {
+    let is_several = |step: &KeyAct| matches!(step.act, Act::Among(_));
+    let is_one = |op: &&Op| op.steps.iter().any(is_several);
+    let reader = compiled.ops.iter().find(is_one)?;
+    let explanation =
+        sentences::siblings(history, &history.records[reader.record as usize]).english();
+    let culprits = vec![reader.record];
+    Some(Verdict::Violated(Violation {
+        culprits,
+        at: reader.returned,
+        explanation,
+        ..Violation::default()
+    }))
+}
+
+/// Checks that sessions agree in the end.
+pub(crate) fn converged(history: &History, compiled: &Compiled) -> Verdict {
+    match eventual::judge(compiled) {
+        Verdict::Violated(mut violation) => {
+            violation.explanation = sentences::convergence(history, &violation.culprits).english();
+            Verdict::Violated(violation)
+        }
+        verdict => verdict,
+    }
+}
+
+/// Checks that one order of the updates explains every answer, and that sessions agree in the end.
+pub(crate) fn arbitrated(
+    history: &History,
+    compiled: &Compiled,
+    object: Object,
+    steps: u64,
+) -> Verdict {
+    if object == Object::Consensus {
+        return Verdict::NotApplicable(
+            "what was decided is no update that one may have seen or not",
+        );
+    }
+    if !history.contents.is_empty() {
+        return Verdict::NotApplicable(
+            "this model orders updates, and who added what was there at the beginning is not known",
+        );
+    }
+    if let violated @ Verdict::Violated(_) = converged(history, compiled) {
+        return violated;
+    }
+    match strong_eventual::judge(compiled, steps) {
+        Arbitrated::Holds(records) => Verdict::Holds(vec![Order { viewer: None, records }]),
+        Arbitrated::Violated(mut culprits) => {
+            compact_sort::by_number(&mut culprits, |place| history.records[*place as usize].call);
+            let ends =
+                culprits.iter().filter_map(|place| history.records[*place as usize].returned);
+            let at = ends.max().unwrap_or_default();
+            let explanation =
+                sentences::sentence(history, Model::StrongEventual, &culprits, None).english();
+            Verdict::Violated(Violation { culprits, at, explanation, ..Violation::default() })
+        }
+        Arbitrated::GaveUp(why) => Verdict::GaveUp(why),
+        Arbitrated::NotApplicable(why) => Verdict::NotApplicable(why),
+    }
+}
+
+/// Its records, and why they cannot be together.
+fn describe(clash: &Clash, history: &History, compiled: &Compiled) -> (Vec<u32>, stdx::Phrase) {
+    let item = |item: u32| compiled.machine.texts.text(item);
+    match *clash {
+        Clash::Lost(reader, other, lost) => {
+            (vec![reader, other], sentences::lost(history, [reader, other], item(lost)))
+        }
+        Clash::Early(reader, writer, early) => {
+            (vec![reader, writer], sentences::early(history, reader, item(early)))
+        }
+        Clash::Torn(readers, [mine, theirs]) => {
+            (readers.to_vec(), sentences::torn(history, readers, [item(mine), item(theirs)]))
+        }
+    }
+}

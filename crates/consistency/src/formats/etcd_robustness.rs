@@ -1,0 +1,389 @@
+//! The operations that etcd's robustness tests store: porcupine's, each with a request and a response of
+//! etcd, in JSON, one after the other. Each client has a file of its own; a run is all of them together.
+//!
+//! A comparison names the revision that a key has, not its value. Which value that is, other writes and
+//! reads tell. Where they do not, or where nobody was told which branch was taken, less is asked of the
+//! history, and never more than etcd promises. So it is with a lease that ends: the keys written with it may
+//! be gone.
+
+use std::collections::BTreeMap;
+
+use stdx::{compact_sort, worded};
+
+use super::coverage::Coverage;
+use super::edn_json::{Notation, Reader, Value};
+use super::error::FileError;
+use super::recorded::{Format, Recorded};
+use super::subjects::Subject;
+use super::timestamps::{alone, sort};
+use crate::history::{Answer, Command, Object, Record, Step, Text, Value as Held};
+
+/// Of more keys than this those that a range did not find are not looked at: each would be a read.
+const KEYS_MAX: usize = 1_000;
+
+/// One thing that a request did.
+enum Part {
+    /// It read the keys from the first up to the second, or only the first where that is empty.
+    Range(Text, Text, Vec<(Text, Held)>, bool),
+    /// It found the key at this revision.
+    Revision(Text, u64),
+    Write(Text, Held),
+}
+
+/// A request and what became of it.
+struct Operation {
+    line: u32,
+    client: u32,
+    call: u64,
+    /// `None` where nobody knows whether it took effect.
+    returned: Option<u64>,
+    parts: Vec<Part>,
+}
+
+/// All operations of a file, with what is known of keys.
+#[derive(Default)]
+struct Operations {
+    all: Vec<Operation>,
+    /// The value of a key at a revision.
+    values: BTreeMap<(Text, u64), Held>,
+    /// The keys that were written with a lease.
+    leased: BTreeMap<u64, Vec<Text>>,
+    /// The leases that were revoked: line, client, moment and lease.
+    revoked: Vec<(u32, u32, u64, u64)>,
+    keys: Vec<Text>,
+}
+
+/// Reads the operations of a file.
+pub(super) fn read(
+    text: &str,
+    subject: Option<Subject>,
+    coverage: &mut Coverage,
+) -> Result<Recorded, FileError> {
+    let mut reader = Reader::new(text, 1, Notation::Json);
+    let mut operations = Operations::default();
+    while reader.peek()?.is_some() {
+        let line = reader.line();
+        let value = reader.read()?;
+        coverage.admit(operations.all.len(), line)?;
+        let kept = operations.all.len() + operations.revoked.len();
+        operations.add(&Entry { line, map: &value })?;
+        coverage.requests += u32::from(operations.all.len() + operations.revoked.len() == kept);
+    }
+    compact_sort::by(&mut operations.keys, Ord::cmp);
+    operations.keys.dedup();
+    let is_bank = subject.is_some_and(|subject| subject.object == Object::Bank);
+    let several = operations.all.iter().find(|one| !is_single(&one.parts));
+    let object = if is_bank || several.is_some() { Object::Bank } else { Object::Kv };
+    if let Some(subject) = subject.filter(|subject| subject.object != object) {
+        let expected = "bank as the model, or kv where each request has one key";
+        return Err(FileError::instead(several.map_or(1, |one| one.line), expected, subject.name));
+    }
+    let mut found = Recorded::new(Format::Robustness, *Subject::of_object(object));
+    operations.tell(&mut found);
+    sort(&mut found);
+    alone(&found)?;
+    Ok(found)
+}
+
+/// True if parts are about one key, and one operation says them.
+fn is_single(parts: &[Part]) -> bool {
+    match parts {
+        [Part::Range(_, end, ..)] => end.is_empty(),
+        [Part::Revision(key, _), Part::Write(written, _)] => key == written,
+        [] | [Part::Write(..)] => true,
+        _ => false,
+    }
+}
+
+/// One object of the file.
+#[derive(Clone, Copy)]
+struct Entry<'a> {
+    line: u32,
+    map: &'a Value<'a>,
+}
+
+impl<'a> Entry<'a> {
+    fn at(self, name: &str) -> Result<Entry<'a>, FileError> {
+        match self.map.field(name) {
+            Some(map) => Ok(Entry { line: self.line, map }),
+            None => {
+                let expected = worded!("the field {0}", name);
+                Err(FileError::expected(self.line, &expected, "an object without it"))
+            }
+        }
+    }
+
+    /// A whole number; 0 where it is absent, as Go leaves it out.
+    fn number(self, name: &str) -> Result<u64, FileError> {
+        match self.map.field(name) {
+            None | Some(Value::Nil) => Ok(0),
+            Some(Value::Integer(number)) if *number >= 0 => Ok(number.unsigned_abs()),
+            Some(other) => {
+                let expected = worded!("a whole number from 0 on as {0}", name);
+                Err(FileError::expected(self.line, &expected, other.kind()))
+            }
+        }
+    }
+
+    fn text(self, name: &str) -> Text {
+        self.map.field(name).and_then(Value::word).unwrap_or_default().into()
+    }
+
+    /// The objects of a list; none where it is null.
+    fn list(self, name: &str) -> impl Iterator<Item = Entry<'a>> {
+        let items = match self.map.field(name) {
+            Some(Value::List(items)) => &items[..],
+            _ => &[],
+        };
+        items.iter().map(move |map| Entry { line: self.line, map })
+    }
+
+    /// A value, of which a long one has only its hash. One that is empty is there, unlike nil.
+    fn value(self) -> Result<Held, FileError> {
+        let (text, hash) = (self.text("Value"), self.number("Hash")?);
+        Ok(Some(match (&*text, hash) {
+            ("", 0) => Text::from("\"\""),
+            ("", hash) => Text::from(["#", &hash.to_string()].concat()),
+            _ => text,
+        }))
+    }
+}
+
+impl Operations {
+    fn add(&mut self, entry: &Entry<'_>) -> Result<(), FileError> {
+        let (line, input, output) = (entry.line, entry.at("Input")?, entry.at("Output")?);
+        let Ok(client) = u32::try_from(entry.number("ClientId")?) else {
+            return Err(FileError::expected(line, "a ClientId below 2^32", "a larger one"));
+        };
+        entry.at("Call")?;
+        let (call, returned) = (entry.number("Call")?, entry.number("Return")?);
+        if returned < call {
+            return Err(FileError::expected(
+                line,
+                "a Return that is not before Call",
+                "one that is",
+            ));
+        }
+        let is_known = output.text("Error").is_empty();
+        let mut parts = Vec::new();
+        match &*input.text("Type") {
+            "range" => {
+                let asked = input.at("Range")?;
+                // Of an old revision a server may tell whatever the present is.
+                if !is_known || asked.number("Revision")? != 0 {
+                    return Ok(());
+                }
+                parts.push(self.range(asked, output.at("Range")?)?);
+            }
+            "txn" => {
+                let (asked, revision) = (input.at("Txn")?, output.number("Revision")?);
+                if is_known {
+                    let told = output.at("Txn")?;
+                    let is_failed = told.map.field("Failure") == Some(&Value::Truth(true));
+                    let branch = match is_failed {
+                        true => "OperationsOnFailure",
+                        false => "OperationsOnSuccess",
+                    };
+                    for condition in asked.list("Conditions").filter(|_| !is_failed) {
+                        parts.extend(self.condition(condition)?);
+                    }
+                    let mut results = told.list("Results");
+                    for step in asked.list(branch) {
+                        let result = results.next();
+                        parts.extend(self.step(step, result, Some(revision))?);
+                    }
+                } else {
+                    // Both branches may have been taken, as far as anybody knows.
+                    let conditions = asked.list("Conditions").collect::<Vec<_>>();
+                    for branch in ["OperationsOnSuccess", "OperationsOnFailure"] {
+                        for step in asked.list(branch) {
+                            parts.extend(self.step(step, None, None)?);
+                        }
+                    }
+                    if let ([condition], [Part::Write(..)]) = (&conditions[..], &parts[..]) {
+                        parts.splice(0..0, self.condition(*condition)?);
+                    }
+                }
+            }
+            "leaseRevoke" => {
+                let lease = input.at("LeaseRevoke")?.number("LeaseID")?;
+                self.revoked.push((line, client, call, lease));
+            }
+            "leaseGrant" | "defragment" | "compact" => {}
+            other => {
+                let kinds = "a request of the type range, txn, leaseGrant, leaseRevoke, defragment \
+                             or compact";
+                return Err(FileError::instead(line, kinds, other));
+            }
+        }
+        let returned = Some(returned).filter(|_| is_known);
+        if !parts.is_empty() {
+            self.all.push(Operation { line, client, call, returned, parts });
+        }
+        Ok(())
+    }
+
+    /// The keys that a range found.
+    fn range(&mut self, asked: Entry<'_>, told: Entry<'_>) -> Result<Part, FileError> {
+        let mut found = Vec::new();
+        for pair in told.list("KVs") {
+            let (key, value) = (pair.text("Key"), pair.at("Value")?.value()?);
+            self.values.insert((key.clone(), pair.number("ModRevision")?), value.clone());
+            self.keys.push(key.clone());
+            found.push((key, value));
+        }
+        let is_whole = told.number("Count")? <= found.len() as u64;
+        let (start, end) = (asked.text("Start"), asked.text("End"));
+        if end.is_empty() {
+            self.keys.push(start.clone());
+        }
+        Ok(Part::Range(start, end, found, is_whole))
+    }
+
+    /// A comparison that held; `None` where it says nothing of a value.
+    fn condition(&mut self, condition: Entry<'_>) -> Result<Option<Part>, FileError> {
+        let (key, revision) = (condition.text("Key"), condition.number("ExpectedRevision")?);
+        self.keys.push(key.clone());
+        let is_of_revision = revision != 0 || condition.number("ExpectedVersion")? == 0;
+        Ok(is_of_revision.then_some(Part::Revision(key, revision)))
+    }
+
+    fn step(
+        &mut self,
+        step: Entry<'_>,
+        result: Option<Entry<'_>>,
+        revision: Option<u64>,
+    ) -> Result<Option<Part>, FileError> {
+        Ok(match &*step.text("Type") {
+            "range-operation" => match result {
+                Some(result) => Some(self.range(step.at("Range")?, result)?),
+                None => None,
+            },
+            "put-operation" => {
+                let put = step.at("Put")?;
+                let (key, value) = (put.text("Key"), put.at("Value")?.value()?);
+                self.keys.push(key.clone());
+                if let Some(revision) = revision {
+                    self.values.insert((key.clone(), revision), value.clone());
+                }
+                let lease = put.number("LeaseID")?;
+                if lease != 0 {
+                    self.leased.entry(lease).or_default().push(key.clone());
+                }
+                Some(Part::Write(key, value))
+            }
+            "delete-operation" => {
+                let key = step.at("Delete")?.text("Key");
+                self.keys.push(key.clone());
+                Some(Part::Write(key, None))
+            }
+            other => {
+                let kinds =
+                    "range-operation, put-operation or delete-operation as the type of a step";
+                return Err(FileError::instead(step.line, kinds, other));
+            }
+        })
+    }
+
+    /// The operations as records: of one key each, or as transactions.
+    fn tell(mut self, found: &mut Recorded) {
+        let mut sessions: BTreeMap<u32, u32> = BTreeMap::new();
+        for Operation { line, client, call, returned, parts } in std::mem::take(&mut self.all) {
+            let session = sessions.entry(client).or_default();
+            let mut steps: Vec<Step> = Vec::new();
+            for part in parts {
+                self.steps(part, returned.is_some(), &mut steps);
+            }
+            let (key, command, answer) = match found.object {
+                Object::Kv => alone_on_its_key(steps, returned.is_some()),
+                _ if returned.is_some() => {
+                    (Text::default(), Command::Transaction(steps), Answer::Done)
+                }
+                _ => {
+                    steps.retain(|step| matches!(step, Step::Write(..)));
+                    (Text::default(), Command::Transaction(steps), Answer::Unknown)
+                }
+            };
+            found.lines.push(line);
+            let session = *session;
+            found.history.records.push(Record {
+                client,
+                session,
+                key,
+                command,
+                answer,
+                call,
+                returned,
+            });
+            if returned.is_none() {
+                sessions.insert(client, session + 1);
+            }
+        }
+        // A key may have been written without the lease since, so that it is still there.
+        let mut session = u32::MAX;
+        for (line, client, call, lease) in self.revoked {
+            let mut keys = self.leased.get(&lease).cloned().unwrap_or_default();
+            compact_sort::by(&mut keys, Ord::cmp);
+            keys.dedup();
+            for name in keys {
+                let (key, command) = match found.object {
+                    Object::Kv => (name, Command::Write(None)),
+                    _ => (Text::default(), Command::Transaction(vec![Step::Write(name, None)])),
+                };
+                let (answer, returned) = (Answer::Unknown, None);
+                found.lines.push(line);
+                let record = Record { client, session, key, command, answer, call, returned };
+                found.history.records.push(record);
+                session -= 1;
+            }
+        }
+    }
+
+    fn steps(&self, part: Part, is_known: bool, steps: &mut Vec<Step>) {
+        match part {
+            Part::Write(key, value) => steps.push(Step::Write(key, value)),
+            Part::Revision(key, 0) => steps.push(Step::Read(key, Some(None))),
+            Part::Revision(key, revision) => {
+                let value = self.values.get(&(key.clone(), revision)).cloned();
+                if value.is_some() || is_known {
+                    steps.push(Step::Read(key, value));
+                }
+            }
+            Part::Range(start, end, pairs, _) if end.is_empty() => {
+                let value = pairs.into_iter().next().and_then(|(_, value)| value);
+                steps.push(Step::Read(start, Some(value)));
+            }
+            Part::Range(start, end, pairs, is_whole) => {
+                let last = pairs.last().map(|(key, _)| key.clone());
+                let is_within = |key: &Text| {
+                    let is_told = is_whole || last.as_ref().is_some_and(|last| key < last);
+                    *key >= start && (*key < end || &*end == "\0") && is_told
+                };
+                let all = &self.keys[..];
+                let all = if all.len() > KEYS_MAX { &[] } else { all };
+                let is_missing = |key: &&Text| pairs.iter().all(|(found, _)| found != *key);
+                let missing = all.iter().filter(|key| is_within(key)).filter(is_missing);
+                steps.extend(missing.map(|key| Step::Read(key.clone(), Some(None))));
+                steps.extend(pairs.into_iter().map(|(key, value)| Step::Read(key, Some(value))));
+            }
+        }
+    }
+}
+
+/// The operation that steps on one key are.
+fn alone_on_its_key(steps: Vec<Step>, is_known: bool) -> (Text, Command, Answer) {
+    let done = if is_known { Answer::Done } else { Answer::Unknown };
+    let mut steps = steps.into_iter();
+    match (steps.next(), steps.next()) {
+        (Some(Step::Read(_, Some(expected))), Some(Step::Write(key, value))) => {
+            (key, Command::Cas(expected, value), done)
+        }
+        (Some(Step::Read(key, found)), None) => {
+            (key, Command::Read, found.map_or(Answer::Unknown, Answer::Found))
+        }
+        (_, Some(Step::Write(key, value))) | (Some(Step::Write(key, value)), _) => {
+            (key, Command::Write(value), done)
+        }
+        _ => (Text::default(), Command::Read, Answer::Unknown),
+    }
+}

@@ -1,0 +1,294 @@
+//! From calls and returns to a history: what it is about, and what a failure means.
+//!
+//! In Jepsen `:fail` says that the operation did not happen at all. It is left out then, except for
+//! a transaction, whose aborted writes must not be read by others. In the etcd log it says of a
+//! `:cas` that the comparison failed. A read that failed was told nothing, and is left out, too.
+
+use std::collections::BTreeMap;
+
+use stdx::worded;
+
+use super::edn_json::Value;
+use super::error::FileError;
+use super::events::{Ending, Pair, is_named};
+use super::operations::{Manner, Place, are_steps};
+use super::recorded::{Format, Recorded};
+use super::subjects::Subject;
+use super::value_types::Strings;
+use crate::history::{Answer, Command, Object, Record, Text};
+use crate::invariants::Invariant;
+
+/// Makes the history of a file's operations.
+pub(super) fn recorded(
+    pairs: Vec<Pair<'_>>,
+    format: Format,
+    subject: Option<Subject>,
+    strings: &Strings<'_>,
+) -> Result<Recorded, FileError> {
+    pairs.iter().try_for_each(check_workload)?;
+    let is_tupled = is_tupled(&pairs);
+    let mut subject = subject.unwrap_or_else(|| guess(&pairs, is_tupled));
+    // Transactions and transfers are both what people call a bank.
+    if subject == *Subject::of_object(Object::Bank) && has_accounts(&pairs) {
+        subject.invariant = Some(Invariant::Total);
+    }
+    let has_lists = subject.object == Object::Bank
+        && subject.reads_lists.unwrap_or_else(|| pairs.iter().any(has_list));
+    let manner = Manner { subject, has_lists };
+    let mut found = Recorded::new(format, subject);
+    let clients = clients(&pairs, &mut found.history.names)?;
+    for (pair, client) in pairs.into_iter().zip(clients) {
+        let Pair { call, place, session, ending } = pair;
+        let line = Place { line: call.line, strings };
+        let mut record = Record {
+            client,
+            session,
+            key: Text::default(),
+            command: Command::Read,
+            answer: Answer::Unknown,
+            call: u64::from(place),
+            returned: None,
+        };
+        if call.function == "drain" && matches!(subject.object, Object::Queue | Object::Bag) {
+            let key = Text::from(call.key.as_deref().unwrap_or_default());
+            drain(&mut found, Record { key, ..record }, ending, line)?;
+            continue;
+        }
+        let (key, argument) = part(call.value, call.key.as_deref(), is_tupled, line)?;
+        record.command = line.command(manner, &call.function, &argument)?;
+        match ending {
+            Ending::Open => {}
+            Ending::Returned { is_failed: true, place, .. } => {
+                found.failed += 1;
+                record.answer = match &record.command {
+                    Command::Cas(..) if format == Format::Etcd => Answer::Refused,
+                    Command::Transaction(_) => Answer::Aborted,
+                    // It was tried, which is all that the rule of a queue's test asks.
+                    Command::Enqueue(_) if subject.invariant.is_some() => Answer::Aborted,
+                    _ => continue,
+                };
+                record.returned = Some(u64::from(place));
+            }
+            Ending::Returned { place, value, line, .. } => {
+                let line = Place { line, strings };
+                let (of_return, value) = part(value, call.key.as_deref(), is_tupled, line)?;
+                if of_return != key {
+                    return Err(FileError::instead(line.line, "the key of the call", &of_return));
+                }
+                if contradicts(&record.command, &argument, &value) {
+                    return Err(FileError::expected(
+                        line.line,
+                        "the value of the call",
+                        "another value",
+                    ));
+                }
+                record.answer = line.answer(manner, &mut record.command, &value)?;
+                record.returned = Some(u64::from(place));
+            }
+        }
+        record.key = key;
+        found.lines.push(call.line);
+        found.history.records.push(record);
+    }
+    Ok(found)
+}
+
+/// Names the workloads of Maelstrom whose operations no type of object has.
+fn check_workload(Pair { call, .. }: &Pair<'_>) -> Result<(), FileError> {
+    let is_of_kafka = |step: &Value<'_>| match step {
+        Value::List(parts) => matches!(parts.first().and_then(Value::word), Some("send" | "poll")),
+        _ => false,
+    };
+    let workload = match (&*call.function, &call.value) {
+        ("echo", _) => "echo",
+        ("assign" | "subscribe", Value::List(_)) => "kafka",
+        (_, Value::List(steps)) if steps.iter().any(is_of_kafka) => "kafka",
+        _ => return Ok(()),
+    };
+    let message = worded!(
+        "“{0}” belongs to the {1} workload, whose histories are not supported; \
+         `test -w {1}` checks the running nodes",
+        call.function,
+        workload
+    );
+    Err(FileError { line: call.line, message })
+}
+
+/// The client of each operation. Processes with names get the numbers behind all others, and an operation
+/// without a process gets one of its own.
+fn clients(pairs: &[Pair<'_>], names: &mut Vec<(u32, Text)>) -> Result<Vec<u32>, FileError> {
+    let numbers = pairs.iter().filter_map(|pair| pair.call.process.parse::<u32>().ok());
+    let free = numbers.max().map_or(0, |last| u64::from(last) + 1);
+    let mut named = BTreeMap::new();
+    let mut clients = Vec::with_capacity(pairs.len());
+    for (place, Pair { call, .. }) in (0..).zip(pairs) {
+        let next = u32::try_from(free + names.len() as u64).ok();
+        let client = match &*call.process {
+            "" => Some(place),
+            name if is_named(name) => *named.entry(name).or_insert_with(|| {
+                names.extend(next.map(|next| (next, Text::from(name))));
+                next
+            }),
+            number => number.parse().ok(),
+        };
+        let expected = "a process that is a number below 2^32";
+        clients.push(client.ok_or_else(|| FileError::instead(call.line, expected, &call.process))?);
+    }
+    Ok(clients)
+}
+
+/// True if the return of a write tells of another write than its call did, or that it did not happen.
+fn contradicts(command: &Command, argument: &Value<'_>, told: &Value<'_>) -> bool {
+    let is_same_kind = std::mem::discriminant(argument) == std::mem::discriminant(told);
+    let is_other = match (command, told) {
+        (Command::Read | Command::ReadAll | Command::Dequeue | Command::Transaction(_), _) => false,
+        // A new id stands in the return alone.
+        (Command::Add(id), _) if id.is_empty() => false,
+        (_, Value::Truth(truth)) => !truth,
+        // These may return a fencing token.
+        (Command::Lock | Command::Unlock, _) => false,
+        (_, Value::Integer(_)) => is_same_kind || *argument == Value::Nil,
+        (_, Value::List(_)) => is_same_kind,
+        (_, Value::Text(text)) => {
+            is_same_kind && !text.is_empty() && !text.eq_ignore_ascii_case("ok")
+        }
+        _ => false,
+    };
+    is_other && argument != told
+}
+
+/// A drain takes one item after the other until there is none: so many dequeues, all within its time.
+fn drain(
+    found: &mut Recorded,
+    record: Record,
+    ending: Ending<'_>,
+    at: Place<'_>,
+) -> Result<(), FileError> {
+    let line = at.line;
+    let (place, value) = match ending {
+        Ending::Returned { is_failed: true, .. } => {
+            found.failed += 1;
+            return Ok(());
+        }
+        Ending::Returned { place, value, .. } => (place, value),
+        Ending::Open => {
+            let expected = "a drain that returned";
+            return Err(FileError::expected(
+                line,
+                expected,
+                "one of which nobody knows what it took",
+            ));
+        }
+    };
+    let items = at.items(&value)?;
+    for item in items.into_iter().map(Some).chain([None]) {
+        found.lines.push(line);
+        found.history.records.push(Record {
+            command: Command::Dequeue,
+            answer: Answer::Found(item),
+            returned: Some(u64::from(place)),
+            ..record.clone()
+        });
+    }
+    Ok(())
+}
+
+/// The key and the rest of a value.
+fn part<'a>(
+    value: Value<'a>,
+    key: Option<&str>,
+    is_tupled: bool,
+    place: Place<'_>,
+) -> Result<(Text, Value<'a>), FileError> {
+    if !is_tupled {
+        return Ok((Text::from(key.unwrap_or_default()), value));
+    }
+    match value {
+        Value::List(mut both) if both.len() == 2 => {
+            let rest = both.pop().unwrap_or(Value::Nil);
+            Ok((place.key(&both[0])?, rest))
+        }
+        other => Err(FileError::expected(place.line, "a pair of key and value", other.kind())),
+    }
+}
+
+/// True if values are pairs of a key and a value (`jepsen.independent`): then the call of a read,
+/// which has no argument otherwise, has the key.
+fn is_tupled(pairs: &[Pair<'_>]) -> bool {
+    let mut reads = pairs.iter().filter(|pair| pair.call.function == "read").peekable();
+    let has_key = |pair: &Pair<'_>| {
+        let value = &pair.call.value;
+        let is_pair = matches!(value, Value::List(both) if both.len() == 2) && !are_steps(value);
+        is_pair && pair.call.key.is_none()
+    };
+    reads.peek().is_some() && reads.all(has_key)
+}
+
+/// The kind of value that some call of this function returned.
+fn returned(pairs: &[Pair<'_>], function: &str, is_it: fn(&Value<'_>) -> bool) -> bool {
+    pairs.iter().any(|pair| match &pair.ending {
+        Ending::Returned { is_failed: false, value, .. } => {
+            pair.call.function == function && is_it(value)
+        }
+        _ => false,
+    })
+}
+
+/// True if money moves between accounts, or all of them are read at once.
+fn has_accounts(pairs: &[Pair<'_>]) -> bool {
+    pairs.iter().any(|pair| pair.call.function == "transfer")
+        || returned(pairs, "read", |value| matches!(value, Value::Map(_)))
+}
+
+/// The subject that fits what was asked and answered.
+fn guess(pairs: &[Pair<'_>], is_tupled: bool) -> Subject {
+    let has = |names: &[&str]| pairs.iter().any(|pair| names.contains(&&*pair.call.function));
+    let reads_lists =
+        || !is_tupled && returned(pairs, "read", |value| matches!(value, Value::List(_)));
+    let has_steps = || pairs.iter().any(|pair| are_steps(&pair.call.value));
+    let object = if has(&["txn"]) || has_steps() || has_accounts(pairs) {
+        Object::Bank
+    } else if has(&["acquire", "release"]) {
+        Object::Mutex
+    } else if has(&["lock", "unlock"]) {
+        Object::Lock
+    } else if has(&["enqueue", "dequeue"]) {
+        Object::Queue
+    } else if let Some(name) = ["generate", "broadcast"].into_iter().find(|name| has(&[name])) {
+        let name = if name == "generate" { "unique-ids" } else { name };
+        return *Subject::of(name).unwrap_or(Subject::of_object(Object::Set));
+    } else if has(&["add", "remove"]) {
+        // A counter is read as a number.
+        if returned(pairs, "read", |value| matches!(value, Value::Integer(_)))
+            && let Some(counter) = Subject::of("counter")
+        {
+            return *counter;
+        }
+        Object::Set
+    } else if has(&["append"]) && reads_lists() {
+        Object::List
+    } else if is_tupled
+        || has(&["get", "put", "append"])
+        || pairs.iter().any(|pair| pair.call.key.is_some())
+    {
+        Object::Kv
+    } else {
+        Object::Register
+    };
+    *Subject::of_object(object)
+}
+
+/// True if a transaction appends to a list, or read one.
+fn has_list(pair: &Pair<'_>) -> bool {
+    let is_of_lists = |step: &Value<'_>| match step {
+        Value::List(parts) => {
+            let first = parts.first().and_then(Value::word);
+            let has_read = || matches!(parts.get(2), Some(Value::List(_)));
+            first == Some("append") || matches!(first, Some("r" | "read")) && has_read()
+        }
+        _ => false,
+    };
+    let any =
+        |value: &Value<'_>| matches!(value, Value::List(steps) if steps.iter().any(is_of_lists));
+    any(&pair.call.value) || matches!(&pair.ending, Ending::Returned { value, .. } if any(value))
+}

@@ -1,0 +1,537 @@
+//! Our own format: one operation a line, in JSON. docs/histories.md describes it.
+//!
+//! `call` and `return` are moments of any clock that all clients share, numbers from 0 on. An operation
+//! comes before another where its `return` is smaller than the other's `call`; equal moments are at
+//! the same time. Moments become positions in one order of events: of equal ones, calls come first.
+//! So a client's next call needs a later moment than its last return.
+
+use std::collections::BTreeMap;
+
+use stdx::{compact_sort, worded};
+
+use super::coverage::Coverage;
+use super::edn_json::{Moment, Value};
+use super::error::FileError;
+use super::jepsen_maps::Maps;
+use super::operations::Place;
+use super::recorded::{Format, Recorded};
+use super::subjects::Subject;
+use super::timestamps::{alone, sort};
+use super::value_types::Strings;
+use crate::history::{Answer, Command, Contents, History, OBJECTS, Object, Record, Step, Text};
+use crate::invariants::Invariant;
+
+/// The version that the first line may name.
+pub(super) const VERSION: i64 = 1;
+
+/// Clients that are single letters have the numbers that the playground gives them.
+const LETTERS: u32 = 26;
+
+/// The fields that any operation may have.
+const COMMON: [&str; 7] = ["client", "session", "call", "return", "do", "key", "result"];
+/// The fields of arguments and results, each of which belongs to some operations.
+const SPECIAL: [&str; 6] = ["value", "expected", "steps", "found", "items", "present"];
+
+/// Reads the operations of a file.
+pub(super) fn read(
+    maps: Maps<'_>,
+    subject: Option<Subject>,
+    strings: &Strings<'_>,
+    coverage: &mut Coverage,
+) -> Result<Recorded, FileError> {
+    let mut spans = Vec::new();
+    let mut found = Recorded::new(Format::Jsonl, *Subject::of_object(Object::Register));
+    let (mut named, mut clients, mut header) = (None, Clients::default(), 1);
+    maps.each(&mut |number, map| {
+        let line = Line { map: &map, place: Place { line: number, strings } };
+        if map.field("history").is_some() {
+            if !found.history.records.is_empty() {
+                return Err(line.wrong("`history` on the first line alone", "it after operations"));
+            }
+            named = line.header(&mut found.history, &mut clients)?;
+            line.others(&["history", "object", "initial"])
+                .for_each(|(name, _)| coverage.ignore_field(name));
+            header = number;
+            return Ok(());
+        }
+        coverage.admit(found.history.records.len(), number)?;
+        let client = clients.number(&line)?;
+        let span = line.span()?;
+        let record = line.record(client, span)?;
+        line.check_fields(&record, coverage)?;
+        spans.push(span);
+        found.history.records.push(record);
+        found.lines.push(number);
+        Ok(())
+    })?;
+    if clients.are_named == Some(true) {
+        let name = |(client, name): (u32, String)| (client, Text::from(name));
+        found.history.names = clients.names.into_iter().map(name).collect();
+    }
+    found.subject = subject
+        .unwrap_or_else(|| *Subject::of_object(named.unwrap_or_else(|| guess(&found.history))));
+    found.object = found.subject.object;
+    if !found.history.begins_as(found.object) {
+        let expected = "as initial what objects of this type hold: a value; a list, of a set, queue \
+                        or list; {\"client\": CLIENT}, of a lock";
+        return Err(FileError::expected(header, expected, "something else"));
+    }
+    for (record, line) in found.history.records.iter().zip(&found.lines) {
+        match found.subject.invariant.filter(|_| found.object != Object::Bag) {
+            Some(invariant) => is_tested(record, invariant, *line)?,
+            None => belongs(record, found.object, *line)?,
+        }
+    }
+    rank_fractions(&mut found.history.records, &spans);
+    sort(&mut found);
+    alone(&found)?;
+    Ok(found)
+}
+
+/// The moments of a call and its return.
+type Span = (Moment, Option<Moment>);
+
+/// Replaces moments by their ranks, if any has a fraction: records hold whole numbers.
+fn rank_fractions(records: &mut [Record], spans: &[Span]) {
+    let moments = spans.iter().flat_map(|(call, returned)| returned.iter().chain([call]).copied());
+    if moments.clone().all(|(_, fraction)| fraction == 0) {
+        return;
+    }
+    let mut moments: Vec<Moment> = moments.collect();
+    compact_sort::by(&mut moments, Ord::cmp);
+    let rank = |moment: Moment| moments.partition_point(|other| *other < moment) as u64;
+    for (record, (call, returned)) in records.iter_mut().zip(spans) {
+        (record.call, record.returned) = (rank(*call), returned.map(rank));
+    }
+}
+
+/// One line.
+struct Line<'a> {
+    map: &'a Value<'a>,
+    place: Place<'a>,
+}
+
+impl Line<'_> {
+    fn wrong(&self, expected: &str, found: &str) -> FileError {
+        FileError::expected(self.place.line, expected, found)
+    }
+
+    fn instead(&self, expected: &str, found: &str) -> FileError {
+        FileError::instead(self.place.line, expected, found)
+    }
+
+    fn number(&self, name: &str) -> Result<Option<u64>, FileError> {
+        match self.map.field(name) {
+            None | Some(Value::Nil) => Ok(None),
+            Some(Value::Integer(number)) if *number >= 0 => Ok(Some(number.unsigned_abs())),
+            Some(other) => {
+                let expected = worded!("a whole number from 0 on as {0}", name);
+                Err(self.wrong(&expected, other.kind()))
+            }
+        }
+    }
+
+    fn needed(&self, name: &str) -> Result<&Value<'_>, FileError> {
+        self.map.field(name).ok_or_else(|| {
+            let expected = worded!("the field {0}", name);
+            self.wrong(&expected, "an object without it")
+        })
+    }
+
+    fn word(&self, name: &str) -> Result<&str, FileError> {
+        match self.needed(name)? {
+            Value::Text(text) => Ok(text),
+            other => {
+                let expected = worded!("a text as {0}", name);
+                Err(self.wrong(&expected, other.kind()))
+            }
+        }
+    }
+
+    /// The line that says what the others are about.
+    fn header(
+        &self,
+        history: &mut History,
+        clients: &mut Clients,
+    ) -> Result<Option<Object>, FileError> {
+        if self.map.field("history") != Some(&Value::Integer(VERSION)) {
+            return Err(self.wrong("version 1 as history", "another version"));
+        }
+        match self.map.field("initial") {
+            None => {}
+            Some(Value::Map(entries)) => {
+                for (key, value) in entries {
+                    let key = self.place.key(key)?;
+                    let contents = match value {
+                        Value::List(_) => Contents::Items(self.place.items(value)?),
+                        Value::Map(_) => {
+                            let holder = Line { map: value, place: self.place };
+                            Contents::Holder(clients.number(&holder)?)
+                        }
+                        _ => {
+                            let held = self.place.held(value)?;
+                            history.initial.extend(held.map(|value| (key, value)));
+                            continue;
+                        }
+                    };
+                    history.contents.push((key, contents));
+                }
+            }
+            Some(other) => {
+                return Err(self.wrong("an object of keys and values as initial", other.kind()));
+            }
+        }
+        if self.map.field("object").is_none() {
+            return Ok(None);
+        }
+        let word = self.word("object")?;
+        match OBJECTS.iter().find(|(_, name)| *name == word) {
+            Some((object, _)) => Ok(Some(*object)),
+            None => {
+                let names = "register, kv, set, queue, list, lock, bank, store, consensus, mutex \
+                             or unordered-queue as object";
+                Err(self.instead(names, word))
+            }
+        }
+    }
+
+    fn moment(&self, name: &str) -> Result<Option<Moment>, FileError> {
+        let Some(value) = self.map.field(name).filter(|value| **value != Value::Nil) else {
+            return Ok(None);
+        };
+        let wrong = || self.wrong(&worded!("a number from 0 on as {0}", name), value.kind());
+        value.moment().map(Some).ok_or_else(wrong)
+    }
+
+    fn span(&self) -> Result<Span, FileError> {
+        let Some(call) = self.moment("call")? else {
+            return Err(self.wrong("the time of the call as call", "an operation without it"));
+        };
+        let returned = self.moment("return")?;
+        if returned.is_some_and(|returned| returned < call) {
+            return Err(self.wrong("a return that is not before the call", "one that is"));
+        }
+        Ok((call, returned))
+    }
+
+    /// Siblings as one value.
+    fn siblings(&self, items: &[Text]) -> String {
+        let joined = items.join("|");
+        if self.place.strings.are_quoted { joined.replace('"', "") } else { joined }
+    }
+
+    /// The fields that are none of these.
+    fn others(&self, known: &[&str]) -> impl Iterator<Item = (&str, &Value<'_>)> {
+        let entries = if let Value::Map(entries) = self.map { &entries[..] } else { &[] };
+        let named = entries.iter().map(|(name, value)| (name.word().unwrap_or_default(), value));
+        named.filter(|(name, _)| !known.contains(name))
+    }
+
+    /// Refuses a result that the record does not hold, and notes the fields that mean nothing.
+    fn check_fields(&self, record: &Record, coverage: &mut Coverage) -> Result<(), FileError> {
+        let (arguments, results) = fields_of(&record.command);
+        let is_open = record.returned.is_none();
+        let lacks_result = !is_open
+            && matches!(record.answer, Answer::Unknown | Answer::Done)
+            && self.map.field("result").is_none_or(|result| result.word() == Some("ok"));
+        let refuse = |message| Err(FileError { line: self.place.line, message });
+        let unreturned = || refuse("an operation with a result needs `return`".to_owned());
+        for (name, value) in self.others(&COMMON).filter(|(name, _)| !arguments.contains(name)) {
+            if results.contains(&name) {
+                // `"return":null` says that the other nulls of its line are no results either.
+                let is_told = !value.is_blank() || self.map.field("return").is_none();
+                if is_open && is_told {
+                    return unreturned();
+                }
+                if !value.is_blank() && matches!(record.answer, Answer::Unknown | Answer::Aborted) {
+                    return refuse(worded!("`{0}` contradicts `{1}`", name, "result"));
+                }
+                // Runs are written with their siblings in `found` too, for readers that know no `items`.
+                if let ("found", Answer::Items(items)) = (name, &record.answer)
+                    && !value.is_blank()
+                    && value.word() != Some(&self.siblings(items))
+                {
+                    return refuse(worded!("`{0}` contradicts `{1}`", name, "items"));
+                }
+            } else if results.is_empty() && lacks_result && value.denies(name) {
+                return refuse(worded!(
+                    "expected the result in `{0}`, found `{1}`",
+                    "result",
+                    name
+                ));
+            } else if let Some(result) = results.first().filter(|_| lacks_result) {
+                return refuse(worded!("expected the result in `{0}`, found `{1}`", result, name));
+            } else if !SPECIAL.contains(&name) {
+                coverage.ignore_field(name);
+            } else if !value.is_blank()
+                && self.map.field("found").filter(|_| !results.is_empty()) != Some(value)
+            {
+                return refuse(worded!("`{0}` has no field `{1}`", self.word("do")?, name));
+            }
+        }
+        let is_told =
+            |step: &Step| matches!(step, Step::Read(_, Some(_)) | Step::ReadList(_, Some(_)));
+        let has_read =
+            matches!(&record.command, Command::Transaction(steps) if steps.iter().any(is_told));
+        let result = self.map.field("result").and_then(Value::word);
+        if is_open && (has_read || matches!(result, Some("ok" | "refused" | "aborted"))) {
+            return unreturned();
+        }
+        Ok(())
+    }
+
+    fn record(&self, client: u32, (call, returned): Span) -> Result<Record, FileError> {
+        let (call, returned) = (call.0, returned.map(|returned| returned.0));
+        let session = self.number("session")?.unwrap_or(0);
+        let Ok(session) = u32::try_from(session) else {
+            return Err(self.wrong("a session below 2^32", "a larger one"));
+        };
+        let key = match self.map.field("key") {
+            None => Text::default(),
+            Some(key) => self.place.key(key)?,
+        };
+        let command = self.command()?;
+        let answer = if returned.is_some() { self.answer(&command)? } else { Answer::Unknown };
+        Ok(Record { client, session, key, command, answer, call, returned })
+    }
+
+    fn command(&self) -> Result<Command, FileError> {
+        let item = || self.place.item(self.needed("value")?);
+        Ok(match self.word("do")? {
+            "read" => Command::Read,
+            "write" => Command::Write(self.place.held(self.needed("value")?)?),
+            "cas" => {
+                let expected = self.place.held(self.needed("expected")?)?;
+                Command::Cas(expected, self.place.held(self.needed("value")?)?)
+            }
+            "append" => Command::Append(item()?),
+            "add" => Command::Add(item()?),
+            "remove" => Command::Remove(item()?),
+            "contains" => Command::Contains(item()?),
+            "read-all" => Command::ReadAll,
+            "enqueue" => Command::Enqueue(item()?),
+            "dequeue" => Command::Dequeue,
+            "propose" => Command::Propose(item()?),
+            "lock" => Command::Lock,
+            "unlock" => Command::Unlock,
+            "transaction" => match self.needed("steps")? {
+                Value::List(steps) => {
+                    let steps: Result<_, _> = steps.iter().map(|step| self.step(step)).collect();
+                    Command::Transaction(steps?)
+                }
+                other => return Err(self.wrong("a list as steps", other.kind())),
+            },
+            other => {
+                let names = "read, write, cas, append, add, remove, contains, read-all, enqueue, \
+                             dequeue, propose, lock, unlock or transaction as do";
+                return Err(self.instead(names, other));
+            }
+        })
+    }
+
+    fn step(&self, value: &Value<'_>) -> Result<Step, FileError> {
+        const FORM: &str = "a step such as [\"read\", \"x\", \"1\"], [\"write\", \"x\", \"1\"], \
+                            [\"append\", \"x\", \"1\"], [\"read-list\", \"x\", [\"1\"]] or \
+                            [\"transfer\", \"x\", \"y\", 5]";
+        let wrong = |found: &str| Err(self.wrong(FORM, found));
+        let Value::List(parts) = value else { return wrong(value.kind()) };
+        let [Value::Text(name), key, rest @ ..] = &parts[..] else {
+            return wrong("a list of other parts");
+        };
+        let key = self.place.key(key)?;
+        Ok(match (&**name, rest) {
+            ("read", []) => Step::Read(key, None),
+            ("read", [found]) => Step::Read(key, Some(self.place.held(found)?)),
+            ("write", [value]) => Step::Write(key, self.place.held(value)?),
+            ("append", [item]) => Step::Append(key, self.place.item(item)?),
+            ("read-list", []) => Step::ReadList(key, None),
+            ("read-list", [found]) => Step::ReadList(key, Some(self.place.items(found)?)),
+            ("transfer", [to, Value::Integer(amount @ 0..)]) => {
+                Step::Transfer(key, self.place.key(to)?, amount.unsigned_abs())
+            }
+            (name, _) => return Err(self.instead(FORM, name)),
+        })
+    }
+
+    /// The answer of an operation that returned.
+    fn answer(&self, command: &Command) -> Result<Answer, FileError> {
+        let is_said = self.map.field("result").is_some();
+        match if is_said { self.word("result")? } else { "ok" } {
+            "ok" => {}
+            "refused" => return Ok(Answer::Refused),
+            "aborted" => return Ok(Answer::Aborted),
+            "unknown" => return Ok(Answer::Unknown),
+            other => return Err(self.instead("ok, refused, aborted or unknown as result", other)),
+        }
+        let untold = if is_said { Answer::Done } else { Answer::Unknown };
+        let field = |name: &str| self.map.field(name);
+        Ok(match command {
+            Command::Read
+                if field("items")
+                    .is_some_and(|items| !items.is_blank() || field("found").is_none()) =>
+            {
+                Answer::Items(self.place.items(self.needed("items")?)?)
+            }
+            Command::Read | Command::Dequeue | Command::Propose(_) => match field("found") {
+                Some(found) => Answer::Found(self.place.held(found)?),
+                None => untold,
+            },
+            Command::ReadAll => match field("items") {
+                Some(items) => Answer::Items(self.place.items(items)?),
+                None => untold,
+            },
+            Command::Contains(_) => match field("present") {
+                Some(Value::Truth(truth)) => Answer::Present(*truth),
+                Some(other) => return Err(self.wrong("true or false as present", other.kind())),
+                None => untold,
+            },
+            _ => Answer::Done,
+        })
+    }
+}
+
+/// The fields of a command's arguments, and those that may hold its result.
+fn fields_of(command: &Command) -> (&'static [&'static str], &'static [&'static str]) {
+    match command {
+        Command::Read => (&[], &["found", "items"]),
+        Command::Dequeue => (&[], &["found"]),
+        Command::ReadAll => (&[], &["items"]),
+        Command::Contains(_) => (&["value"], &["present"]),
+        Command::Propose(_) => (&["value"], &["found"]),
+        Command::Cas(..) => (&["value", "expected"], &[]),
+        Command::Transaction(_) => (&["steps"], &[]),
+        Command::Lock | Command::Unlock => (&[], &[]),
+        _ => (&["value"], &[]),
+    }
+}
+
+/// The numbers of clients, and what the file calls them.
+#[derive(Default)]
+struct Clients {
+    numbers: BTreeMap<String, u32>,
+    names: BTreeMap<u32, String>,
+    are_named: Option<bool>,
+}
+
+impl Clients {
+    fn number(&mut self, line: &Line<'_>) -> Result<u32, FileError> {
+        let client = line.needed("client")?;
+        let (name, number) = match client {
+            Value::Integer(number) => match u32::try_from(*number) {
+                Ok(found) => (number.to_string(), Some(found)),
+                Err(_) => return Err(line.wrong("a client from 0 to 2^32 - 1", "another number")),
+            },
+            Value::Text(name) => (name.to_string(), None),
+            other => return Err(line.wrong("a number or a text as client", other.kind())),
+        };
+        let is_named = number.is_none();
+        if *self.are_named.get_or_insert(is_named) != is_named {
+            return Err(line.instead("clients that are all numbers or all texts", &name));
+        }
+        if let Some(known) = self.numbers.get(&name) {
+            return Ok(*known);
+        }
+        let number = number.unwrap_or(match name.as_bytes() {
+            [letter @ b'A'..=b'Z'] => u32::from(letter - b'A'),
+            _ => LETTERS + self.numbers.len() as u32,
+        });
+        self.names.insert(number, name.clone());
+        self.numbers.insert(name, number);
+        Ok(number)
+    }
+}
+
+/// The type of object that all operations fit, as far as they tell.
+fn guess(history: &History) -> Object {
+    let has =
+        |is_it: fn(&Command) -> bool| history.records.iter().any(|record| is_it(&record.command));
+    let has_locks = has(|command| matches!(command, Command::Lock | Command::Unlock));
+    let has_queues = has(|command| matches!(command, Command::Enqueue(_) | Command::Dequeue));
+    let has_transactions = has(|command| matches!(command, Command::Transaction(_)));
+    let has_changes = has(|command| matches!(command, Command::Append(_) | Command::Cas(..)));
+    let has_values =
+        has_changes || has(|command| matches!(command, Command::Read | Command::Write(_)));
+    let several = [has_locks, has_queues, has_transactions || has_values];
+    let is_store = several.iter().filter(|kind| **kind).count() > 1;
+    if has(|command| matches!(command, Command::Propose(_))) {
+        Object::Consensus
+    } else if is_store || has_transactions && has_changes {
+        Object::Store
+    } else if has_transactions {
+        Object::Bank
+    } else if has_locks {
+        Object::Lock
+    } else if has_queues {
+        Object::Queue
+    } else if has(|command| {
+        matches!(command, Command::Add(_) | Command::Remove(_) | Command::Contains(_))
+    }) {
+        Object::Set
+    } else if has(|command| matches!(command, Command::ReadAll)) {
+        Object::List
+    } else if has(|command| matches!(command, Command::Append(_)))
+        || history.records.iter().any(|record| !record.key.is_empty())
+    {
+        Object::Kv
+    } else {
+        Object::Register
+    }
+}
+
+/// Checks that an operation is one of the object's.
+fn belongs(record: &Record, object: Object, line: u32) -> Result<(), FileError> {
+    use Command::{
+        Add, Append, Cas, Contains, Dequeue, Enqueue, Lock, Propose, Read, ReadAll, Remove,
+        Transaction, Unlock, Write,
+    };
+    let (is_one, expected) = match object {
+        Object::Register => (
+            matches!(record.command, Read | Write(_) | Cas(..)) && record.key.is_empty(),
+            "read, write or cas without a key, the operations of a register",
+        ),
+        Object::Kv => (
+            matches!(record.command, Read | Write(_) | Cas(..) | Append(_)),
+            "read, write, cas or append, the operations of a key-value store",
+        ),
+        Object::Set => (
+            matches!(record.command, Add(_) | Remove(_) | Contains(_) | ReadAll),
+            "add, remove, contains or read-all, the operations of a set",
+        ),
+        Object::Queue | Object::Bag => (
+            matches!(record.command, Enqueue(_) | Dequeue),
+            "enqueue or dequeue, the operations of a queue",
+        ),
+        Object::List => (
+            matches!(record.command, Append(_) | ReadAll),
+            "append or read-all, the operations of a list",
+        ),
+        Object::Lock | Object::Mutex => {
+            (matches!(record.command, Lock | Unlock), "lock or unlock, the operations of a lock")
+        }
+        Object::Bank => (
+            matches!(record.command, Transaction(_) | Read | Write(_)),
+            "transaction, read or write, the operations of a bank",
+        ),
+        Object::Store => (
+            !matches!(record.command, Add(_) | Remove(_) | Contains(_) | ReadAll | Propose(_)),
+            "read, write, cas, append, enqueue, dequeue, lock, unlock or transaction, the operations \
+             of a store",
+        ),
+        Object::Consensus => (matches!(record.command, Propose(_)), "propose"),
+    };
+    if is_one { Ok(()) } else { Err(FileError::expected(line, expected, "another operation")) }
+}
+
+/// Checks that an operation is one that the rule of a test looks at.
+fn is_tested(record: &Record, invariant: Invariant, line: u32) -> Result<(), FileError> {
+    use Command::{Add, Read, ReadAll, Transaction};
+    let (is_one, expected) = match (invariant, &record.command) {
+        (Invariant::Total | Invariant::Unforked, command) => {
+            (matches!(command, Transaction(_)), "transaction")
+        }
+        (Invariant::Unique, command) => (matches!(command, Add(_)), "add"),
+        (Invariant::Counter, command) => (matches!(command, Add(_) | Read), "add or read"),
+        (_, command) => (matches!(command, Add(_) | ReadAll), "add or read-all"),
+    };
+    if is_one { Ok(()) } else { Err(FileError::expected(line, expected, "another operation")) }
+}

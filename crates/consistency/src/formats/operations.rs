@@ -1,0 +1,341 @@
+//! The meaning of other formats' words: an operation of a file as a [`Command`] with its [`Answer`].
+
+use super::edn_json::Value;
+use super::error::FileError;
+use super::subjects::Subject;
+use super::value_types::Strings;
+use crate::history::{Answer, Command, Object, Step, Text, Value as Held};
+use crate::invariants::Invariant;
+
+/// A plain value as text: a text, number, name or truth. `None` for lists and maps.
+pub(super) fn plain(value: &Value<'_>) -> Option<Held> {
+    let text: Text = match value {
+        Value::Nil => return Some(None),
+        Value::Text(text) => Text::from(&**text),
+        Value::Name(name) | Value::Other(name) => Text::from(*name),
+        Value::Integer(number) => Text::from(number.to_string()),
+        Value::Truth(truth) => Text::from(if *truth { "true" } else { "false" }),
+        Value::List(_) | Value::Map(_) => return None,
+    };
+    // The checkers take the empty text for nil.
+    Some(if text.is_empty() { None } else { Some(text) })
+}
+
+/// The words of a transaction's steps.
+const STEPS: [&str; 5] = ["r", "w", "append", "read", "write"];
+
+/// True if a value is the steps of a transaction, whatever its function is called.
+pub(super) fn are_steps(value: &Value<'_>) -> bool {
+    let is_step = |step: &Value<'_>| match step {
+        Value::List(parts) => match &parts[..] {
+            [name, _, _] => name.word().is_some_and(|word| STEPS.contains(&word)),
+            [name, _] => name.word() == Some("r"),
+            _ => false,
+        },
+        _ => false,
+    };
+    matches!(value, Value::List(steps) if !steps.is_empty() && steps.iter().all(is_step))
+}
+
+/// True if a step of a return is that of the call. A client may choose the value of a write after its call.
+fn is_answer(asked: &Step, told: &Step) -> bool {
+    match (asked, told) {
+        (Step::Read(key, _), Step::Read(other, _))
+        | (Step::ReadList(key, _), Step::ReadList(other, _))
+        | (Step::Write(key, None), Step::Write(other, _)) => key == other,
+        _ => asked == told,
+    }
+}
+
+/// The subject of a file's operations.
+#[derive(Clone, Copy)]
+pub(super) struct Manner {
+    /// The subject, which was named or guessed.
+    pub(super) subject: Subject,
+    /// True if a transaction's `:r` reads a list.
+    pub(super) has_lists: bool,
+}
+
+/// The position of a value, for messages about it.
+#[derive(Clone, Copy)]
+pub(super) struct Place<'a> {
+    /// The line of the event.
+    pub(super) line: u32,
+    pub(super) strings: &'a Strings<'a>,
+}
+
+impl Place<'_> {
+    /// A plain value or nil.
+    pub(super) fn held(self, value: &Value<'_>) -> Result<Held, FileError> {
+        Ok(self.untyped(value)?.map(|text| self.strings.spelling(value, text)))
+    }
+
+    fn untyped(self, value: &Value<'_>) -> Result<Held, FileError> {
+        plain(value)
+            .ok_or_else(|| FileError::expected(self.line, "a plain value or nil", value.kind()))
+    }
+
+    /// A plain value that is not nil.
+    pub(super) fn item(self, value: &Value<'_>) -> Result<Text, FileError> {
+        let wrong = || FileError::expected(self.line, "a value that is not nil", value.kind());
+        plain(value).flatten().map(|text| self.strings.spelling(value, text)).ok_or_else(wrong)
+    }
+
+    /// A key: any plain value; nil and the empty text are the key without a name.
+    pub(super) fn key(self, value: &Value<'_>) -> Result<Text, FileError> {
+        Ok(self.untyped(value)?.unwrap_or_default())
+    }
+
+    /// An item of a set, which may be a list of plain values, as a text.
+    fn element(self, value: &Value<'_>) -> Result<Text, FileError> {
+        let Value::List(parts) = value else { return self.item(value) };
+        let parts: Result<Vec<Text>, _> = parts.iter().map(|part| self.element(part)).collect();
+        Ok(Text::from(["[", &parts?.join(" "), "]"].concat()))
+    }
+
+    /// The elements of a set; nil has none, and one that is nil is the empty text.
+    fn elements(self, value: &Value<'_>) -> Result<Vec<Text>, FileError> {
+        let Value::List(items) = value else { return self.items(value) };
+        let element = |item: &Value<'_>| match item {
+            Value::Nil => Ok(Text::default()),
+            item => self.element(item),
+        };
+        items.iter().map(element).collect()
+    }
+
+    /// All items of a set or list; nil has none.
+    pub(super) fn items(self, value: &Value<'_>) -> Result<Vec<Text>, FileError> {
+        match value {
+            Value::Nil => Ok(Vec::new()),
+            Value::List(items) => items.iter().map(|item| self.item(item)).collect(),
+            other => Err(FileError::expected(self.line, "a list of all items", other.kind())),
+        }
+    }
+
+    /// Two plain values, as `[1 2]`.
+    fn two(self, value: &Value<'_>) -> Result<(Held, Held), FileError> {
+        match value {
+            Value::List(both) if both.len() == 2 => {
+                Ok((self.held(&both[0])?, self.held(&both[1])?))
+            }
+            other => Err(FileError::expected(
+                self.line,
+                "a list of the expected and the new value",
+                other.kind(),
+            )),
+        }
+    }
+
+    /// The command that a function of this name asks for.
+    pub(super) fn command(
+        self,
+        manner: Manner,
+        function: &str,
+        value: &Value<'_>,
+    ) -> Result<Command, FileError> {
+        let object = manner.subject.object;
+        if let Some(invariant) = manner.subject.invariant
+            && object != Object::Bag
+            && !are_steps(value)
+        {
+            return self.tested(invariant, function, value);
+        }
+        Ok(match (object, function) {
+            (Object::Bank, _) if are_steps(value) => {
+                Command::Transaction(self.steps(value, manner.has_lists, false)?)
+            }
+            (Object::Register | Object::Kv, "read" | "get") => Command::Read,
+            (Object::Register | Object::Kv, "write" | "put") => Command::Write(self.held(value)?),
+            (Object::Register | Object::Kv, "cas") => {
+                let (expected, new) = self.two(value)?;
+                Command::Cas(expected, new)
+            }
+            (Object::Kv | Object::List, "append") => Command::Append(self.item(value)?),
+            (Object::List | Object::Set, "read") => Command::ReadAll,
+            (Object::Set, "add") => Command::Add(self.element(value)?),
+            (Object::Set, "remove") => Command::Remove(self.element(value)?),
+            (Object::Queue | Object::Bag, "enqueue") => Command::Enqueue(self.element(value)?),
+            (Object::Queue | Object::Bag, "dequeue") => Command::Dequeue,
+            (Object::Lock | Object::Mutex, "acquire" | "lock") => Command::Lock,
+            (Object::Lock | Object::Mutex, "release" | "unlock") => Command::Unlock,
+            (Object::Bank, "txn") => {
+                Command::Transaction(self.steps(value, manner.has_lists, false)?)
+            }
+            _ => {
+                let expected = match object {
+                    Object::Register => "read, write or cas, the operations of a register",
+                    Object::Kv => "get, put, append or cas, the operations of a key-value store",
+                    Object::Set => "add, remove or read, the operations of a set",
+                    Object::Queue | Object::Bag => "enqueue or dequeue, the operations of a queue",
+                    Object::List => "append or read, the operations of a list",
+                    Object::Lock | Object::Mutex => "acquire or release, the operations of a lock",
+                    Object::Bank => "txn, a transaction of reads and writes",
+                    Object::Store | Object::Consensus => {
+                        "another model: it is for JSON lines alone"
+                    }
+                };
+                return Err(FileError::instead(self.line, expected, function));
+            }
+        })
+    }
+
+    /// The command of a test that has a rule of its own.
+    fn tested(
+        self,
+        invariant: Invariant,
+        function: &str,
+        value: &Value<'_>,
+    ) -> Result<Command, FileError> {
+        let expected = match (invariant, function) {
+            (Invariant::Total, "read") => return Ok(Command::Transaction(Vec::new())),
+            (Invariant::Total, "transfer") => return self.transfer(value),
+            (Invariant::Counter, "read") => return Ok(Command::Read),
+            (Invariant::Lasting | Invariant::Foregone | Invariant::Gapless, "read") => {
+                return Ok(Command::ReadAll);
+            }
+            // The id stands in the answer.
+            (Invariant::Unique, "generate") => return Ok(Command::Add(Text::default())),
+            (Invariant::Counter | Invariant::Lasting | Invariant::Gapless, "add")
+            | (Invariant::Lasting, "broadcast")
+            | (Invariant::Foregone | Invariant::Gapless, "write") => {
+                return Ok(Command::Add(self.element(value)?));
+            }
+            (Invariant::Total, _) => "transfer or read, the operations of a bank",
+            (Invariant::Unique, _) => "generate, which gives an id",
+            (Invariant::Unforked, _) => "transactions that write one key, or read several",
+            (Invariant::Foregone, _) => "write or read",
+            (Invariant::Counter | Invariant::Lasting | Invariant::Gapless, _) => "add or read",
+        };
+        Err(FileError::instead(self.line, expected, function))
+    }
+
+    /// A transfer such as `{:from 0, :to 1, :amount 3}`.
+    fn transfer(self, value: &Value<'_>) -> Result<Command, FileError> {
+        let field = |name: &str| value.field(name);
+        let (Some(from), Some(to), Some(Value::Integer(amount @ 0..))) =
+            (field("from"), field("to"), field("amount"))
+        else {
+            let form = "a transfer such as {:from 0, :to 1, :amount 3}";
+            return Err(FileError::expected(self.line, form, value.kind()));
+        };
+        let transfer = Step::Transfer(self.key(from)?, self.key(to)?, amount.unsigned_abs());
+        Ok(Command::Transaction(vec![transfer]))
+    }
+
+    /// The balances that a read of all accounts found.
+    fn balances(self, value: &Value<'_>) -> Result<Vec<Step>, FileError> {
+        let entries = match value {
+            Value::Map(entries) => &entries[..],
+            Value::Nil => &[],
+            other => {
+                let form = "a map of accounts and what they hold";
+                return Err(FileError::expected(self.line, form, other.kind()));
+            }
+        };
+        let read = |(key, balance): &(Value<'_>, Value<'_>)| {
+            Ok(Step::Read(self.key(key)?, Some(self.held(balance)?)))
+        };
+        entries.iter().map(read).collect()
+    }
+
+    /// The answer of an operation that returned. The steps of a transaction are told in its return.
+    pub(super) fn answer(
+        self,
+        manner: Manner,
+        command: &mut Command,
+        value: &Value<'_>,
+    ) -> Result<Answer, FileError> {
+        let invariant = manner.subject.invariant;
+        Ok(match command {
+            Command::Read => Answer::Found(self.held(value)?),
+            Command::Dequeue if matches!(value, Value::Nil) => Answer::Found(None),
+            Command::Dequeue => Answer::Found(Some(self.element(value)?)),
+            Command::ReadAll => match value {
+                // The subkeys stand behind their key.
+                Value::List(both) if invariant == Some(Invariant::Gapless) && both.len() == 2 => {
+                    Answer::Items(self.elements(&both[1])?)
+                }
+                _ => Answer::Items(self.elements(value)?),
+            },
+            Command::Add(id) if invariant == Some(Invariant::Unique) => {
+                *id = self.element(value)?;
+                Answer::Done
+            }
+            Command::Transaction(steps)
+                if steps.is_empty() && invariant == Some(Invariant::Total) =>
+            {
+                *steps = self.balances(value)?;
+                Answer::Done
+            }
+            // Of a transfer the call says all.
+            Command::Transaction(steps) if matches!(steps[..], [Step::Transfer(..)]) => {
+                Answer::Done
+            }
+            Command::Transaction(steps) => {
+                let told = self.steps(value, manner.has_lists, true)?;
+                if told.len() != steps.len() {
+                    let expected = "the steps of the transaction as it was called";
+                    return Err(FileError::expected(
+                        self.line,
+                        expected,
+                        "another number of steps",
+                    ));
+                }
+                if !steps.iter().zip(&told).all(|(asked, told)| is_answer(asked, told)) {
+                    let expected = "the steps of the transaction as it was called";
+                    return Err(FileError::expected(self.line, expected, "another value"));
+                }
+                *steps = told;
+                Answer::Done
+            }
+            _ => Answer::Done,
+        })
+    }
+
+    /// The steps of a transaction, such as `[[:append x 1] [:r y nil]]`.
+    fn steps(
+        self,
+        value: &Value<'_>,
+        has_lists: bool,
+        is_told: bool,
+    ) -> Result<Vec<Step>, FileError> {
+        let form = "a list of steps such as [:r x nil], [:w x 1] or [:append x 1]";
+        let wrong = |found: &Value<'_>| FileError::expected(self.line, form, found.kind());
+        let Value::List(steps) = value else { return Err(wrong(value)) };
+        let step = |step: &Value<'_>| {
+            let Value::List(parts) = step else { return Err(wrong(step)) };
+            let (name, key, value) = match &parts[..] {
+                [name, key, value] => (name, key, value),
+                [name, key] if matches!(name.word(), Some("r" | "read")) => {
+                    (name, key, &Value::Nil)
+                }
+                _ => return Err(wrong(step)),
+            };
+            let key = self.key(key)?;
+            Ok(match name.word() {
+                Some("r" | "read") if has_lists => {
+                    Step::ReadList(key, if is_told { Some(self.items(value)?) } else { None })
+                }
+                Some("r" | "read") => {
+                    Step::Read(key, if is_told { Some(self.held(value)?) } else { None })
+                }
+                // Reads are all of lists or all of values, so none could ever see the other kind of write.
+                Some(name @ ("w" | "write")) if has_lists => {
+                    return Err(FileError::instead(
+                        self.line,
+                        ":append, since reads find lists",
+                        name,
+                    ));
+                }
+                Some(name @ "append") if !has_lists => {
+                    return Err(FileError::instead(self.line, ":w, since reads find values", name));
+                }
+                Some("w" | "write") => Step::Write(key, self.held(value)?),
+                Some("append") => Step::Append(key, self.item(value)?),
+                Some(name) => return Err(FileError::instead(self.line, form, name)),
+                None => return Err(wrong(step)),
+            })
+        };
+        steps.iter().map(step).collect()
+    }
+}

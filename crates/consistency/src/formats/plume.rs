@@ -1,0 +1,93 @@
+//! The text format of Plume, which PolySI, AWDIT and IsoVista share: a line
+//! `r(KEY,VALUE,SESSION,TRANSACTION)` or `w(…)` for each step.
+//!
+//! Keys hold 0 at first, and the transaction -1 stands for all that aborted. The lines tell the order of each
+//! session, and nothing of real time: the transactions are put one behind the other as they first appear.
+
+use std::collections::BTreeMap;
+
+use super::coverage::Coverage;
+use super::error::FileError;
+use super::recorded::{Format, Recorded};
+use super::subjects::Subject;
+use crate::history::{Answer, Command, Object, Record, Step, Text};
+
+/// The value of each key before the first transaction.
+pub(super) const INITIAL: &str = "0";
+const ABORTED: &str = "-1";
+
+/// True if a text begins as this format does.
+pub(super) fn is_plume(text: &str) -> bool {
+    ["r(", "w("].iter().any(|step| text.trim_start().starts_with(step))
+}
+
+/// The step of a line, with its session and transaction.
+fn step(line: &str) -> Option<(Step, u32, &str)> {
+    let (name, parts) = line.strip_suffix(')')?.split_once('(')?;
+    let parts: Vec<&str> = parts.split(',').map(str::trim).collect();
+    let [key, value, session, transaction] = parts[..] else { return None };
+    let (key, value) = (Text::from(key), Some(Text::from(value)));
+    let step = match name {
+        _ if parts.contains(&"") => return None,
+        "r" => Step::Read(key, Some(value)),
+        "w" => Step::Write(key, value),
+        _ => return None,
+    };
+    Some((step, session.parse().ok()?, transaction))
+}
+
+pub(super) fn read(
+    text: &str,
+    subject: Option<Subject>,
+    coverage: &mut Coverage,
+) -> Result<Recorded, FileError> {
+    let transactions = *Subject::of_object(Object::Bank);
+    let subject = subject.unwrap_or(transactions);
+    if subject.object != transactions.object || subject.invariant.is_some() {
+        return Err(FileError::instead(1, "rw-register as the model", subject.name));
+    }
+    coverage.lacks_time = true;
+    let mut found = Recorded::new(Format::Log, subject);
+    let mut places = BTreeMap::new();
+    for (line, content) in (1..).zip(text.lines()).filter(|(_, line)| !line.trim().is_empty()) {
+        let Some((step, client, transaction)) = step(content.trim()) else {
+            return Err(FileError::instead(
+                line,
+                "r(KEY,VALUE,SESSION,TRANSACTION) or w(…)",
+                content,
+            ));
+        };
+        let records = &mut found.history.records;
+        let place = match transaction {
+            ABORTED => records.len(),
+            _ => *places.entry((client, transaction)).or_insert(records.len()),
+        };
+        if place == records.len() {
+            coverage.admit(place, line)?;
+            records.push(Record {
+                client,
+                session: 0,
+                key: Text::default(),
+                command: Command::Transaction(Vec::new()),
+                answer: if transaction == ABORTED { Answer::Aborted } else { Answer::Done },
+                call: 2 * place as u64,
+                returned: Some(2 * place as u64 + 1),
+            });
+            found.failed += u32::from(transaction == ABORTED);
+            found.lines.push(line);
+        }
+        if let Command::Transaction(steps) = &mut records[place].command {
+            steps.push(step);
+        }
+    }
+    // Some files begin with the transaction that gives the keys their first value.
+    let is_initial =
+        |step: &Step| matches!(step, Step::Write(_, Some(value)) if &**value == INITIAL);
+    if let Some(Command::Transaction(steps)) = found.history.records.first().map(|one| &one.command)
+        && steps.iter().all(is_initial)
+    {
+        found.history.records.remove(0);
+        found.lines.remove(0);
+    }
+    Ok(found)
+}

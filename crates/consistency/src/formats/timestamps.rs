@@ -1,0 +1,58 @@
+//! Turns the timestamps of calls and returns into one total order of events, and validates that order.
+
+use std::collections::BTreeMap;
+
+use stdx::compact_sort;
+
+use super::error::FileError;
+use super::recorded::{Recorded, client_name};
+use crate::history::Record;
+
+/// Beside the place of an operation: that it is its return; of one moment, calls come first.
+const RETURN: u32 = 1 << 31;
+
+/// Puts operations into the order of their calls, and moments into one order of events.
+pub(super) fn sort(found: &mut Recorded) {
+    let records = std::mem::take(&mut found.history.records);
+    let lines = std::mem::take(&mut found.lines);
+    let mut both: Vec<(Record, u32)> = records.into_iter().zip(lines).collect();
+    compact_sort::by_number(&mut both, |(record, _)| record.call);
+    let mut moments = Vec::with_capacity(both.len() * 2);
+    for (place, (record, _)) in (0..).zip(&both) {
+        moments.push((record.call, place));
+        moments.extend(record.returned.map(|returned| (returned, RETURN | place)));
+    }
+    compact_sort::sort(&mut moments);
+    for (position, (_, place)) in (0..).zip(moments) {
+        let record = &mut both[(place & !RETURN) as usize].0;
+        if place & RETURN != 0 {
+            record.returned = Some(position);
+        } else {
+            record.call = position;
+        }
+    }
+    (found.history.records, found.lines) = both.into_iter().unzip();
+}
+
+/// Checks that each session does one thing at a time.
+pub(super) fn alone(found: &Recorded) -> Result<(), FileError> {
+    let mut last: BTreeMap<(u32, u32), usize> = BTreeMap::new();
+    for (place, record) in found.history.records.iter().enumerate() {
+        if let Some(before) = last.insert((record.client, record.session), place) {
+            let returned = found.history.records[before].returned;
+            if returned.is_none_or(|returned| returned > record.call) {
+                let mut message = String::from("client ");
+                message += &client_name(found, record.client);
+                message += " calls while its operation of line ";
+                message += &found.lines[before].to_string();
+                message += if returned.is_some() {
+                    " is open: that one's return must be before this call"
+                } else {
+                    " is open: after it, it goes on in another session"
+                };
+                return Err(FileError { line: found.lines[place], message });
+            }
+        }
+    }
+    Ok(())
+}

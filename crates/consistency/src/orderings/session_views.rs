@@ -1,0 +1,239 @@
+//! Models of views: causal, PRAM and the four session guarantees.
+//!
+//! Method: for each session there must be a legal order of its own operations and everybody's
+//! writes (Ahamad et al., "Causal memory", 1995). A model says which pairs that order must keep:
+//! those of every session for PRAM (Lipton and Sandberg 1988), the causal order for causal, and the
+//! few that their names say for the guarantees of Terry et al. ("Session guarantees for weakly
+//! consistent replicated data", 1994), whose set of writes at a server is the part of the order
+//! before a read. Objects other than memory as in Perrin et al. ("Causal consistency: beyond
+//! memory", 2016): what others were told is not compared in one's own view.
+//!
+//! The causal order needs to know which write a read saw. Where several wrote the same value, one
+//! choice that explains everything is enough, and all are tried.
+
+use std::collections::BTreeMap;
+
+use stdx::compact_sort;
+
+use crate::history::compile::{Compiled, OPEN, Op};
+use crate::history::specification::{Act, KeyAct, Whole};
+use crate::model::Model;
+use crate::search::backtracking::Problem;
+use crate::search::relation::{self, Pairs, Relation, Source};
+
+/// One way to say who wrote what was read: for each source with several writers, which.
+pub(crate) type Choice = Vec<u32>;
+
+/// The sources that a model's relation depends on; none where it depends on none.
+///
+/// # Errors
+/// Says why they cannot be told.
+pub(crate) fn sources(compiled: &Compiled, model: Model) -> Result<Vec<Source>, &'static str> {
+    if !has_sources(model) {
+        return Ok(Vec::new());
+    }
+    relation::sources(&compiled.ops, &compiled.machine, &compiled.start)
+}
+
+/// The most steps that [`sources`] takes for so many operations: each read may list each write.
+pub(crate) fn sources_cost(count: u64, model: Model) -> u64 {
+    const ENTRIES_PER_STEP: u64 = 16;
+    let entries = (count * count / 4).min(relation::SOURCES_MAX as u64);
+    if has_sources(model) { entries / ENTRIES_PER_STEP } else { 0 }
+}
+
+fn has_sources(model: Model) -> bool {
+    matches!(model, Model::Causal | Model::WritesFollowReads)
+}
+
+/// The sessions whose views may fail: those that were told something.
+pub(crate) fn viewers(compiled: &Compiled) -> Vec<u32> {
+    let mut viewers: Vec<u32> = compiled
+        .ops
+        .iter()
+        .filter(|op| op.observes() && op.required)
+        .map(|op| op.process)
+        .collect();
+    compact_sort::numbers(&mut viewers);
+    viewers.dedup();
+    viewers
+}
+
+/// The problem of one session's view.
+pub(crate) fn view(
+    compiled: &Compiled,
+    model: Model,
+    viewer: u32,
+    sources: &[Source],
+    choice: &Choice,
+) -> Problem {
+    let mut all = compiled.ops.clone();
+    let chosen: Pairs = sources
+        .iter()
+        .zip(choice)
+        .filter_map(|(source, choice)| {
+            let writer = source.writers.get(*choice as usize).copied().flatten()?;
+            Some((writer, source.reader))
+        })
+        .collect();
+    for (writer, _) in &chosen {
+        all[*writer as usize].required = true;
+    }
+    // Of many, those that others alone saw stay as what stands between operations, since the
+    // order of causes can then be kept without its closure.
+    let is_long = all.len() > relation::SATURATE_MAX;
+    let mut kept = Vec::new();
+    let mut ops = Vec::new();
+    for (place, op) in (0..).zip(&all) {
+        let seen = if op.process == viewer { Some(op.clone()) } else { seen_by_others(op) };
+        let is_cause = is_long && model == Model::Causal && op.returned != OPEN;
+        if let Some(op) = seen.or_else(|| is_cause.then(|| Op::between(op.call))) {
+            kept.push(place);
+            ops.push(op);
+        }
+    }
+    let mut places = vec![None; all.len()];
+    (0..).zip(&kept).for_each(|(place, op)| places[*op as usize] = Some(place));
+    let own = |op: &Op| op.process == viewer;
+    let pairs = match model {
+        Model::Causal => {
+            let mut causal = relation::sessions(&all);
+            causal.extend(chosen);
+            if is_long {
+                let among = |(first, second): &(u32, u32)| {
+                    Some((places[*first as usize]?, places[*second as usize]?))
+                };
+                causal.iter().filter_map(among).collect()
+            } else {
+                let mut relation = Relation::new(all.len(), &causal);
+                relation.close();
+                relation.among(&kept)
+            }
+        }
+        Model::ReadYourWrites => {
+            let mut fence = Fence::default();
+            let mut pairs = Vec::new();
+            for place in 0..ops.len() as u32 {
+                let op = &ops[place as usize];
+                let (is_own, mutates, is_open) = (own(op), op.mutates(), op.returned == OPEN);
+                if is_own && op.observes() {
+                    fence.before(place, &mut ops, &mut pairs);
+                }
+                if is_own && mutates && !is_open {
+                    fence.add(place);
+                }
+            }
+            pairs
+        }
+        Model::MonotonicReads => relation::chains(&ops, |op| own(op) && op.observes()),
+        Model::MonotonicWrites => relation::chains(&ops, Op::mutates),
+        Model::WritesFollowReads => {
+            let mut sources: BTreeMap<u32, Vec<u32>> = BTreeMap::new();
+            for (writer, reader) in &chosen {
+                sources.entry(*reader).or_default().push(*writer);
+            }
+            let mut fences: BTreeMap<u32, Fence> = BTreeMap::new();
+            let (mut pairs, mut late) = (Vec::new(), Vec::new());
+            for (place, op) in (0..).zip(&all) {
+                let fence = fences.entry(op.process).or_default();
+                if let Some(place) = places[place as usize].filter(|_| op.mutates()) {
+                    fence.before(place, &mut ops, &mut pairs);
+                }
+                let found = sources.get(&place).filter(|_| op.returned != OPEN);
+                for writer in found.into_iter().flatten() {
+                    let is_later = all[*writer as usize].process == op.process && *writer > place;
+                    if !is_later {
+                        places[*writer as usize].into_iter().for_each(|writer| fence.add(writer));
+                        continue;
+                    }
+                    // A value that is found before its session writes it comes before all writes between.
+                    late.push(*writer);
+                    let is_between = |later: &u32| {
+                        let later = &all[*later as usize];
+                        later.process == op.process && later.mutates()
+                    };
+                    let among = |later| Some((places[*writer as usize]?, places[later as usize]?));
+                    pairs.extend((place + 1..*writer).filter(is_between).filter_map(among));
+                }
+                if late.contains(&place) {
+                    places[place as usize].into_iter().for_each(|writer| fence.add(writer));
+                }
+            }
+            pairs
+        }
+        _ => relation::sessions(&ops),
+    };
+    let before = relation::saturate(&ops, &compiled.machine, &compiled.start, pairs);
+    Problem { ops, before, real_time: false, claims: Vec::new(), start: compiled.start.clone() }
+}
+
+/// Operations that all have to come before each of those that follow: one that does nothing stands between.
+#[derive(Default)]
+struct Fence {
+    /// Those that came since the last one that stands between.
+    new: Vec<u32>,
+    last: Option<u32>,
+}
+
+impl Fence {
+    fn add(&mut self, place: u32) {
+        self.new.push(place);
+    }
+
+    /// Puts all so far before an operation.
+    fn before(&mut self, place: u32, ops: &mut Vec<Op>, pairs: &mut Pairs) {
+        if self.new.len() + usize::from(self.last.is_some()) > 1 {
+            let between = ops.len() as u32;
+            ops.push(Op::between(ops[place as usize].call));
+            pairs.extend(self.new.drain(..).chain(self.last).map(|first| (first, between)));
+            self.last = Some(between);
+        } else if let Some(only) = self.new.pop() {
+            self.last = Some(only);
+        }
+        pairs.extend(self.last.filter(|first| *first != place).map(|first| (first, place)));
+    }
+}
+
+/// Another session's operation as one's own view holds it: what it did, where its answer says it, and
+/// otherwise what it does there. `None` where it did nothing.
+fn seen_by_others(op: &Op) -> Option<Op> {
+    if !op.mutates() {
+        return None;
+    }
+    let mut op = op.clone();
+    op.steps = op.steps.iter().filter_map(hidden).collect();
+    if op.steps.iter().any(|step| matches!(step.act, Act::Pay(_))) {
+        op.whole = Whole::Either;
+    }
+    (!op.steps.is_empty()).then_some(op)
+}
+
+fn hidden(step: &KeyAct) -> Option<KeyAct> {
+    let act = match step.act {
+        act if !act.mutates() => return None,
+        Act::Swap(_, value) => Act::Write(value),
+        Act::Pop(_) => Act::PopAny,
+        Act::Take(holder) => Act::MayTake(holder),
+        Act::Release(holder) => Act::MayRelease(holder),
+        act => act,
+    };
+    Some(KeyAct { key: step.key, act })
+}
+
+/// The part that all choices share: a read with several possible writers gets none.
+pub(crate) fn common_choice(sources: &[Source]) -> Choice {
+    sources.iter().map(|source| if source.writers.len() == 1 { 0 } else { u32::MAX }).collect()
+}
+
+/// The next choice, counting up; `None` after the last.
+pub(crate) fn next_choice(sources: &[Source], choice: &Choice) -> Option<Choice> {
+    let mut next = choice.clone();
+    for (digit, source) in next.iter_mut().zip(sources) {
+        *digit += 1;
+        if (*digit as usize) < source.writers.len() {
+            return Some(next);
+        }
+        *digit = 0;
+    }
+    None
+}

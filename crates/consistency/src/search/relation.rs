@@ -1,0 +1,354 @@
+//! Relations between operations: sessions, reads-from, their closure, and what follows
+//! from them where each value was written once.
+//!
+//! A pair is only ever asked of a first operation that is certainly there.
+
+use std::collections::BTreeMap;
+
+use stdx::compact_sort;
+use stdx::scc::Components;
+
+use crate::history::compile::{OPEN, Op};
+use crate::history::specification::{Act, Machine, Whole};
+
+/// More writers of what was found are not listed: it costs the square.
+pub(crate) const SOURCES_MAX: usize = 1 << 20;
+
+/// Pairs of places in a list of operations.
+pub(crate) type Pairs = Vec<(u32, u32)>;
+
+/// Each operation after the last of its session that had returned.
+pub(crate) fn sessions(ops: &[Op]) -> Pairs {
+    chains(ops, |_| true)
+}
+
+/// Each operation of which `is_member` says so after the last such one of its session that had returned.
+pub(crate) fn chains(ops: &[Op], is_member: impl Fn(&Op) -> bool) -> Pairs {
+    let mut last: BTreeMap<u32, u32> = BTreeMap::new();
+    let mut pairs = Vec::new();
+    for (place, op) in (0..).zip(ops).filter(|(_, op)| is_member(op)) {
+        let before = match op.returned {
+            OPEN => last.get(&op.process).copied(),
+            _ => last.insert(op.process, place),
+        };
+        pairs.extend(before.map(|before| (before, place)));
+    }
+    pairs
+}
+
+/// Operations in an order that respects pairs; those that have to come before themselves, and what comes
+/// after them, are missing.
+pub(crate) fn sorted(count: usize, pairs: &[(u32, u32)]) -> Vec<u32> {
+    let (after, mut pending) = followers(count, pairs);
+    let mut order: Vec<u32> = (0..count as u32).filter(|op| pending[*op as usize] == 0).collect();
+    let mut at = 0;
+    while let Some(op) = order.get(at).copied() {
+        at += 1;
+        for later in after.of(op) {
+            pending[*later as usize] -= 1;
+            if pending[*later as usize] == 0 {
+                order.push(*later);
+            }
+        }
+    }
+    order
+}
+
+/// Operations that all have to come before themselves, each because of the others.
+pub(crate) fn circle(count: usize, pairs: &[(u32, u32)]) -> Option<Vec<u32>> {
+    let mut is_sorted = vec![false; count];
+    sorted(count, pairs).iter().for_each(|op| is_sorted[*op as usize] = true);
+    let turned: Pairs = pairs.iter().map(|(first, second)| (*second, *first)).collect();
+    let (after, before) = (followers(count, pairs).0, followers(count, &turned).0);
+    // Whatever is left comes after something that is left, which leads into a circle.
+    let mut op = (0..count as u32).find(|op| !is_sorted[*op as usize])?;
+    let mut is_passed = vec![false; count];
+    while !std::mem::replace(&mut is_passed[op as usize], true) {
+        op = *before.of(op).iter().find(|other| !is_sorted[**other as usize])?;
+    }
+    let edges = |op: u32| 0..after.of(op).len();
+    let components = Components::new(count, edges, |op, edge| Some(after.of(op)[edge]));
+    Some((0..count as u32).filter(|other| components.joins(op, *other)).collect())
+}
+
+/// The operations that come directly after each.
+struct Followers {
+    ends: Vec<u32>,
+    all: Vec<u32>,
+}
+
+impl Followers {
+    fn of(&self, op: u32) -> &[u32] {
+        &self.all[self.ends[op as usize] as usize..self.ends[op as usize + 1] as usize]
+    }
+}
+
+/// Those that follow each operation, and how many each follows.
+fn followers(count: usize, pairs: &[(u32, u32)]) -> (Followers, Vec<u32>) {
+    let (mut ends, mut pending) = (vec![0; count + 1], vec![0; count]);
+    for (first, second) in pairs {
+        ends[*first as usize + 1] += 1;
+        pending[*second as usize] += 1;
+    }
+    (0..count).for_each(|op| ends[op + 1] += ends[op]);
+    let (mut next, mut all) = (ends.clone(), vec![0; pairs.len()]);
+    for (first, second) in pairs {
+        let place = &mut next[*first as usize];
+        all[*place as usize] = *second;
+        *place += 1;
+    }
+    (Followers { ends, all }, pending)
+}
+
+/// Something that an operation found, and who may have written it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Source {
+    pub reader: u32,
+    /// Of values: the key. Items are added beside each other and overwrite nothing.
+    pub key: Option<u32>,
+    /// True if it is one of several values that were found side by side.
+    pub is_beside: bool,
+    /// `None` where it may have been there from the beginning.
+    pub writers: Vec<Option<u32>>,
+}
+
+/// The writers of what each operation found, itself excepted.
+///
+/// # Errors
+/// Says why that cannot be told.
+pub(crate) fn sources(
+    ops: &[Op],
+    machine: &Machine,
+    start: &[u32],
+) -> Result<Vec<Source>, &'static str> {
+    const HIDDEN: &str = "the answers do not tell which writes they saw, so causes are not known";
+    const MANY: &str = "each answer may have seen too many writes, so causes are not known";
+
+    // By key, kind and number of what is written.
+    let mut writers: BTreeMap<(u32, bool, u32), Vec<Option<u32>>> = BTreeMap::new();
+    for (place, op) in (0..).zip(ops) {
+        for step in &op.steps {
+            let (is_item, number) = match step.act {
+                Act::Write(value) | Act::Swap(_, value) | Act::MaySwap(_, value) => (false, value),
+                Act::Push(item) | Act::Add(item) => (true, item),
+                Act::AppendText(_) | Act::Pay(_) | Act::Receive(_) => return Err(HIDDEN),
+                Act::Take(_) | Act::Release(_) | Act::TakeRefused(_) => return Err(HIDDEN),
+                Act::ReleaseRefused(_) | Act::MayTake(_) | Act::MayRelease(_) => {
+                    return Err(HIDDEN);
+                }
+                _ => continue,
+            };
+            let found = writers.entry((step.key, is_item, number)).or_default();
+            if found.last() != Some(&Some(place)) {
+                found.push(Some(place));
+            }
+        }
+    }
+    let (mut sources, mut count) = (Vec::new(), 0);
+    for (reader, op) in (0..).zip(ops) {
+        for (at, step) in op.steps.iter().enumerate() {
+            if op.steps[..at].iter().any(|own| own.key == step.key && own.act.mutates()) {
+                continue;
+            }
+            let is_beside = matches!(step.act, Act::Among(_));
+            let mut add = |is_item: bool, number: u32| {
+                let all = writers.get(&(step.key, is_item, number)).map_or(&[][..], |all| all);
+                let mut all: Vec<_> =
+                    all.iter().copied().filter(|writer| *writer != Some(reader)).collect();
+                let first = start[step.key as usize];
+                let was_there = match is_item {
+                    true => machine.sequences.items(first).contains(&number),
+                    false => first == number,
+                };
+                if was_there {
+                    all.insert(0, None);
+                }
+                count += 1 + all.len();
+                let key = (!is_item).then_some(step.key);
+                sources.push(Source { reader, key, is_beside, writers: all });
+            };
+            match step.act {
+                Act::Read(value) | Act::Swap(value, _) => add(false, value),
+                Act::Among(values) => {
+                    machine.sequences.items(values).iter().for_each(|value| add(false, *value));
+                }
+                Act::Has(item) | Act::Pop(item) => add(true, item),
+                Act::Items(sequence) => {
+                    machine.sequences.items(sequence).iter().for_each(|item| add(true, *item));
+                }
+                _ => {}
+            }
+        }
+        if count > SOURCES_MAX {
+            return Err(MANY);
+        }
+    }
+    Ok(sources)
+}
+
+/// A relation as a set of predecessors for each operation.
+#[derive(Clone, Debug)]
+pub(crate) struct Relation {
+    words: usize,
+    rows: Vec<u64>,
+}
+
+impl Relation {
+    pub fn new(count: usize, pairs: &[(u32, u32)]) -> Self {
+        let words = count.div_ceil(64);
+        let mut relation = Relation { words, rows: vec![0; words * count] };
+        for (first, second) in pairs {
+            relation.add(*first, *second);
+        }
+        relation
+    }
+
+    /// Adds a pair; whether it was not there.
+    fn add(&mut self, first: u32, second: u32) -> bool {
+        let word = &mut self.rows[second as usize * self.words + first as usize / 64];
+        let bit = 1 << (first % 64);
+        let is_new = *word & bit == 0;
+        *word |= bit;
+        is_new
+    }
+
+    pub fn has(&self, first: u32, second: u32) -> bool {
+        self.rows[second as usize * self.words + first as usize / 64] & (1 << (first % 64)) != 0
+    }
+
+    /// Adds what follows by going from pair to pair (Warshall 1962).
+    pub fn close(&mut self) {
+        let words = self.words;
+        let mut row = vec![0; words];
+        for middle in 0..self.rows.len().checked_div(words).unwrap_or(0) {
+            row.copy_from_slice(&self.rows[middle * words..][..words]);
+            for second in self.rows.chunks_exact_mut(words) {
+                if second[middle / 64] & (1 << (middle % 64)) != 0 {
+                    second.iter_mut().zip(&row).for_each(|(word, more)| *word |= more);
+                }
+            }
+        }
+    }
+
+    /// The number of operations before an operation.
+    fn size(&self, op: u32) -> u32 {
+        let row = &self.rows[op as usize * self.words..][..self.words];
+        row.iter().map(|word| word.count_ones()).sum()
+    }
+
+    /// The pairs among these operations, renumbered by their order in `kept`, without those that
+    /// follow from others; an operation before itself stays so.
+    pub fn among(&self, kept: &[u32]) -> Pairs {
+        let mut order: Vec<(u32, u32)> =
+            (0..).zip(kept).map(|(place, op)| (self.size(*op), place)).collect();
+        compact_sort::pairs(&mut order);
+        let mut pairs = Vec::new();
+        for second in 0..kept.len() as u32 {
+            let op = kept[second as usize];
+            if self.has(op, op) {
+                pairs.push((second, second));
+                continue;
+            }
+            let mut covered = vec![0; self.words];
+            for (_, first) in order.iter().rev() {
+                let other = kept[*first as usize];
+                let is_covered = covered[other as usize / 64] & (1_u64 << (other % 64)) != 0;
+                if self.has(other, op) && !is_covered {
+                    pairs.push((*first, second));
+                    let row = &self.rows[other as usize * self.words..][..self.words];
+                    covered.iter_mut().zip(row).for_each(|(word, more)| *word |= more);
+                }
+            }
+        }
+        pairs
+    }
+}
+
+/// More operations than this are not saturated: it costs the third power.
+pub(crate) const SATURATE_MAX: usize = 1024;
+
+/// The time that closing and saturating a relation of so many operations takes, in steps of a search.
+pub(crate) fn cost(count: usize) -> u64 {
+    if count > SATURATE_MAX { 0 } else { (count * count / 4) as u64 }
+}
+
+/// Adds to pairs what follows where only one operation can have written what was read: the reader
+/// comes after it, and another writer of that key comes before it or after the reader (the bad
+/// patterns of Bouajjani et al. 2017, as a fixed point).
+pub(crate) fn saturate(ops: &[Op], machine: &Machine, start: &[u32], pairs: Pairs) -> Pairs {
+    if ops.len() > SATURATE_MAX {
+        return pairs;
+    }
+    let Ok(mut sources) = sources(ops, machine, start) else { return pairs };
+    let mut overwriters: BTreeMap<u32, Vec<u32>> = BTreeMap::new();
+    for (place, op) in (0..).zip(ops) {
+        for step in &op.steps {
+            let of_key = overwriters.entry(step.key).or_default();
+            let writes = match step.act {
+                Act::Write(_) => true,
+                Act::Swap(..) => step.act.mutates(),
+                _ => false,
+            };
+            if writes && op.whole == Whole::Done && of_key.last() != Some(&place) {
+                of_key.push(place);
+            }
+        }
+    }
+    let mut relation = Relation::new(ops.len(), &pairs);
+    let certain = |op: u32| ops[op as usize].required;
+    for source in &sources {
+        if let [Some(writer)] = source.writers[..]
+            && certain(writer)
+            && certain(source.reader)
+        {
+            relation.add(writer, source.reader);
+        }
+        // A value that nobody wrote is read in no order.
+        if source.writers.is_empty() && certain(source.reader) {
+            relation.add(source.reader, source.reader);
+        }
+    }
+    relation.close();
+    // Of values side by side none was written after another that its writer had met.
+    for source in sources.iter().filter(|source| source.is_beside) {
+        let ([Some(writer)], Some(key)) = (&source.writers[..], source.key) else { continue };
+        let reader = source.reader;
+        for other in overwriters.get(&key).into_iter().flatten() {
+            if *other != reader && other != writer && relation.has(*writer, *other) {
+                relation.add(reader, *other);
+            }
+        }
+    }
+    sources.retain(|source| !source.is_beside);
+    loop {
+        relation.close();
+        let mut any = false;
+        for source in &sources {
+            let ([writer], Some(key)) = (&source.writers[..], source.key) else { continue };
+            let reader = source.reader;
+            if !certain(reader) || !writer.is_none_or(certain) {
+                continue;
+            }
+            for other in overwriters.get(&key).into_iter().flatten() {
+                if *other == reader || Some(*other) == *writer {
+                    continue;
+                }
+                let after = writer.is_none_or(|writer| relation.has(writer, *other));
+                if after {
+                    any |= relation.add(reader, *other);
+                }
+                if let Some(writer) = writer
+                    && certain(*other)
+                    && relation.has(*other, reader)
+                {
+                    any |= relation.add(*other, *writer);
+                }
+            }
+        }
+        if !any {
+            break;
+        }
+    }
+    let all: Vec<u32> = (0..ops.len() as u32).collect();
+    relation.among(&all)
+}

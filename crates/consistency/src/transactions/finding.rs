@@ -1,0 +1,272 @@
+//! The anomalies of transactions by the names that the literature has for them, and what each excludes.
+
+use stdx::{Phrase, Say, phrase, worded};
+
+use super::anomaly::{Anomaly, Wrong};
+use super::cycles::Hop;
+use super::graph::Kind;
+use super::inference::{NOBODY, Observed, Read};
+use super::isolation::{Base, Isolation, Reach};
+use crate::history::label::client_phrase;
+use crate::history::{History, short};
+
+/// The most characters of a value in a sentence.
+const VALUE_MAX: usize = 60;
+
+/// An anomaly that breaks a level of isolation.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Finding {
+    /// The anomaly by its place in the graph of dependencies.
+    pub anomaly: Anomaly,
+    /// The narrower name that it has, too.
+    pub also: Option<Anomaly>,
+    /// The name, with `-process` or `-realtime` where it takes the order of sessions or real time.
+    pub name: String,
+    /// The circle: each transaction depends on the one before, and the first on the last.
+    pub circle: Vec<Dependency>,
+    /// The operations that it takes, in the order of their calls.
+    pub culprits: Vec<u32>,
+    /// Why, in one sentence.
+    pub explanation: String,
+    /// The levels of isolation that it excludes.
+    pub excludes: Vec<Isolation>,
+}
+
+/// A dependency between two operations of a history, by their places.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Dependency {
+    /// The one that comes first.
+    pub from: u32,
+    /// The one that comes after it.
+    pub to: u32,
+    /// The kind.
+    pub kind: Kind,
+    /// Why, in words.
+    pub why: String,
+}
+
+impl Dependency {
+    /// True if it comes from reading or writing this key.
+    pub fn is_about(&self, key: &str) -> bool {
+        names_key(&self.why, key)
+    }
+}
+
+/// A key in a sentence. A bare number would be taken for a value or a client.
+fn key_words(key: &str) -> Phrase {
+    let is_number = key.parse::<i64>().is_ok();
+    if is_number { phrase!("key {0}", key) } else { Phrase::Plain(key.to_owned()) }
+}
+
+/// True if the reason for a dependency is about this key. [`Dependency`] is released without a field for it.
+pub(crate) fn names_key(why: &str, key: &str) -> bool {
+    let key = key_words(key).english();
+    [" read ", " wrote "].iter().any(|verb| why.contains(&[verb, &*key, " "].concat()))
+}
+
+/// The name of a circle.
+pub(super) fn name(circle: &[Hop]) -> (Anomaly, Reach) {
+    let has = |kind: Kind| circle.iter().any(|hop| hop.kind == kind);
+    let anti: Vec<bool> = circle.iter().map(|hop| hop.kind == Kind::Anti).collect();
+    let follows = (0..anti.len()).any(|at| anti[at] && anti[(at + 1) % anti.len()]);
+    let anomaly = match anti.iter().filter(|is_anti| **is_anti).count() {
+        0 if has(Kind::Read) => Anomaly::G1c,
+        0 => Anomaly::G0,
+        1 => Anomaly::GSingle,
+        _ if follows => Anomaly::G2Item,
+        _ => Anomaly::GNonadjacent,
+    };
+    let reach = match (has(Kind::Time), has(Kind::Session)) {
+        (true, _) => Reach::Time,
+        (_, true) => Reach::Session,
+        _ => Reach::Nothing,
+    };
+    (anomaly, reach)
+}
+
+/// The narrower name of a circle, where it has one.
+fn also(circle: &[Hop]) -> Option<Anomaly> {
+    use Kind::{Anti, Read, Write};
+    let kinds: Vec<Kind> = circle.iter().map(|hop| hop.kind).collect();
+    match (&kinds[..], circle) {
+        ([Anti, Write] | [Write, Anti], [one, other]) if one.key == other.key => {
+            Some(Anomaly::LostUpdate)
+        }
+        ([Anti, Read] | [Read, Anti], _) => Some(Anomaly::FracturedRead),
+        ([Anti, Anti], [one, other]) if one.key != other.key => Some(Anomaly::WriteSkew),
+        ([Anti, Read, Anti, Read] | [Read, Anti, Read, Anti], _) => Some(Anomaly::LongFork),
+        _ => None,
+    }
+}
+
+/// The finding that a circle, or something wrong, is. `assumed` is the order that was needed to infer it.
+pub(super) fn found(
+    history: &History,
+    observed: &Observed,
+    wrong: &Wrong,
+    circle: &[Hop],
+    assumed: Reach,
+) -> Finding {
+    // A dirty update shows only in a read of the aborted write.
+    let dirty = Some(wrong.anomaly).filter(|anomaly| *anomaly == Anomaly::DirtyUpdate);
+    let (anomaly, reach) = match circle {
+        [] if dirty.is_some() => (Anomaly::G1a, Reach::Nothing),
+        [] => (wrong.anomaly, Reach::Nothing),
+        circle => name(circle),
+    };
+    let reach = reach.max(assumed);
+    let record = |by: u32| observed.transactions[by as usize].record;
+    let who = |by: u32| client_phrase(history, history.records[record(by) as usize].client);
+    let key = |key: u32| key_words(&observed.keys[key as usize].name);
+    let mut by = wrong.by.clone();
+    let tell = |hop: &Hop| {
+        let (from, to, key) = (who(hop.from), who(hop.to), key(hop.key));
+        let (reader, writer) =
+            (&observed.transactions[hop.from as usize], &observed.transactions[hop.to as usize]);
+        // A stale read comes before the write in the order of versions, but not in time.
+        let is_stale = writer.returned.is_some_and(|returned| returned < reader.call);
+        let why = match hop.kind {
+            Kind::Anti if is_stale && reader.client == writer.client => {
+                phrase!("{0} read {1} and missed its own earlier write", from, key)
+            }
+            Kind::Anti if is_stale => {
+                phrase!("{0} read {1} and missed the write of {2}", from, key, to)
+            }
+            Kind::Write => phrase!("{0} wrote {1} after {2}", to, key, from),
+            Kind::Read => phrase!("{0} read {1} as {2} had written it", to, key, from),
+            Kind::Anti => phrase!("{0} read {1} before {2} wrote it", from, key, to),
+            Kind::Session => phrase!("{0} went on after this", to),
+            Kind::Time | Kind::Through => phrase!("{0} had returned when {1} called", from, to),
+        };
+        Dependency {
+            from: record(hop.from),
+            to: record(hop.to),
+            kind: hop.kind,
+            why: why.english(),
+        }
+    };
+    let told: Vec<Dependency> = circle.iter().map(tell).collect();
+    for hop in circle {
+        by.extend([hop.from, hop.to]);
+        // The order of two writes is what a third saw.
+        let about = &observed.keys[hop.key as usize];
+        if hop.kind == Kind::Write && about.is_list {
+            by.push(about.reader);
+        }
+    }
+    by.retain(|by| *by != NOBODY);
+    stdx::compact_sort::numbers(&mut by);
+    by.dedup();
+    let name = match reach {
+        Reach::Nothing => anomaly.name().to_owned(),
+        Reach::Session => worded!("{0}-process", anomaly.name()),
+        Reach::Time => worded!("{0}-realtime", anomaly.name()),
+    };
+    let why = match &told[..] {
+        [] => because(observed, wrong, &who),
+        told => {
+            const TOLD_MAX: usize = 4;
+            let mut why: Vec<&str> = told.iter().take(TOLD_MAX).map(|one| &*one.why).collect();
+            why.extend((told.len() > TOLD_MAX).then_some("and so on"));
+            Phrase::Plain(why.join(", "))
+        }
+    };
+    let readers =
+        circle.iter().filter(|hop| !observed.transactions[hop.from as usize].writes).count();
+    let mut excludes = Isolation::excluded(anomaly, reach, readers);
+    // One transaction missed a write of another that it had read from, or that came before it.
+    if anomaly == Anomaly::GSingle
+        && circle.len() == 2
+        && circle.iter().all(|hop| hop.kind != Kind::Write)
+    {
+        excludes.insert(0, Isolation { base: Base::ReadAtomic, reach });
+    }
+    Finding {
+        anomaly,
+        also: dirty.or(also(circle)),
+        explanation: phrase!("{0}: {1}.", name, why).english(),
+        name,
+        circle: told,
+        culprits: by.iter().map(|by| record(*by)).collect(),
+        excludes,
+    }
+}
+
+/// Why something is wrong without a circle. `who` names the client of a transaction.
+fn because(observed: &Observed, wrong: &Wrong, who: &dyn Fn(u32) -> Phrase) -> Phrase {
+    let by: Vec<u32> = wrong.by.iter().copied().filter(|by| *by != NOBODY).collect();
+    let (first, last) = (who(by[0]), who(by[by.len() - 1]));
+    let key = key_words(&observed.keys[wrong.key as usize].name);
+    let value = if wrong.value.is_empty() { "nil".into() } else { short(&wrong.value, VALUE_MAX) };
+    let read = phrase!("{0} read {1} in {2}", last, value, key);
+    let client = |by: u32| observed.transactions[by as usize].client;
+    let is_unrepeatable = || {
+        let own = |read: &&Read| (read.by, read.key) == (by[by.len() - 1], wrong.key);
+        let mut versions = observed.reads.iter().filter(own).map(|read| read.version);
+        versions.next().is_some_and(|first| versions.any(|other| other != first))
+    };
+    match wrong.anomaly {
+        Anomaly::G1a | Anomaly::DirtyUpdate => {
+            phrase!("{0}, which {1} had written in a transaction that aborted", read, first)
+        }
+        Anomaly::G1b => {
+            phrase!("{0}, which was not the last write of the transaction of {1}", read, first)
+        }
+        Anomaly::Internal => phrase!("{0}, against what its own transaction had written", read),
+        Anomaly::GarbageRead => phrase!("{0}, which nobody had written", read),
+        Anomaly::FutureRead => phrase!("{0}, which its own transaction wrote only later", read),
+        Anomaly::DuplicateElements => phrase!("{0} twice, though it was appended once", read),
+        Anomaly::IncompatibleOrder if !wrong.value.is_empty() => {
+            phrase!("{0} without what {1} had appended before it", read, first)
+        }
+        Anomaly::IncompatibleOrder if client(by[0]) == client(by[1]) => {
+            phrase!("{0} read {1} twice, in orders that exclude each other", first, key)
+        }
+        Anomaly::IncompatibleOrder => {
+            phrase!("{0} and {1} read {2} in orders that exclude each other", first, last, key)
+        }
+        Anomaly::LostUpdate => {
+            let claim = |by: u32| {
+                let mut reads = observed.reads.iter().filter(|read| read.claims);
+                reads.find(|read| (read.by, read.key) == (by, wrong.key)).map(|read| read.version)
+            };
+            let other = who(by[1]);
+            if claim(by[0]) == claim(by[1]) {
+                phrase!(
+                    "{0} and {1} read {2} and wrote it without seeing each other",
+                    first,
+                    other,
+                    key
+                )
+            } else {
+                phrase!(
+                    "{0} read {1} and wrote it, and missed the write of {2} in between",
+                    first,
+                    key,
+                    other
+                )
+            }
+        }
+        Anomaly::FracturedRead if is_unrepeatable() => {
+            phrase!("{0} read two versions of {1} in one transaction", last, key)
+        }
+        Anomaly::FracturedRead if by.len() == 2 => {
+            phrase!(
+                "{0} read from the transaction of {1}, but missed its write of {2}",
+                last,
+                first,
+                key
+            )
+        }
+        Anomaly::Vanishing if by.len() == 2 => {
+            phrase!(
+                "{0} read from the transaction of {1}, and then missed its write of {2}",
+                last,
+                first,
+                key
+            )
+        }
+        Anomaly::FracturedRead => "a transaction saw a part of what another wrote".said(),
+        _ => "a transaction saw a write of another, and then not what came with it".said(),
+    }
+}

@@ -1,0 +1,96 @@
+//! Verdicts on histories whose known dependencies have no forbidden circle, and whose order of versions is
+//! not wholly known.
+
+use stdx::worded;
+
+use super::anomaly::Wrong;
+use super::finding::{Finding, found};
+use super::graph::{Kind, View};
+use super::isolation::{Base, Isolation, Reach};
+use super::level_check::{ANTI, Judged, Transactions, order_of};
+use super::version_search::{Chain, Conflict, Versions};
+
+const REACHES: [Reach; 3] = [Reach::Nothing, Reach::Session, Reach::Time];
+
+/// The view that has no circle if a level holds; for parallel snapshot isolation and update serializability,
+/// the view of the next stronger level.
+pub(super) fn view_of(base: Base, reach: Reach) -> View {
+    let anti = if base > Base::ReadAtomic { ANTI } else { 0 };
+    let is_split = matches!(base, Base::ParallelSnapshotIsolation | Base::SnapshotIsolation);
+    View { is_split, ..View::of(Kind::Write.bit() | Kind::Read.bit() | anti | order_of(reach)) }
+}
+
+impl Finding {
+    /// The finding as one of several: its circle rests on an order of versions that is not known.
+    pub(super) fn in_every_order(mut self) -> Self {
+        self.explanation =
+            worded!("{0} Every other order of these writes has a cycle too.", self.explanation);
+        self
+    }
+}
+
+impl Transactions<'_> {
+    /// Judges a level over all orders of versions; `None` if that stays open.
+    pub(super) fn judge_unordered(&self, Isolation { base, reach }: Isolation) -> Option<Judged> {
+        if matches!(base, Base::MonotonicAtomicView | Base::ReadAtomic) {
+            return Some(self.atomic(Isolation { base, reach }));
+        }
+        let (chains, mut conflict) = (Chain::all(&self.observed), None);
+        // A stronger order leaves fewer choices, and so is searched faster.
+        for stronger in REACHES.into_iter().rev().filter(|other| self.implies(*other, reach)) {
+            let view = view_of(base, stronger);
+            match self.search(view, &chains) {
+                Ok(ranks) => return Some(Judged::Holds(self.ranked(&|node| ranks[node], view))),
+                Err(found) => conflict = found,
+            }
+        }
+        let is_exact = base == Base::SnapshotIsolation || base >= Base::RepeatableRead;
+        let finding = self.explain(conflict.filter(|_| is_exact)?, Isolation { base, reach })?;
+        Some(Judged::Broken(Box::new(finding)))
+    }
+
+    /// True if whatever keeps one order keeps the other.
+    pub(super) fn implies(&self, one: Reach, other: Reach) -> bool {
+        one >= other && (self.graph.is_timely || (one, other) != (Reach::Time, Reach::Session))
+    }
+
+    fn search(&self, view: View, chains: &[Chain]) -> Result<Vec<u32>, Option<Conflict>> {
+        if !self.pay_for_passes() {
+            return Err(None);
+        }
+        let mut versions = Versions::new(&self.observed, &self.graph, view, chains).ok_or(None)?;
+        self.within(versions.steps, |steps| {
+            versions.steps = *steps;
+            let found = versions.search();
+            *steps = versions.steps;
+            found
+        })
+    }
+
+    /// The weakest level that the writes of a conflict break, with the circle of their likeliest order.
+    fn explain(&self, conflict: Conflict, asked: Isolation) -> Option<Finding> {
+        let chains = conflict.chains();
+        let reaches = REACHES.into_iter().filter(|reach| self.implies(asked.reach, *reach));
+        let (Isolation { base, reach }, conflict) = reaches
+            .flat_map(|reach| {
+                [Base::SnapshotIsolation, asked.base].map(|base| Isolation { base, reach })
+            })
+            .find_map(|level| {
+                Some((level, self.search(view_of(level.base, level.reach), &chains).err()??))
+            })
+            .unwrap_or((asked, conflict));
+        let known = view_of(Base::ReadCommitted, reach);
+        let ranks = Versions::new(&self.observed, &self.graph, known, &[])?.ranks;
+        let mut edges = Vec::new();
+        for [one, other] in &conflict.pairs {
+            let is_first = ranks[one.first as usize] < ranks[other.first as usize];
+            edges.extend(if is_first { one.before(other) } else { other.before(one) });
+        }
+        let (wrong, circle) = self.broken(&self.graph.with_edges(&edges), base, reach).ok()??;
+        let wrong = Wrong { by: conflict.transactions, ..wrong };
+        let mut finding = found(self.history, &self.observed, &wrong, &circle, reach);
+        // Another order may have a milder circle, so only what was proved of all orders is excluded.
+        finding.excludes.retain(|level| level.base == base || level.base >= Base::RepeatableRead);
+        Some(finding.in_every_order())
+    }
+}

@@ -1,0 +1,347 @@
+//! The search for an order of versions where reads do not show it, as with registers that are written unread.
+//!
+//! Writers of a key form *chains*: each read the version of the one before. Of two chains one comes first,
+//! and either choice adds edges to the dependency graph. A level holds exactly if some choice for all pairs
+//! leaves no circle. That is NP-complete, but in recorded histories choices affect only their neighbours in
+//! time. So the search keeps one topological order, at first close to real time, and chooses only for chains
+//! that overlap in it. A circle takes back the latest guess that it rests on, and no unrelated one.
+
+use std::cmp::Reverse;
+use std::collections::BinaryHeap;
+
+use stdx::compact_sort::{self, pair};
+
+use super::graph::{Edge, Graph, Kind, View};
+use super::inference::{NOBODY, Observed};
+
+/// The steps of one search: so many, and so many more for each transaction.
+const STEPS: u64 = 5_000_000;
+const STEPS_EACH: u64 = 2_000;
+/// The steps that a choice counts for, which bounds their memory too.
+const CHOICE_STEPS: u64 = 200;
+/// In the place of a choice: the edge is in the graph itself.
+const GIVEN: u32 = u32::MAX;
+
+/// Versions of a key that follow each other directly.
+#[derive(Clone)]
+pub(super) struct Chain {
+    key: u32,
+    pub first: u32,
+    last: u32,
+    /// The readers of the last version.
+    readers: Vec<u32>,
+    /// True if its first writer read the version before all chains.
+    is_initial: bool,
+}
+
+impl Chain {
+    /// The chains of all keys, by key. No two writers may have read the same version.
+    pub fn all(observed: &Observed) -> Vec<Chain> {
+        let mut reads: Vec<_> = observed.reads.iter().collect();
+        compact_sort::by_number(&mut reads, |read| pair(read.key, read.writer));
+        let reads_of = |key: u32, writer: u32| {
+            let from = reads.partition_point(|read| (read.key, read.writer) < (key, writer));
+            reads[from..].iter().take_while(move |read| (read.key, read.writer) == (key, writer))
+        };
+        let mut chains = Vec::new();
+        for (key, about) in (0..).zip(&observed.keys).filter(|(_, key)| key.others.len() > 1) {
+            let next = |writer| reads_of(key, writer).find(|read| read.claims).map(|read| read.by);
+            let initial = next(about.order.last().copied().unwrap_or(NOBODY));
+            let mut followers: Vec<u32> = about.others.iter().filter_map(|by| next(*by)).collect();
+            compact_sort::numbers(&mut followers);
+            for &first in about.others.iter().filter(|by| followers.binary_search(by).is_err()) {
+                let last =
+                    std::iter::successors(Some(first), |by| next(*by)).last().unwrap_or(first);
+                let readers = reads_of(key, last).map(|read| read.by).collect();
+                chains.push(Chain {
+                    key,
+                    first,
+                    last,
+                    readers,
+                    is_initial: initial == Some(first),
+                });
+            }
+        }
+        chains
+    }
+
+    /// The dependencies that arise if another chain comes after this one.
+    pub fn before(&self, other: &Chain) -> impl Iterator<Item = Edge> {
+        let (to, key) = (other.first, self.key);
+        let readers = self.readers.iter().map(|reader| (*reader, Kind::Anti));
+        let sources = [(self.last, Kind::Write)].into_iter().chain(readers);
+        sources.filter(move |(from, _)| *from != to).map(move |(from, kind)| Edge {
+            from,
+            to,
+            kind,
+            key,
+        })
+    }
+}
+
+/// The proof that every order of versions has a circle.
+pub(super) struct Conflict {
+    /// Pairs of chains: however these are ordered, there is a circle.
+    pub pairs: Vec<[Chain; 2]>,
+    /// The transactions on those circles.
+    pub transactions: Vec<u32>,
+}
+
+impl Conflict {
+    /// Its chains, each once, by key.
+    pub fn chains(&self) -> Vec<Chain> {
+        let mut chains = self.pairs.as_flattened().to_vec();
+        compact_sort::by_number(&mut chains, |chain| pair(chain.key, chain.first));
+        chains.dedup_by_key(|chain| (chain.key, chain.first));
+        chains
+    }
+}
+
+/// One chain before another.
+#[derive(Default)]
+struct Choice {
+    chains: [u32; 2],
+    /// The guesses that it rests on; a guess rests on itself.
+    guesses: Vec<u32>,
+    is_withdrawn: bool,
+    /// The circle that ruled out the opposite.
+    reason: Circle,
+}
+
+/// The nodes of a circle, each with the choice that made the edge which leaves it.
+type Circle = Vec<(u32, u32)>;
+
+/// A search in one view of the graph, which has no circle by itself.
+pub(super) struct Versions<'a> {
+    graph: &'a Graph,
+    view: View,
+    chains: &'a [Chain],
+    /// The nodes in topological order, and the rank of each in it.
+    order: Vec<u32>,
+    pub ranks: Vec<u32>,
+    /// By node, the targets of chosen edges with their choices.
+    chosen: Vec<Vec<(u32, u32)>>,
+    choices: Vec<Choice>,
+    /// By node, the node and choice from which the current walk reached it.
+    came: Vec<Option<(u32, u32)>>,
+    pub steps: u64,
+}
+
+impl<'a> Versions<'a> {
+    /// Orders the nodes as closely to real time as the graph allows; `None` if the view has a circle.
+    pub fn new(
+        observed: &Observed,
+        graph: &'a Graph,
+        view: View,
+        chains: &'a [Chain],
+    ) -> Option<Self> {
+        let count = graph.nodes(view) as usize;
+        let entry = |node: u32| {
+            let is_snapshot = view.is_split && node.is_multiple_of(2);
+            let transaction = observed.transactions.get(Graph::place(view, node) as usize);
+            let moment = transaction
+                .map_or(0, |one| one.returned.filter(|_| !is_snapshot).unwrap_or(one.call));
+            Reverse((moment, node))
+        };
+        let mut incoming = vec![0_u32; count];
+        (0..count as u32)
+            .flat_map(|node| graph.targets(view, node))
+            .for_each(|to| incoming[to as usize] += 1);
+        let mut ready = BinaryHeap::new();
+        (0..count as u32)
+            .filter(|node| incoming[*node as usize] == 0)
+            .for_each(|node| ready.push(entry(node)));
+        let (mut order, mut ranks) = (Vec::with_capacity(count), vec![0; count]);
+        while let Some(Reverse((_, node))) = ready.pop() {
+            ranks[node as usize] = order.len() as u32;
+            order.push(node);
+            for to in graph.targets(view, node) {
+                incoming[to as usize] -= 1;
+                if incoming[to as usize] == 0 {
+                    ready.push(entry(to));
+                }
+            }
+        }
+        (order.len() == count).then(|| Versions {
+            graph,
+            view,
+            chains,
+            order,
+            ranks,
+            chosen: vec![Vec::new(); count],
+            choices: Vec::new(),
+            came: vec![None; count],
+            steps: STEPS + STEPS_EACH * u64::from(graph.transactions),
+        })
+    }
+
+    /// The rank of each node in an order in which no two chains of a key overlap.
+    ///
+    /// # Errors
+    /// There is no such order; `None` if the steps ran out first.
+    pub fn search(&mut self) -> Result<Vec<u32>, Option<Conflict>> {
+        let chains = self.chains;
+        let all: Vec<u32> = (0..chains.len() as u32).collect();
+        let by_key = all.chunk_by(|a, b| chains[*a as usize].key == chains[*b as usize].key);
+        let mut by_key: Vec<Vec<u32>> = by_key.map(<[u32]>::to_vec).collect();
+        loop {
+            let before = self.choices.len();
+            for of_key in &mut by_key {
+                while self.separate(of_key)? {}
+            }
+            if self.choices.len() == before {
+                return Ok(std::mem::take(&mut self.ranks));
+            }
+        }
+    }
+
+    /// Chooses an order for neighbouring chains of one key that overlap; false if none do.
+    fn separate(&mut self, of_key: &mut Vec<u32>) -> Result<bool, Option<Conflict>> {
+        let (chains, before) = (self.chains, self.choices.len());
+        self.spend(of_key.len() as u64 * 4)?;
+        let start = |search: &Self, chain: &u32| {
+            let Chain { first, is_initial, .. } = chains[*chain as usize];
+            pair(u32::from(!is_initial), search.ranks[search.node(first, true) as usize])
+        };
+        compact_sort::by_number(of_key, |chain| start(self, chain));
+        for both in of_key.windows(2) {
+            // An earlier choice of this pass may have swapped them.
+            let is_sorted = start(self, &both[0]) < start(self, &both[1]);
+            let (one, other) = (&chains[both[0] as usize], &chains[both[1] as usize]);
+            let is_backward =
+                |(from, to): (u32, u32)| self.ranks[from as usize] > self.ranks[to as usize];
+            if is_sorted && one.before(other).filter_map(|edge| self.ends(edge)).any(is_backward) {
+                let guesses =
+                    if one.is_initial { Vec::new() } else { vec![self.choices.len() as u32] };
+                self.choose(Choice { chains: [both[0], both[1]], guesses, ..Choice::default() })?;
+            }
+        }
+        Ok(self.choices.len() > before)
+    }
+
+    /// Adds the edges of a choice, and reverses guesses until there is no circle.
+    fn choose(&mut self, choice: Choice) -> Result<(), Option<Conflict>> {
+        let mut pending = vec![self.choices.len() as u32];
+        self.choices.push(choice);
+        while let Some(&number) = pending.last() {
+            self.spend(CHOICE_STEPS)?;
+            let Some(reason) = self.add_edges(number) else {
+                pending.pop();
+                continue;
+            };
+            let involved =
+                reason.iter().filter_map(|(_, choice)| self.choices.get(*choice as usize));
+            let mut guesses: Vec<u32> =
+                involved.flat_map(|choice| &choice.guesses).copied().collect();
+            self.spend((guesses.len() + reason.len()) as u64 * 8)?;
+            compact_sort::numbers(&mut guesses);
+            guesses.dedup();
+            let Some(latest) = guesses.pop() else { return Err(Some(self.conflict(reason))) };
+            self.choices[latest as usize].is_withdrawn = true;
+            let [one, other] = self.choices[latest as usize].chains;
+            pending.push(self.choices.len() as u32);
+            self.choices.push(Choice {
+                chains: [other, one],
+                guesses,
+                is_withdrawn: false,
+                reason,
+            });
+        }
+        Ok(())
+    }
+
+    /// Adds the edges of a choice that still stands, up to the first that would close a circle.
+    fn add_edges(&mut self, choice: u32) -> Option<Circle> {
+        if !stands(&self.choices, choice) {
+            return None;
+        }
+        let chains = self.chains;
+        let [one, other] =
+            self.choices[choice as usize].chains.map(|chain| &chains[chain as usize]);
+        for edge in one.before(other) {
+            let Some((from, to)) = self.ends(edge) else { continue };
+            if let Some(circle) = self.reorder(from, to, choice) {
+                return Some(circle);
+            }
+            self.chosen[from as usize].push((to, choice));
+        }
+        None
+    }
+
+    /// Moves `to`, and all that it leads to, behind `from`; the circle if it leads to `from` itself.
+    fn reorder(&mut self, from: u32, to: u32, choice: u32) -> Option<Circle> {
+        let (low, high) = (self.ranks[to as usize], self.ranks[from as usize]);
+        if low > high {
+            return None;
+        }
+        self.came[to as usize] = Some((from, choice));
+        let (mut reached, mut at) = (vec![to], 0);
+        while at < reached.len() && self.came[from as usize].is_none() {
+            let node = reached[at];
+            at += 1;
+            self.chosen[node as usize].retain(|(_, choice)| stands(&self.choices, *choice));
+            let given = self.graph.targets(self.view, node).map(|next| (next, GIVEN));
+            for (next, choice) in given.chain(self.chosen[node as usize].iter().copied()) {
+                self.steps = self.steps.saturating_sub(1);
+                if self.ranks[next as usize] <= high && self.came[next as usize].is_none() {
+                    self.came[next as usize] = Some((node, choice));
+                    reached.push(next);
+                }
+            }
+        }
+        let back = |&(node, _): &(u32, u32)| self.came[node as usize].filter(|_| node != from);
+        let circle: Circle = std::iter::successors(self.came[from as usize], back).collect();
+        if circle.is_empty() {
+            self.steps = self.steps.saturating_sub(u64::from(high - low) / 4);
+            let window = self.order[low as usize..=high as usize].iter();
+            let (mut kept, moved): (Vec<u32>, Vec<u32>) =
+                window.partition(|node| self.came[**node as usize].is_none());
+            kept.extend(moved);
+            for (rank, node) in (low..).zip(kept) {
+                (self.order[rank as usize], self.ranks[node as usize]) = (node, rank);
+            }
+        }
+        reached.iter().for_each(|node| self.came[*node as usize] = None);
+        (!circle.is_empty()).then_some(circle)
+    }
+
+    /// Collects all that a circle without guesses rests on.
+    fn conflict(&self, mut open: Circle) -> Conflict {
+        let mut conflict = Conflict { pairs: Vec::new(), transactions: Vec::new() };
+        let mut is_seen = vec![false; self.choices.len()];
+        while let Some((node, choice)) = open.pop() {
+            let place = Graph::place(self.view, node);
+            conflict.transactions.extend((place < self.graph.transactions).then_some(place));
+            if choice != GIVEN && !std::mem::replace(&mut is_seen[choice as usize], true) {
+                let Choice { chains, reason, .. } = &self.choices[choice as usize];
+                let chains = chains.map(|chain| self.chains[chain as usize].clone());
+                conflict
+                    .transactions
+                    .extend(chains.iter().flat_map(|chain| [chain.first, chain.last]));
+                conflict.pairs.push(chains);
+                open.extend(reason);
+            }
+        }
+        conflict
+    }
+
+    fn spend(&mut self, steps: u64) -> Result<(), Option<Conflict>> {
+        self.steps = self.steps.checked_sub(steps).ok_or(None)?;
+        Ok(())
+    }
+
+    fn node(&self, transaction: u32, is_commit: bool) -> u32 {
+        if self.view.is_split { transaction * 2 + u32::from(is_commit) } else { transaction }
+    }
+
+    /// The nodes that an edge connects, if the view has its kind.
+    fn ends(&self, edge: Edge) -> Option<(u32, u32)> {
+        let from = self.node(edge.from, edge.kind != Kind::Anti);
+        Some((from, self.graph.step(self.view, from, &edge)?))
+    }
+}
+
+/// True if no guess that a choice rests on is withdrawn.
+fn stands(choices: &[Choice], choice: u32) -> bool {
+    choices[choice as usize].guesses.iter().all(|guess| !choices[*guess as usize].is_withdrawn)
+}
