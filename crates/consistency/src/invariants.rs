@@ -44,22 +44,22 @@ impl Invariant {
     pub fn judge(self, history: &History, bounds: &Bounds) -> Verdict {
         let records = &history.records;
         if self == Invariant::Unique || records.iter().all(|record| record.key == records[0].key) {
-            return self.of_one(history, bounds);
+            return self.check_key(history, bounds);
         }
-        let key = |place: &u32| &records[*place as usize].key;
-        let mut places: Vec<u32> = (0..records.len() as u32).collect();
-        compact_sort::by(&mut places, |one, other| key(one).cmp(key(other)));
-        let (mut verdict, mut part) = (Verdict::NotApplicable(NO_WRITE), history.clone_frame());
-        for places in places.chunk_by(|one, other| key(one) == key(other)) {
-            part.records = places.iter().map(|place| records[*place as usize].clone()).collect();
-            match self.of_one(&part, bounds) {
+        let key = |index: &u32| &records[*index as usize].key;
+        let mut indices: Vec<u32> = (0..records.len() as u32).collect();
+        compact_sort::by(&mut indices, |one, other| key(one).cmp(key(other)));
+        let (mut verdict, mut part) = (Verdict::NotApplicable(NO_WRITE), history.without_records());
+        for indices in indices.chunk_by(|one, other| key(one) == key(other)) {
+            part.records = indices.iter().map(|index| records[*index as usize].clone()).collect();
+            match self.check_key(&part, bounds) {
                 holds @ Verdict::Holds(_) if verdict == Verdict::NotApplicable(NO_WRITE) => {
                     verdict = holds
                 }
                 // One key with a write is evidence enough, as long as all were read.
                 Verdict::Holds(_) | Verdict::NotApplicable(NO_WRITE) => {}
                 Verdict::Violated(mut violation) => {
-                    violation.culprits.iter_mut().for_each(|at| *at = places[*at as usize]);
+                    violation.culprits.iter_mut().for_each(|at| *at = indices[*at as usize]);
                     return Verdict::Violated(violation);
                 }
                 undecided => verdict = undecided,
@@ -68,18 +68,18 @@ impl Invariant {
         verdict
     }
 
-    fn of_one(self, history: &History, bounds: &Bounds) -> Verdict {
+    fn check_key(self, history: &History, bounds: &Bounds) -> Verdict {
         let is_of_queue =
             |record: &Record| matches!(record.command, Command::Enqueue(_) | Command::Dequeue);
         let found = match self {
-            Invariant::Total => total(history, bounds),
-            Invariant::Counter => counter(history),
-            Invariant::Lasting if history.records.iter().any(is_of_queue) => drained(history),
-            Invariant::Lasting => lasting(history),
-            Invariant::Unique => unique(history),
-            Invariant::Unforked => unforked(history, bounds),
-            Invariant::Gapless => gapless(history),
-            Invariant::Foregone => foregone(history),
+            Invariant::Total => check_bank(history, bounds),
+            Invariant::Counter => check_counter(history),
+            Invariant::Lasting if history.records.iter().any(is_of_queue) => check_queue(history),
+            Invariant::Lasting => check_set(history),
+            Invariant::Unique => check_unique_ids(history),
+            Invariant::Unforked => check_long_fork(history, bounds),
+            Invariant::Gapless => check_sequential(history),
+            Invariant::Foregone => check_comments(history),
         };
         match found {
             Ok(()) => Verdict::Holds(Vec::new()),
@@ -89,19 +89,19 @@ impl Invariant {
 }
 
 /// `Err` is what keeps an invariant from holding.
-type Judged = Result<(), Verdict>;
+type CheckResult = Result<(), Verdict>;
 
-fn broken(history: &History, mut culprits: Vec<u32>, why: Phrase) -> Judged {
+fn violated(history: &History, mut culprits: Vec<u32>, why: Phrase) -> CheckResult {
     let explanation = why.english();
     compact_sort::numbers(&mut culprits);
     culprits.dedup();
-    let ends = culprits.iter().filter_map(|place| history.records[*place as usize].returned);
+    let ends = culprits.iter().filter_map(|index| history.records[*index as usize].returned);
     let at = ends.max().unwrap_or_default();
     Err(Verdict::Violated(Violation { culprits, at, explanation, ..Violation::default() }))
 }
 
 /// The end of a check that found nothing wrong: it holds only if something could have been.
-fn earned(has_evidence: bool, otherwise: &'static str) -> Judged {
+fn require_evidence(has_evidence: bool, otherwise: &'static str) -> CheckResult {
     if has_evidence { Ok(()) } else { Err(Verdict::NotApplicable(otherwise)) }
 }
 
@@ -109,26 +109,26 @@ const UNSEEN: &str = "no read found any item";
 
 /// The operations that returned.
 fn returned(history: &History) -> impl Iterator<Item = (u32, u64, &Record)> {
-    let end = |(place, record): (u32, &'_ Record)| record.returned.map(|end| (place, end));
-    (0..).zip(&history.records).filter_map(move |(place, record)| {
-        end((place, record)).map(|(place, end)| (place, end, record))
+    let end = |(index, record): (u32, &'_ Record)| record.returned.map(|end| (index, end));
+    (0..).zip(&history.records).filter_map(move |(index, record)| {
+        end((index, record)).map(|(index, end)| (index, end, record))
     })
 }
 
-fn client(history: &History, place: u32) -> Phrase {
-    client_phrase(history, history.records[place as usize].client)
+fn client(history: &History, index: u32) -> Phrase {
+    client_phrase(history, history.records[index as usize].client)
 }
 
-fn whole(text: Option<&Text>) -> Option<i64> {
+fn integer(text: Option<&Text>) -> Option<i64> {
     text.map_or(Some(0), |text| text.parse().ok())
 }
 
 const NO_NUMBER: Verdict = Verdict::NotApplicable("an amount is no whole number of 64 bits");
 
-fn total(history: &History, bounds: &Bounds) -> Judged {
+fn check_bank(history: &History, bounds: &Bounds) -> CheckResult {
     let mut expected = bounds.total.map(|total| (total, None));
     let mut is_compared = false;
-    for (place, _, record) in returned(history) {
+    for (index, _, record) in returned(history) {
         let (Command::Transaction(steps), Answer::Done) = (&record.command, &record.answer) else {
             continue;
         };
@@ -140,31 +140,31 @@ fn total(history: &History, bounds: &Bounds) -> Judged {
             is_read = true;
             if value.is_none() {
                 let why =
-                    phrase!("{0} read {1}=nil, which is no balance.", client(history, place), key);
-                return broken(history, vec![place], why);
+                    phrase!("{0} read {1}=nil, which is no balance.", client(history, index), key);
+                return violated(history, vec![index], why);
             }
-            let Some(balance) = whole(value.as_ref()) else { return Err(NO_NUMBER) };
+            let Some(balance) = integer(value.as_ref()) else { return Err(NO_NUMBER) };
             sum = sum.saturating_add(balance);
             if balance < 0 && !bounds.negative {
-                let who = client(history, place);
+                let who = client(history, index);
                 let why = phrase!("{0} read {1}={2}, less than nothing.", who, key, balance);
-                return broken(history, vec![place], why);
+                return violated(history, vec![index], why);
             }
         }
         if !is_read || steps.iter().any(|step| matches!(step, Step::Read(_, None))) {
             continue;
         }
         if steps.is_empty() && expected.is_none_or(|(total, _)| total == 0) {
-            return broken(
+            return violated(
                 history,
-                vec![place],
-                phrase!("{0} found no account.", client(history, place)),
+                vec![index],
+                phrase!("{0} found no account.", client(history, index)),
             );
         }
         is_compared |= expected.is_some();
-        let (total, first) = *expected.get_or_insert((sum, Some(place)));
+        let (total, first) = *expected.get_or_insert((sum, Some(index)));
         if sum != total {
-            let who = client(history, place);
+            let who = client(history, index);
             let why = match first {
                 Some(first) => {
                     let first = client(history, first);
@@ -178,14 +178,17 @@ fn total(history: &History, bounds: &Bounds) -> Judged {
                 }
                 None => phrase!("{0} found {1} in all accounts, which hold {2}.", who, sum, total),
             };
-            return broken(history, first.into_iter().chain([place]).collect(), why);
+            return violated(history, first.into_iter().chain([index]).collect(), why);
         }
     }
-    earned(
+    require_evidence(
         expected.is_some() && (is_compared || bounds.total.is_none()),
         "nobody read all accounts",
     )?;
-    earned(is_compared, "the accounts were read only once, and no total amount is given")?;
+    require_evidence(
+        is_compared,
+        "the accounts were read only once, and no total amount is given",
+    )?;
     let is_write = |step: &Step| matches!(step, Step::Write(..) | Step::Transfer(..));
     let mut writers = history.records.iter().filter(
         |record| matches!(&record.command, Command::Transaction(steps) if steps.iter().any(is_write)),
@@ -194,13 +197,13 @@ fn total(history: &History, bounds: &Bounds) -> Judged {
     let is_of_initial = bounds.total.is_some() && writers.clone().next().is_none();
     let is_moved =
         writers.any(|record| !matches!(record.answer, Answer::Aborted | Answer::Refused));
-    earned(is_moved || is_of_initial, NO_WRITE)
+    require_evidence(is_moved || is_of_initial, NO_WRITE)
 }
 
 /// Sums of amounts by moments: of those up to each of them.
-struct Sums(Vec<(u64, i64)>);
+struct PrefixSums(Vec<(u64, i64)>);
 
-impl Sums {
+impl PrefixSums {
     fn new(mut amounts: Vec<(u64, i64)>) -> Self {
         compact_sort::by_number(&mut amounts, |(moment, _)| *moment);
         let mut sum = 0_i64;
@@ -208,7 +211,7 @@ impl Sums {
             sum = sum.saturating_add(*amount);
             *amount = sum;
         }
-        Sums(amounts)
+        PrefixSums(amounts)
     }
 
     /// The sum of what lies before a moment.
@@ -218,7 +221,7 @@ impl Sums {
     }
 }
 
-fn counter(history: &History) -> Judged {
+fn check_counter(history: &History) -> CheckResult {
     let (mut certain, mut called, mut ended) =
         (Vec::new(), [Vec::new(), Vec::new()], [Vec::new(), Vec::new()]);
     for record in &history.records {
@@ -226,7 +229,7 @@ fn counter(history: &History) -> Judged {
         if record.answer == Answer::Aborted {
             continue;
         }
-        let Some(amount) = whole(Some(amount)) else { return Err(NO_NUMBER) };
+        let Some(amount) = integer(Some(amount)) else { return Err(NO_NUMBER) };
         // An addition that may have happened counts for one of the bounds.
         let side = usize::from(amount > 0);
         called[side].push((record.call, amount));
@@ -236,13 +239,13 @@ fn counter(history: &History) -> Judged {
         }
     }
     let (certain, called, ended) =
-        (Sums::new(certain), called.map(Sums::new), ended.map(Sums::new));
+        (PrefixSums::new(certain), called.map(PrefixSums::new), ended.map(PrefixSums::new));
     let (mut is_read, mut is_added) = (false, !certain.0.is_empty());
-    for (place, end, record) in returned(history) {
+    for (index, end, record) in returned(history) {
         let (Command::Read, Answer::Found(value)) = (&record.command, &record.answer) else {
             continue;
         };
-        let Some(found) = whole(value.as_ref()) else { return Err(NO_NUMBER) };
+        let Some(found) = integer(value.as_ref()) else { return Err(NO_NUMBER) };
         is_read = true;
         is_added |= found != 0;
         let sure = certain.before(record.call);
@@ -250,7 +253,7 @@ fn counter(history: &History) -> Judged {
             |side: usize| called[side].before(end).saturating_sub(ended[side].before(record.call));
         let (least, most) = (sure.saturating_add(open(0)), sure.saturating_add(open(1)));
         if found < least || found > most {
-            let who = client(history, place);
+            let who = client(history, index);
             let why = phrase!(
                 "{0} read {1}, where the counter was from {2} to {3}.",
                 who,
@@ -258,17 +261,17 @@ fn counter(history: &History) -> Judged {
                 least,
                 most
             );
-            return broken(history, vec![place], why);
+            return violated(history, vec![index], why);
         }
     }
-    earned(is_read, "nobody read the counter")?;
-    earned(is_added, NO_WRITE)
+    require_evidence(is_read, "nobody read the counter")?;
+    require_evidence(is_added, NO_WRITE)
 }
 
-fn unique(history: &History) -> Judged {
+fn check_unique_ids(history: &History) -> CheckResult {
     let mut ids: Vec<(&Text, u32)> = returned(history)
-        .filter_map(|(place, _, record)| match &record.command {
-            Command::Add(id) if record.answer == Answer::Done => Some((id, place)),
+        .filter_map(|(index, _, record)| match &record.command {
+            Command::Add(id) if record.answer == Answer::Done => Some((id, index)),
             _ => None,
         })
         .collect();
@@ -277,9 +280,9 @@ fn unique(history: &History) -> Judged {
         Some(pair) => {
             let (one, other) = (client(history, pair[0].1), client(history, pair[1].1));
             let why = phrase!("{0} got the id {1}, which {2} had got.", other, pair[0].0, one);
-            broken(history, vec![pair[0].1, pair[1].1], why)
+            violated(history, vec![pair[0].1, pair[1].1], why)
         }
-        None => earned(ids.len() > 1, "fewer than two ids were given out"),
+        None => require_evidence(ids.len() > 1, "fewer than two ids were given out"),
     }
 }
 
@@ -288,8 +291,8 @@ struct Additions<'a>(Vec<(&'a Text, u32)>);
 
 impl<'a> Additions<'a> {
     fn new(history: &'a History) -> Self {
-        let item = |(place, record): (u32, &'a Record)| match &record.command {
-            Command::Add(item) if record.answer != Answer::Aborted => Some((item, place)),
+        let item = |(index, record): (u32, &'a Record)| match &record.command {
+            Command::Add(item) if record.answer != Answer::Aborted => Some((item, index)),
             _ => None,
         };
         let mut all: Vec<_> = (0..).zip(&history.records).filter_map(item).collect();
@@ -299,27 +302,27 @@ impl<'a> Additions<'a> {
     }
 
     /// The place of an item in this list.
-    fn place(&self, item: &Text) -> Option<usize> {
+    fn index(&self, item: &Text) -> Option<usize> {
         self.0.binary_search_by(|(other, _)| (*other).cmp(item)).ok()
     }
 }
 
 /// The reads of all items, with their places.
 fn reads(history: &History) -> impl Iterator<Item = (u32, &Record, &Vec<Text>)> {
-    returned(history).filter_map(|(place, _, record)| match (&record.command, &record.answer) {
-        (Command::ReadAll, Answer::Items(items)) => Some((place, record, items)),
+    returned(history).filter_map(|(index, _, record)| match (&record.command, &record.answer) {
+        (Command::ReadAll, Answer::Items(items)) => Some((index, record, items)),
         _ => None,
     })
 }
 
 const UNREAD: Verdict = Verdict::NotApplicable("nobody read the whole set");
 
-fn unwritten(history: &History, reader: u32, item: &Text) -> Judged {
+fn unwritten(history: &History, reader: u32, item: &Text) -> CheckResult {
     let why = phrase!("{0} read {1}, which nobody had written.", client(history, reader), item);
-    broken(history, vec![reader], why)
+    violated(history, vec![reader], why)
 }
 
-fn lasting(history: &History) -> Judged {
+fn check_set(history: &History) -> CheckResult {
     let additions = Additions::new(history);
     let mut all: Vec<_> = reads(history).collect();
     if all.is_empty() {
@@ -330,15 +333,15 @@ fn lasting(history: &History) -> Judged {
     let mut known: Vec<u64> = additions
         .0
         .iter()
-        .map(|(_, place)| history.records[*place as usize].returned.unwrap_or(u64::MAX))
+        .map(|(_, index)| history.records[*index as usize].returned.unwrap_or(u64::MAX))
         .collect();
     let mut seen = vec![0_u32; known.len()];
-    for (number, (place, record, items)) in (1..).zip(&all) {
+    for (number, (index, record, items)) in (1..).zip(&all) {
         for item in *items {
-            let Some(at) = additions.place(item) else { return unwritten(history, *place, item) };
+            let Some(at) = additions.index(item) else { return unwritten(history, *index, item) };
             if seen[at] == number {
-                let why = phrase!("{0} read {1} twice in one set.", client(history, *place), item);
-                return broken(history, vec![*place], why);
+                let why = phrase!("{0} read {1} twice in one set.", client(history, *index), item);
+                return violated(history, vec![*index], why);
             }
             seen[at] = number;
             known[at] = known[at].min(record.returned.unwrap_or(u64::MAX));
@@ -347,61 +350,61 @@ fn lasting(history: &History) -> Judged {
     // An item is lost if the last read that was called after it was known, and all from some read on, lack
     // it. So the last read alone tells.
     let Some((last, record, _)) = all.last() else { return Ok(()) };
-    for (at, (item, place)) in additions.0.iter().enumerate() {
+    for (at, (item, index)) in additions.0.iter().enumerate() {
         if seen[at] < all.len() as u32 && known[at] < record.call {
-            let (who, writer) = (client(history, *last), client(history, *place));
+            let (who, writer) = (client(history, *last), client(history, *index));
             let why =
                 phrase!("{0} did not find {1} at the end, which {2} had added.", who, item, writer);
-            return broken(history, vec![*place, *last], why);
+            return violated(history, vec![*index, *last], why);
         }
     }
-    earned(seen.contains(&(all.len() as u32)), UNSEEN)
+    require_evidence(seen.contains(&(all.len() as u32)), UNSEEN)
 }
 
 /// Every item whose enqueue was acknowledged comes out, and none that nobody tried to enqueue. An item may
 /// come out several times.
-fn drained(history: &History) -> Judged {
-    let item = |(place, record): (u32, &'_ Record)| match (&record.command, &record.answer) {
+fn check_queue(history: &History) -> CheckResult {
+    let item = |(index, record): (u32, &'_ Record)| match (&record.command, &record.answer) {
         (Command::Enqueue(item), _) | (Command::Dequeue, Answer::Found(Some(item))) => {
-            Some((item.clone(), place))
+            Some((item.clone(), index))
         }
         _ => None,
     };
     let mut all: Vec<(Text, u32)> = (0..).zip(&history.records).filter_map(item).collect();
     compact_sort::by(&mut all, |one, other| one.0.cmp(&other.0));
-    let answer = |place: u32| &history.records[place as usize].answer;
+    let answer = |index: u32| &history.records[index as usize].answer;
     let mut is_dequeued = false;
     for same in all.chunk_by(|one, other| one.0 == other.0) {
         let taken =
-            same.iter().filter(|(_, place)| matches!(answer(*place), Answer::Found(_))).count();
+            same.iter().filter(|(_, index)| matches!(answer(*index), Answer::Found(_))).count();
         if taken == same.len() {
             return unwritten(history, same[0].1, &same[0].0);
         }
-        let mut acknowledged = same.iter().filter(|(_, place)| *answer(*place) == Answer::Done);
-        if let Some((item, place)) = acknowledged.nth(taken) {
-            let who = client(history, *place);
+        let mut acknowledged = same.iter().filter(|(_, index)| *answer(*index) == Answer::Done);
+        if let Some((item, index)) = acknowledged.nth(taken) {
+            let who = client(history, *index);
             let why = phrase!("{0} is lost: {1} enqueued it, and it never came out.", item, who);
-            return broken(history, vec![*place], why);
+            return violated(history, vec![*index], why);
         }
         is_dequeued |= taken > 0;
     }
-    earned(is_dequeued, "no item went through the queue")
+    require_evidence(is_dequeued, "no item went through the queue")
 }
 
-fn foregone(history: &History) -> Judged {
+fn check_comments(history: &History) -> CheckResult {
     let additions = Additions::new(history);
-    let call = |place: u32| history.records[place as usize].call;
+    let call = |index: u32| history.records[index as usize].call;
     let mut ends: Vec<(u64, u32)> = additions
         .0
         .iter()
         .zip(0..)
-        .filter_map(|((_, place), at)| Some((history.records[*place as usize].returned?, at)))
+        .filter_map(|((_, index), at)| Some((history.records[*index as usize].returned?, at)))
         .collect();
     compact_sort::sort(&mut ends);
     for (reader, _, items) in reads(history) {
         let mut found = Vec::with_capacity(items.len());
         for item in items {
-            let Some(at) = additions.place(item) else { return unwritten(history, reader, item) };
+            let Some(at) = additions.index(item) else { return unwritten(history, reader, item) };
             found.push(at as u32);
         }
         compact_sort::numbers(&mut found);
@@ -426,10 +429,10 @@ fn foregone(history: &History) -> Judged {
                 seen,
                 missed
             );
-            return broken(history, vec![writer, latest, reader], why);
+            return violated(history, vec![writer, latest, reader], why);
         }
     }
-    earned(has_items(history), UNSEEN)
+    require_evidence(has_items(history), UNSEEN)
 }
 
 /// True if some read found an item.
@@ -437,25 +440,25 @@ fn has_items(history: &History) -> bool {
     reads(history).any(|(.., items)| items.iter().any(|item| !item.is_empty()))
 }
 
-fn gapless(history: &History) -> Judged {
+fn check_sequential(history: &History) -> CheckResult {
     for (reader, _, items) in reads(history) {
         let seen = items.iter().skip_while(|item| item.is_empty());
         if seen.clone().any(|item| item.is_empty()) {
             let who = client(history, reader);
             let why = phrase!("{0} read a later write of a client without an earlier one.", who);
-            return broken(history, vec![reader], why);
+            return violated(history, vec![reader], why);
         }
     }
-    earned(has_items(history), UNSEEN)
+    require_evidence(has_items(history), UNSEEN)
 }
 
 /// A read of several keys: the keys, those that had been written, and who read them.
 type Group<'a> = (Vec<&'a Text>, Vec<&'a Text>, u32);
 
-fn unforked(history: &History, bounds: &Bounds) -> Judged {
+fn check_long_fork(history: &History, bounds: &Bounds) -> CheckResult {
     let (mut written, mut read) = (Vec::new(), Vec::new());
     let mut groups: Vec<Group<'_>> = Vec::new();
-    for (place, record) in (0..).zip(&history.records) {
+    for (index, record) in (0..).zip(&history.records) {
         let Command::Transaction(steps) = &record.command else { continue };
         let (mut keys, mut seen) = (Vec::new(), Vec::new());
         for step in steps {
@@ -465,7 +468,7 @@ fn unforked(history: &History, bounds: &Bounds) -> Judged {
                 }
                 Step::Read(key, Some(found)) if record.returned.is_some() => {
                     keys.push(key);
-                    read.extend(found.as_ref().map(|value| (key, value, place)));
+                    read.extend(found.as_ref().map(|value| (key, value, index)));
                     seen.extend(found.as_ref().map(|_| key));
                 }
                 _ => {}
@@ -481,7 +484,7 @@ fn unforked(history: &History, bounds: &Bounds) -> Judged {
         }
         compact_sort::by(&mut keys, Ord::cmp);
         compact_sort::by(&mut seen, Ord::cmp);
-        groups.push((keys, seen, place));
+        groups.push((keys, seen, index));
     }
     compact_sort::by(&mut written, Ord::cmp);
     if written.windows(2).any(|pair| pair[0].0 == pair[1].0) {
@@ -506,7 +509,7 @@ fn unforked(history: &History, bounds: &Bounds) -> Judged {
                 ahead,
                 other_client
             );
-            return broken(history, vec![*one, *other], why);
+            return violated(history, vec![*one, *other], why);
         }
     }
     let is_unwritten =
@@ -514,5 +517,5 @@ fn unforked(history: &History, bounds: &Bounds) -> Judged {
     if let Some((_, value, reader)) = read.into_iter().find(is_unwritten) {
         return unwritten(history, reader, value);
     }
-    earned(is_compared, "no group of written keys was read twice")
+    require_evidence(is_compared, "no group of written keys was read twice")
 }

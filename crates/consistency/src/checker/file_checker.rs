@@ -22,7 +22,7 @@ const NO_TIME: &str = "the file has no calls, so the real-time order is not know
 const NO_SESSIONS: &str = "the file names no processes, so the sessions are not known";
 
 /// The most steps for a model that nobody asked about.
-const ASIDE_STEPS: u64 = 500_000;
+const AUXILIARY_STEPS: u64 = 500_000;
 
 /// The steps for all models that nobody asked about: a fixed number, and a number for each operation.
 struct Effort {
@@ -108,7 +108,7 @@ impl HistoryFile {
     }
 
     /// A checker's verdict, unless it is a pass without evidence.
-    pub(crate) fn earned(&self, answered: Answered) -> Answered {
+    pub(crate) fn require_evidence(&self, answered: Answered) -> Answered {
         match (&answered.verdict, self.lack) {
             (Verdict::Holds(_), Some(why)) => Verdict::NotApplicable(why).into(),
             _ => answered,
@@ -140,9 +140,11 @@ impl<'a> Checker<'a> {
     /// The verdicts on all levels of isolation, each before those that it implies; none if the history has no
     /// dependencies of transactions. Searches get few steps.
     pub(crate) fn levels(&self) -> Vec<(Isolation, Answered)> {
-        let limits = Some(self.aside_limits());
+        let limits = Some(self.auxiliary_limits());
         let levels = Isolation::all().filter(|_| self.transactions.is_ok());
-        levels.map(|level| (level, self.file.earned(self.level_within(level, limits)))).collect()
+        levels
+            .map(|level| (level, self.file.require_evidence(self.level_within(level, limits))))
+            .collect()
     }
 
     /// The verdict on a consistency model.
@@ -150,24 +152,24 @@ impl<'a> Checker<'a> {
         if self.file.is_idle() {
             return Verdict::NotApplicable(NO_RESULT).into();
         }
-        let answered = self.at_once(model);
-        self.settled(
+        let answered = self.without_search(model);
+        self.final_verdict(
             model,
-            answered.unwrap_or_else(|| self.noted(model, self.search(model)).into()),
+            answered.unwrap_or_else(|| self.remember(model, self.search(model)).into()),
         )
     }
 
     /// The last word on a model after its own check. If that left it undecided, a stronger model may hold,
     /// or a weaker one be violated.
-    pub(crate) fn settled(&self, model: Model, answered: Answered) -> Answered {
+    pub(crate) fn final_verdict(&self, model: Model, answered: Answered) -> Answered {
         let Recorded { history, object, .. } = &self.file.recorded;
         // A history without final reads, or without transactions, lacks what these speak of.
         let is_beside = model == Model::Eventual
             || model > Model::Serializable && matches!(self.transactions, Err(NO_TRANSACTIONS));
         if answered.verdict.holds().is_some() || is_beside {
-            return self.file.earned(answered);
+            return self.file.require_evidence(answered);
         }
-        let limits = self.aside_limits();
+        let limits = self.auxiliary_limits();
         let others = MODELS.iter().map(|info| info.model);
         let mut others =
             others.filter(|other| *other != model && self.file.lacks(reach_of(*other)).is_none());
@@ -178,25 +180,28 @@ impl<'a> Checker<'a> {
             }
             let check = if is_stronger { decide } else { judge };
             let found = self
-                .at_once(other)
+                .without_search(other)
                 .unwrap_or_else(|| check(history, *object, other, limits).into());
             (found.verdict.holds()? == is_stronger).then_some(found)
         });
         let answered = decided.unwrap_or(answered);
-        self.file.earned(Answered { verdict: self.noted(model, answered.verdict), ..answered })
+        self.file.require_evidence(Answered {
+            verdict: self.remember(model, answered.verdict),
+            ..answered
+        })
     }
 
-    fn aside_limits(&self) -> Limits {
-        Limits { steps: self.limits.steps.min(ASIDE_STEPS), ..self.limits }
+    fn auxiliary_limits(&self) -> Limits {
+        Limits { steps: self.limits.steps.min(AUXILIARY_STEPS), ..self.limits }
     }
 
-    fn noted(&self, model: Model, verdict: Verdict) -> Verdict {
+    fn remember(&self, model: Model, verdict: Verdict) -> Verdict {
         self.searched.borrow_mut().extend(verdict.holds().map(|holds| (model, holds)));
         verdict
     }
 
     /// What the searches so far say of something, given which models imply it and which it implies.
-    fn recalled(&self, relation: &dyn Fn(Model) -> (bool, bool)) -> Option<bool> {
+    fn implied_by_earlier(&self, relation: &dyn Fn(Model) -> (bool, bool)) -> Option<bool> {
         self.searched.borrow().iter().find_map(|(model, holds)| {
             let (is_stronger, is_weaker) = relation(*model);
             (if *holds { is_stronger } else { is_weaker }).then_some(*holds)
@@ -204,7 +209,7 @@ impl<'a> Checker<'a> {
     }
 
     /// The verdict on a model, unless it takes a search.
-    pub(crate) fn at_once(&self, model: Model) -> Option<Answered> {
+    pub(crate) fn without_search(&self, model: Model) -> Option<Answered> {
         let level = Isolation::of_model(model);
         if let Some(why) = self.file.lacks(reach_of(model)) {
             return Some(
@@ -243,7 +248,7 @@ impl<'a> Checker<'a> {
         if self.file.is_idle() {
             return Verdict::NotApplicable(NO_RESULT).into();
         }
-        self.file.earned(self.level_within(level, Some(self.limits)))
+        self.file.require_evidence(self.level_within(level, Some(self.limits)))
     }
 
     fn level_within(&self, level: Isolation, search: Option<Limits>) -> Answered {
@@ -303,7 +308,7 @@ impl<'a> Checker<'a> {
                 false if is_stronger => decide(history, *object, model, limits),
                 false => return None,
             };
-            let verdict = self.noted(model, verdict);
+            let verdict = self.remember(model, verdict);
             (if verdict.holds()? { is_stronger } else { is_weaker }).then_some(verdict)
         })
     }
@@ -348,7 +353,7 @@ impl<'a> Checker<'a> {
                 Isolation::of_model(model)
                     .map_or((false, false), |other| (other.implies(level), level.implies(other)))
             };
-            match answered.verdict.holds().or_else(|| self.recalled(&relation)) {
+            match answered.verdict.holds().or_else(|| self.implied_by_earlier(&relation)) {
                 Some(true) => holding.push(level),
                 Some(false) => findings.extend(answered.finding),
                 None => undecided.push(level),
@@ -369,8 +374,9 @@ impl<'a> Checker<'a> {
         let Recorded { history, object, .. } = &self.file.recorded;
         let is_of_transactions = matches!(object, Object::Bank | Object::Store);
         let (mut holding, mut undecided) = (Vec::<Model>::new(), Vec::new());
-        let recall =
-            |model: Model| self.recalled(&|other| (other.implies(model), model.implies(other)));
+        let recall = |model: Model| {
+            self.implied_by_earlier(&|other| (other.implies(model), model.implies(other)))
+        };
         for info in MODELS.iter().filter(|info| self.file.lacks(reach_of(info.model)).is_none()) {
             let model = info.model;
             if holding.iter().any(|stronger| stronger.implies(model))
@@ -384,12 +390,13 @@ impl<'a> Checker<'a> {
                 // One hard model must leave steps for the others.
                 let mut share = (steps / 3).min(self.limits.steps);
                 steps -= share;
-                let verdict = model_check::extra(history, *object, model, &mut share, self.limits);
+                let verdict =
+                    model_check::check_auxiliary(history, *object, model, &mut share, self.limits);
                 steps += share;
                 if matches!(verdict, Verdict::GaveUp(_)) {
                     undecided.push(model);
                 }
-                self.noted(model, verdict).holds()
+                self.remember(model, verdict).holds()
             });
             if holds == Some(true) {
                 holding.retain(|weaker| !model.implies(*weaker));

@@ -4,7 +4,7 @@
 //! first for a while. Then comes the check of the model itself, and the explanation of a violation.
 
 use super::model_check::{Check, OUT_OF_STEPS, Purpose, prepare};
-use crate::explanation::minimise::{Explainer, Oracle};
+use crate::explanation::minimise::{Minimiser, Oracle};
 use crate::history::{History, Object};
 use crate::model::Model;
 use crate::transactions::Finding;
@@ -31,7 +31,7 @@ enum Stage {
     /// A stronger model.
     Stronger(Box<Attempt>),
     Check(Box<Check>),
-    Explain(Box<Explainer<Judge>>),
+    Explain(Box<Minimiser<Judge>>),
     Done(Verdict),
 }
 
@@ -125,9 +125,9 @@ impl Judge {
                 None => None,
                 Some(Verdict::Violated(violation)) => {
                     let Judge { object, model, limits, .. } = *self;
-                    Some(match check.evident(&self.history, model, &violation) {
+                    Some(match check.immediate_explanation(&self.history, model, &violation) {
                         Some(explained) => Stage::Done(Verdict::Violated(explained)),
-                        None => Stage::Explain(Box::new(Explainer::new(
+                        None => Stage::Explain(Box::new(Minimiser::new(
                             &self.history,
                             object,
                             model,
@@ -140,7 +140,7 @@ impl Judge {
                 }
                 Some(verdict) => Some(Stage::Done(verdict)),
             },
-            Stage::Explain(explainer) => explainer
+            Stage::Explain(minimiser) => minimiser
                 .advance(&self.history, &mut left)
                 .map(|found| Stage::Done(Verdict::Violated(found))),
         };
@@ -150,7 +150,7 @@ impl Judge {
         } else if self.used >= self.limits.steps {
             self.stage = Stage::Done(match &mut self.stage {
                 // A violation that is known is not thrown away for want of a shorter explanation.
-                Stage::Explain(explainer) => Verdict::Violated(explainer.finish(&self.history)),
+                Stage::Explain(minimiser) => Verdict::Violated(minimiser.finish(&self.history)),
                 _ => OUT_OF_STEPS,
             });
         }
@@ -162,8 +162,8 @@ impl Judge {
             Stage::Done(verdict) => Progress::Done(verdict.clone()),
             Stage::Check(check) => check.progress(),
             Stage::Stronger(attempt) => attempt.check.progress(),
-            Stage::Explain(explainer) => {
-                Progress::Running { done: 1, parts: 1, tried: explainer.trials() }
+            Stage::Explain(minimiser) => {
+                Progress::Running { done: 1, parts: 1, tried: minimiser.trials() }
             }
         }
     }

@@ -9,19 +9,19 @@ use stdx::compact_sort;
 
 use crate::explanation::immediate;
 use crate::history::compile::{Compiled, Op, compile};
-use crate::history::specification::Act;
+use crate::history::specification::Effect;
 use crate::history::{History, Object, writers};
-use crate::linearizability::grow_only_conflict::{self, Clash};
+use crate::linearizability::grow_only_conflict::{self, Conflict};
 use crate::linearizability::stale_read::{self, StaleRead};
 use crate::linearizability::window::{self, Window};
 use crate::linearizability::{implied_order, unique_values};
 use crate::model::Model;
 use crate::orderings::session_views::{self, Choice};
 use crate::orderings::single_register;
-use crate::search::backtracking::{Found, Problem, SHORT_MAX, Search};
-use crate::search::fast_path::Direct;
-use crate::search::relation::{self, Source};
-use crate::transactions::read_committed::{self, Committed};
+use crate::search::backtracking::{Problem, SHORT_MAX, Search, SearchStatus};
+use crate::search::fast_path::FastPath;
+use crate::search::relation::{self, ReadSource};
+use crate::transactions::read_committed::{self, ReadCommittedResult};
 use crate::transactions::snapshot_isolation;
 use crate::verdict::{Limits, Order, Progress, Verdict, Violation};
 
@@ -46,11 +46,11 @@ pub(super) enum Purpose {
     /// Only the verdict counts.
     Verdict,
     /// Nobody asked for it, so no work starts that would exceed these steps.
-    Extra(u64),
+    Auxiliary(u64),
 }
 
 /// One thing to be ordered.
-enum Part {
+enum Subproblem {
     /// These operations, by real time.
     RealTime(Vec<u32>),
     /// All operations: with sessions, or free.
@@ -65,8 +65,8 @@ pub(super) struct Check {
     pub compiled: Compiled,
     purpose: Purpose,
     object: Object,
-    parts: Vec<Part>,
-    sources: Vec<Source>,
+    parts: Vec<Subproblem>,
+    sources: Vec<ReadSource>,
     choice: Choice,
     at: usize,
     /// The number of choices that failed.
@@ -78,13 +78,13 @@ pub(super) struct Check {
     /// A stretch of the present part that has no order.
     window: Option<Window>,
     /// Two operations that show that there is no order.
-    clash: Option<Clash>,
+    conflict: Option<Conflict>,
     search: Option<Search>,
     orders: Vec<Order>,
 }
 
 /// Decides a model that nobody asked about. All work is paid from `steps`, by its estimated time.
-pub(super) fn extra(
+pub(super) fn check_auxiliary(
     history: &History,
     object: Object,
     model: Model,
@@ -98,7 +98,7 @@ pub(super) fn extra(
         return OUT_OF_STEPS;
     }
     *steps -= preparation;
-    match prepare(history, object, model, Purpose::Extra(*steps)) {
+    match prepare(history, object, model, Purpose::Auxiliary(*steps)) {
         Ok(mut check) => check.advance(model, steps, limits).unwrap_or(OUT_OF_STEPS),
         Err(verdict) => verdict,
     }
@@ -112,8 +112,8 @@ pub(super) fn prepare(
     purpose: Purpose,
 ) -> Result<Check, Verdict> {
     let mut compiled = compile(history, object).map_err(Verdict::NotApplicable)?;
-    let Compiled { machine, ops, start, .. } = &mut compiled;
-    writers::require_writers(ops, machine, start);
+    let Compiled { spec, ops, start, .. } = &mut compiled;
+    writers::require_writers(ops, spec, start);
     let transactional = is_transactional(&compiled, object);
     const NO_TRANSACTIONS: Verdict =
         Verdict::NotApplicable("this model speaks of transactions, and the history has none");
@@ -127,29 +127,31 @@ pub(super) fn prepare(
     let mut sources = Vec::new();
     let parts = match model {
         Model::Linearizable | Model::StrictSerializable if transactional => {
-            vec![Part::RealTime((0..compiled.ops.len() as u32).collect())]
+            vec![Subproblem::RealTime((0..compiled.ops.len() as u32).collect())]
         }
         Model::Linearizable | Model::StrictSerializable => local_parts(&compiled),
-        Model::Sequential => vec![Part::Sessions],
-        Model::Serializable => vec![Part::Free],
+        Model::Sequential => vec![Subproblem::Sessions],
+        Model::Serializable => vec![Subproblem::Free],
         Model::SnapshotIsolation | Model::ReadCommitted if !transactional => {
             return Err(NO_TRANSACTIONS);
         }
-        Model::SnapshotIsolation => vec![Part::Snapshots],
+        Model::SnapshotIsolation => vec![Subproblem::Snapshots],
         Model::ReadCommitted => {
-            return Err(match read_committed::judge(&compiled) {
-                Committed::Holds(records) => Verdict::Holds(vec![Order { viewer: None, records }]),
-                Committed::Violated(culprits, why) => {
+            return Err(match read_committed::check(&compiled) {
+                ReadCommittedResult::Holds(records) => {
+                    Verdict::Holds(vec![Order { viewer: None, records }])
+                }
+                ReadCommittedResult::Violated(culprits, why) => {
                     let explanation = format!("{why}.");
                     Verdict::Violated(Violation { culprits, explanation, ..Violation::default() })
                 }
-                Committed::Unclear(why) => Verdict::NotApplicable(why),
+                ReadCommittedResult::Unclear(why) => Verdict::NotApplicable(why),
             });
         }
-        Model::Eventual => return Err(immediate::converged(history, &compiled)),
+        Model::Eventual => return Err(immediate::check_eventual(history, &compiled)),
         Model::StrongEventual => {
-            let steps = if let Purpose::Extra(steps) = purpose { steps } else { u64::MAX };
-            return Err(immediate::arbitrated(history, &compiled, object, steps));
+            let steps = if let Purpose::Auxiliary(steps) = purpose { steps } else { u64::MAX };
+            return Err(immediate::check_strong_eventual(history, &compiled, object, steps));
         }
         Model::Causal
         | Model::Pram
@@ -158,20 +160,21 @@ pub(super) fn prepare(
         | Model::MonotonicWrites
         | Model::WritesFollowReads => {
             sources = session_views::sources(&compiled, model).map_err(Verdict::NotApplicable)?;
-            session_views::viewers(&compiled).into_iter().map(Part::View).collect()
+            session_views::viewers(&compiled).into_iter().map(Subproblem::View).collect()
         }
     };
     let choice = vec![0; sources.len()];
-    let unwritten = writers::unwritten(&compiled.ops, &compiled.machine, &compiled.start);
+    let unwritten = writers::unwritten(&compiled.ops, &compiled.spec, &compiled.start);
     let stale =
         unwritten.map(|reader| StaleRead { reader, source: None, newer: None }).or_else(|| {
             let is_long = compiled.ops.len() > SHORT_MAX;
-            is_long
-                .then(|| stale_read::first(&compiled, &mut parts.iter().filter_map(Part::places)))?
+            is_long.then(|| {
+                stale_read::first(&compiled, &mut parts.iter().filter_map(Subproblem::indices))
+            })?
         });
-    let is_of = |part: &Part, op: u32| match part {
-        Part::RealTime(places) => places.binary_search(&op).is_ok(),
-        Part::View(process) => compiled.ops[op as usize].process == *process,
+    let is_of = |part: &Subproblem, op: u32| match part {
+        Subproblem::RealTime(indices) => indices.binary_search(&op).is_ok(),
+        Subproblem::View(process) => compiled.ops[op as usize].process == *process,
         _ => true,
     };
     let at = stale.and_then(|it| parts.iter().position(|part| is_of(part, it.reader)));
@@ -188,7 +191,7 @@ pub(super) fn prepare(
         postponed: None,
         stale,
         window: None,
-        clash: None,
+        conflict: None,
         search,
         orders: Vec::new(),
     })
@@ -196,8 +199,10 @@ pub(super) fn prepare(
 
 /// Checks that an operation is one of the object's.
 fn is_of_queue(op: &Op) -> bool {
-    let is_one = |act| matches!(act, Act::Push(_) | Act::Pop(_) | Act::PopNone | Act::PopAny);
-    matches!(op.steps[..], [step] if is_one(step.act))
+    let is_one = |effect| {
+        matches!(effect, Effect::Push(_) | Effect::Pop(_) | Effect::PopNone | Effect::PopAny)
+    };
+    matches!(op.steps[..], [step] if is_one(step.effect))
 }
 
 /// True if operations may be about several keys.
@@ -207,33 +212,33 @@ fn is_transactional(compiled: &Compiled, object: Object) -> bool {
 }
 
 /// One part for each key, and of sets that are never read as a whole for each item.
-fn local_parts(compiled: &Compiled) -> Vec<Part> {
+fn local_parts(compiled: &Compiled) -> Vec<Subproblem> {
     let key = |op: &Op| op.steps.first().map_or(0, |step| step.key);
     let mut is_whole = vec![false; compiled.start.len()];
     for step in compiled.ops.iter().flat_map(|op| &op.steps) {
-        let by_item =
-            matches!(step.act, Act::Add(_) | Act::Remove(_) | Act::Has(_) | Act::Lacks(_));
+        let by_item = matches!(
+            step.effect,
+            Effect::Add(_) | Effect::Remove(_) | Effect::Has(_) | Effect::Lacks(_)
+        );
         is_whole[step.key as usize] |= !by_item;
     }
     let mut parts: std::collections::BTreeMap<(u32, u32), Vec<u32>> = Default::default();
-    for (place, op) in (0..).zip(&compiled.ops) {
+    for (index, op) in (0..).zip(&compiled.ops) {
         let key = key(op);
-        let item = match op.steps.first().map(|step| step.act) {
-            Some(Act::Add(item) | Act::Remove(item) | Act::Has(item) | Act::Lacks(item))
-                if !is_whole[key as usize] =>
-            {
-                item
-            }
+        let item = match op.steps.first().map(|step| step.effect) {
+            Some(
+                Effect::Add(item) | Effect::Remove(item) | Effect::Has(item) | Effect::Lacks(item),
+            ) if !is_whole[key as usize] => item,
             _ => 0,
         };
-        parts.entry((key, item)).or_default().push(place);
+        parts.entry((key, item)).or_default().push(index);
     }
-    parts.into_values().map(Part::RealTime).collect()
+    parts.into_values().map(Subproblem::RealTime).collect()
 }
 
-impl Part {
-    fn places(&self) -> Option<&[u32]> {
-        if let Part::RealTime(places) = self { Some(places) } else { None }
+impl Subproblem {
+    fn indices(&self) -> Option<&[u32]> {
+        if let Subproblem::RealTime(indices) = self { Some(indices) } else { None }
     }
 }
 
@@ -257,7 +262,7 @@ impl Check {
                 continue;
             };
             let viewer = match part {
-                Part::View(process) => Some(self.compiled.processes[*process as usize]),
+                Subproblem::View(process) => Some(self.compiled.processes[*process as usize]),
                 _ => None,
             };
             if *steps == 0 {
@@ -268,24 +273,25 @@ impl Check {
             let mut search = match self.search.take() {
                 Some(search) => search,
                 None => {
-                    if let Some(places) = part.places().filter(|_| !is_certain) {
-                        *steps = steps.saturating_sub(places.len() as u64);
-                        match unique_values::order(&self.compiled, self.object, places) {
-                            Direct::Order(records) => {
+                    if let Some(indices) = part.indices().filter(|_| !is_certain) {
+                        *steps = steps.saturating_sub(indices.len() as u64);
+                        match unique_values::order(&self.compiled, self.object, indices) {
+                            FastPath::Order(records) => {
                                 self.orders.push(Order { viewer, records });
                                 self.at += 1;
                                 continue;
                             }
-                            Direct::Impossible => {
+                            FastPath::Impossible => {
                                 (is_impossible, is_certain) = (true, true);
                                 if matches!(self.object, Object::Set | Object::List) {
-                                    self.clash = grow_only_conflict::clash(&self.compiled, places);
+                                    self.conflict =
+                                        grow_only_conflict::conflict(&self.compiled, indices);
                                 }
-                                if self.clash.is_some() {
+                                if self.conflict.is_some() {
                                     return Some(Verdict::Violated(Violation::default()));
                                 }
                             }
-                            Direct::General => {}
+                            FastPath::NeedsSearch => {}
                         }
                     }
                     if is_certain
@@ -306,48 +312,49 @@ impl Check {
                     if is_long && !problem.real_time && !has_fences && !is_impossible {
                         *steps = steps.saturating_sub(problem.ops.len() as u64);
                         match single_register::order(&problem) {
-                            Direct::Order(records) => {
+                            FastPath::Order(records) => {
                                 self.orders.push(Order { viewer, records });
                                 self.at += 1;
                                 continue;
                             }
-                            Direct::Impossible => is_impossible = true,
-                            Direct::General => {}
+                            FastPath::Impossible => is_impossible = true,
+                            FastPath::NeedsSearch => {}
                         }
                     }
-                    self.compiled.machine.keys = problem.start.len() as u32;
+                    self.compiled.spec.keys = problem.start.len() as u32;
                     let has_windows = problem.real_time && problem.ops.len() > SHORT_MAX;
-                    let mut search = Search::new(problem, &mut self.compiled.machine);
+                    let mut search = Search::new(problem, &mut self.compiled.spec);
                     if has_windows {
                         search.patience = PATIENCE;
                     }
                     search
                 }
             };
-            let found = if is_impossible && matches!(self.purpose, Purpose::Extra(_)) {
-                Found::None
+            let found = if is_impossible && matches!(self.purpose, Purpose::Auxiliary(_)) {
+                SearchStatus::Exhausted
             } else if is_impossible {
                 // Only to show how far one comes.
                 let mut few = LONGEST_STEPS;
-                let found =
-                    search.advance(&mut self.compiled.machine, &mut few, limits.memory_bytes);
+                let found = search.advance(&mut self.compiled.spec, &mut few, limits.memory_bytes);
                 *steps = steps.saturating_sub(LONGEST_STEPS - few);
-                if found == Found::Order { found } else { Found::None }
+                if found == SearchStatus::Order { found } else { SearchStatus::Exhausted }
             } else {
                 self.search(&mut search, steps, limits)
             };
             match found {
-                Found::Open => {
+                SearchStatus::Running => {
                     self.search = Some(search);
                     return None;
                 }
-                Found::Stuck => self.search = Some(search),
-                Found::Order => {
+                SearchStatus::Stuck => self.search = Some(search),
+                SearchStatus::Order => {
                     self.orders.push(Order { viewer, records: search.placed() });
                     self.at += 1;
                 }
-                Found::Memory => return Some(Verdict::GaveUp("the limit of memory was reached")),
-                Found::None => {
+                SearchStatus::OutOfMemory => {
+                    return Some(Verdict::GaveUp("the limit of memory was reached"));
+                }
+                SearchStatus::Exhausted => {
                     if self.stale.is_none()
                         && self.postponed.is_none()
                         && let Some(next) = session_views::next_choice(&self.sources, &self.choice)
@@ -362,7 +369,7 @@ impl Check {
                         *steps = steps.saturating_sub(1);
                         continue;
                     }
-                    if self.compiled.is_loose && !is_certain {
+                    if self.compiled.has_ambiguous_dequeue && !is_certain {
                         return Some(Verdict::GaveUp("an open dequeue may have taken any item"));
                     }
                     return Some(Verdict::Violated(Violation {
@@ -378,14 +385,14 @@ impl Check {
     /// Charges for building the present part's problem; false if an extra check cannot pay. A requested
     /// check builds each problem once for free, since only the number of choices is exponential.
     fn pay_for_problem(&self, steps: &mut u64) -> bool {
-        let is_extra = matches!(self.purpose, Purpose::Extra(_));
+        let is_auxiliary = matches!(self.purpose, Purpose::Auxiliary(_));
         let count = self.compiled.ops.len();
-        let cost = match self.parts[self.at].places() {
-            _ if !is_extra && self.failures == 0 => 0,
-            Some(places) => places.len() as u64 * OPERATION_STEPS,
+        let cost = match self.parts[self.at].indices() {
+            _ if !is_auxiliary && self.failures == 0 => 0,
+            Some(indices) => indices.len() as u64 * OPERATION_STEPS,
             None => count as u64 * OPERATION_STEPS + relation::cost(count),
         };
-        if is_extra && cost > *steps {
+        if is_auxiliary && cost > *steps {
             return false;
         }
         *steps = steps.saturating_sub(cost);
@@ -393,21 +400,21 @@ impl Check {
     }
 
     /// Continues the search of the present part.
-    fn search(&mut self, search: &mut Search, steps: &mut u64, limits: Limits) -> Found {
+    fn search(&mut self, search: &mut Search, steps: &mut u64, limits: Limits) -> SearchStatus {
         let weight = match self.purpose {
-            Purpose::Extra(_) => self.compiled.step_weight(),
+            Purpose::Auxiliary(_) => self.compiled.step_weight(),
             _ => 1,
         };
         let mut left = *steps / weight;
-        let found = search.advance(&mut self.compiled.machine, &mut left, limits.memory_bytes);
+        let found = search.advance(&mut self.compiled.spec, &mut left, limits.memory_bytes);
         *steps = left * weight;
         // After a finished search, a window only shortens the explanation.
-        let is_explained = found == Found::None && self.purpose == Purpose::Shown;
-        if found == Found::Stuck || is_explained && search.patience != u64::MAX {
+        let is_explained = found == SearchStatus::Exhausted && self.purpose == Purpose::Shown;
+        if found == SearchStatus::Stuck || is_explained && search.patience != u64::MAX {
             self.window = self.refuting_window(search, steps, limits);
             search.patience *= 4;
         }
-        if self.window.is_some() { Found::None } else { found }
+        if self.window.is_some() { SearchStatus::Exhausted } else { found }
     }
 
     /// A window without an order, around the frontier of a search. Each attempt is wider and longer.
@@ -418,63 +425,72 @@ impl Check {
         limits: Limits,
     ) -> Option<Window> {
         const STEPS_PER_ORDER: u64 = 32;
-        let places = self.parts[self.at].places()?;
+        let indices = self.parts[self.at].indices()?;
         let margin = (stuck.patience / PATIENCE).ilog2() as usize / 2 + 1;
-        let window = window::around(&self.compiled, places, stuck.frontier, margin)?;
-        let mut problem = self.local(&window.places);
+        let window = window::around(&self.compiled, indices, stuck.frontier, margin)?;
+        let mut problem = self.local(&window.indices);
         window.cut_off(&mut problem.ops);
-        let machine = &mut self.compiled.machine;
+        let spec = &mut self.compiled.spec;
         let given = (stuck.patience * STEPS_PER_ORDER).min(WINDOW_STEPS);
         let mut left = given;
-        let found = Search::new(problem, machine).advance(machine, &mut left, limits.memory_bytes);
+        let found = Search::new(problem, spec).advance(spec, &mut left, limits.memory_bytes);
         // The user's limit is for the search itself: a fruitless shortcut must not leave it undecided.
         if self.purpose != Purpose::Shown {
             *steps = steps.saturating_sub(given - left);
         }
-        (found == Found::None).then_some(window)
+        (found == SearchStatus::Exhausted).then_some(window)
     }
 
     /// Explains a violation, if that takes no further search.
-    pub fn evident(&self, history: &History, model: Model, found: &Violation) -> Option<Violation> {
+    pub fn immediate_explanation(
+        &self,
+        history: &History,
+        model: Model,
+        found: &Violation,
+    ) -> Option<Violation> {
         match self.stale {
             Some(stale) => {
                 Some(immediate::stale(history, &self.compiled, model, stale, found.clone()))
             }
-            None => Some(immediate::clashing(history, &self.compiled, self.clash.as_ref()?)),
+            None => Some(immediate::grow_only_violation(
+                history,
+                &self.compiled,
+                self.conflict.as_ref()?,
+            )),
         }
     }
 
     /// The operations to order, and whether it is known that they cannot be: an operation that must be
     /// there would have to come before itself.
     fn problem(&self, model: Model) -> (Problem, bool) {
-        let Compiled { machine, ops, start, .. } = &self.compiled;
+        let Compiled { spec, ops, start, .. } = &self.compiled;
         let problem = match &self.parts[self.at] {
-            Part::View(viewer) => {
+            Subproblem::View(viewer) => {
                 session_views::view(&self.compiled, model, *viewer, &self.sources, &self.choice)
             }
-            Part::Snapshots => snapshot_isolation::problem(&self.compiled),
-            Part::RealTime(places) => return (self.local(places), false),
+            Subproblem::Snapshots => snapshot_isolation::problem(&self.compiled),
+            Subproblem::RealTime(indices) => return (self.local(indices), false),
             part => {
                 let sessions = match part {
-                    Part::Sessions => relation::sessions(ops),
+                    Subproblem::Sessions => relation::session_order(ops),
                     _ => Vec::new(),
                 };
-                let before = relation::saturate(ops, machine, start, sessions);
+                let before = relation::saturate(ops, spec, start, sessions);
                 let (ops, start) = (ops.clone(), start.clone());
-                Problem { ops, before, real_time: false, claims: Vec::new(), start }
+                Problem { ops, before, real_time: false, write_sets: Vec::new(), start }
             }
         };
         let mut is_missing = vec![true; problem.ops.len()];
-        let sorted = relation::sorted(problem.ops.len(), &problem.before);
+        let sorted = relation::topological_order(problem.ops.len(), &problem.before);
         sorted.iter().for_each(|op| is_missing[*op as usize] = false);
         let contradicts = problem.ops.iter().zip(is_missing).any(|(op, it)| op.required && it);
         (problem, contradicts)
     }
 
     /// The operations of one key, as the only one; all operations where they share several.
-    fn local(&self, places: &[u32]) -> Problem {
+    fn local(&self, indices: &[u32]) -> Problem {
         let mut ops: Vec<_> =
-            places.iter().map(|place| self.compiled.ops[*place as usize].clone()).collect();
+            indices.iter().map(|index| self.compiled.ops[*index as usize].clone()).collect();
         let mut start = self.compiled.start.clone();
         let mut steps = ops.iter().flat_map(|op| &op.steps);
         let key = steps.next().map_or(0, |step| step.key);
@@ -485,22 +501,22 @@ impl Check {
         let before = match self.object {
             // They know how to begin with nothing.
             _ if start != [0] => Vec::new(),
-            Object::Set | Object::Queue => implied_order::pairs(&ops, &self.compiled.machine),
+            Object::Set | Object::Queue => implied_order::pairs(&ops, &self.compiled.spec),
             Object::Store if ops.iter().all(is_of_queue) => {
-                implied_order::pairs(&ops, &self.compiled.machine)
+                implied_order::pairs(&ops, &self.compiled.spec)
             }
             _ => Vec::new(),
         };
-        Problem { ops, before, real_time: true, claims: Vec::new(), start }
+        Problem { ops, before, real_time: true, write_sets: Vec::new(), start }
     }
 
     /// The records that have no order, and the position after which a return counts as open.
     pub fn failed_records(&self) -> (Vec<u32>, u64) {
         let ops = &self.compiled.ops;
-        let records = |places: &[u32]| places.iter().map(|at| ops[*at as usize].record).collect();
-        match (&self.window, self.parts.get(self.at).and_then(Part::places)) {
-            (Some(window), _) => (records(&window.places), window.cut),
-            (None, Some(places)) => (records(places), u64::MAX),
+        let records = |indices: &[u32]| indices.iter().map(|at| ops[*at as usize].record).collect();
+        match (&self.window, self.parts.get(self.at).and_then(Subproblem::indices)) {
+            (Some(window), _) => (records(&window.indices), window.cut),
+            (None, Some(indices)) => (records(indices), u64::MAX),
             (None, None) => (ops.iter().map(|op| op.record).collect(), u64::MAX),
         }
     }
@@ -509,7 +525,7 @@ impl Check {
     /// the latest call up to it in the order of its key, which is within its time.
     fn witness(&mut self) -> Vec<Order> {
         let orders = std::mem::take(&mut self.orders);
-        if orders.len() < 2 || !matches!(self.parts.first(), Some(Part::RealTime(_))) {
+        if orders.len() < 2 || !matches!(self.parts.first(), Some(Subproblem::RealTime(_))) {
             return orders;
         }
         let mut calls = std::collections::BTreeMap::new();

@@ -4,13 +4,13 @@ use stdx::compact_sort;
 
 use super::sentences;
 use crate::history::compile::{Compiled, Op};
-use crate::history::specification::{Act, KeyAct};
+use crate::history::specification::{Effect, KeyEffect};
 use crate::history::{History, Object};
-use crate::linearizability::grow_only_conflict::Clash;
+use crate::linearizability::grow_only_conflict::Conflict;
 use crate::linearizability::stale_read::StaleRead;
 use crate::model::Model;
 use crate::orderings::eventual;
-use crate::orderings::strong_eventual::{self, Arbitrated};
+use crate::orderings::strong_eventual::{self, Arbitration};
 use crate::verdict::{Order, Verdict, Violation};
 
 /// The violation by a read of a value that was outdated, or not written.
@@ -21,10 +21,10 @@ pub(crate) fn stale(
     StaleRead { reader, source, newer }: StaleRead,
     violation: Violation,
 ) -> Violation {
-    let place = |op: u32| compiled.ops[op as usize].record;
-    let record = |op: u32| &history.records[place(op) as usize];
+    let index = |op: u32| compiled.ops[op as usize].record;
+    let record = |op: u32| &history.records[index(op) as usize];
     let culprits: Vec<u32> =
-        [source, newer, Some(reader)].into_iter().flatten().map(place).collect();
+        [source, newer, Some(reader)].into_iter().flatten().map(index).collect();
     let explanation = match newer {
         Some(newer) => sentences::after(history, record(newer), record(reader)),
         None => sentences::sentence(history, model, &culprits, violation.longest.viewer),
@@ -34,18 +34,22 @@ pub(crate) fn stale(
 }
 
 /// The violation that two operations on a set or list are.
-pub(crate) fn clashing(history: &History, compiled: &Compiled, clash: &Clash) -> Violation {
-    let (mut culprits, explanation) = describe(clash, history, compiled);
+pub(crate) fn grow_only_violation(
+    history: &History,
+    compiled: &Compiled,
+    conflict: &Conflict,
+) -> Violation {
+    let (mut culprits, explanation) = describe(conflict, history, compiled);
     let explanation = explanation.english();
-    compact_sort::by_number(&mut culprits, |place| history.records[*place as usize].call);
-    let ends = culprits.iter().filter_map(|place| history.records[*place as usize].returned);
+    compact_sort::by_number(&mut culprits, |index| history.records[*index as usize].call);
+    let ends = culprits.iter().filter_map(|index| history.records[*index as usize].returned);
     let at = ends.max().unwrap_or_default();
     Violation { culprits, at, explanation, ..Violation::default() }
 }
 
 /// A read of several values side by side in an order of all operations, which leaves one.
 pub(crate) fn siblings(history: &History, compiled: &Compiled) -> Option<Verdict> {
-    let is_several = |step: &KeyAct| matches!(step.act, Act::Among(_));
+    let is_several = |step: &KeyEffect| matches!(step.effect, Effect::ReadSiblings(_));
     let is_one = |op: &&Op| op.steps.iter().any(is_several);
     let reader = compiled.ops.iter().find(is_one)?;
     let explanation =
@@ -60,8 +64,8 @@ pub(crate) fn siblings(history: &History, compiled: &Compiled) -> Option<Verdict
 }
 
 /// Checks that sessions agree in the end.
-pub(crate) fn converged(history: &History, compiled: &Compiled) -> Verdict {
-    match eventual::judge(compiled) {
+pub(crate) fn check_eventual(history: &History, compiled: &Compiled) -> Verdict {
+    match eventual::check(compiled) {
         Verdict::Violated(mut violation) => {
             violation.explanation = sentences::convergence(history, &violation.culprits).english();
             Verdict::Violated(violation)
@@ -71,7 +75,7 @@ pub(crate) fn converged(history: &History, compiled: &Compiled) -> Verdict {
 }
 
 /// Checks that one order of the updates explains every answer, and that sessions agree in the end.
-pub(crate) fn arbitrated(
+pub(crate) fn check_strong_eventual(
     history: &History,
     compiled: &Compiled,
     object: Object,
@@ -87,37 +91,42 @@ pub(crate) fn arbitrated(
             "this model orders updates, and who added what was there at the beginning is not known",
         );
     }
-    if let violated @ Verdict::Violated(_) = converged(history, compiled) {
+    if let violated @ Verdict::Violated(_) = check_eventual(history, compiled) {
         return violated;
     }
-    match strong_eventual::judge(compiled, steps) {
-        Arbitrated::Holds(records) => Verdict::Holds(vec![Order { viewer: None, records }]),
-        Arbitrated::Violated(mut culprits) => {
-            compact_sort::by_number(&mut culprits, |place| history.records[*place as usize].call);
+    match strong_eventual::check(compiled, steps) {
+        Arbitration::Holds(records) => Verdict::Holds(vec![Order { viewer: None, records }]),
+        Arbitration::Violated(mut culprits) => {
+            compact_sort::by_number(&mut culprits, |index| history.records[*index as usize].call);
             let ends =
-                culprits.iter().filter_map(|place| history.records[*place as usize].returned);
+                culprits.iter().filter_map(|index| history.records[*index as usize].returned);
             let at = ends.max().unwrap_or_default();
             let explanation =
                 sentences::sentence(history, Model::StrongEventual, &culprits, None).english();
             Verdict::Violated(Violation { culprits, at, explanation, ..Violation::default() })
         }
-        Arbitrated::GaveUp(why) => Verdict::GaveUp(why),
-        Arbitrated::NotApplicable(why) => Verdict::NotApplicable(why),
+        Arbitration::GaveUp(why) => Verdict::GaveUp(why),
+        Arbitration::NotApplicable(why) => Verdict::NotApplicable(why),
     }
 }
 
 /// Its records, and why they cannot be together.
-fn describe(clash: &Clash, history: &History, compiled: &Compiled) -> (Vec<u32>, stdx::Phrase) {
-    let item = |item: u32| compiled.machine.texts.text(item);
-    match *clash {
-        Clash::Lost(reader, other, lost) => {
+fn describe(
+    conflict: &Conflict,
+    history: &History,
+    compiled: &Compiled,
+) -> (Vec<u32>, stdx::Phrase) {
+    let item = |item: u32| compiled.spec.texts.text(item);
+    match *conflict {
+        Conflict::Lost(reader, other, lost) => {
             (vec![reader, other], sentences::lost(history, [reader, other], item(lost)))
         }
-        Clash::Early(reader, writer, early) => {
+        Conflict::Early(reader, writer, early) => {
             (vec![reader, writer], sentences::early(history, reader, item(early)))
         }
-        Clash::Torn(readers, [mine, theirs]) => {
-            (readers.to_vec(), sentences::torn(history, readers, [item(mine), item(theirs)]))
-        }
+        Conflict::Incomparable(readers, [mine, theirs]) => (
+            readers.to_vec(),
+            sentences::incomparable_reads(history, readers, [item(mine), item(theirs)]),
+        ),
     }
 }

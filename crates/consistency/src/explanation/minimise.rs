@@ -15,7 +15,7 @@ use stdx::delta_debugging::Chunks;
 
 use super::sentences;
 use crate::history::compile::Op;
-use crate::history::specification::{Act, KeyAct, Whole};
+use crate::history::specification::{Effect, KeyEffect, Outcome};
 use crate::history::{Answer, History, Object};
 use crate::model::Model;
 use crate::search::backtracking::SHORT_MAX;
@@ -37,7 +37,7 @@ pub(crate) trait Oracle {
 }
 
 /// Makes a violation smaller, in slices.
-pub(crate) struct Explainer<O> {
+pub(crate) struct Minimiser<O> {
     object: Object,
     model: Model,
     limits: Limits,
@@ -85,7 +85,7 @@ struct Trial<O> {
     cut: u64,
 }
 
-impl<O: Oracle> Explainer<O> {
+impl<O: Oracle> Minimiser<O> {
     pub fn new(
         history: &History,
         object: Object,
@@ -100,7 +100,7 @@ impl<O: Oracle> Explainer<O> {
             let record = op.record as usize;
             ops[record] = Some(op);
         }
-        let mut explainer = Explainer {
+        let mut minimiser = Minimiser {
             object,
             model,
             limits,
@@ -119,18 +119,18 @@ impl<O: Oracle> Explainer<O> {
             trials: 0,
             used: 0,
         };
-        if explainer.kept.len() > SHORT_MAX {
-            explainer.units = explainer.groups(|step| (step.key, number(step.act)));
+        if minimiser.kept.len() > SHORT_MAX {
+            minimiser.units = minimiser.groups(|step| (step.key, number(step.effect)));
             // Later values go first, so that an early violation stays.
-            explainer.units.reverse();
-            explainer.chunks = Chunks::forward(explainer.units.len().div_ceil(2));
+            minimiser.units.reverse();
+            minimiser.chunks = Chunks::forward(minimiser.units.len().div_ceil(2));
         }
-        explainer
+        minimiser
     }
 
     /// Starts the search for the first return at which the kept records fail.
     fn start_cutting(&mut self, history: &History) {
-        let returned = |place: &u32| history.records[*place as usize].returned;
+        let returned = |index: &u32| history.records[*index as usize].returned;
         self.returns = self.kept.iter().filter_map(returned).filter(|at| *at <= self.cut).collect();
         self.returns.sort_unstable();
         self.bounds = (0, self.returns.len());
@@ -139,7 +139,7 @@ impl<O: Oracle> Explainer<O> {
             // any other order.
             let mut ordered = self.violation.longest.records.clone();
             compact_sort::numbers(&mut ordered);
-            let lacking = self.kept.iter().filter(|place| ordered.binary_search(place).is_err());
+            let lacking = self.kept.iter().filter(|index| ordered.binary_search(index).is_err());
             let first = lacking.filter_map(returned).min().unwrap_or(0);
             (self.bounds.0, self.stride) = (self.returns.partition_point(|at| *at < first), 1);
         }
@@ -164,7 +164,7 @@ impl<O: Oracle> Explainer<O> {
             let Some(mut trial) = self.trial.take() else {
                 match self.propose(history) {
                     Some((kept, cut)) if self.used < ALL_STEPS => {
-                        let part = part_of(history, &kept, cut);
+                        let part = subhistory(history, &kept, cut);
                         let oracle = O::start(part, self.object, self.model, self.limits);
                         self.used += kept.len() as u64;
                         *steps = steps.saturating_sub(kept.len() as u64);
@@ -183,8 +183,8 @@ impl<O: Oracle> Explainer<O> {
             self.used += spent;
             *steps -= spent;
             match found {
-                Some(verdict) => self.learn(trial, verdict.holds() == Some(false)),
-                None if trial.left == 0 => self.learn(trial, false),
+                Some(verdict) => self.record_result(trial, verdict.holds() == Some(false)),
+                None if trial.left == 0 => self.record_result(trial, false),
                 None => self.trial = Some(trial),
             }
         }
@@ -196,7 +196,7 @@ impl<O: Oracle> Explainer<O> {
         while self.bounds.0 + 1 < self.bounds.1 {
             let middle = self.middle();
             let cut = self.returns[middle - 1];
-            let is_called = |place: &u32| history.records[*place as usize].call < cut;
+            let is_called = |index: &u32| history.records[*index as usize].call < cut;
             let kept: Vec<u32> = self.kept.iter().copied().filter(is_called).collect();
             if self.respects_time() {
                 return Some((kept, cut));
@@ -210,11 +210,11 @@ impl<O: Oracle> Explainer<O> {
         loop {
             while let Some(chunk) = self.chunks.next_in_pass(self.units.len()) {
                 self.proposed = chunk.clone();
-                let mut gone = self.units[chunk].concat();
-                compact_sort::numbers(&mut gone);
-                let is_gone = |place: &u32| gone.binary_search(place).is_ok();
+                let mut dropped = self.units[chunk].concat();
+                compact_sort::numbers(&mut dropped);
+                let is_gone = |index: &u32| dropped.binary_search(index).is_ok();
                 let kept: Vec<u32> =
-                    self.kept.iter().copied().filter(|place| !is_gone(place)).collect();
+                    self.kept.iter().copied().filter(|index| !is_gone(index)).collect();
                 if kept.len() < self.kept.len() && !kept.is_empty() && self.is_sound(history, &kept)
                 {
                     return Some((kept, self.cut));
@@ -235,13 +235,13 @@ impl<O: Oracle> Explainer<O> {
                 return self.propose(history);
             }
             if self.chunks.size() == 0 {
-                let singles = || self.kept.iter().rev().map(|place| vec![*place]).collect();
+                let singles = || self.kept.iter().rev().map(|index| vec![*index]).collect();
                 (self.phase, self.units) = match self.phase {
                     Phase::Coarse | Phase::Returns => {
                         (Phase::Keys, self.groups(|step| (step.key, 0)))
                     }
                     Phase::Keys => {
-                        (Phase::Values, self.groups(|step| (step.key, number(step.act))))
+                        (Phase::Values, self.groups(|step| (step.key, number(step.effect))))
                     }
                     Phase::Values => (Phase::Operations, singles()),
                     Phase::Operations => (Phase::OperationsAgain, singles()),
@@ -252,7 +252,7 @@ impl<O: Oracle> Explainer<O> {
         }
     }
 
-    fn learn(&mut self, trial: Trial<O>, is_violated: bool) {
+    fn record_result(&mut self, trial: Trial<O>, is_violated: bool) {
         if self.bounds.0 + 1 < self.bounds.1 {
             let middle = self.middle();
             if is_violated {
@@ -273,11 +273,11 @@ impl<O: Oracle> Explainer<O> {
     }
 
     /// The kept records by something that their first steps have in common.
-    fn groups(&self, of: impl Fn(&KeyAct) -> (u32, u32)) -> Vec<Vec<u32>> {
+    fn groups(&self, of: impl Fn(&KeyEffect) -> (u32, u32)) -> Vec<Vec<u32>> {
         let mut groups = std::collections::BTreeMap::<_, Vec<u32>>::new();
-        for place in &self.kept {
-            if let Some(step) = self.ops[*place as usize].as_ref().and_then(|op| op.steps.first()) {
-                groups.entry(of(step)).or_default().push(*place);
+        for index in &self.kept {
+            if let Some(step) = self.ops[*index as usize].as_ref().and_then(|op| op.steps.first()) {
+                groups.entry(of(step)).or_default().push(*index);
             }
         }
         groups.into_values().collect()
@@ -286,28 +286,31 @@ impl<O: Oracle> Explainer<O> {
     /// True if everything that is left out is of no consequence to what the rest found.
     fn is_sound(&self, history: &History, kept: &[u32]) -> bool {
         let mut is_kept = vec![false; self.ops.len()];
-        kept.iter().for_each(|place| is_kept[*place as usize] = true);
-        let op = |place: &u32| self.ops[*place as usize].as_ref();
-        let gone = self.kept.iter().filter(|place| !is_kept[**place as usize]).filter_map(op);
-        let gone = Gone::new(gone.filter(|op| op.mutates()));
-        !kept.iter().filter_map(op).any(|left| gone.matters_to(left, history.contents.is_empty()))
+        kept.iter().for_each(|index| is_kept[*index as usize] = true);
+        let op = |index: &u32| self.ops[*index as usize].as_ref();
+        let dropped = self.kept.iter().filter(|index| !is_kept[**index as usize]).filter_map(op);
+        let dropped = RemovedWrites::new(dropped.filter(|op| op.mutates()));
+        !kept
+            .iter()
+            .filter_map(op)
+            .any(|left| dropped.may_affect(left, history.contents.is_empty()))
     }
 
     /// The smallest violation found so far.
     pub fn finish(&mut self, history: &History) -> Violation {
         let mut violation = std::mem::take(&mut self.violation);
         let mut culprits = self.kept.clone();
-        compact_sort::by_number(&mut culprits, |place| history.records[*place as usize].call);
-        let last = culprits.iter().filter_map(|place| history.records[*place as usize].returned);
+        compact_sort::by_number(&mut culprits, |index| history.records[*index as usize].call);
+        let last = culprits.iter().filter_map(|index| history.records[*index as usize].returned);
         violation.at = last.filter(|returned| *returned <= self.cut).max().unwrap_or_default();
-        let part = part_of(history, &culprits, self.cut);
+        let part = subhistory(history, &culprits, self.cut);
         let all: Vec<u32> = (0..culprits.len() as u32).collect();
         let viewer = violation.longest.viewer;
         // A history that could not be made small blames none of them.
         let last = (0..).zip(&part.records).filter(|(_, record)| record.returned.is_some());
-        let last = last.max_by_key(|(_, record)| record.returned).map(|(place, _)| place);
+        let last = last.max_by_key(|(_, record)| record.returned).map(|(index, _)| index);
         violation.explanation = match last.filter(|_| all.len() > BLAMED_MAX) {
-            Some(last) => sentences::crowd(&part, last).english(),
+            Some(last) => sentences::many_culprits(&part, last).english(),
             None => sentences::sentence(&part, self.model, &all, viewer).english(),
         };
         violation.culprits = culprits;
@@ -316,33 +319,37 @@ impl<O: Oracle> Explainer<O> {
 }
 
 /// Some records of a history, as far as an event.
-fn part_of(history: &History, kept: &[u32], cut: u64) -> History {
-    let records = kept.iter().map(|place| {
-        let mut record = history.records[*place as usize].clone();
+fn subhistory(history: &History, kept: &[u32], cut: u64) -> History {
+    let records = kept.iter().map(|index| {
+        let mut record = history.records[*index as usize].clone();
         if record.returned.is_some_and(|returned| returned > cut) {
             record.returned = None;
             record.answer = Answer::Unknown;
         }
         record
     });
-    History { records: records.collect(), ..history.clone_frame() }
+    History { records: records.collect(), ..history.without_records() }
 }
 
 /// The value or item that an act is about.
-fn number(act: Act) -> u32 {
-    match act {
-        Act::Read(number) | Act::Write(number) | Act::Swap(number, _) | Act::Differ(number) => {
-            number
-        }
-        Act::MaySwap(_, number) | Act::AppendText(number) | Act::Add(number) => number,
-        Act::Remove(number) | Act::Has(number) | Act::Lacks(number) | Act::Push(number) => number,
-        Act::Pop(number) => number,
+fn number(effect: Effect) -> u32 {
+    match effect {
+        Effect::Read(number)
+        | Effect::Write(number)
+        | Effect::Cas(number, _)
+        | Effect::FailedCas(number) => number,
+        Effect::MaybeCas(_, number) | Effect::AppendText(number) | Effect::Add(number) => number,
+        Effect::Remove(number)
+        | Effect::Has(number)
+        | Effect::Lacks(number)
+        | Effect::Push(number) => number,
+        Effect::Pop(number) => number,
         _ => 0,
     }
 }
 
 /// Operations that change the state and are left out, by what they are about.
-struct Gone {
+struct RemovedWrites {
     /// By key, the kinds of steps there.
     kinds: BTreeMap<u32, u8>,
     /// Key and value, or item, of the steps of each kind that has one.
@@ -355,57 +362,59 @@ const VALUE: u8 = 0;
 const SET: u8 = 1;
 const QUEUE: u8 = 2;
 const OTHER: u8 = 3;
-const UNSURE: u8 = 4;
+const INDETERMINATE: u8 = 4;
 
-fn kind_of(act: Act) -> u8 {
-    match act {
-        Act::Read(_) | Act::Write(_) | Act::Swap(..) | Act::MaySwap(..) => VALUE,
-        Act::Has(_) | Act::Lacks(_) | Act::Add(_) | Act::Remove(_) => SET,
-        Act::Push(_) | Act::Pop(_) => QUEUE,
+fn kind_of(effect: Effect) -> u8 {
+    match effect {
+        Effect::Read(_) | Effect::Write(_) | Effect::Cas(..) | Effect::MaybeCas(..) => VALUE,
+        Effect::Has(_) | Effect::Lacks(_) | Effect::Add(_) | Effect::Remove(_) => SET,
+        Effect::Push(_) | Effect::Pop(_) => QUEUE,
         _ => OTHER,
     }
 }
 
-impl Gone {
+impl RemovedWrites {
     fn new<'a>(ops: impl Iterator<Item = &'a Op>) -> Self {
-        let mut gone = Gone { kinds: BTreeMap::new(), numbers: [const { Vec::new() }; 3] };
+        let mut dropped =
+            RemovedWrites { kinds: BTreeMap::new(), numbers: [const { Vec::new() }; 3] };
         for op in ops {
-            for step in op.steps.iter().filter(|step| step.act.mutates()) {
-                let kind = if op.whole == Whole::Done { kind_of(step.act) } else { UNSURE };
-                *gone.kinds.entry(step.key).or_default() |= 1 << kind;
-                let number = match step.act {
-                    Act::Swap(_, value) => value,
-                    act => number(act),
+            for step in op.steps.iter().filter(|step| step.effect.mutates()) {
+                let kind =
+                    if op.outcome == Outcome::Done { kind_of(step.effect) } else { INDETERMINATE };
+                *dropped.kinds.entry(step.key).or_default() |= 1 << kind;
+                let number = match step.effect {
+                    Effect::Cas(_, value) => value,
+                    effect => number(effect),
                 };
-                if let Some(numbers) = gone.numbers.get_mut(usize::from(kind)) {
+                if let Some(numbers) = dropped.numbers.get_mut(usize::from(kind)) {
                     numbers.push((pair(step.key, number), 0));
                 }
             }
         }
-        gone.numbers.iter_mut().for_each(|numbers| compact_sort::sort(numbers));
-        gone
+        dropped.numbers.iter_mut().for_each(|numbers| compact_sort::sort(numbers));
+        dropped
     }
 
     /// True if what an operation found, or left for others, may depend on one of them.
-    fn matters_to(&self, left: &Op, begins_empty: bool) -> bool {
+    fn may_affect(&self, left: &Op, begins_empty: bool) -> bool {
         left.steps.iter().any(|step| {
             let Some(kinds) = self.kinds.get(&step.key) else { return false };
-            if left.whole != Whole::Done || kinds & 1 << UNSURE != 0 {
+            if left.outcome != Outcome::Done || kinds & 1 << INDETERMINATE != 0 {
                 return true;
             }
             // A queue is still empty without items that came and went, and an open dequeue need not happen.
             let needs_no_item =
-                step.act == Act::PopNone || step.act == Act::PopAny && !left.required;
-            let kind = match step.act {
+                step.effect == Effect::PopNone || step.effect == Effect::PopAny && !left.required;
+            let kind = match step.effect {
                 _ if needs_no_item && begins_empty => return *kinds != 1 << QUEUE,
                 // Nothing that was there before matters to them.
-                Act::Write(_) | Act::MaySwap(..) | Act::AppendText(_) => return false,
-                act => kind_of(act),
+                Effect::Write(_) | Effect::MaybeCas(..) | Effect::AppendText(_) => return false,
+                effect => kind_of(effect),
             };
             // An item that is added and taken away again belongs together.
             let Some(numbers) = self.numbers.get(usize::from(kind)) else { return true };
-            let what = (pair(step.key, number(step.act)), 0);
-            kinds & !(1 << kind) != 0 || numbers.binary_search(&what).is_ok()
+            let key_value = (pair(step.key, number(step.effect)), 0);
+            kinds & !(1 << kind) != 0 || numbers.binary_search(&key_value).is_ok()
         })
     }
 }

@@ -17,12 +17,12 @@ fn at_key(record: &Record, words: Phrase, with_key: &'static str) -> Phrase {
 }
 
 /// An operation as it stands after its client's name: `read x=1`.
-pub(super) fn told(record: &Record) -> Phrase {
-    deed(record, false)
+pub(super) fn past_tense(record: &Record) -> Phrase {
+    verb_phrase(record, false)
 }
 
 /// An operation in the past tense (`wrote x=1`), or as it follows "had" (`written x=1`).
-fn deed(record: &Record, is_participle: bool) -> Phrase {
+fn verb_phrase(record: &Record, is_participle: bool) -> Phrase {
     let verb = |past, participle| if is_participle { participle } else { past };
     let from = |words| at_key(record, words, "{0} from {1}");
     let to = |words| at_key(record, words, "{0} to {1}");
@@ -92,12 +92,12 @@ fn step(step: &Step) -> Phrase {
 }
 
 fn client(history: &History, record: &Record) -> Phrase {
-    phrase!("client {0} {1}", client_id(history, record.client), told(record))
+    phrase!("client {0} {1}", client_id(history, record.client), past_tense(record))
 }
 
 /// The sentence for an operation that contradicts an earlier one.
 pub(super) fn after(history: &History, earlier: &Record, later: &Record) -> Phrase {
-    let (then, before) = (client(history, later), deed(earlier, true));
+    let (then, before) = (client(history, later), verb_phrase(earlier, true));
     match earlier.client == later.client {
         true => phrase!("{0} after it had already {1}.", then, before),
         false => phrase!(
@@ -147,7 +147,7 @@ pub(super) fn sentence(
     viewer: Option<(u32, u32)>,
 ) -> Phrase {
     let records: Vec<&Record> =
-        culprits.iter().map(|place| &history.records[*place as usize]).collect();
+        culprits.iter().map(|index| &history.records[*index as usize]).collect();
     // With an arbitration an earlier answer need not be an older one.
     let keeps_order = model != Model::StrongEventual;
     for reader in records.iter().rev() {
@@ -185,8 +185,8 @@ pub(super) fn sentence(
     {
         return after(history, first, second);
     }
-    let told: Vec<Phrase> = records.iter().map(|record| client(history, record)).collect();
-    match (viewer, told.split_last()) {
+    let descriptions: Vec<Phrase> = records.iter().map(|record| client(history, record)).collect();
+    match (viewer, descriptions.split_last()) {
         (_, None) => phrase!("the causes of these operations form a cycle."),
         (_, Some((only, []))) => phrase!("nothing explains that {0}.", *only),
         (None, Some((last, rest))) => {
@@ -205,7 +205,7 @@ pub(super) fn sentence(
 }
 
 /// Why more records than anybody reads cannot be ordered; the last to return comes at this place.
-pub(super) fn crowd(history: &History, last: u32) -> Phrase {
+pub(super) fn many_culprits(history: &History, last: u32) -> Phrase {
     let count = history.records.len();
     let last = client(history, &history.records[last as usize]);
     phrase!("no order explains all {0} operations up to this one: {1}.", count, last)
@@ -218,7 +218,7 @@ fn item_of(record: &Record, item: &str) -> Phrase {
 
 /// Why an answer cannot lack an item that another operation had added or found.
 pub(super) fn lost(history: &History, [reader, other]: [u32; 2], item: &str) -> Phrase {
-    let [reader, other] = [reader, other].map(|place| &history.records[place as usize]);
+    let [reader, other] = [reader, other].map(|index| &history.records[index as usize]);
     let verb = if matches!(other.answer, Answer::Done) { "added" } else { "found" };
     let who = match other.client == reader.client {
         true => phrase!("it"),
@@ -236,8 +236,12 @@ pub(super) fn early(history: &History, reader: u32, item: &str) -> Phrase {
 }
 
 /// Why two answers cannot each have an item that the other lacks.
-pub(super) fn torn(history: &History, readers: [u32; 2], [mine, theirs]: [&str; 2]) -> Phrase {
-    let [first, second] = readers.map(|place| &history.records[place as usize]);
+pub(super) fn incomparable_reads(
+    history: &History,
+    readers: [u32; 2],
+    [mine, theirs]: [&str; 2],
+) -> Phrase {
+    let [first, second] = readers.map(|index| &history.records[index as usize]);
     let (one, other) =
         (client_phrase(history, first.client), client_phrase(history, second.client));
     let mine = item_of(first, mine);
@@ -251,14 +255,15 @@ pub(super) fn siblings(history: &History, reader: &Record) -> Phrase {
 
 /// Why replicas have not come to agree.
 pub(super) fn convergence(history: &History, culprits: &[u32]) -> Phrase {
-    let told: Vec<Phrase> = culprits
+    let descriptions: Vec<Phrase> = culprits
         .iter()
-        .filter_map(|place| history.records.get(*place as usize))
+        .filter_map(|index| history.records.get(*index as usize))
         .map(|record| client(history, record))
         .collect();
     phrase!(
         "after all writes had ended, {0}.",
-        told.into_iter()
+        descriptions
+            .into_iter()
             .reduce(|one, other| phrase!("{0}, but {1}", one, other))
             .unwrap_or_else(|| "".said())
     )

@@ -66,10 +66,11 @@ impl Coverage {
 
     /// All of it in sentences.
     pub fn remarks(&self, recorded: &Recorded) -> Vec<String> {
-        let is_untold = |step: &Step| matches!(step, Step::Read(_, None) | Step::ReadList(_, None));
+        let lacks_result =
+            |step: &Step| matches!(step, Step::Read(_, None) | Step::ReadList(_, None));
         let returned = recorded.history.records.iter().filter(|record| record.returned.is_some());
         let unknown = returned.filter(|record| match (&record.command, &record.answer) {
-            (Command::Transaction(steps), Answer::Done) => steps.iter().any(is_untold),
+            (Command::Transaction(steps), Answer::Done) => steps.iter().any(lacks_result),
             (_, answer) => *answer == Answer::Unknown,
         });
         let count = |what: &str, count: u32| (count > 0).then(|| phrase!("{0} ({1})", what, count));

@@ -270,8 +270,8 @@ fn value(cell: &str) -> Value<'_> {
         Some(number) => Value::Integer(number),
         None if ["", "nil", "null"].into_iter().any(is) || cell == "None" => Value::Nil,
         None if cell.len() > 1 && cell.starts_with(':') => Value::Name(&cell[1..]),
-        None if is("true") || is("false") => Value::Truth(is("true")),
-        None if Value::Other(cell).moment().is_some() && cell.as_bytes()[0].is_ascii_digit() => {
+        None if is("true") || is("false") => Value::Boolean(is("true")),
+        None if Value::Other(cell).timestamp().is_some() && cell.as_bytes()[0].is_ascii_digit() => {
             Value::Other(cell)
         }
         None => Value::Text(Cow::Borrowed(cell)),

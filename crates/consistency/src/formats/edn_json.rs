@@ -30,7 +30,7 @@ pub(super) enum Notation {
 }
 
 /// A time on some clock: its whole part, and its fraction.
-pub(super) type Moment = (u64, u64);
+pub(super) type Timestamp = (u64, u64);
 
 /// A value.
 #[derive(Clone, Debug, PartialEq)]
@@ -38,7 +38,7 @@ pub(super) enum Value<'a> {
     /// `nil` or `null`.
     Nil,
     /// `true` or `false`.
-    Truth(bool),
+    Boolean(bool),
     /// A whole number.
     Integer(i64),
     /// A text in quotes.
@@ -72,7 +72,7 @@ impl Value<'_> {
     /// True for what programs write into a field that they do not use.
     pub(super) fn is_blank(&self) -> bool {
         match self {
-            Value::Nil | Value::Truth(false) => true,
+            Value::Nil | Value::Boolean(false) => true,
             Value::Text(text) => text.is_empty(),
             Value::List(items) => items.is_empty(),
             _ => false,
@@ -80,11 +80,11 @@ impl Value<'_> {
     }
 
     /// True if a field of this name and value says that an operation did not succeed.
-    pub(super) fn denies(&self, name: &str) -> bool {
+    pub(super) fn reports_failure(&self, name: &str) -> bool {
         const NAMES: [&str; 6] = ["ok", "success", "status", "outcome", "result", "output"];
         const WORDS: [&str; 6] = ["fail", "failed", "error", "refused", "aborted", "timeout"];
         NAMES.contains(&name)
-            && (*self == Value::Truth(false)
+            && (*self == Value::Boolean(false)
                 || self.word().is_some_and(|word| WORDS.contains(&word)))
     }
 
@@ -103,21 +103,21 @@ impl Value<'_> {
     }
 
     /// The time of an event, which may also be a text: a number, or a date and time in UTC as in RFC 3339.
-    pub(super) fn time(&self) -> Option<Moment> {
+    pub(super) fn time(&self) -> Option<Timestamp> {
         const SECONDS_END: usize = "2000-01-01T00:00:00".len();
-        let Value::Text(text) = self else { return self.moment() };
+        let Value::Text(text) = self else { return self.timestamp() };
         if text.as_bytes().get(4) != Some(&b'-') {
-            return Value::Other(text).moment().filter(|_| !text.is_empty());
+            return Value::Other(text).timestamp().filter(|_| !text.is_empty());
         }
         let (seconds, rest) = text.split_at_checked(SECONDS_END)?;
         let fraction = ["Z", "+00:00", "-00:00"].iter().find_map(|zone| rest.strip_suffix(zone));
         // The digits of dates are in the order of their times.
         let digits = seconds.replace(['-', 'T', ' ', ':'], "") + fraction.unwrap_or(rest);
-        Value::Other(&digits).moment()
+        Value::Other(&digits).timestamp()
     }
 
     /// The time that it is: a number from 0 on, with or without a fraction or an exponent.
-    pub(super) fn moment(&self) -> Option<Moment> {
+    pub(super) fn timestamp(&self) -> Option<Timestamp> {
         /// The digits of a fraction that count. Times that differ only behind them are equal.
         const DIGITS: i32 = 18;
         let written = match self {
@@ -129,9 +129,9 @@ impl Value<'_> {
         let (whole, fraction) = number.split_once('.').unwrap_or((number, ""));
         let point = i32::try_from(whole.len()).ok()? + i32::from(exponent.parse::<i8>().ok()?);
         let digits = [whole, fraction].concat().into_bytes();
-        let part = |places: std::ops::Range<i32>| {
-            places.into_iter().try_fold(0_u64, |sum, place| {
-                let digit = usize::try_from(place).ok().and_then(|place| digits.get(place));
+        let part = |indices: std::ops::Range<i32>| {
+            indices.into_iter().try_fold(0_u64, |sum, index| {
+                let digit = usize::try_from(index).ok().and_then(|index| digits.get(index));
                 sum.checked_mul(10)?.checked_add(digit.map_or(0, |digit| u64::from(digit - b'0')))
             })
         };
@@ -143,7 +143,7 @@ impl Value<'_> {
     pub(super) fn kind(&self) -> &'static str {
         match self {
             Value::Nil => "nil",
-            Value::Truth(_) => "true or false",
+            Value::Boolean(_) => "true or false",
             Value::Integer(_) => "a whole number",
             Value::Text(_) => "a text",
             Value::Name(_) => "a name",
@@ -199,7 +199,7 @@ impl<'a> Reader<'a> {
     }
 
     /// An error at this line.
-    pub(super) fn wrong(&self, expected: &str) -> FileError {
+    pub(super) fn unexpected(&self, expected: &str) -> FileError {
         let rest = self.rest().lines().next().unwrap_or_default();
         match rest {
             "" => FileError::expected(self.line, expected, "the end"),
@@ -244,9 +244,9 @@ impl<'a> Reader<'a> {
 
     fn value(&mut self, depth: u32) -> Result<Value<'a>, FileError> {
         let Some(depth) = depth.checked_sub(1) else {
-            return Err(self.wrong("values that are nested less deeply"));
+            return Err(self.unexpected("values that are nested less deeply"));
         };
-        let Some(byte) = self.next_byte(depth)? else { return Err(self.wrong("a value")) };
+        let Some(byte) = self.next_byte(depth)? else { return Err(self.unexpected("a value")) };
         let is_edn = self.notation == Notation::Edn;
         match byte {
             b'[' => self.list(b']', depth),
@@ -262,7 +262,7 @@ impl<'a> Reader<'a> {
                         self.word();
                         self.value(depth)
                     }
-                    _ => Err(self.wrong("`{`, `_` or a tag after `#`")),
+                    _ => Err(self.unexpected("`{`, `_` or a tag after `#`")),
                 }
             }
             _ => self.atom(),
@@ -286,11 +286,11 @@ impl<'a> Reader<'a> {
             if self.notation == Notation::Json {
                 self.blanks();
                 if !matches!(key, Value::Text(_)) || self.byte() != Some(b':') {
-                    return Err(self.wrong("a text and `:` before each value of an object"));
+                    return Err(self.unexpected("a text and `:` before each value of an object"));
                 }
                 self.step();
             } else if self.next_byte(depth)? == Some(b'}') {
-                return Err(self.wrong("a value for each key of a map"));
+                return Err(self.unexpected("a value for each key of a map"));
             }
             entries.push((key, self.value(depth)?));
         }
@@ -300,7 +300,7 @@ impl<'a> Reader<'a> {
     /// Steps over the end of a list or map, or over the comma before its next item.
     fn closes(&mut self, closing: u8, is_first: bool, depth: u32) -> Result<bool, FileError> {
         let Some(byte) = self.next_byte(depth)? else {
-            return Err(self.wrong("the end of a list or map that was begun"));
+            return Err(self.unexpected("the end of a list or map that was begun"));
         };
         if byte == closing {
             self.step();
@@ -308,7 +308,7 @@ impl<'a> Reader<'a> {
         }
         if self.notation == Notation::Json && !is_first {
             if byte != b',' {
-                return Err(self.wrong("`,` or the end of the list or object"));
+                return Err(self.unexpected("`,` or the end of the list or object"));
             }
             self.step();
         }
@@ -332,10 +332,10 @@ impl<'a> Reader<'a> {
             // A character: whatever comes after the backslash belongs to it.
             self.step();
             let Some(next) = self.text[self.at..].chars().next() else {
-                return Err(self.wrong("a character after `\\`"));
+                return Err(self.unexpected("a character after `\\`"));
             };
             if next == '\n' {
-                return Err(self.wrong("a character after `\\`"));
+                return Err(self.unexpected("a character after `\\`"));
             }
             self.at += next.len_utf8();
             self.word();
@@ -345,15 +345,15 @@ impl<'a> Reader<'a> {
         let value = match word {
             "nil" if is_edn => Value::Nil,
             "null" if !is_edn => Value::Nil,
-            "true" => Value::Truth(true),
-            "false" => Value::Truth(false),
+            "true" => Value::Boolean(true),
+            "false" => Value::Boolean(false),
             _ => match number(word, is_edn) {
                 Some(value) => value,
                 None => match word.strip_prefix(':').unwrap_or(word) {
                     name if is_edn && name.starts_with(is_of_name) => Value::Name(name),
                     _ => {
                         self.at = start;
-                        return Err(self.wrong("a value"));
+                        return Err(self.unexpected("a value"));
                     }
                 },
             },
@@ -380,7 +380,7 @@ impl<'a> Reader<'a> {
                     continue;
                 }
                 b'\n' if self.notation == Notation::Json => {
-                    return Err(self.wrong("the end of a text in quotes on its line"));
+                    return Err(self.unexpected("the end of a text in quotes on its line"));
                 }
                 b'\n' => self.line += 1,
                 _ => {}
@@ -419,7 +419,7 @@ impl<'a> Reader<'a> {
         };
         found.ok_or_else(|| {
             self.at = start;
-            self.wrong("one of \\n \\t \\r \\b \\f \\\" \\\\ \\/ \\u0000 after a backslash")
+            self.unexpected("one of \\n \\t \\r \\b \\f \\\" \\\\ \\/ \\u0000 after a backslash")
         })
     }
 
@@ -485,7 +485,7 @@ mod tests {
     fn json_is_read_and_edn_is_not_json() {
         let value = read(r#"{"a": [1, null, true], "b\u00e9\ud83d\ude00": "x"}"#, Notation::Json);
         let value = value.unwrap();
-        let list = [Value::Integer(1), Value::Nil, Value::Truth(true)];
+        let list = [Value::Integer(1), Value::Nil, Value::Boolean(true)];
         assert_eq!(value.field("a"), Some(&Value::List(list.to_vec())));
         assert_eq!(value.field("bé😀"), Some(&Value::Text("x".into())));
         for other in ["0.5", "-0.25", "0e3", "17.0"] {
@@ -499,12 +499,14 @@ mod tests {
 
     #[test]
     fn moments_keep_their_order_in_every_spelling() {
-        let moment = |text| read(text, Notation::Json).unwrap().moment();
+        let timestamp = |text| read(text, Notation::Json).unwrap().timestamp();
         let rising = ["0", "1e-05", "0.25", "0.3", "1", "1.0000001", "1.5E+1", "1700000000.123456"];
-        assert!(rising.windows(2).all(|both| moment(both[0]).unwrap() < moment(both[1]).unwrap()));
-        assert_eq!(moment("2.50e1"), moment("25"));
+        assert!(
+            rising.windows(2).all(|both| timestamp(both[0]).unwrap() < timestamp(both[1]).unwrap())
+        );
+        assert_eq!(timestamp("2.50e1"), timestamp("25"));
         for wrong in ["-1", "-0.5", "1e99", "1.2.3", "\"5\""] {
-            assert_eq!(moment(wrong), None, "{wrong}");
+            assert_eq!(timestamp(wrong), None, "{wrong}");
         }
     }
 

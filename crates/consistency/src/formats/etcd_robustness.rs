@@ -15,8 +15,8 @@ use super::edn_json::{Notation, Reader, Value};
 use super::error::FileError;
 use super::recorded::{Format, Recorded};
 use super::subjects::Subject;
-use super::timestamps::{alone, sort};
-use crate::history::{Answer, Command, Object, Record, Step, Text, Value as Held};
+use super::timestamps::{check_sessions, sort};
+use crate::history::{Answer, Command, Object, Record, Step, Text, Value as Nullable};
 
 /// Of more keys than this those that a range did not find are not looked at: each would be a read.
 const KEYS_MAX: usize = 1_000;
@@ -24,10 +24,10 @@ const KEYS_MAX: usize = 1_000;
 /// One thing that a request did.
 enum Part {
     /// It read the keys from the first up to the second, or only the first where that is empty.
-    Range(Text, Text, Vec<(Text, Held)>, bool),
+    Range(Text, Text, Vec<(Text, Nullable)>, bool),
     /// It found the key at this revision.
     Revision(Text, u64),
-    Write(Text, Held),
+    Write(Text, Nullable),
 }
 
 /// A request and what became of it.
@@ -45,7 +45,7 @@ struct Operation {
 struct Operations {
     all: Vec<Operation>,
     /// The value of a key at a revision.
-    values: BTreeMap<(Text, u64), Held>,
+    values: BTreeMap<(Text, u64), Nullable>,
     /// The keys that were written with a lease.
     leased: BTreeMap<u64, Vec<Text>>,
     /// The leases that were revoked: line, client, moment and lease.
@@ -79,9 +79,9 @@ pub(super) fn read(
         return Err(FileError::instead(several.map_or(1, |one| one.line), expected, subject.name));
     }
     let mut found = Recorded::new(Format::Robustness, *Subject::of_object(object));
-    operations.tell(&mut found);
+    operations.into_records(&mut found);
     sort(&mut found);
-    alone(&found)?;
+    check_sessions(&found)?;
     Ok(found)
 }
 
@@ -139,7 +139,7 @@ impl<'a> Entry<'a> {
     }
 
     /// A value, of which a long one has only its hash. One that is empty is there, unlike nil.
-    fn value(self) -> Result<Held, FileError> {
+    fn value(self) -> Result<Nullable, FileError> {
         let (text, hash) = (self.text("Value"), self.number("Hash")?);
         Ok(Some(match (&*text, hash) {
             ("", 0) => Text::from("\"\""),
@@ -168,35 +168,35 @@ impl Operations {
         let mut parts = Vec::new();
         match &*input.text("Type") {
             "range" => {
-                let asked = input.at("Range")?;
+                let request = input.at("Range")?;
                 // Of an old revision a server may tell whatever the present is.
-                if !is_known || asked.number("Revision")? != 0 {
+                if !is_known || request.number("Revision")? != 0 {
                     return Ok(());
                 }
-                parts.push(self.range(asked, output.at("Range")?)?);
+                parts.push(self.range(request, output.at("Range")?)?);
             }
             "txn" => {
-                let (asked, revision) = (input.at("Txn")?, output.number("Revision")?);
+                let (request, revision) = (input.at("Txn")?, output.number("Revision")?);
                 if is_known {
-                    let told = output.at("Txn")?;
-                    let is_failed = told.map.field("Failure") == Some(&Value::Truth(true));
+                    let response = output.at("Txn")?;
+                    let is_failed = response.map.field("Failure") == Some(&Value::Boolean(true));
                     let branch = match is_failed {
                         true => "OperationsOnFailure",
                         false => "OperationsOnSuccess",
                     };
-                    for condition in asked.list("Conditions").filter(|_| !is_failed) {
+                    for condition in request.list("Conditions").filter(|_| !is_failed) {
                         parts.extend(self.condition(condition)?);
                     }
-                    let mut results = told.list("Results");
-                    for step in asked.list(branch) {
+                    let mut results = response.list("Results");
+                    for step in request.list(branch) {
                         let result = results.next();
                         parts.extend(self.step(step, result, Some(revision))?);
                     }
                 } else {
                     // Both branches may have been taken, as far as anybody knows.
-                    let conditions = asked.list("Conditions").collect::<Vec<_>>();
+                    let conditions = request.list("Conditions").collect::<Vec<_>>();
                     for branch in ["OperationsOnSuccess", "OperationsOnFailure"] {
-                        for step in asked.list(branch) {
+                        for step in request.list(branch) {
                             parts.extend(self.step(step, None, None)?);
                         }
                     }
@@ -224,16 +224,16 @@ impl Operations {
     }
 
     /// The keys that a range found.
-    fn range(&mut self, asked: Entry<'_>, told: Entry<'_>) -> Result<Part, FileError> {
+    fn range(&mut self, request: Entry<'_>, response: Entry<'_>) -> Result<Part, FileError> {
         let mut found = Vec::new();
-        for pair in told.list("KVs") {
+        for pair in response.list("KVs") {
             let (key, value) = (pair.text("Key"), pair.at("Value")?.value()?);
             self.values.insert((key.clone(), pair.number("ModRevision")?), value.clone());
             self.keys.push(key.clone());
             found.push((key, value));
         }
-        let is_whole = told.number("Count")? <= found.len() as u64;
-        let (start, end) = (asked.text("Start"), asked.text("End"));
+        let is_whole = response.number("Count")? <= found.len() as u64;
+        let (start, end) = (request.text("Start"), request.text("End"));
         if end.is_empty() {
             self.keys.push(start.clone());
         }
@@ -286,7 +286,7 @@ impl Operations {
     }
 
     /// The operations as records: of one key each, or as transactions.
-    fn tell(mut self, found: &mut Recorded) {
+    fn into_records(mut self, found: &mut Recorded) {
         let mut sessions: BTreeMap<u32, u32> = BTreeMap::new();
         for Operation { line, client, call, returned, parts } in std::mem::take(&mut self.all) {
             let session = sessions.entry(client).or_default();
@@ -295,7 +295,7 @@ impl Operations {
                 self.steps(part, returned.is_some(), &mut steps);
             }
             let (key, command, answer) = match found.object {
-                Object::Kv => alone_on_its_key(steps, returned.is_some()),
+                Object::Kv => single_key_operation(steps, returned.is_some()),
                 _ if returned.is_some() => {
                     (Text::default(), Command::Transaction(steps), Answer::Done)
                 }
@@ -356,8 +356,8 @@ impl Operations {
             Part::Range(start, end, pairs, is_whole) => {
                 let last = pairs.last().map(|(key, _)| key.clone());
                 let is_within = |key: &Text| {
-                    let is_told = is_whole || last.as_ref().is_some_and(|last| key < last);
-                    *key >= start && (*key < end || &*end == "\0") && is_told
+                    let has_result = is_whole || last.as_ref().is_some_and(|last| key < last);
+                    *key >= start && (*key < end || &*end == "\0") && has_result
                 };
                 let all = &self.keys[..];
                 let all = if all.len() > KEYS_MAX { &[] } else { all };
@@ -371,7 +371,7 @@ impl Operations {
 }
 
 /// The operation that steps on one key are.
-fn alone_on_its_key(steps: Vec<Step>, is_known: bool) -> (Text, Command, Answer) {
+fn single_key_operation(steps: Vec<Step>, is_known: bool) -> (Text, Command, Answer) {
     let done = if is_known { Answer::Done } else { Answer::Unknown };
     let mut steps = steps.into_iter();
     match (steps.next(), steps.next()) {

@@ -15,7 +15,7 @@ use std::collections::BTreeMap;
 use stdx::{compact_sort, worded};
 
 use super::coverage::Coverage;
-use super::edn_json::{Moment, Value};
+use super::edn_json::{Timestamp, Value};
 use super::error::FileError;
 use super::operations::are_steps;
 
@@ -73,7 +73,7 @@ pub(super) fn is_named(process: &str) -> bool {
 }
 
 /// The end of an operation.
-pub(super) enum Ending<'a> {
+pub(super) enum Completion<'a> {
     /// It may take effect at any later time, or never.
     Open,
     /// It returned this at this place among the events, on this line.
@@ -81,7 +81,7 @@ pub(super) enum Ending<'a> {
         /// True if it said that it failed.
         is_failed: bool,
         /// The place among the events.
-        place: u32,
+        position: u32,
         /// The result.
         value: Value<'a>,
         /// The line.
@@ -94,35 +94,35 @@ pub(super) struct Pair<'a> {
     /// The event of the call.
     pub(super) call: Event<'a>,
     /// Its place among the events.
-    pub(super) place: u32,
+    pub(super) position: u32,
     /// The number of calls of this process that were left open before.
     pub(super) session: u32,
     /// The end.
-    pub(super) ending: Ending<'a>,
+    pub(super) completion: Completion<'a>,
 }
 
 /// A time, and the line that has it.
-type Stamp = (Moment, u32);
+type Stamp = (Timestamp, u32);
 
 /// The present operation of a process.
-enum Doing {
+enum ProcessState {
     /// Nothing, in this session, since this time.
-    Nothing(u32, Option<Stamp>),
+    Idle(u32, Option<Stamp>),
     /// An operation: its place among the pairs, and the latest time that its return must not precede.
     Operation(usize, Option<Stamp>),
     /// Nothing since its call on this line was left open, which ended this session.
-    Gone(u32, u32),
+    Crashed(u32, u32),
 }
 
 /// Puts events together as they come.
 pub(super) struct Pairing<'a, 'c> {
     pub(super) coverage: &'c mut Coverage,
     pairs: Vec<Pair<'a>>,
-    processes: BTreeMap<Cow<'a, str>, Doing>,
+    processes: BTreeMap<Cow<'a, str>, ProcessState>,
     events: u32,
     latest: Option<Stamp>,
     /// For each pair, the latest time up to its call.
-    called: Vec<Option<Moment>>,
+    called: Vec<Option<Timestamp>>,
 }
 
 impl<'a, 'c> Pairing<'a, 'c> {
@@ -138,8 +138,13 @@ impl<'a, 'c> Pairing<'a, 'c> {
     }
 
     /// Takes the next event, with its time if it has one.
-    pub(super) fn add(&mut self, event: Event<'a>, time: Option<Moment>) -> Result<(), FileError> {
-        let is_busy = matches!(self.processes.get(&event.process), Some(Doing::Operation(..)));
+    pub(super) fn add(
+        &mut self,
+        event: Event<'a>,
+        time: Option<Timestamp>,
+    ) -> Result<(), FileError> {
+        let is_busy =
+            matches!(self.processes.get(&event.process), Some(ProcessState::Operation(..)));
         let is_transaction = event.function == "txn" || are_steps(&event.value);
         // What has a name may report on the test; that is no operation.
         if event.kind == Kind::Info && is_named(&event.process) && !is_busy && !is_transaction {
@@ -167,74 +172,82 @@ impl<'a, 'c> Pairing<'a, 'c> {
         self.pair(event, time)
     }
 
-    fn pair(&mut self, event: Event<'a>, time: Option<Moment>) -> Result<(), FileError> {
+    fn pair(&mut self, event: Event<'a>, time: Option<Timestamp>) -> Result<(), FileError> {
         if let Some(time) = time.filter(|_| !self.coverage.lacks_time) {
             match self.latest {
                 Some((latest, _)) if time < latest => self.coverage.inversions += 1,
                 _ => self.latest = Some((time, event.line)),
             }
         }
-        let place = self.events;
+        let position = self.events;
         self.events += 1;
-        let doing = self.processes.get(&event.process);
+        let state = self.processes.get(&event.process);
         let process = &event.process;
-        let wrong = |message| Err(FileError { line: event.line, message });
-        match (event.kind, doing) {
-            (Kind::Invoke, None | Some(Doing::Nothing(..) | Doing::Gone(..))) => {
-                let session = match doing {
-                    Some(Doing::Nothing(session, _)) => *session,
-                    Some(Doing::Gone(_, session)) => session + 1,
+        let unexpected = |message| Err(FileError { line: event.line, message });
+        match (event.kind, state) {
+            (Kind::Invoke, None | Some(ProcessState::Idle(..) | ProcessState::Crashed(..))) => {
+                let session = match state {
+                    Some(ProcessState::Idle(session, _)) => *session,
+                    Some(ProcessState::Crashed(_, session)) => session + 1,
                     _ => 0,
                 };
                 self.coverage.admit(self.pairs.len(), event.line)?;
                 // Without calls, the file claims the order of each process alone.
-                let before = match doing {
-                    Some(Doing::Nothing(_, since)) if !process.is_empty() => self.latest.or(*since),
+                let before = match state {
+                    Some(ProcessState::Idle(_, since)) if !process.is_empty() => {
+                        self.latest.or(*since)
+                    }
                     _ => self.latest,
                 };
-                let doing = Doing::Operation(self.pairs.len(), before);
+                let state = ProcessState::Operation(self.pairs.len(), before);
                 self.called.push(self.latest.map(|(time, _)| time));
-                self.processes.insert(event.process.clone(), doing);
-                self.pairs.push(Pair { call: event, place, session, ending: Ending::Open });
+                self.processes.insert(event.process.clone(), state);
+                self.pairs.push(Pair {
+                    call: event,
+                    position,
+                    session,
+                    completion: Completion::Open,
+                });
                 Ok(())
             }
-            (Kind::Invoke, Some(Doing::Operation(..))) if process.is_empty() => {
+            (Kind::Invoke, Some(ProcessState::Operation(..))) if process.is_empty() => {
                 Err(FileError::expected(event.line, ":process", "a map without it"))
             }
-            (Kind::Invoke, Some(Doing::Operation(open, _))) => {
+            (Kind::Invoke, Some(ProcessState::Operation(open, _))) => {
                 let line = self.pairs[*open].call.line;
-                wrong(worded!(
+                unexpected(worded!(
                     "process {0} calls while its call of line {1} is open",
                     process,
                     line
                 ))
             }
-            (_, Some(Doing::Gone(line, _))) => wrong(worded!(
+            (_, Some(ProcessState::Crashed(line, _))) => unexpected(worded!(
                 "process {0} returns, though `:info` on line {1} left its call open for ever",
                 process,
                 line
             )),
-            (_, None | Some(Doing::Nothing(..))) => {
-                wrong(worded!("process {0} returns without a call", process))
+            (_, None | Some(ProcessState::Idle(..))) => {
+                unexpected(worded!("process {0} returns without a call", process))
             }
-            (kind, Some(Doing::Operation(open, before))) => {
-                let place = self.call_after(*open, time).unwrap_or(place);
+            (kind, Some(ProcessState::Operation(open, before))) => {
+                let position = self.call_after(*open, time).unwrap_or(position);
                 let pair = &mut self.pairs[*open];
                 if pair.call.function != event.function || pair.call.key != event.key {
                     let line = pair.call.line;
-                    let (asked, told) = (&pair.call.function, &event.function);
-                    return wrong(worded!(
+                    let (request, response) = (&pair.call.function, &event.function);
+                    return unexpected(worded!(
                         "process {0} returns from `{1}`, but what it called on line {2} is `{3}`, \
                          or it is another key",
                         process,
-                        told,
+                        response,
                         line,
-                        asked
+                        request
                     ));
                 }
                 let session = pair.session;
                 if kind == Kind::Info {
-                    self.processes.insert(event.process, Doing::Gone(event.line, session));
+                    self.processes
+                        .insert(event.process, ProcessState::Crashed(event.line, session));
                     return Ok(());
                 }
                 // A recorder may write an event a little after it took the time. But no operation can end
@@ -242,21 +255,21 @@ impl<'a, 'c> Pairing<'a, 'c> {
                 if let (Some(time), Some((before, line))) = (time, before)
                     && time < *before
                 {
-                    return wrong(worded!(
+                    return unexpected(worded!(
                         "this operation ended before the time of line {0}, but is called behind it; \
                          sort the events by their time",
                         line
                     ));
                 }
-                pair.ending = Ending::Returned {
+                pair.completion = Completion::Returned {
                     is_failed: kind == Kind::Fail,
-                    place,
+                    position,
                     value: event.value,
                     line: event.line,
                 };
                 self.processes.insert(
                     event.process,
-                    Doing::Nothing(session, time.map(|time| (time, event.line))),
+                    ProcessState::Idle(session, time.map(|time| (time, event.line))),
                 );
                 Ok(())
             }
@@ -264,30 +277,30 @@ impl<'a, 'c> Pairing<'a, 'c> {
     }
 
     /// The place of the first call that stands before the return of an operation, but is later by its time.
-    fn call_after(&self, open: usize, returned: Option<Moment>) -> Option<u32> {
+    fn call_after(&self, open: usize, returned: Option<Timestamp>) -> Option<u32> {
         // A recorder that copies a call to make its return repeats the time, which then tells nothing.
         if returned <= self.called[open] {
             return None;
         }
         let first = self.called.partition_point(|called| *called <= returned);
-        self.pairs.get(first).map(|pair| pair.place)
+        self.pairs.get(first).map(|pair| pair.position)
     }
 
     /// The operations, in the order of their calls.
     pub(super) fn finish(mut self) -> Vec<Pair<'a>> {
         if self.coverage.inversions > 0 {
             // A return that has the place of a call comes before it.
-            let mut places: Vec<(bool, &mut u32)> = Vec::new();
+            let mut positions: Vec<(bool, &mut u32)> = Vec::new();
             for pair in &mut self.pairs {
-                places.push((true, &mut pair.place));
-                if let Ending::Returned { place, .. } = &mut pair.ending {
-                    places.push((false, place));
+                positions.push((true, &mut pair.position));
+                if let Completion::Returned { position, .. } = &mut pair.completion {
+                    positions.push((false, position));
                 }
             }
-            compact_sort::by_number(&mut places, |(is_call, place)| {
-                u64::from(**place) * 2 + u64::from(*is_call)
+            compact_sort::by_number(&mut positions, |(is_call, position)| {
+                u64::from(**position) * 2 + u64::from(*is_call)
             });
-            (0..).zip(places).for_each(|(rank, (_, place))| *place = rank);
+            (0..).zip(positions).for_each(|(rank, (_, position))| *position = rank);
         }
         self.pairs
     }

@@ -17,7 +17,7 @@ use super::error::{self, FileError};
 use super::jepsen_maps::{self, Maps};
 use super::recorded::{FORMATS, Format, Recorded};
 use super::subjects::Subject;
-use super::value_types::Strings;
+use super::value_types::ValueTypes;
 use super::{etcd_robustness, jepsen_history, jepsen_log, jsonl, plume};
 use crate::history::{Answer, Command, History, Object, Step, Text};
 
@@ -105,13 +105,13 @@ impl HistoryFile {
             (_, Format::Json) => (Maps::Stream(text, Notation::Json), None),
             _ => (Maps::Stream(text, Notation::Edn), is_plume.then_some("plume")),
         };
-        let mut strings = Strings::new(reading.initial);
+        let mut value_types = ValueTypes::new(reading.initial);
         let (mut recorded, coverage) = loop {
             let mut coverage =
                 Coverage::new(bytes_max.div_ceil(BYTES_MAX).saturating_mul(OPERATIONS_MAX));
-            let events = |pairs| jepsen_history::recorded(pairs, format, subject, &strings);
+            let events = |pairs| jepsen_history::recorded(pairs, format, subject, &value_types);
             let recorded = match format {
-                Format::Jsonl => jsonl::read(maps, subject, &strings, &mut coverage)?,
+                Format::Jsonl => jsonl::read(maps, subject, &value_types, &mut coverage)?,
                 Format::Robustness => etcd_robustness::read(text, subject, &mut coverage)?,
                 Format::Log if is_plume => plume::read(text, subject, &mut coverage)?,
                 Format::Etcd | Format::Log => events(jepsen_log::read(text, &mut coverage)?)?,
@@ -119,18 +119,18 @@ impl HistoryFile {
                     events(jepsen_maps::read(maps, &mut coverage)?)?
                 }
             };
-            if strings.are_quoted || table.is_some() || !strings.need_quotes(&recorded) {
+            if value_types.are_quoted || table.is_some() || !value_types.need_quotes(&recorded) {
                 break (recorded, coverage);
             }
-            strings.are_quoted = true;
+            value_types.are_quoted = true;
         };
         if recorded.history.records.is_empty() && recorded.failed == 0 {
             let message = error::NO_OPERATIONS.to_owned();
             return Err(FileError { line: 1, message });
         }
         recorded.format = format;
-        if let Some(initial) = strings.initial() {
-            begin(&mut recorded, &initial)?;
+        if let Some(initial) = value_types.initial() {
+            set_initial_value(&mut recorded, &initial)?;
         }
         if recorded.subject.allows_duplicates() {
             drop_duplicates(&mut recorded.history);
@@ -141,7 +141,7 @@ impl HistoryFile {
         let lack = recorded.history.lack_of_evidence();
         // The value that a format implies is no evidence, like nil.
         if is_plume && recorded.history.initial.is_empty() {
-            begin(&mut recorded, plume::INITIAL)?;
+            set_initial_value(&mut recorded, plume::INITIAL)?;
         }
         Ok(HistoryFile { recorded, coverage, variant, lack })
     }
@@ -199,7 +199,7 @@ fn forget_nil(history: &mut History) {
 }
 
 /// Lets all registers and keys begin with this value.
-fn begin(recorded: &mut Recorded, value: &str) -> Result<(), FileError> {
+fn set_initial_value(recorded: &mut Recorded, value: &str) -> Result<(), FileError> {
     let history = &mut recorded.history;
     let mut keys: Vec<Text> = Vec::new();
     for record in &history.records {

@@ -35,9 +35,9 @@ pub fn history_in(paths: &[&str]) -> Vec<usize> {
         return Vec::new();
     };
     let mut found: Vec<usize> =
-        (0..paths.len()).filter(|place| run_of(paths[*place]) == Some(best)).collect();
+        (0..paths.len()).filter(|index| run_of(paths[*index]) == Some(best)).collect();
     compact_sort::by(&mut found, |one, other| {
-        let order = |place: &usize| (paths[*place].len(), paths[*place]);
+        let order = |index: &usize| (paths[*index].len(), paths[*index]);
         order(one).cmp(&order(other))
     });
     found

@@ -10,11 +10,11 @@ use stdx::worded;
 
 use super::edn_json::Value;
 use super::error::FileError;
-use super::events::{Ending, Pair, is_named};
-use super::operations::{Manner, Place, are_steps};
+use super::events::{Completion, Pair, is_named};
+use super::operations::{Dialect, ValueContext, are_steps};
 use super::recorded::{Format, Recorded};
 use super::subjects::Subject;
-use super::value_types::Strings;
+use super::value_types::ValueTypes;
 use crate::history::{Answer, Command, Object, Record, Text};
 use crate::invariants::Invariant;
 
@@ -23,42 +23,42 @@ pub(super) fn recorded(
     pairs: Vec<Pair<'_>>,
     format: Format,
     subject: Option<Subject>,
-    strings: &Strings<'_>,
+    value_types: &ValueTypes<'_>,
 ) -> Result<Recorded, FileError> {
     pairs.iter().try_for_each(check_workload)?;
-    let is_tupled = is_tupled(&pairs);
-    let mut subject = subject.unwrap_or_else(|| guess(&pairs, is_tupled));
+    let is_independent = is_independent(&pairs);
+    let mut subject = subject.unwrap_or_else(|| guess(&pairs, is_independent));
     // Transactions and transfers are both what people call a bank.
     if subject == *Subject::of_object(Object::Bank) && has_accounts(&pairs) {
         subject.invariant = Some(Invariant::Total);
     }
     let has_lists = subject.object == Object::Bank
         && subject.reads_lists.unwrap_or_else(|| pairs.iter().any(has_list));
-    let manner = Manner { subject, has_lists };
+    let dialect = Dialect { subject, has_lists };
     let mut found = Recorded::new(format, subject);
     let clients = clients(&pairs, &mut found.history.names)?;
     for (pair, client) in pairs.into_iter().zip(clients) {
-        let Pair { call, place, session, ending } = pair;
-        let line = Place { line: call.line, strings };
+        let Pair { call, position, session, completion } = pair;
+        let line = ValueContext { line: call.line, value_types };
         let mut record = Record {
             client,
             session,
             key: Text::default(),
             command: Command::Read,
             answer: Answer::Unknown,
-            call: u64::from(place),
+            call: u64::from(position),
             returned: None,
         };
         if call.function == "drain" && matches!(subject.object, Object::Queue | Object::Bag) {
             let key = Text::from(call.key.as_deref().unwrap_or_default());
-            drain(&mut found, Record { key, ..record }, ending, line)?;
+            drain(&mut found, Record { key, ..record }, completion, line)?;
             continue;
         }
-        let (key, argument) = part(call.value, call.key.as_deref(), is_tupled, line)?;
-        record.command = line.command(manner, &call.function, &argument)?;
-        match ending {
-            Ending::Open => {}
-            Ending::Returned { is_failed: true, place, .. } => {
+        let (key, argument) = split_key(call.value, call.key.as_deref(), is_independent, line)?;
+        record.command = line.command(dialect, &call.function, &argument)?;
+        match completion {
+            Completion::Open => {}
+            Completion::Returned { is_failed: true, position, .. } => {
                 found.failed += 1;
                 record.answer = match &record.command {
                     Command::Cas(..) if format == Format::Etcd => Answer::Refused,
@@ -67,11 +67,12 @@ pub(super) fn recorded(
                     Command::Enqueue(_) if subject.invariant.is_some() => Answer::Aborted,
                     _ => continue,
                 };
-                record.returned = Some(u64::from(place));
+                record.returned = Some(u64::from(position));
             }
-            Ending::Returned { place, value, line, .. } => {
-                let line = Place { line, strings };
-                let (of_return, value) = part(value, call.key.as_deref(), is_tupled, line)?;
+            Completion::Returned { position, value, line, .. } => {
+                let line = ValueContext { line, value_types };
+                let (of_return, value) =
+                    split_key(value, call.key.as_deref(), is_independent, line)?;
                 if of_return != key {
                     return Err(FileError::instead(line.line, "the key of the call", &of_return));
                 }
@@ -82,8 +83,8 @@ pub(super) fn recorded(
                         "another value",
                     ));
                 }
-                record.answer = line.answer(manner, &mut record.command, &value)?;
-                record.returned = Some(u64::from(place));
+                record.answer = line.answer(dialect, &mut record.command, &value)?;
+                record.returned = Some(u64::from(position));
             }
         }
         record.key = key;
@@ -121,10 +122,10 @@ fn clients(pairs: &[Pair<'_>], names: &mut Vec<(u32, Text)>) -> Result<Vec<u32>,
     let free = numbers.max().map_or(0, |last| u64::from(last) + 1);
     let mut named = BTreeMap::new();
     let mut clients = Vec::with_capacity(pairs.len());
-    for (place, Pair { call, .. }) in (0..).zip(pairs) {
+    for (position, Pair { call, .. }) in (0..).zip(pairs) {
         let next = u32::try_from(free + names.len() as u64).ok();
         let client = match &*call.process {
-            "" => Some(place),
+            "" => Some(position),
             name if is_named(name) => *named.entry(name).or_insert_with(|| {
                 names.extend(next.map(|next| (next, Text::from(name))));
                 next
@@ -138,13 +139,13 @@ fn clients(pairs: &[Pair<'_>], names: &mut Vec<(u32, Text)>) -> Result<Vec<u32>,
 }
 
 /// True if the return of a write tells of another write than its call did, or that it did not happen.
-fn contradicts(command: &Command, argument: &Value<'_>, told: &Value<'_>) -> bool {
-    let is_same_kind = std::mem::discriminant(argument) == std::mem::discriminant(told);
-    let is_other = match (command, told) {
+fn contradicts(command: &Command, argument: &Value<'_>, response: &Value<'_>) -> bool {
+    let is_same_kind = std::mem::discriminant(argument) == std::mem::discriminant(response);
+    let is_other = match (command, response) {
         (Command::Read | Command::ReadAll | Command::Dequeue | Command::Transaction(_), _) => false,
         // A new id stands in the return alone.
         (Command::Add(id), _) if id.is_empty() => false,
-        (_, Value::Truth(truth)) => !truth,
+        (_, Value::Boolean(boolean)) => !boolean,
         // These may return a fencing token.
         (Command::Lock | Command::Unlock, _) => false,
         (_, Value::Integer(_)) => is_same_kind || *argument == Value::Nil,
@@ -154,24 +155,24 @@ fn contradicts(command: &Command, argument: &Value<'_>, told: &Value<'_>) -> boo
         }
         _ => false,
     };
-    is_other && argument != told
+    is_other && argument != response
 }
 
 /// A drain takes one item after the other until there is none: so many dequeues, all within its time.
 fn drain(
     found: &mut Recorded,
     record: Record,
-    ending: Ending<'_>,
-    at: Place<'_>,
+    completion: Completion<'_>,
+    at: ValueContext<'_>,
 ) -> Result<(), FileError> {
     let line = at.line;
-    let (place, value) = match ending {
-        Ending::Returned { is_failed: true, .. } => {
+    let (position, value) = match completion {
+        Completion::Returned { is_failed: true, .. } => {
             found.failed += 1;
             return Ok(());
         }
-        Ending::Returned { place, value, .. } => (place, value),
-        Ending::Open => {
+        Completion::Returned { position, value, .. } => (position, value),
+        Completion::Open => {
             let expected = "a drain that returned";
             return Err(FileError::expected(
                 line,
@@ -186,7 +187,7 @@ fn drain(
         found.history.records.push(Record {
             command: Command::Dequeue,
             answer: Answer::Found(item),
-            returned: Some(u64::from(place)),
+            returned: Some(u64::from(position)),
             ..record.clone()
         });
     }
@@ -194,27 +195,27 @@ fn drain(
 }
 
 /// The key and the rest of a value.
-fn part<'a>(
+fn split_key<'a>(
     value: Value<'a>,
     key: Option<&str>,
-    is_tupled: bool,
-    place: Place<'_>,
+    is_independent: bool,
+    context: ValueContext<'_>,
 ) -> Result<(Text, Value<'a>), FileError> {
-    if !is_tupled {
+    if !is_independent {
         return Ok((Text::from(key.unwrap_or_default()), value));
     }
     match value {
         Value::List(mut both) if both.len() == 2 => {
             let rest = both.pop().unwrap_or(Value::Nil);
-            Ok((place.key(&both[0])?, rest))
+            Ok((context.key(&both[0])?, rest))
         }
-        other => Err(FileError::expected(place.line, "a pair of key and value", other.kind())),
+        other => Err(FileError::expected(context.line, "a pair of key and value", other.kind())),
     }
 }
 
 /// True if values are pairs of a key and a value (`jepsen.independent`): then the call of a read,
 /// which has no argument otherwise, has the key.
-fn is_tupled(pairs: &[Pair<'_>]) -> bool {
+fn is_independent(pairs: &[Pair<'_>]) -> bool {
     let mut reads = pairs.iter().filter(|pair| pair.call.function == "read").peekable();
     let has_key = |pair: &Pair<'_>| {
         let value = &pair.call.value;
@@ -225,10 +226,10 @@ fn is_tupled(pairs: &[Pair<'_>]) -> bool {
 }
 
 /// The kind of value that some call of this function returned.
-fn returned(pairs: &[Pair<'_>], function: &str, is_it: fn(&Value<'_>) -> bool) -> bool {
-    pairs.iter().any(|pair| match &pair.ending {
-        Ending::Returned { is_failed: false, value, .. } => {
-            pair.call.function == function && is_it(value)
+fn returned(pairs: &[Pair<'_>], function: &str, predicate: fn(&Value<'_>) -> bool) -> bool {
+    pairs.iter().any(|pair| match &pair.completion {
+        Completion::Returned { is_failed: false, value, .. } => {
+            pair.call.function == function && predicate(value)
         }
         _ => false,
     })
@@ -241,10 +242,10 @@ fn has_accounts(pairs: &[Pair<'_>]) -> bool {
 }
 
 /// The subject that fits what was asked and answered.
-fn guess(pairs: &[Pair<'_>], is_tupled: bool) -> Subject {
+fn guess(pairs: &[Pair<'_>], is_independent: bool) -> Subject {
     let has = |names: &[&str]| pairs.iter().any(|pair| names.contains(&&*pair.call.function));
     let reads_lists =
-        || !is_tupled && returned(pairs, "read", |value| matches!(value, Value::List(_)));
+        || !is_independent && returned(pairs, "read", |value| matches!(value, Value::List(_)));
     let has_steps = || pairs.iter().any(|pair| are_steps(&pair.call.value));
     let object = if has(&["txn"]) || has_steps() || has_accounts(pairs) {
         Object::Bank
@@ -267,7 +268,7 @@ fn guess(pairs: &[Pair<'_>], is_tupled: bool) -> Subject {
         Object::Set
     } else if has(&["append"]) && reads_lists() {
         Object::List
-    } else if is_tupled
+    } else if is_independent
         || has(&["get", "put", "append"])
         || pairs.iter().any(|pair| pair.call.key.is_some())
     {
@@ -290,5 +291,6 @@ fn has_list(pair: &Pair<'_>) -> bool {
     };
     let any =
         |value: &Value<'_>| matches!(value, Value::List(steps) if steps.iter().any(is_of_lists));
-    any(&pair.call.value) || matches!(&pair.ending, Ending::Returned { value, .. } if any(value))
+    any(&pair.call.value)
+        || matches!(&pair.completion, Completion::Returned { value, .. } if any(value))
 }

@@ -78,7 +78,7 @@ pub(super) fn read<'a>(text: &'a str, coverage: &mut Coverage) -> Result<Vec<Pai
         let value = reader.read()?;
         // An error may follow.
         if !reader.is_apart() {
-            return Err(reader.wrong("the end of the line"));
+            return Err(reader.unexpected("the end of the line"));
         }
         if kind == Kind::Ok && !reader.rest().trim().is_empty() {
             pairing.coverage.ignore_field("error");

@@ -54,7 +54,7 @@ fn lines<'a>(text: &'a str, sink: Sink<'_, 'a>) -> Result<(), FileError> {
         }
         let map = reader.read()?;
         if reader.peek()?.is_some() {
-            return Err(reader.wrong("the end of the line after an object"));
+            return Err(reader.unexpected("the end of the line after an object"));
         }
         if !matches!(map, Value::Map(_)) {
             return Err(FileError::expected(number, "an object in braces", map.kind()));
@@ -84,13 +84,13 @@ fn stream<'a>(text: &'a str, notation: Notation, sink: Sink<'_, 'a>) -> Result<(
         if next.is_some() && next == closing {
             reader.step();
             if reader.peek()?.is_some() {
-                return Err(reader.wrong("nothing after the end of the history"));
+                return Err(reader.unexpected("nothing after the end of the history"));
             }
             break;
         }
         if is_json && closing.is_some() && !is_first {
             if next != Some(b',') {
-                return Err(reader.wrong("`,` or the end of the list"));
+                return Err(reader.unexpected("`,` or the end of the list"));
             }
             reader.step();
             next = reader.peek()?;
@@ -102,7 +102,7 @@ fn stream<'a>(text: &'a str, notation: Notation, sink: Sink<'_, 'a>) -> Result<(
             } else {
                 "a map such as {:process 0, :type :invoke, …}"
             };
-            return Err(reader.wrong(expected));
+            return Err(reader.unexpected(expected));
         }
         sink(reader.line(), reader.read()?)?;
     }
@@ -118,7 +118,7 @@ pub(super) fn read<'a>(
     let is_json = !matches!(maps, Maps::Stream(_, Notation::Edn));
     maps.each(&mut |line, value| {
         // Recorders number events or operations, of all clients or of each, so this tells no order.
-        let next = value.field("index").and_then(Value::moment);
+        let next = value.field("index").and_then(Value::timestamp);
         if next.is_some() && next < index && value.field("time").is_none() {
             pairing.coverage.ignore_field("index");
         }
@@ -145,7 +145,7 @@ fn add<'a>(
     let (mut process, mut kind, mut function, mut key, mut value) = (None, None, None, None, None);
     let (mut time, mut others) = (None, Vec::new());
     for (name, found) in entries {
-        let place = match name.word() {
+        let slot = match name.word() {
             Some("process") => &mut process,
             Some("type") => &mut kind,
             Some("f") => &mut function,
@@ -158,7 +158,7 @@ fn add<'a>(
                 continue;
             }
         };
-        *place = Some(found);
+        *slot = Some(found);
     }
     let lacks = |name: &str| FileError::expected(line, name, "a map without it");
     let process = match process {
@@ -201,7 +201,7 @@ fn add<'a>(
         let proper = if is_result && (is_read && value.is_blank() || are_steps(found)) {
             Some("value")
         } else {
-            (found.denies(name) && *found != value).then_some("type")
+            (found.reports_failure(name) && *found != value).then_some("type")
         };
         if let Some(proper) = proper.filter(|_| kind == Kind::Ok) {
             let message = worded!("expected the result in `{0}`, found `{1}`", proper, name);

@@ -10,14 +10,14 @@ use std::collections::BTreeMap;
 use stdx::{compact_sort, worded};
 
 use super::coverage::Coverage;
-use super::edn_json::{Moment, Value};
+use super::edn_json::{Timestamp, Value};
 use super::error::FileError;
 use super::jepsen_maps::Maps;
-use super::operations::Place;
+use super::operations::ValueContext;
 use super::recorded::{Format, Recorded};
 use super::subjects::Subject;
-use super::timestamps::{alone, sort};
-use super::value_types::Strings;
+use super::timestamps::{check_sessions, sort};
+use super::value_types::ValueTypes;
 use crate::history::{Answer, Command, Contents, History, OBJECTS, Object, Record, Step, Text};
 use crate::invariants::Invariant;
 
@@ -36,17 +36,19 @@ const SPECIAL: [&str; 6] = ["value", "expected", "steps", "found", "items", "pre
 pub(super) fn read(
     maps: Maps<'_>,
     subject: Option<Subject>,
-    strings: &Strings<'_>,
+    value_types: &ValueTypes<'_>,
     coverage: &mut Coverage,
 ) -> Result<Recorded, FileError> {
     let mut spans = Vec::new();
     let mut found = Recorded::new(Format::Jsonl, *Subject::of_object(Object::Register));
     let (mut named, mut clients, mut header) = (None, Clients::default(), 1);
     maps.each(&mut |number, map| {
-        let line = Line { map: &map, place: Place { line: number, strings } };
+        let line = Line { map: &map, context: ValueContext { line: number, value_types } };
         if map.field("history").is_some() {
             if !found.history.records.is_empty() {
-                return Err(line.wrong("`history` on the first line alone", "it after operations"));
+                return Err(
+                    line.unexpected("`history` on the first line alone", "it after operations")
+                );
             }
             named = line.header(&mut found.history, &mut clients)?;
             line.others(&["history", "object", "initial"])
@@ -78,28 +80,29 @@ pub(super) fn read(
     }
     for (record, line) in found.history.records.iter().zip(&found.lines) {
         match found.subject.invariant.filter(|_| found.object != Object::Bag) {
-            Some(invariant) => is_tested(record, invariant, *line)?,
-            None => belongs(record, found.object, *line)?,
+            Some(invariant) => check_invariant(record, invariant, *line)?,
+            None => check_object(record, found.object, *line)?,
         }
     }
     rank_fractions(&mut found.history.records, &spans);
     sort(&mut found);
-    alone(&found)?;
+    check_sessions(&found)?;
     Ok(found)
 }
 
 /// The moments of a call and its return.
-type Span = (Moment, Option<Moment>);
+type Span = (Timestamp, Option<Timestamp>);
 
 /// Replaces moments by their ranks, if any has a fraction: records hold whole numbers.
 fn rank_fractions(records: &mut [Record], spans: &[Span]) {
-    let moments = spans.iter().flat_map(|(call, returned)| returned.iter().chain([call]).copied());
-    if moments.clone().all(|(_, fraction)| fraction == 0) {
+    let timestamps =
+        spans.iter().flat_map(|(call, returned)| returned.iter().chain([call]).copied());
+    if timestamps.clone().all(|(_, fraction)| fraction == 0) {
         return;
     }
-    let mut moments: Vec<Moment> = moments.collect();
-    compact_sort::by(&mut moments, Ord::cmp);
-    let rank = |moment: Moment| moments.partition_point(|other| *other < moment) as u64;
+    let mut timestamps: Vec<Timestamp> = timestamps.collect();
+    compact_sort::by(&mut timestamps, Ord::cmp);
+    let rank = |timestamp: Timestamp| timestamps.partition_point(|other| *other < timestamp) as u64;
     for (record, (call, returned)) in records.iter_mut().zip(spans) {
         (record.call, record.returned) = (rank(*call), returned.map(rank));
     }
@@ -108,16 +111,16 @@ fn rank_fractions(records: &mut [Record], spans: &[Span]) {
 /// One line.
 struct Line<'a> {
     map: &'a Value<'a>,
-    place: Place<'a>,
+    context: ValueContext<'a>,
 }
 
 impl Line<'_> {
-    fn wrong(&self, expected: &str, found: &str) -> FileError {
-        FileError::expected(self.place.line, expected, found)
+    fn unexpected(&self, expected: &str, found: &str) -> FileError {
+        FileError::expected(self.context.line, expected, found)
     }
 
     fn instead(&self, expected: &str, found: &str) -> FileError {
-        FileError::instead(self.place.line, expected, found)
+        FileError::instead(self.context.line, expected, found)
     }
 
     fn number(&self, name: &str) -> Result<Option<u64>, FileError> {
@@ -126,7 +129,7 @@ impl Line<'_> {
             Some(Value::Integer(number)) if *number >= 0 => Ok(Some(number.unsigned_abs())),
             Some(other) => {
                 let expected = worded!("a whole number from 0 on as {0}", name);
-                Err(self.wrong(&expected, other.kind()))
+                Err(self.unexpected(&expected, other.kind()))
             }
         }
     }
@@ -134,7 +137,7 @@ impl Line<'_> {
     fn needed(&self, name: &str) -> Result<&Value<'_>, FileError> {
         self.map.field(name).ok_or_else(|| {
             let expected = worded!("the field {0}", name);
-            self.wrong(&expected, "an object without it")
+            self.unexpected(&expected, "an object without it")
         })
     }
 
@@ -143,7 +146,7 @@ impl Line<'_> {
             Value::Text(text) => Ok(text),
             other => {
                 let expected = worded!("a text as {0}", name);
-                Err(self.wrong(&expected, other.kind()))
+                Err(self.unexpected(&expected, other.kind()))
             }
         }
     }
@@ -155,22 +158,22 @@ impl Line<'_> {
         clients: &mut Clients,
     ) -> Result<Option<Object>, FileError> {
         if self.map.field("history") != Some(&Value::Integer(VERSION)) {
-            return Err(self.wrong("version 1 as history", "another version"));
+            return Err(self.unexpected("version 1 as history", "another version"));
         }
         match self.map.field("initial") {
             None => {}
             Some(Value::Map(entries)) => {
                 for (key, value) in entries {
-                    let key = self.place.key(key)?;
+                    let key = self.context.key(key)?;
                     let contents = match value {
-                        Value::List(_) => Contents::Items(self.place.items(value)?),
+                        Value::List(_) => Contents::Items(self.context.items(value)?),
                         Value::Map(_) => {
-                            let holder = Line { map: value, place: self.place };
+                            let holder = Line { map: value, context: self.context };
                             Contents::Holder(clients.number(&holder)?)
                         }
                         _ => {
-                            let held = self.place.held(value)?;
-                            history.initial.extend(held.map(|value| (key, value)));
+                            let nullable = self.context.nullable(value)?;
+                            history.initial.extend(nullable.map(|value| (key, value)));
                             continue;
                         }
                     };
@@ -178,7 +181,9 @@ impl Line<'_> {
                 }
             }
             Some(other) => {
-                return Err(self.wrong("an object of keys and values as initial", other.kind()));
+                return Err(
+                    self.unexpected("an object of keys and values as initial", other.kind())
+                );
             }
         }
         if self.map.field("object").is_none() {
@@ -195,21 +200,22 @@ impl Line<'_> {
         }
     }
 
-    fn moment(&self, name: &str) -> Result<Option<Moment>, FileError> {
+    fn timestamp(&self, name: &str) -> Result<Option<Timestamp>, FileError> {
         let Some(value) = self.map.field(name).filter(|value| **value != Value::Nil) else {
             return Ok(None);
         };
-        let wrong = || self.wrong(&worded!("a number from 0 on as {0}", name), value.kind());
-        value.moment().map(Some).ok_or_else(wrong)
+        let unexpected =
+            || self.unexpected(&worded!("a number from 0 on as {0}", name), value.kind());
+        value.timestamp().map(Some).ok_or_else(unexpected)
     }
 
     fn span(&self) -> Result<Span, FileError> {
-        let Some(call) = self.moment("call")? else {
-            return Err(self.wrong("the time of the call as call", "an operation without it"));
+        let Some(call) = self.timestamp("call")? else {
+            return Err(self.unexpected("the time of the call as call", "an operation without it"));
         };
-        let returned = self.moment("return")?;
+        let returned = self.timestamp("return")?;
         if returned.is_some_and(|returned| returned < call) {
-            return Err(self.wrong("a return that is not before the call", "one that is"));
+            return Err(self.unexpected("a return that is not before the call", "one that is"));
         }
         Ok((call, returned))
     }
@@ -217,7 +223,7 @@ impl Line<'_> {
     /// Siblings as one value.
     fn siblings(&self, items: &[Text]) -> String {
         let joined = items.join("|");
-        if self.place.strings.are_quoted { joined.replace('"', "") } else { joined }
+        if self.context.value_types.are_quoted { joined.replace('"', "") } else { joined }
     }
 
     /// The fields that are none of these.
@@ -234,13 +240,13 @@ impl Line<'_> {
         let lacks_result = !is_open
             && matches!(record.answer, Answer::Unknown | Answer::Done)
             && self.map.field("result").is_none_or(|result| result.word() == Some("ok"));
-        let refuse = |message| Err(FileError { line: self.place.line, message });
+        let refuse = |message| Err(FileError { line: self.context.line, message });
         let unreturned = || refuse("an operation with a result needs `return`".to_owned());
         for (name, value) in self.others(&COMMON).filter(|(name, _)| !arguments.contains(name)) {
             if results.contains(&name) {
                 // `"return":null` says that the other nulls of its line are no results either.
-                let is_told = !value.is_blank() || self.map.field("return").is_none();
-                if is_open && is_told {
+                let has_result = !value.is_blank() || self.map.field("return").is_none();
+                if is_open && has_result {
                     return unreturned();
                 }
                 if !value.is_blank() && matches!(record.answer, Answer::Unknown | Answer::Aborted) {
@@ -253,7 +259,7 @@ impl Line<'_> {
                 {
                     return refuse(worded!("`{0}` contradicts `{1}`", name, "items"));
                 }
-            } else if results.is_empty() && lacks_result && value.denies(name) {
+            } else if results.is_empty() && lacks_result && value.reports_failure(name) {
                 return refuse(worded!(
                     "expected the result in `{0}`, found `{1}`",
                     "result",
@@ -269,10 +275,10 @@ impl Line<'_> {
                 return refuse(worded!("`{0}` has no field `{1}`", self.word("do")?, name));
             }
         }
-        let is_told =
+        let has_result =
             |step: &Step| matches!(step, Step::Read(_, Some(_)) | Step::ReadList(_, Some(_)));
         let has_read =
-            matches!(&record.command, Command::Transaction(steps) if steps.iter().any(is_told));
+            matches!(&record.command, Command::Transaction(steps) if steps.iter().any(has_result));
         let result = self.map.field("result").and_then(Value::word);
         if is_open && (has_read || matches!(result, Some("ok" | "refused" | "aborted"))) {
             return unreturned();
@@ -284,11 +290,11 @@ impl Line<'_> {
         let (call, returned) = (call.0, returned.map(|returned| returned.0));
         let session = self.number("session")?.unwrap_or(0);
         let Ok(session) = u32::try_from(session) else {
-            return Err(self.wrong("a session below 2^32", "a larger one"));
+            return Err(self.unexpected("a session below 2^32", "a larger one"));
         };
         let key = match self.map.field("key") {
             None => Text::default(),
-            Some(key) => self.place.key(key)?,
+            Some(key) => self.context.key(key)?,
         };
         let command = self.command()?;
         let answer = if returned.is_some() { self.answer(&command)? } else { Answer::Unknown };
@@ -296,13 +302,13 @@ impl Line<'_> {
     }
 
     fn command(&self) -> Result<Command, FileError> {
-        let item = || self.place.item(self.needed("value")?);
+        let item = || self.context.item(self.needed("value")?);
         Ok(match self.word("do")? {
             "read" => Command::Read,
-            "write" => Command::Write(self.place.held(self.needed("value")?)?),
+            "write" => Command::Write(self.context.nullable(self.needed("value")?)?),
             "cas" => {
-                let expected = self.place.held(self.needed("expected")?)?;
-                Command::Cas(expected, self.place.held(self.needed("value")?)?)
+                let expected = self.context.nullable(self.needed("expected")?)?;
+                Command::Cas(expected, self.context.nullable(self.needed("value")?)?)
             }
             "append" => Command::Append(item()?),
             "add" => Command::Add(item()?),
@@ -319,7 +325,7 @@ impl Line<'_> {
                     let steps: Result<_, _> = steps.iter().map(|step| self.step(step)).collect();
                     Command::Transaction(steps?)
                 }
-                other => return Err(self.wrong("a list as steps", other.kind())),
+                other => return Err(self.unexpected("a list as steps", other.kind())),
             },
             other => {
                 let names = "read, write, cas, append, add, remove, contains, read-all, enqueue, \
@@ -333,21 +339,21 @@ impl Line<'_> {
         const FORM: &str = "a step such as [\"read\", \"x\", \"1\"], [\"write\", \"x\", \"1\"], \
                             [\"append\", \"x\", \"1\"], [\"read-list\", \"x\", [\"1\"]] or \
                             [\"transfer\", \"x\", \"y\", 5]";
-        let wrong = |found: &str| Err(self.wrong(FORM, found));
-        let Value::List(parts) = value else { return wrong(value.kind()) };
+        let unexpected = |found: &str| Err(self.unexpected(FORM, found));
+        let Value::List(parts) = value else { return unexpected(value.kind()) };
         let [Value::Text(name), key, rest @ ..] = &parts[..] else {
-            return wrong("a list of other parts");
+            return unexpected("a list of other parts");
         };
-        let key = self.place.key(key)?;
+        let key = self.context.key(key)?;
         Ok(match (&**name, rest) {
             ("read", []) => Step::Read(key, None),
-            ("read", [found]) => Step::Read(key, Some(self.place.held(found)?)),
-            ("write", [value]) => Step::Write(key, self.place.held(value)?),
-            ("append", [item]) => Step::Append(key, self.place.item(item)?),
+            ("read", [found]) => Step::Read(key, Some(self.context.nullable(found)?)),
+            ("write", [value]) => Step::Write(key, self.context.nullable(value)?),
+            ("append", [item]) => Step::Append(key, self.context.item(item)?),
             ("read-list", []) => Step::ReadList(key, None),
-            ("read-list", [found]) => Step::ReadList(key, Some(self.place.items(found)?)),
+            ("read-list", [found]) => Step::ReadList(key, Some(self.context.items(found)?)),
             ("transfer", [to, Value::Integer(amount @ 0..)]) => {
-                Step::Transfer(key, self.place.key(to)?, amount.unsigned_abs())
+                Step::Transfer(key, self.context.key(to)?, amount.unsigned_abs())
             }
             (name, _) => return Err(self.instead(FORM, name)),
         })
@@ -363,27 +369,29 @@ impl Line<'_> {
             "unknown" => return Ok(Answer::Unknown),
             other => return Err(self.instead("ok, refused, aborted or unknown as result", other)),
         }
-        let untold = if is_said { Answer::Done } else { Answer::Unknown };
+        let default_answer = if is_said { Answer::Done } else { Answer::Unknown };
         let field = |name: &str| self.map.field(name);
         Ok(match command {
             Command::Read
                 if field("items")
                     .is_some_and(|items| !items.is_blank() || field("found").is_none()) =>
             {
-                Answer::Items(self.place.items(self.needed("items")?)?)
+                Answer::Items(self.context.items(self.needed("items")?)?)
             }
             Command::Read | Command::Dequeue | Command::Propose(_) => match field("found") {
-                Some(found) => Answer::Found(self.place.held(found)?),
-                None => untold,
+                Some(found) => Answer::Found(self.context.nullable(found)?),
+                None => default_answer,
             },
             Command::ReadAll => match field("items") {
-                Some(items) => Answer::Items(self.place.items(items)?),
-                None => untold,
+                Some(items) => Answer::Items(self.context.items(items)?),
+                None => default_answer,
             },
             Command::Contains(_) => match field("present") {
-                Some(Value::Truth(truth)) => Answer::Present(*truth),
-                Some(other) => return Err(self.wrong("true or false as present", other.kind())),
-                None => untold,
+                Some(Value::Boolean(boolean)) => Answer::Present(*boolean),
+                Some(other) => {
+                    return Err(self.unexpected("true or false as present", other.kind()));
+                }
+                None => default_answer,
             },
             _ => Answer::Done,
         })
@@ -419,10 +427,12 @@ impl Clients {
         let (name, number) = match client {
             Value::Integer(number) => match u32::try_from(*number) {
                 Ok(found) => (number.to_string(), Some(found)),
-                Err(_) => return Err(line.wrong("a client from 0 to 2^32 - 1", "another number")),
+                Err(_) => {
+                    return Err(line.unexpected("a client from 0 to 2^32 - 1", "another number"));
+                }
             },
             Value::Text(name) => (name.to_string(), None),
-            other => return Err(line.wrong("a number or a text as client", other.kind())),
+            other => return Err(line.unexpected("a number or a text as client", other.kind())),
         };
         let is_named = number.is_none();
         if *self.are_named.get_or_insert(is_named) != is_named {
@@ -443,8 +453,9 @@ impl Clients {
 
 /// The type of object that all operations fit, as far as they tell.
 fn guess(history: &History) -> Object {
-    let has =
-        |is_it: fn(&Command) -> bool| history.records.iter().any(|record| is_it(&record.command));
+    let has = |predicate: fn(&Command) -> bool| {
+        history.records.iter().any(|record| predicate(&record.command))
+    };
     let has_locks = has(|command| matches!(command, Command::Lock | Command::Unlock));
     let has_queues = has(|command| matches!(command, Command::Enqueue(_) | Command::Dequeue));
     let has_transactions = has(|command| matches!(command, Command::Transaction(_)));
@@ -479,7 +490,7 @@ fn guess(history: &History) -> Object {
 }
 
 /// Checks that an operation is one of the object's.
-fn belongs(record: &Record, object: Object, line: u32) -> Result<(), FileError> {
+fn check_object(record: &Record, object: Object, line: u32) -> Result<(), FileError> {
     use Command::{
         Add, Append, Cas, Contains, Dequeue, Enqueue, Lock, Propose, Read, ReadAll, Remove,
         Transaction, Unlock, Write,
@@ -523,7 +534,7 @@ fn belongs(record: &Record, object: Object, line: u32) -> Result<(), FileError> 
 }
 
 /// Checks that an operation is one that the rule of a test looks at.
-fn is_tested(record: &Record, invariant: Invariant, line: u32) -> Result<(), FileError> {
+fn check_invariant(record: &Record, invariant: Invariant, line: u32) -> Result<(), FileError> {
     use Command::{Add, Read, ReadAll, Transaction};
     let (is_one, expected) = match (invariant, &record.command) {
         (Invariant::Total | Invariant::Unforked, command) => {

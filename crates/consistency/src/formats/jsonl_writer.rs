@@ -103,7 +103,7 @@ fn command(text: &mut String, record: &Record) {
     match &record.command {
         Command::Cas(expected, _) => {
             field(text, "expected");
-            held(text, expected.as_deref());
+            nullable(text, expected.as_deref());
         }
         Command::Transaction(steps) => {
             field(text, "steps");
@@ -113,7 +113,7 @@ fn command(text: &mut String, record: &Record) {
     }
     if let Some(value) = argument {
         field(text, "value");
-        held(text, value);
+        nullable(text, value);
     }
 }
 
@@ -133,7 +133,7 @@ fn step(text: &mut String, step: &Step) {
         Step::Read(_, None) | Step::ReadList(_, None) => {}
         Step::Read(_, Some(value)) | Step::Write(_, value) => {
             text.push(',');
-            held(text, value.as_deref());
+            nullable(text, value.as_deref());
         }
         Step::Append(_, item) => {
             text.push(',');
@@ -172,7 +172,7 @@ fn answer(text: &mut String, record: &Record) {
         Answer::Aborted => "aborted",
         Answer::Found(value) => {
             field(text, "found");
-            return held(text, value.as_deref());
+            return nullable(text, value.as_deref());
         }
         Answer::Items(items) => {
             if record.command == Command::Read {
@@ -182,9 +182,9 @@ fn answer(text: &mut String, record: &Record) {
             field(text, "items");
             return list(text, items, |text, item| quoted(text, item));
         }
-        Answer::Present(truth) => {
+        Answer::Present(boolean) => {
             field(text, "present");
-            *text += if *truth { "true" } else { "false" };
+            *text += if *boolean { "true" } else { "false" };
             return;
         }
     };
@@ -203,7 +203,7 @@ fn number(text: &mut String, name: &str, value: u64) {
     *text += &value.to_string();
 }
 
-fn held(text: &mut String, value: Option<&str>) {
+fn nullable(text: &mut String, value: Option<&str>) {
     match value {
         Some(value) => quoted(text, value),
         None => *text += "null",
@@ -212,8 +212,8 @@ fn held(text: &mut String, value: Option<&str>) {
 
 fn list<T>(text: &mut String, items: &[T], each: impl Fn(&mut String, &T)) {
     text.push('[');
-    for (place, item) in items.iter().enumerate() {
-        if place > 0 {
+    for (index, item) in items.iter().enumerate() {
+        if index > 0 {
             text.push(',');
         }
         each(text, item);

@@ -3,18 +3,18 @@
 use super::edn_json::Value;
 use super::error::FileError;
 use super::subjects::Subject;
-use super::value_types::Strings;
-use crate::history::{Answer, Command, Object, Step, Text, Value as Held};
+use super::value_types::ValueTypes;
+use crate::history::{Answer, Command, Object, Step, Text, Value as Nullable};
 use crate::invariants::Invariant;
 
 /// A plain value as text: a text, number, name or truth. `None` for lists and maps.
-pub(super) fn plain(value: &Value<'_>) -> Option<Held> {
+pub(super) fn plain(value: &Value<'_>) -> Option<Nullable> {
     let text: Text = match value {
         Value::Nil => return Some(None),
         Value::Text(text) => Text::from(&**text),
         Value::Name(name) | Value::Other(name) => Text::from(*name),
         Value::Integer(number) => Text::from(number.to_string()),
-        Value::Truth(truth) => Text::from(if *truth { "true" } else { "false" }),
+        Value::Boolean(boolean) => Text::from(if *boolean { "true" } else { "false" }),
         Value::List(_) | Value::Map(_) => return None,
     };
     // The checkers take the empty text for nil.
@@ -38,18 +38,18 @@ pub(super) fn are_steps(value: &Value<'_>) -> bool {
 }
 
 /// True if a step of a return is that of the call. A client may choose the value of a write after its call.
-fn is_answer(asked: &Step, told: &Step) -> bool {
-    match (asked, told) {
+fn is_answer(request: &Step, response: &Step) -> bool {
+    match (request, response) {
         (Step::Read(key, _), Step::Read(other, _))
         | (Step::ReadList(key, _), Step::ReadList(other, _))
         | (Step::Write(key, None), Step::Write(other, _)) => key == other,
-        _ => asked == told,
+        _ => request == response,
     }
 }
 
 /// The subject of a file's operations.
 #[derive(Clone, Copy)]
-pub(super) struct Manner {
+pub(super) struct Dialect {
     /// The subject, which was named or guessed.
     pub(super) subject: Subject,
     /// True if a transaction's `:r` reads a list.
@@ -58,27 +58,30 @@ pub(super) struct Manner {
 
 /// The position of a value, for messages about it.
 #[derive(Clone, Copy)]
-pub(super) struct Place<'a> {
+pub(super) struct ValueContext<'a> {
     /// The line of the event.
     pub(super) line: u32,
-    pub(super) strings: &'a Strings<'a>,
+    pub(super) value_types: &'a ValueTypes<'a>,
 }
 
-impl Place<'_> {
+impl ValueContext<'_> {
     /// A plain value or nil.
-    pub(super) fn held(self, value: &Value<'_>) -> Result<Held, FileError> {
-        Ok(self.untyped(value)?.map(|text| self.strings.spelling(value, text)))
+    pub(super) fn nullable(self, value: &Value<'_>) -> Result<Nullable, FileError> {
+        Ok(self.untyped(value)?.map(|text| self.value_types.spelling(value, text)))
     }
 
-    fn untyped(self, value: &Value<'_>) -> Result<Held, FileError> {
+    fn untyped(self, value: &Value<'_>) -> Result<Nullable, FileError> {
         plain(value)
             .ok_or_else(|| FileError::expected(self.line, "a plain value or nil", value.kind()))
     }
 
     /// A plain value that is not nil.
     pub(super) fn item(self, value: &Value<'_>) -> Result<Text, FileError> {
-        let wrong = || FileError::expected(self.line, "a value that is not nil", value.kind());
-        plain(value).flatten().map(|text| self.strings.spelling(value, text)).ok_or_else(wrong)
+        let unexpected = || FileError::expected(self.line, "a value that is not nil", value.kind());
+        plain(value)
+            .flatten()
+            .map(|text| self.value_types.spelling(value, text))
+            .ok_or_else(unexpected)
     }
 
     /// A key: any plain value; nil and the empty text are the key without a name.
@@ -113,10 +116,10 @@ impl Place<'_> {
     }
 
     /// Two plain values, as `[1 2]`.
-    fn two(self, value: &Value<'_>) -> Result<(Held, Held), FileError> {
+    fn two(self, value: &Value<'_>) -> Result<(Nullable, Nullable), FileError> {
         match value {
             Value::List(both) if both.len() == 2 => {
-                Ok((self.held(&both[0])?, self.held(&both[1])?))
+                Ok((self.nullable(&both[0])?, self.nullable(&both[1])?))
             }
             other => Err(FileError::expected(
                 self.line,
@@ -129,23 +132,25 @@ impl Place<'_> {
     /// The command that a function of this name asks for.
     pub(super) fn command(
         self,
-        manner: Manner,
+        dialect: Dialect,
         function: &str,
         value: &Value<'_>,
     ) -> Result<Command, FileError> {
-        let object = manner.subject.object;
-        if let Some(invariant) = manner.subject.invariant
+        let object = dialect.subject.object;
+        if let Some(invariant) = dialect.subject.invariant
             && object != Object::Bag
             && !are_steps(value)
         {
-            return self.tested(invariant, function, value);
+            return self.workload_command(invariant, function, value);
         }
         Ok(match (object, function) {
             (Object::Bank, _) if are_steps(value) => {
-                Command::Transaction(self.steps(value, manner.has_lists, false)?)
+                Command::Transaction(self.steps(value, dialect.has_lists, false)?)
             }
             (Object::Register | Object::Kv, "read" | "get") => Command::Read,
-            (Object::Register | Object::Kv, "write" | "put") => Command::Write(self.held(value)?),
+            (Object::Register | Object::Kv, "write" | "put") => {
+                Command::Write(self.nullable(value)?)
+            }
             (Object::Register | Object::Kv, "cas") => {
                 let (expected, new) = self.two(value)?;
                 Command::Cas(expected, new)
@@ -159,7 +164,7 @@ impl Place<'_> {
             (Object::Lock | Object::Mutex, "acquire" | "lock") => Command::Lock,
             (Object::Lock | Object::Mutex, "release" | "unlock") => Command::Unlock,
             (Object::Bank, "txn") => {
-                Command::Transaction(self.steps(value, manner.has_lists, false)?)
+                Command::Transaction(self.steps(value, dialect.has_lists, false)?)
             }
             _ => {
                 let expected = match object {
@@ -180,7 +185,7 @@ impl Place<'_> {
     }
 
     /// The command of a test that has a rule of its own.
-    fn tested(
+    fn workload_command(
         self,
         invariant: Invariant,
         function: &str,
@@ -233,7 +238,7 @@ impl Place<'_> {
             }
         };
         let read = |(key, balance): &(Value<'_>, Value<'_>)| {
-            Ok(Step::Read(self.key(key)?, Some(self.held(balance)?)))
+            Ok(Step::Read(self.key(key)?, Some(self.nullable(balance)?)))
         };
         entries.iter().map(read).collect()
     }
@@ -241,13 +246,13 @@ impl Place<'_> {
     /// The answer of an operation that returned. The steps of a transaction are told in its return.
     pub(super) fn answer(
         self,
-        manner: Manner,
+        dialect: Dialect,
         command: &mut Command,
         value: &Value<'_>,
     ) -> Result<Answer, FileError> {
-        let invariant = manner.subject.invariant;
+        let invariant = dialect.subject.invariant;
         Ok(match command {
-            Command::Read => Answer::Found(self.held(value)?),
+            Command::Read => Answer::Found(self.nullable(value)?),
             Command::Dequeue if matches!(value, Value::Nil) => Answer::Found(None),
             Command::Dequeue => Answer::Found(Some(self.element(value)?)),
             Command::ReadAll => match value {
@@ -272,8 +277,8 @@ impl Place<'_> {
                 Answer::Done
             }
             Command::Transaction(steps) => {
-                let told = self.steps(value, manner.has_lists, true)?;
-                if told.len() != steps.len() {
+                let response = self.steps(value, dialect.has_lists, true)?;
+                if response.len() != steps.len() {
                     let expected = "the steps of the transaction as it was called";
                     return Err(FileError::expected(
                         self.line,
@@ -281,11 +286,15 @@ impl Place<'_> {
                         "another number of steps",
                     ));
                 }
-                if !steps.iter().zip(&told).all(|(asked, told)| is_answer(asked, told)) {
+                if !steps
+                    .iter()
+                    .zip(&response)
+                    .all(|(request, response)| is_answer(request, response))
+                {
                     let expected = "the steps of the transaction as it was called";
                     return Err(FileError::expected(self.line, expected, "another value"));
                 }
-                *steps = told;
+                *steps = response;
                 Answer::Done
             }
             _ => Answer::Done,
@@ -297,27 +306,27 @@ impl Place<'_> {
         self,
         value: &Value<'_>,
         has_lists: bool,
-        is_told: bool,
+        has_result: bool,
     ) -> Result<Vec<Step>, FileError> {
         let form = "a list of steps such as [:r x nil], [:w x 1] or [:append x 1]";
-        let wrong = |found: &Value<'_>| FileError::expected(self.line, form, found.kind());
-        let Value::List(steps) = value else { return Err(wrong(value)) };
+        let unexpected = |found: &Value<'_>| FileError::expected(self.line, form, found.kind());
+        let Value::List(steps) = value else { return Err(unexpected(value)) };
         let step = |step: &Value<'_>| {
-            let Value::List(parts) = step else { return Err(wrong(step)) };
+            let Value::List(parts) = step else { return Err(unexpected(step)) };
             let (name, key, value) = match &parts[..] {
                 [name, key, value] => (name, key, value),
                 [name, key] if matches!(name.word(), Some("r" | "read")) => {
                     (name, key, &Value::Nil)
                 }
-                _ => return Err(wrong(step)),
+                _ => return Err(unexpected(step)),
             };
             let key = self.key(key)?;
             Ok(match name.word() {
                 Some("r" | "read") if has_lists => {
-                    Step::ReadList(key, if is_told { Some(self.items(value)?) } else { None })
+                    Step::ReadList(key, if has_result { Some(self.items(value)?) } else { None })
                 }
                 Some("r" | "read") => {
-                    Step::Read(key, if is_told { Some(self.held(value)?) } else { None })
+                    Step::Read(key, if has_result { Some(self.nullable(value)?) } else { None })
                 }
                 // Reads are all of lists or all of values, so none could ever see the other kind of write.
                 Some(name @ ("w" | "write")) if has_lists => {
@@ -330,10 +339,10 @@ impl Place<'_> {
                 Some(name @ "append") if !has_lists => {
                     return Err(FileError::instead(self.line, ":w, since reads find values", name));
                 }
-                Some("w" | "write") => Step::Write(key, self.held(value)?),
+                Some("w" | "write") => Step::Write(key, self.nullable(value)?),
                 Some("append") => Step::Append(key, self.item(value)?),
                 Some(name) => return Err(FileError::instead(self.line, form, name)),
-                None => return Err(wrong(step)),
+                None => return Err(unexpected(step)),
             })
         };
         steps.iter().map(step).collect()

@@ -48,7 +48,7 @@ pub(super) fn read(
     }
     coverage.lacks_time = true;
     let mut found = Recorded::new(Format::Log, subject);
-    let mut places = BTreeMap::new();
+    let mut indices = BTreeMap::new();
     for (line, content) in (1..).zip(text.lines()).filter(|(_, line)| !line.trim().is_empty()) {
         let Some((step, client, transaction)) = step(content.trim()) else {
             return Err(FileError::instead(
@@ -58,25 +58,25 @@ pub(super) fn read(
             ));
         };
         let records = &mut found.history.records;
-        let place = match transaction {
+        let index = match transaction {
             ABORTED => records.len(),
-            _ => *places.entry((client, transaction)).or_insert(records.len()),
+            _ => *indices.entry((client, transaction)).or_insert(records.len()),
         };
-        if place == records.len() {
-            coverage.admit(place, line)?;
+        if index == records.len() {
+            coverage.admit(index, line)?;
             records.push(Record {
                 client,
                 session: 0,
                 key: Text::default(),
                 command: Command::Transaction(Vec::new()),
                 answer: if transaction == ABORTED { Answer::Aborted } else { Answer::Done },
-                call: 2 * place as u64,
-                returned: Some(2 * place as u64 + 1),
+                call: 2 * index as u64,
+                returned: Some(2 * index as u64 + 1),
             });
             found.failed += u32::from(transaction == ABORTED);
             found.lines.push(line);
         }
-        if let Command::Transaction(steps) = &mut records[place].command {
+        if let Command::Transaction(steps) = &mut records[index].command {
             steps.push(step);
         }
     }

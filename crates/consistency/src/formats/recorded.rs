@@ -75,9 +75,9 @@ pub fn client_name(recorded: &Recorded, client: u32) -> String {
 pub fn named(recorded: &Recorded) -> (&'static str, &'static str) {
     let format = FORMATS.iter().find(|(format, ..)| *format == recorded.format);
     let object = OBJECTS.iter().find(|(object, _)| *object == recorded.object);
-    let about = match recorded.subject.invariant {
+    let details = match recorded.subject.invariant {
         Some(_) => recorded.subject.name,
         None => object.map_or("", |(_, name)| *name),
     };
-    (format.map_or("", |(_, name, _)| *name), about)
+    (format.map_or("", |(_, name, _)| *name), details)
 }

@@ -17,15 +17,15 @@ pub(super) fn sort(found: &mut Recorded) {
     let lines = std::mem::take(&mut found.lines);
     let mut both: Vec<(Record, u32)> = records.into_iter().zip(lines).collect();
     compact_sort::by_number(&mut both, |(record, _)| record.call);
-    let mut moments = Vec::with_capacity(both.len() * 2);
-    for (place, (record, _)) in (0..).zip(&both) {
-        moments.push((record.call, place));
-        moments.extend(record.returned.map(|returned| (returned, RETURN | place)));
+    let mut timestamps = Vec::with_capacity(both.len() * 2);
+    for (index, (record, _)) in (0..).zip(&both) {
+        timestamps.push((record.call, index));
+        timestamps.extend(record.returned.map(|returned| (returned, RETURN | index)));
     }
-    compact_sort::sort(&mut moments);
-    for (position, (_, place)) in (0..).zip(moments) {
-        let record = &mut both[(place & !RETURN) as usize].0;
-        if place & RETURN != 0 {
+    compact_sort::sort(&mut timestamps);
+    for (position, (_, index)) in (0..).zip(timestamps) {
+        let record = &mut both[(index & !RETURN) as usize].0;
+        if index & RETURN != 0 {
             record.returned = Some(position);
         } else {
             record.call = position;
@@ -35,10 +35,10 @@ pub(super) fn sort(found: &mut Recorded) {
 }
 
 /// Checks that each session does one thing at a time.
-pub(super) fn alone(found: &Recorded) -> Result<(), FileError> {
+pub(super) fn check_sessions(found: &Recorded) -> Result<(), FileError> {
     let mut last: BTreeMap<(u32, u32), usize> = BTreeMap::new();
-    for (place, record) in found.history.records.iter().enumerate() {
-        if let Some(before) = last.insert((record.client, record.session), place) {
+    for (index, record) in found.history.records.iter().enumerate() {
+        if let Some(before) = last.insert((record.client, record.session), index) {
             let returned = found.history.records[before].returned;
             if returned.is_none_or(|returned| returned > record.call) {
                 let mut message = String::from("client ");
@@ -50,7 +50,7 @@ pub(super) fn alone(found: &Recorded) -> Result<(), FileError> {
                 } else {
                     " is open: after it, it goes on in another session"
                 };
-                return Err(FileError { line: found.lines[place], message });
+                return Err(FileError { line: found.lines[index], message });
             }
         }
     }

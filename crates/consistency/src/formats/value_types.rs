@@ -11,7 +11,7 @@ use crate::history::{Command, Object, Record, Step, Text};
 use crate::invariants::Invariant;
 
 #[derive(Default)]
-pub(super) struct Strings<'a> {
+pub(super) struct ValueTypes<'a> {
     pub are_quoted: bool,
     /// The initial value from the options, which has no type.
     initial: Option<&'a str>,
@@ -27,9 +27,9 @@ fn quoted(text: &str) -> Text {
     Text::from(["\"", text, "\""].concat())
 }
 
-impl<'a> Strings<'a> {
+impl<'a> ValueTypes<'a> {
     pub fn new(initial: Option<&'a str>) -> Self {
-        Strings { initial, ..Strings::default() }
+        ValueTypes { initial, ..ValueTypes::default() }
     }
 
     /// Notes the type of a value, and returns the text that stands for it.

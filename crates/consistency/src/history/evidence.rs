@@ -11,11 +11,11 @@ pub(crate) const NO_RESULT: &str = "no operation has a result that could be wron
 pub(crate) const NO_WRITE: &str = "no result depends on a write that is known to have happened";
 
 /// Most histories have their evidence among so many first operations, which spares sorting the others.
-const FIRST: usize = 64;
+const PREFIX_LENGTH: usize = 64;
 
 /// One name may stand for one of each.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Holder {
+enum Namespace {
     Value,
     Items,
     Lock,
@@ -23,7 +23,7 @@ enum Holder {
 
 /// What an operation, or a step of one, has to do with a key.
 struct Access<'a> {
-    key: (Holder, &'a Text),
+    key: (Namespace, &'a Text),
     /// The place of the operation.
     by: usize,
     /// True if some state of the key would have made its result wrong.
@@ -39,7 +39,7 @@ impl History {
     /// a result about a key that had an initial value, or about one that several operations share and on
     /// which a write was acknowledged or seen. A violation needs no such evidence.
     pub fn lack_of_evidence(&self) -> Option<&'static str> {
-        let first = &self.records[..self.records.len().min(FIRST)];
+        let first = &self.records[..self.records.len().min(PREFIX_LENGTH)];
         self.lack_in(first).and_then(|_| self.lack_in(&self.records))
     }
 
@@ -57,7 +57,7 @@ impl History {
                 || self.contents.iter().any(|(other, _)| other == key)
         };
         let is_evidence = |same: &[Access<'_>]| {
-            let any = |is_it: fn(&Access<'_>) -> bool| same.iter().any(is_it);
+            let any = |predicate: fn(&Access<'_>) -> bool| same.iter().any(predicate);
             let is_shared = same.iter().any(|one| one.by != same[0].by);
             let is_written = any(|one| one.writes) && any(|one| one.shows_write);
             any(|one| one.is_checked) && (is_shared && is_written || is_initial(same[0].key.1))
@@ -73,16 +73,16 @@ fn add_accesses<'a>(all: &mut Vec<Access<'a>>, by: usize, record: &'a Record) {
         return;
     }
     let (is_done, is_known) = (*answer == Answer::Done, *answer != Answer::Unknown);
-    let mut add = |holder, key, is_checked, writes, has_found| {
+    let mut add = |namespace, key, is_checked, writes, has_found| {
         let shows_write = writes && is_done || has_found;
-        all.push(Access { key: (holder, key), by, is_checked, writes, shows_write });
+        all.push(Access { key: (namespace, key), by, is_checked, writes, shows_write });
     };
     let Command::Transaction(steps) = &record.command else {
         let command = &record.command;
-        let holder = match command {
-            Enqueue(_) | Dequeue => Holder::Items,
-            Lock | Unlock => Holder::Lock,
-            _ => Holder::Value,
+        let namespace = match command {
+            Enqueue(_) | Dequeue => Namespace::Items,
+            Lock | Unlock => Namespace::Lock,
+            _ => Namespace::Value,
         };
         let has_found = match answer {
             Answer::Found(value) => value.is_some(),
@@ -94,23 +94,23 @@ fn add_accesses<'a>(all: &mut Vec<Access<'a>>, by: usize, record: &'a Record) {
         let is_checked = is_known && (!is_done || matches!(command, Cas(..) | Lock | Unlock));
         let writes = *answer != Answer::Refused
             && !matches!(command, Read | ReadAll | Contains(_) | Dequeue);
-        return add(holder, &record.key, is_checked, writes, has_found);
+        return add(namespace, &record.key, is_checked, writes, has_found);
     };
     let (has_returned, writes) = (record.returned.is_some(), *answer != Answer::Refused);
     for step in steps {
         match step {
             Step::Read(_, None) | Step::ReadList(_, None) => {}
             Step::Read(key, Some(value)) => {
-                add(Holder::Value, key, has_returned, false, value.is_some())
+                add(Namespace::Value, key, has_returned, false, value.is_some())
             }
             Step::ReadList(key, Some(items)) => {
-                add(Holder::Items, key, has_returned, false, !items.is_empty());
+                add(Namespace::Items, key, has_returned, false, !items.is_empty());
             }
-            Step::Write(key, _) => add(Holder::Value, key, false, writes, false),
-            Step::Append(key, _) => add(Holder::Items, key, false, writes, false),
+            Step::Write(key, _) => add(Namespace::Value, key, false, writes, false),
+            Step::Append(key, _) => add(Namespace::Items, key, false, writes, false),
             Step::Transfer(payer, payee, _) => {
-                add(Holder::Value, payer, is_known, writes, false);
-                add(Holder::Value, payee, false, writes, false);
+                add(Namespace::Value, payer, is_known, writes, false);
+                add(Namespace::Value, payee, false, writes, false);
             }
         }
     }

@@ -9,12 +9,12 @@ use super::record::Text;
 #[derive(Clone, Debug)]
 pub(crate) struct Texts {
     texts: Vec<Text>,
-    table: Places,
+    table: IndexTable,
 }
 
 impl Texts {
     pub fn new() -> Self {
-        let mut texts = Texts { texts: Vec::new(), table: Places::new() };
+        let mut texts = Texts { texts: Vec::new(), table: IndexTable::new() };
         texts.number(&Text::default());
         texts
     }
@@ -28,12 +28,12 @@ impl Texts {
     }
 
     pub fn find(&self, text: &str) -> Option<u32> {
-        self.table.find(Self::hash(text), |place| *self.texts[place as usize] == *text)
+        self.table.find(Self::hash(text), |index| *self.texts[index as usize] == *text)
     }
 
     pub fn number(&mut self, text: &Text) -> u32 {
         let hash = Self::hash(text);
-        if let Some(found) = self.table.find(hash, |place| self.texts[place as usize] == *text) {
+        if let Some(found) = self.table.find(hash, |index| self.texts[index as usize] == *text) {
             return found;
         }
         let number = self.texts.len() as u32;
@@ -55,12 +55,12 @@ impl Texts {
 #[derive(Clone, Debug)]
 pub(crate) struct Sequences {
     items: Slices<u32>,
-    table: Places,
+    table: IndexTable,
 }
 
 impl Sequences {
     pub fn new() -> Self {
-        let mut empty = Sequences { items: Slices::new(), table: Places::new() };
+        let mut empty = Sequences { items: Slices::new(), table: IndexTable::new() };
         empty.number(&[]);
         empty
     }
@@ -70,7 +70,7 @@ impl Sequences {
             .iter()
             .fold(sequence.len() as u64, |hash, item| scramble(hash ^ u64::from(*item)));
         let Sequences { items, table } = self;
-        if let Some(found) = table.find(hash, |place| items.get(place) == sequence) {
+        if let Some(found) = table.find(hash, |index| items.get(index) == sequence) {
             return found;
         }
         let number = items.add(&[sequence]);
@@ -143,7 +143,7 @@ impl<T: Copy> Slices<T> {
 /// A hash table of places in a list kept elsewhere, with open addressing: the caller compares what
 /// stands at a place, so nothing is ever taken for equal because its hash is.
 #[derive(Clone, Debug)]
-pub(crate) struct Places {
+pub(crate) struct IndexTable {
     /// Half of the hash and the place, or `EMPTY`.
     slots: Vec<u64>,
     count: usize,
@@ -151,14 +151,14 @@ pub(crate) struct Places {
 
 const EMPTY: u64 = u64::MAX;
 
-impl Places {
+impl IndexTable {
     pub fn new() -> Self {
-        Places { slots: vec![EMPTY; 16], count: 0 }
+        IndexTable { slots: vec![EMPTY; 16], count: 0 }
     }
 
     /// The place with this hash that `is_it`.
     #[inline]
-    pub fn find(&self, hash: u64, is_it: impl Fn(u32) -> bool) -> Option<u32> {
+    pub fn find(&self, hash: u64, predicate: impl Fn(u32) -> bool) -> Option<u32> {
         let mask = self.slots.len() - 1;
         let mut at = (hash >> 32) as usize & mask;
         loop {
@@ -166,7 +166,7 @@ impl Places {
             if slot == EMPTY {
                 return None;
             }
-            if slot >> 32 == hash >> 32 && is_it(slot as u32) {
+            if slot >> 32 == hash >> 32 && predicate(slot as u32) {
                 return Some(slot as u32);
             }
             at = (at + 1) & mask;
@@ -174,21 +174,21 @@ impl Places {
     }
 
     /// Adds a place that is not there.
-    pub fn add(&mut self, hash: u64, place: u32) {
+    pub fn add(&mut self, hash: u64, index: u32) {
         if self.count * 4 >= self.slots.len() * 3 {
             self.grow();
         }
         self.count += 1;
-        Self::put(&mut self.slots, hash, place);
+        Self::put(&mut self.slots, hash, index);
     }
 
-    fn put(slots: &mut [u64], hash: u64, place: u32) {
+    fn put(slots: &mut [u64], hash: u64, index: u32) {
         let mask = slots.len() - 1;
         let mut at = (hash >> 32) as usize & mask;
         while slots[at] != EMPTY {
             at = (at + 1) & mask;
         }
-        slots[at] = (hash >> 32 << 32) | u64::from(place);
+        slots[at] = (hash >> 32 << 32) | u64::from(index);
     }
 
     /// The upper half of a hash finds its slot, so that slots can be moved without the lower half.

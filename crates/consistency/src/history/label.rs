@@ -12,11 +12,11 @@ pub fn label(record: &Record) -> String {
     let key = if record.key.is_empty() { String::new() } else { format!(" {}", record.key) };
     // The value is set off from its key.
     let to = if key.is_empty() { String::new() } else { format!("{key}:") };
-    let asked = match &record.command {
+    let request = match &record.command {
         Command::Read => format!("read{key}"),
-        Command::Write(value) => format!("write{to} {}", held(value.as_ref())),
+        Command::Write(value) => format!("write{to} {}", value_text(value.as_ref())),
         Command::Cas(old, new) => {
-            format!("cas{to} {}→{}", held(old.as_ref()), held(new.as_ref()))
+            format!("cas{to} {}→{}", value_text(old.as_ref()), value_text(new.as_ref()))
         }
         Command::Append(item) => format!("append{to} {item}"),
         Command::Add(item) => format!("add{to} {item}"),
@@ -34,31 +34,31 @@ pub fn label(record: &Record) -> String {
             steps.join("; ")
         }
     };
-    let told = match &record.answer {
-        Answer::Done => return asked,
-        Answer::Unknown if record.returned.is_none() => return asked,
+    let response = match &record.answer {
+        Answer::Done => return request,
+        Answer::Unknown if record.returned.is_none() => return request,
         Answer::Unknown => "?".to_owned(),
-        Answer::Refused => return asked + " refused",
-        Answer::Aborted => return asked + " aborted",
-        Answer::Found(value) => held(value.as_ref()).to_owned(),
+        Answer::Refused => return request + " refused",
+        Answer::Aborted => return request + " aborted",
+        Answer::Found(value) => value_text(value.as_ref()).to_owned(),
         Answer::Items(items) => list(items),
         Answer::Present(truth) => if *truth { "yes" } else { "no" }.to_owned(),
     };
-    format!("{asked} → {told}")
+    format!("{request} → {response}")
 }
 
 fn step(step: &Step) -> String {
     match step {
         Step::Read(key, None) | Step::ReadList(key, None) => format!("read {key}"),
-        Step::Read(key, Some(value)) => format!("read {key} → {}", held(value.as_ref())),
-        Step::Write(key, value) => format!("write {key} {}", held(value.as_ref())),
+        Step::Read(key, Some(value)) => format!("read {key} → {}", value_text(value.as_ref())),
+        Step::Write(key, value) => format!("write {key} {}", value_text(value.as_ref())),
         Step::Append(key, item) => format!("append {key} {item}"),
         Step::ReadList(key, Some(items)) => format!("read {key} → {}", list(items)),
         Step::Transfer(from, to, amount) => format!("{from} pays {to} {amount}"),
     }
 }
 
-pub(crate) fn held(value: Option<&Text>) -> &str {
+pub(crate) fn value_text(value: Option<&Text>) -> &str {
     value.map_or("nil", |value| value)
 }
 

@@ -31,7 +31,7 @@ pub struct History {
 
 impl History {
     /// A history with the same beginning and without any operation.
-    pub(crate) fn clone_frame(&self) -> History {
+    pub(crate) fn without_records(&self) -> History {
         History {
             records: Vec::new(),
             initial: self.initial.clone(),

@@ -14,20 +14,20 @@ use super::record::Text;
 use super::semantics::{Cells, Deed, Told, perform};
 
 /// A value that no answer of the history can ever show, until it is overwritten.
-const LOST: u32 = u32::MAX;
+const UNOBSERVABLE: u32 = u32::MAX;
 
 /// The effect of one step on one key. Numbers are of texts, items, sequences or holders.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Act {
+pub(crate) enum Effect {
     /// Finds this value.
     Read(u32),
     Write(u32),
     /// Finds the first value and writes the second.
-    Swap(u32, u32),
+    Cas(u32, u32),
     /// Finds any value but this.
-    Differ(u32),
+    FailedCas(u32),
     /// Writes the second value where the first is there; nobody knows which happened.
-    MaySwap(u32, u32),
+    MaybeCas(u32, u32),
     AppendText(u32),
     Add(u32),
     Remove(u32),
@@ -36,33 +36,40 @@ pub(crate) enum Act {
     /// Finds exactly this sequence.
     Items(u32),
     /// Finds a value of this sequence, and some moment before it each of the others.
-    Among(u32),
+    ReadSiblings(u32),
     Push(u32),
     /// Takes this item.
     Pop(u32),
     PopNone,
     /// Takes the first item, if there is one; nobody knows which.
     PopAny,
-    Take(u32),
+    Acquire(u32),
     /// Finds it held by another.
-    TakeRefused(u32),
-    MayTake(u32),
+    AcquireRefused(u32),
+    MaybeAcquire(u32),
     Release(u32),
     /// Finds it free or held by another.
     ReleaseRefused(u32),
-    MayRelease(u32),
+    MaybeRelease(u32),
     /// Takes an amount away; impossible where there is less.
     Pay(u64),
     Receive(u64),
 }
 
-impl Act {
+impl Effect {
     /// True if it may change a state.
     pub fn mutates(self) -> bool {
         match self {
-            Act::Read(_) | Act::Differ(_) | Act::Has(_) | Act::Lacks(_) | Act::Items(_) => false,
-            Act::PopNone | Act::TakeRefused(_) | Act::ReleaseRefused(_) | Act::Among(_) => false,
-            Act::Swap(expected, value) => expected != value,
+            Effect::Read(_)
+            | Effect::FailedCas(_)
+            | Effect::Has(_)
+            | Effect::Lacks(_)
+            | Effect::Items(_) => false,
+            Effect::PopNone
+            | Effect::AcquireRefused(_)
+            | Effect::ReleaseRefused(_)
+            | Effect::ReadSiblings(_) => false,
+            Effect::Cas(expected, value) => expected != value,
             _ => true,
         }
     }
@@ -70,8 +77,8 @@ impl Act {
     /// The value that it may put in the place of another.
     pub fn written(self) -> Option<u32> {
         match self {
-            Act::Write(value) | Act::MaySwap(_, value) => Some(value),
-            Act::Swap(expected, value) if expected != value => Some(value),
+            Effect::Write(value) | Effect::MaybeCas(_, value) => Some(value),
+            Effect::Cas(expected, value) if expected != value => Some(value),
             _ => None,
         }
     }
@@ -80,40 +87,40 @@ impl Act {
     pub fn observes(self) -> bool {
         !matches!(
             self,
-            Act::Write(_)
-                | Act::MaySwap(..)
-                | Act::AppendText(_)
-                | Act::Add(_)
-                | Act::Remove(_)
-                | Act::Push(_)
-                | Act::PopAny
-                | Act::MayTake(_)
-                | Act::MayRelease(_)
+            Effect::Write(_)
+                | Effect::MaybeCas(..)
+                | Effect::AppendText(_)
+                | Effect::Add(_)
+                | Effect::Remove(_)
+                | Effect::Push(_)
+                | Effect::PopAny
+                | Effect::MaybeAcquire(_)
+                | Effect::MaybeRelease(_)
         )
     }
 }
 
 /// One step of an operation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct KeyAct {
+pub(crate) struct KeyEffect {
     pub key: u32,
-    pub act: Act,
+    pub effect: Effect,
 }
 
 /// The end of a whole operation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Whole {
+pub(crate) enum Outcome {
     /// Every step took effect.
     Done,
     /// A step was impossible, and nothing changed.
     Refused,
     /// One or the other.
-    Either,
+    Unknown,
 }
 
 /// The specification, and all states that were met.
 #[derive(Clone, Debug)]
-pub(crate) struct Machine {
+pub(crate) struct Specification {
     pub texts: Texts,
     pub sequences: Sequences,
     /// The number of keys of a state.
@@ -131,9 +138,9 @@ pub(crate) struct Machine {
     items: Vec<u32>,
 }
 
-impl Machine {
+impl Specification {
     pub fn new() -> Self {
-        Machine {
+        Specification {
             texts: Texts::new(),
             sequences: Sequences::new(),
             keys: 1,
@@ -151,122 +158,123 @@ impl Machine {
     }
 
     /// The state in which keys hold these values.
-    pub fn state(&mut self, subs: &[u32]) -> u32 {
-        if self.keys == 1 { subs[0] } else { self.sequences.number(subs) }
+    pub fn state(&mut self, key_states: &[u32]) -> u32 {
+        if self.keys == 1 { key_states[0] } else { self.sequences.number(key_states) }
     }
 
     /// The value of a key.
-    pub fn sub(&self, state: u32, key: u32) -> u32 {
+    pub fn key_state(&self, state: u32, key: u32) -> u32 {
         if self.keys == 1 { state } else { self.sequences.items(state)[key as usize] }
     }
 
     /// The state after an operation; `None` where its answers do not fit.
     #[inline]
-    pub fn apply(&mut self, state: u32, whole: Whole, steps: &[KeyAct]) -> Option<u32> {
+    pub fn apply(&mut self, state: u32, outcome: Outcome, steps: &[KeyEffect]) -> Option<u32> {
         if self.keys == 1
-            && whole == Whole::Done
+            && outcome == Outcome::Done
             && let [step] = steps
         {
-            return self.act(state, step.act);
+            return self.apply_effect(state, step.effect);
         }
-        self.apply_steps(state, whole, steps)
+        self.apply_steps(state, outcome, steps)
     }
 
-    fn apply_steps(&mut self, state: u32, whole: Whole, steps: &[KeyAct]) -> Option<u32> {
-        let mut subs = std::mem::take(&mut self.scratch);
-        subs.clear();
+    fn apply_steps(&mut self, state: u32, outcome: Outcome, steps: &[KeyEffect]) -> Option<u32> {
+        let mut key_states = std::mem::take(&mut self.scratch);
+        key_states.clear();
         match self.keys {
-            1 => subs.push(state),
-            _ => subs.extend_from_slice(self.sequences.items(state)),
+            1 => key_states.push(state),
+            _ => key_states.extend_from_slice(self.sequences.items(state)),
         }
         let mut fits = true;
-        let mut poor = false;
+        let mut is_transfer_refused = false;
         for step in steps {
-            let sub = &mut subs[step.key as usize];
-            match self.act(*sub, step.act) {
-                Some(next) => *sub = next,
+            let key_state = &mut key_states[step.key as usize];
+            match self.apply_effect(*key_state, step.effect) {
+                Some(next) => *key_state = next,
                 None => {
-                    poor = matches!(step.act, Act::Pay(_) | Act::Receive(_));
-                    fits = poor;
+                    is_transfer_refused =
+                        matches!(step.effect, Effect::Pay(_) | Effect::Receive(_));
+                    fits = is_transfer_refused;
                     break;
                 }
             }
         }
-        let next = match (fits, poor, whole) {
-            (false, ..) | (true, true, Whole::Done) | (true, false, Whole::Refused) => None,
+        let next = match (fits, is_transfer_refused, outcome) {
+            (false, ..) | (true, true, Outcome::Done) | (true, false, Outcome::Refused) => None,
             (true, true, _) => Some(state),
-            (true, false, _) => Some(self.state(&subs)),
+            (true, false, _) => Some(self.state(&key_states)),
         };
-        self.scratch = subs;
+        self.scratch = key_states;
         next
     }
 
     /// The contents of a key after a step; `None` where the step's answer does not fit. What a store can be
     /// asked is done again, and the answers are compared.
     #[inline]
-    fn act(&mut self, sub: u32, act: Act) -> Option<u32> {
-        let (deed, told) = match act {
-            Act::Push(item) if self.is_bag => return Some(self.put(sub, item)),
-            Act::Pop(item) if self.is_bag => {
-                return self.has(sub, item).then(|| self.change(sub, item, false));
+    fn apply_effect(&mut self, key_state: u32, effect: Effect) -> Option<u32> {
+        let (operation, recorded) = match effect {
+            Effect::Push(item) if self.is_bag => return Some(self.put(key_state, item)),
+            Effect::Pop(item) if self.is_bag => {
+                return self.has(key_state, item).then(|| self.change(key_state, item, false));
             }
-            Act::Read(value) => (Deed::Read, Some(Told::Found(value))),
-            Act::Write(value) => (Deed::Write(value), None),
-            Act::Swap(expected, value) => (Deed::Cas(expected, value), Some(Told::Done)),
-            Act::Differ(expected) => (Deed::Cas(expected, expected), Some(Told::Refused)),
-            Act::MaySwap(expected, value) => (Deed::Cas(expected, value), None),
-            Act::AppendText(text) => (Deed::Append(text), None),
-            Act::Push(item) => (Deed::Enqueue(item), None),
-            Act::Pop(item) => (Deed::Dequeue, Some(Told::Found(item))),
-            Act::PopNone => (Deed::Dequeue, Some(Told::Empty)),
-            Act::PopAny => (Deed::Dequeue, None),
-            Act::Take(holder) => (Deed::Lock(holder), Some(Told::Done)),
-            Act::TakeRefused(holder) => (Deed::Lock(holder), Some(Told::Refused)),
-            Act::MayTake(holder) => (Deed::Lock(holder), None),
-            Act::Release(holder) => (Deed::Unlock(holder), Some(Told::Done)),
-            Act::ReleaseRefused(holder) => (Deed::Unlock(holder), Some(Told::Refused)),
-            Act::MayRelease(holder) => (Deed::Unlock(holder), None),
-            Act::Pay(amount) => (Deed::Pay(amount), Some(Told::Done)),
-            Act::Receive(amount) => (Deed::Receive(amount), Some(Told::Done)),
+            Effect::Read(value) => (Deed::Read, Some(Told::Found(value))),
+            Effect::Write(value) => (Deed::Write(value), None),
+            Effect::Cas(expected, value) => (Deed::Cas(expected, value), Some(Told::Done)),
+            Effect::FailedCas(expected) => (Deed::Cas(expected, expected), Some(Told::Refused)),
+            Effect::MaybeCas(expected, value) => (Deed::Cas(expected, value), None),
+            Effect::AppendText(text) => (Deed::Append(text), None),
+            Effect::Push(item) => (Deed::Enqueue(item), None),
+            Effect::Pop(item) => (Deed::Dequeue, Some(Told::Found(item))),
+            Effect::PopNone => (Deed::Dequeue, Some(Told::Empty)),
+            Effect::PopAny => (Deed::Dequeue, None),
+            Effect::Acquire(holder) => (Deed::Lock(holder), Some(Told::Done)),
+            Effect::AcquireRefused(holder) => (Deed::Lock(holder), Some(Told::Refused)),
+            Effect::MaybeAcquire(holder) => (Deed::Lock(holder), None),
+            Effect::Release(holder) => (Deed::Unlock(holder), Some(Told::Done)),
+            Effect::ReleaseRefused(holder) => (Deed::Unlock(holder), Some(Told::Refused)),
+            Effect::MaybeRelease(holder) => (Deed::Unlock(holder), None),
+            Effect::Pay(amount) => (Deed::Pay(amount), Some(Told::Done)),
+            Effect::Receive(amount) => (Deed::Receive(amount), Some(Told::Done)),
             // No store has sets, or tells all items at once.
-            Act::Items(items) => return (sub == items).then_some(sub),
-            Act::Among(values) => {
-                return self.sequences.items(values).contains(&sub).then_some(sub);
+            Effect::Items(items) => return (key_state == items).then_some(key_state),
+            Effect::ReadSiblings(values) => {
+                return self.sequences.items(values).contains(&key_state).then_some(key_state);
             }
-            Act::Has(item) => return self.has(sub, item).then_some(sub),
-            Act::Lacks(item) => return (!self.has(sub, item)).then_some(sub),
-            Act::Add(item) => return Some(self.change(sub, item, true)),
-            Act::Remove(item) => return Some(self.change(sub, item, false)),
+            Effect::Has(item) => return self.has(key_state, item).then_some(key_state),
+            Effect::Lacks(item) => return (!self.has(key_state, item)).then_some(key_state),
+            Effect::Add(item) => return Some(self.change(key_state, item, true)),
+            Effect::Remove(item) => return Some(self.change(key_state, item, false)),
         };
-        let (next, found) = perform(self, sub, deed);
-        told.is_none_or(|told| told == found).then_some(next)
+        let (next, found) = perform(self, key_state, operation);
+        recorded.is_none_or(|recorded| recorded == found).then_some(next)
     }
 
     /// Sets are kept in order.
-    fn has(&self, sub: u32, item: u32) -> bool {
-        self.sequences.items(sub).binary_search(&item).is_ok()
+    fn has(&self, key_state: u32, item: u32) -> bool {
+        self.sequences.items(key_state).binary_search(&item).is_ok()
     }
 
     /// Adds an item, also one that is there.
-    fn put(&mut self, sub: u32, item: u32) -> u32 {
-        let mut items = self.sequences.items(sub).to_vec();
+    fn put(&mut self, key_state: u32, item: u32) -> u32 {
+        let mut items = self.sequences.items(key_state).to_vec();
         items.insert(items.partition_point(|other| *other < item), item);
         self.sequences.number(&items)
     }
 
-    fn change(&mut self, sub: u32, item: u32, add: bool) -> u32 {
-        let place = self.sequences.items(sub).binary_search(&item);
-        if place.is_ok() == add {
-            return sub;
+    fn change(&mut self, key_state: u32, item: u32, add: bool) -> u32 {
+        let index = self.sequences.items(key_state).binary_search(&item);
+        if index.is_ok() == add {
+            return key_state;
         }
         let mut items = std::mem::take(&mut self.items);
         items.clear();
-        items.extend_from_slice(self.sequences.items(sub));
-        match place {
-            Ok(place) => {
-                items.remove(place);
+        items.extend_from_slice(self.sequences.items(key_state));
+        match index {
+            Ok(index) => {
+                items.remove(index);
             }
-            Err(place) => items.insert(place, item),
+            Err(index) => items.insert(index, item),
         }
         let next = self.sequences.number(&items);
         self.items = items;
@@ -275,36 +283,36 @@ impl Machine {
 }
 
 /// Numbers of texts, of sequences and of holders, without bounds.
-impl Cells for Machine {
+impl Cells for Specification {
     type Held = u32;
 
     fn joined(&mut self, text: &u32, end: &u32) -> Option<u32> {
-        if *text == LOST {
-            return Some(LOST);
+        if *text == UNOBSERVABLE {
+            return Some(UNOBSERVABLE);
         }
-        let mut whole = self.texts.text(*text).to_string();
-        whole.push_str(self.texts.text(*end));
-        let place = self.seen_texts.partition_point(|seen| **seen < *whole);
-        Some(match self.seen_texts.get(place) {
-            Some(seen) if seen.starts_with(&whole) => self.texts.number(&Text::from(whole)),
-            _ if self.has_transfers => self.texts.number(&Text::from(whole)),
-            _ => LOST,
+        let mut joined = self.texts.text(*text).to_string();
+        joined.push_str(self.texts.text(*end));
+        let index = self.seen_texts.partition_point(|seen| **seen < *joined);
+        Some(match self.seen_texts.get(index) {
+            Some(seen) if seen.starts_with(&joined) => self.texts.number(&Text::from(joined)),
+            _ if self.has_transfers => self.texts.number(&Text::from(joined)),
+            _ => UNOBSERVABLE,
         })
     }
 
     fn pushed(&mut self, items: &u32, item: &u32) -> Option<u32> {
-        if *items == LOST {
-            return Some(LOST);
+        if *items == UNOBSERVABLE {
+            return Some(UNOBSERVABLE);
         }
         let mut all = std::mem::take(&mut self.items);
         all.clear();
         all.extend_from_slice(self.sequences.items(*items));
         all.push(*item);
         let is_seen = self.seen_lists.as_ref().is_none_or(|seen| {
-            let place = seen.partition_point(|list| *list < all);
-            seen.get(place).is_some_and(|list| list.starts_with(&all))
+            let index = seen.partition_point(|list| *list < all);
+            seen.get(index).is_some_and(|list| list.starts_with(&all))
         });
-        let next = if is_seen { self.sequences.number(&all) } else { LOST };
+        let next = if is_seen { self.sequences.number(&all) } else { UNOBSERVABLE };
         self.items = all;
         Some(next)
     }

@@ -3,33 +3,35 @@
 
 use stdx::compact_sort::{self, pair};
 
-use super::compile::{OPEN, Op};
-use super::specification::{Act, KeyAct, Machine, Whole};
+use super::compile::{Op, PENDING};
+use super::specification::{Effect, KeyEffect, Outcome, Specification};
 
 /// The values that operations write: key and value or item as one number, and who writes it.
-struct Written {
+struct WriterIndex {
     writes: Vec<(u64, u32)>,
     /// By key, whether values come about there in other ways than by being written.
-    grows: Vec<bool>,
+    is_computed: Vec<bool>,
 }
 
-impl Written {
+impl WriterIndex {
     fn new(ops: &[Op], keys: usize) -> Self {
-        let mut written = Written { writes: Vec::new(), grows: vec![false; keys] };
-        for (place, op) in (0..).zip(ops) {
+        let mut written = WriterIndex { writes: Vec::new(), is_computed: vec![false; keys] };
+        for (index, op) in (0..).zip(ops) {
             for step in &op.steps {
-                match step.act {
-                    Act::Write(number) | Act::Swap(_, number) | Act::MaySwap(_, number) => {
-                        written.writes.push((pair(step.key, number), place));
+                match step.effect {
+                    Effect::Write(number)
+                    | Effect::Cas(_, number)
+                    | Effect::MaybeCas(_, number) => {
+                        written.writes.push((pair(step.key, number), index));
                     }
-                    Act::Push(number)
-                    | Act::Add(number)
-                    | Act::Take(number)
-                    | Act::MayTake(number) => {
-                        written.writes.push((pair(step.key, number), place));
+                    Effect::Push(number)
+                    | Effect::Add(number)
+                    | Effect::Acquire(number)
+                    | Effect::MaybeAcquire(number) => {
+                        written.writes.push((pair(step.key, number), index));
                     }
-                    Act::AppendText(_) | Act::Pay(_) | Act::Receive(_) => {
-                        written.grows[step.key as usize] = true;
+                    Effect::AppendText(_) | Effect::Pay(_) | Effect::Receive(_) => {
+                        written.is_computed[step.key as usize] = true;
                     }
                     _ => {}
                 }
@@ -41,69 +43,77 @@ impl Written {
     }
 
     /// Those who write this.
-    fn of(&self, what: u64) -> &[(u64, u32)] {
-        let from = self.writes.partition_point(|(other, _)| *other < what);
-        let count = self.writes[from..].partition_point(|(other, _)| *other == what);
+    fn of(&self, key_value: u64) -> &[(u64, u32)] {
+        let from = self.writes.partition_point(|(other, _)| *other < key_value);
+        let count = self.writes[from..].partition_point(|(other, _)| *other == key_value);
         &self.writes[from..from + count]
     }
 }
 
 /// Goes through what an operation that returned found of others, where it was not there at the beginning.
-fn each_found(op: &Op, machine: &Machine, start: &[u32], mut see: impl FnMut(u64)) {
-    if op.returned == OPEN || op.whole != Whole::Done {
+fn for_each_external_read(
+    op: &Op,
+    spec: &Specification,
+    start: &[u32],
+    mut visit: impl FnMut(u64),
+) {
+    if op.returned == PENDING || op.outcome != Outcome::Done {
         return;
     }
     for (at, step) in op.steps.iter().enumerate() {
-        let is_own = |own: &KeyAct| own.key == step.key && own.act.mutates();
+        let is_own = |own: &KeyEffect| own.key == step.key && own.effect.mutates();
         let first = start[step.key as usize];
-        let items = match step.act {
+        let items = match step.effect {
             _ if op.steps[..at].iter().any(is_own) => continue,
-            Act::Read(value) | Act::Swap(value, _) if value != first => {
-                see(pair(step.key, value));
+            Effect::Read(value) | Effect::Cas(value, _) if value != first => {
+                visit(pair(step.key, value));
                 continue;
             }
-            Act::Among(values) => {
-                let values = machine.sequences.items(values).iter();
+            Effect::ReadSiblings(values) => {
+                let values = spec.sequences.items(values).iter();
                 values
                     .filter(|value| **value != first)
-                    .for_each(|value| see(pair(step.key, *value)));
+                    .for_each(|value| visit(pair(step.key, *value)));
                 continue;
             }
-            Act::Has(ref item) | Act::Pop(ref item) => std::slice::from_ref(item),
-            Act::Items(list) => machine.sequences.items(list),
+            Effect::Has(ref item) | Effect::Pop(ref item) => std::slice::from_ref(item),
+            Effect::Items(list) => spec.sequences.items(list),
             _ => continue,
         };
-        let there = machine.sequences.items(first);
-        let brought = items.iter().filter(|item| there.is_empty() || !there.contains(item));
-        brought.for_each(|item| see(pair(step.key, *item)));
+        let initial_items = spec.sequences.items(first);
+        let added =
+            items.iter().filter(|item| initial_items.is_empty() || !initial_items.contains(item));
+        added.for_each(|item| visit(pair(step.key, *item)));
     }
 }
 
 /// The first operation that found what nobody ever wrote.
-pub(crate) fn unwritten(ops: &[Op], machine: &Machine, start: &[u32]) -> Option<u32> {
-    let written = Written::new(ops, start.len());
+pub(crate) fn unwritten(ops: &[Op], spec: &Specification, start: &[u32]) -> Option<u32> {
+    let written = WriterIndex::new(ops, start.len());
     let is_unwritten = |op: &Op| {
         let mut any = false;
-        each_found(op, machine, start, |what| {
-            any = any || !written.grows[(what >> 32) as usize] && written.of(what).is_empty();
+        for_each_external_read(op, spec, start, |key_value| {
+            any = any
+                || !written.is_computed[(key_value >> 32) as usize]
+                    && written.of(key_value).is_empty();
         });
         any
     };
-    (0..).zip(ops).find(|(_, op)| is_unwritten(op)).map(|(place, _)| place)
+    (0..).zip(ops).find(|(_, op)| is_unwritten(op)).map(|(index, _)| index)
 }
 
 /// Marks what certainly took effect: an open operation that alone can have written what was read.
-pub(crate) fn require_writers(ops: &mut [Op], machine: &Machine, start: &[u32]) {
+pub(crate) fn require_writers(ops: &mut [Op], spec: &Specification, start: &[u32]) {
     if ops.iter().all(|op| op.required) {
         return;
     }
-    let written = Written::new(ops, start.len());
+    let written = WriterIndex::new(ops, start.len());
     let mut required = Vec::new();
     for (reader, op) in (0..).zip(&*ops) {
-        each_found(op, machine, start, |what| {
-            let mut others = written.of(what).iter().filter(|(_, writer)| *writer != reader);
+        for_each_external_read(op, spec, start, |key_value| {
+            let mut others = written.of(key_value).iter().filter(|(_, writer)| *writer != reader);
             if let (Some((_, writer)), None) = (others.next(), others.next())
-                && !written.grows[(what >> 32) as usize]
+                && !written.is_computed[(key_value >> 32) as usize]
             {
                 required.push(*writer);
             }

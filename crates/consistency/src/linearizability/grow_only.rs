@@ -14,55 +14,55 @@ use std::collections::BTreeMap;
 use stdx::compact_sort::{self, pair};
 
 use crate::history::compile::Compiled;
-use crate::history::specification::Act;
-use crate::search::fast_path::{Direct, Moment, by_moment};
+use crate::history::specification::Effect;
+use crate::search::fast_path::{FastPath, Point, order_by_point};
 
 /// The addition of an item.
 struct Addition {
-    place: u32,
+    index: u32,
     /// The first answer that has it, in the order of answers; their number where none has.
     group: u32,
     /// The place in that answer.
     rank: u32,
     /// The latest call of a question that did not find it.
-    lacked: u64,
+    absent_until: u64,
     /// When it happens.
     moment: u64,
 }
 
 /// The records of one set's or list's operations in order.
-pub(super) fn order(compiled: &Compiled, places: &[u32]) -> Direct {
+pub(super) fn order(compiled: &Compiled, indices: &[u32]) -> FastPath {
     let ops = &compiled.ops;
     let mut additions: BTreeMap<u32, Addition> = BTreeMap::new();
     let mut absent: Vec<u32> = Vec::new();
     let mut reads: Vec<(u32, u32)> = Vec::new();
-    let mut questions: Vec<(u32, bool, u32)> = Vec::new();
+    let mut membership_tests: Vec<(u32, bool, u32)> = Vec::new();
     let mut is_list = false;
-    for place in places {
-        let op = &ops[*place as usize];
-        let [step] = op.steps[..] else { return Direct::General };
+    for index in indices {
+        let op = &ops[*index as usize];
+        let [step] = op.steps[..] else { return FastPath::NeedsSearch };
         if compiled.start[step.key as usize] != 0 {
-            return Direct::General;
+            return FastPath::NeedsSearch;
         }
-        match step.act {
-            Act::Add(item) | Act::Push(item) => {
-                is_list |= matches!(step.act, Act::Push(_));
-                let (place, group) = (*place, u32::MAX);
-                let new = Addition { place, group, rank: 0, lacked: 0, moment: 0 };
+        match step.effect {
+            Effect::Add(item) | Effect::Push(item) => {
+                is_list |= matches!(step.effect, Effect::Push(_));
+                let (index, group) = (*index, u32::MAX);
+                let new = Addition { index, group, rank: 0, absent_until: 0, moment: 0 };
                 if additions.insert(item, new).is_some() {
-                    return Direct::General;
+                    return FastPath::NeedsSearch;
                 }
                 if !op.required {
                     absent.push(item);
                 }
             }
-            Act::Items(list) => reads.push((list, *place)),
-            Act::Has(item) => questions.push((item, true, *place)),
-            Act::Lacks(item) => questions.push((item, false, *place)),
-            _ => return Direct::General,
+            Effect::Items(list) => reads.push((list, *index)),
+            Effect::Has(item) => membership_tests.push((item, true, *index)),
+            Effect::Lacks(item) => membership_tests.push((item, false, *index)),
+            _ => return FastPath::NeedsSearch,
         }
     }
-    let items = |list: u32| compiled.machine.sequences.items(list);
+    let items = |list: u32| compiled.spec.sequences.items(list);
     compact_sort::pairs(&mut reads);
     compact_sort::by_number(&mut reads, |(list, _)| items(*list).len() as u64);
     let groups: Vec<&[(u32, u32)]> = reads.chunk_by(|one, other| one.0 == other.0).collect();
@@ -76,17 +76,17 @@ pub(super) fn order(compiled: &Compiled, places: &[u32]) -> Direct {
             }
             // Of a list the old items come first; of a set both are in one order.
             if is_list && old.peek().is_some() {
-                return Direct::Impossible;
+                return FastPath::Impossible;
             }
             match additions.get_mut(item) {
                 Some(addition) if addition.group == u32::MAX => {
                     (addition.group, addition.rank) = (group, rank);
                 }
-                _ => return Direct::Impossible,
+                _ => return FastPath::Impossible,
             }
         }
         if old.next().is_some() || (group > 0 && list.len() == last.len()) {
-            return Direct::Impossible;
+            return FastPath::Impossible;
         }
         last = list;
     }
@@ -96,36 +96,36 @@ pub(super) fn order(compiled: &Compiled, places: &[u32]) -> Direct {
             additions.remove(&item);
         }
     }
-    for (item, present, place) in &questions {
+    for (item, present, index) in &membership_tests {
         match (additions.get_mut(item), present) {
             (Some(addition), false) => {
-                addition.lacked = addition.lacked.max(ops[*place as usize].call);
+                addition.absent_until = addition.absent_until.max(ops[*index as usize].call);
             }
-            (None, true) => return Direct::Impossible,
+            (None, true) => return FastPath::Impossible,
             _ => {}
         }
     }
     let Some(mut moments) = schedule(compiled, &mut additions, &groups, is_list) else {
-        return Direct::Impossible;
+        return FastPath::Impossible;
     };
-    for (item, present, place) in questions {
-        let op = &ops[place as usize];
+    for (item, present, index) in membership_tests {
+        let op = &ops[index as usize];
         match additions.get(&item) {
             Some(addition) if present => {
                 let moment = addition.moment.max(op.call);
                 if moment > op.returned {
-                    return Direct::Impossible;
+                    return FastPath::Impossible;
                 }
-                moments.push(((moment, pair(addition.group, u32::MAX)), place));
+                moments.push(((moment, pair(addition.group, u32::MAX)), index));
             }
-            _ => moments.push(((op.call, 0), place)),
+            _ => moments.push(((op.call, 0), index)),
         }
     }
-    by_moment(compiled, moments)
+    order_by_point(compiled, moments)
 }
 
 /// When additions and reads happen: the moment, and then the group and the place in it.
-type Moments = Vec<(Moment, u32)>;
+type Points = Vec<(Point, u32)>;
 
 /// The earliest moments of additions and reads; `None` where one is too late.
 fn schedule(
@@ -133,7 +133,7 @@ fn schedule(
     additions: &mut BTreeMap<u32, Addition>,
     groups: &[&[(u32, u32)]],
     is_list: bool,
-) -> Option<Moments> {
+) -> Option<Points> {
     let ops = &compiled.ops;
     let mut waiting: Vec<&mut Addition> = additions.values_mut().collect();
     compact_sort::by_number(&mut waiting, |addition| pair(addition.group, addition.rank));
@@ -146,27 +146,27 @@ fn schedule(
         while let Some(addition) =
             waiting.next_if(|addition| reads.is_none() || addition.group == group)
         {
-            let op = &ops[addition.place as usize];
+            let op = &ops[addition.index as usize];
             // The order of those that nobody read is free.
             let after = if is_list && reads.is_some() { added } else { now };
-            addition.moment = after.max(op.call).max(addition.lacked);
+            addition.moment = after.max(op.call).max(addition.absent_until);
             if addition.moment > op.returned {
                 return None;
             }
             added = added.max(addition.moment);
             let rank = if is_list { addition.rank + 1 } else { 1 };
             addition.group = group;
-            moments.push(((addition.moment, pair(group, rank)), addition.place));
+            moments.push(((addition.moment, pair(group, rank)), addition.index));
         }
         now = added;
-        for (_, place) in reads.copied().into_iter().flatten() {
-            let op = &ops[*place as usize];
+        for (_, index) in reads.copied().into_iter().flatten() {
+            let op = &ops[*index as usize];
             let moment = added.max(op.call);
             if moment > op.returned {
                 return None;
             }
             now = now.max(moment);
-            moments.push(((moment, pair(group, u32::MAX)), *place));
+            moments.push(((moment, pair(group, u32::MAX)), *index));
         }
     }
     Some(moments)

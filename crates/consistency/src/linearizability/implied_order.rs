@@ -10,35 +10,35 @@
 use std::collections::BTreeMap;
 
 use crate::history::compile::Op;
-use crate::history::specification::{Act, Machine};
+use crate::history::specification::{Effect, Specification};
 use crate::search::relation::Pairs;
 
 /// More operations than this are not looked at: it costs the square.
 const ITEMS_MAX: usize = 2048;
 
 /// Pairs of places in `ops`, which are operations on one set or queue by real time.
-pub(crate) fn pairs(ops: &[Op], machine: &Machine) -> Pairs {
+pub(crate) fn pairs(ops: &[Op], spec: &Specification) -> Pairs {
     let single = ops.iter().all(|op| op.steps.len() == 1);
     if !single || ops.len() > ITEMS_MAX {
         return Vec::new();
     }
-    if ops.iter().any(|op| matches!(op.steps[0].act, Act::Push(_) | Act::Pop(_))) {
+    if ops.iter().any(|op| matches!(op.steps[0].effect, Effect::Push(_) | Effect::Pop(_))) {
         queue(ops)
     } else {
-        set(ops, machine)
+        set(ops, spec)
     }
 }
 
-fn set(ops: &[Op], machine: &Machine) -> Pairs {
+fn set(ops: &[Op], spec: &Specification) -> Pairs {
     // The only addition of each item; `None` where there are more, or it may be removed.
     let mut added: BTreeMap<u32, Option<u32>> = BTreeMap::new();
-    for (place, op) in (0..).zip(ops) {
-        match op.steps[0].act {
-            Act::Add(item) => {
-                let only = if added.contains_key(&item) { None } else { Some(place) };
+    for (index, op) in (0..).zip(ops) {
+        match op.steps[0].effect {
+            Effect::Add(item) => {
+                let only = if added.contains_key(&item) { None } else { Some(index) };
                 added.insert(item, only);
             }
-            Act::Remove(item) => {
+            Effect::Remove(item) => {
                 added.insert(item, None);
             }
             _ => {}
@@ -48,10 +48,10 @@ fn set(ops: &[Op], machine: &Machine) -> Pairs {
     for (reader, op) in (0..).zip(ops) {
         for (item, add) in &added {
             let Some(add) = *add else { continue };
-            let found = match op.steps[0].act {
-                Act::Items(list) => machine.sequences.items(list).binary_search(item).is_ok(),
-                Act::Has(one) if one == *item => true,
-                Act::Lacks(one) if one == *item => false,
+            let found = match op.steps[0].effect {
+                Effect::Items(list) => spec.sequences.items(list).binary_search(item).is_ok(),
+                Effect::Has(one) if one == *item => true,
+                Effect::Lacks(one) if one == *item => false,
                 _ => continue,
             };
             match found {
@@ -67,18 +67,18 @@ fn set(ops: &[Op], machine: &Machine) -> Pairs {
 fn queue(ops: &[Op]) -> Pairs {
     // Enqueue and dequeue of each item.
     let mut items: BTreeMap<u32, (Option<u32>, Option<u32>)> = BTreeMap::new();
-    for (place, op) in (0..).zip(ops) {
-        let slot = match op.steps[0].act {
-            Act::Push(item) => &mut items.entry(item).or_default().0,
-            Act::Pop(item) => &mut items.entry(item).or_default().1,
-            Act::PopNone => continue,
+    for (index, op) in (0..).zip(ops) {
+        let slot = match op.steps[0].effect {
+            Effect::Push(item) => &mut items.entry(item).or_default().0,
+            Effect::Pop(item) => &mut items.entry(item).or_default().1,
+            Effect::PopNone => continue,
             _ => return Vec::new(),
         };
-        if slot.replace(place).is_some() {
+        if slot.replace(index).is_some() {
             return Vec::new();
         }
     }
-    let certain = |place: u32| ops[place as usize].required;
+    let certain = |index: u32| ops[index as usize].required;
     let earlier = |one: u32, other: u32| ops[one as usize].returned < ops[other as usize].call;
     let whole: Vec<(u32, u32)> = items
         .values()

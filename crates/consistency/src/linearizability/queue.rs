@@ -22,37 +22,37 @@
 
 use stdx::compact_sort::{self, pair};
 
-use crate::history::compile::{Compiled, OPEN, Op};
-use crate::history::specification::Act;
-use crate::search::fast_path::{Direct, by_moment};
+use crate::history::compile::{Compiled, Op, PENDING};
+use crate::history::specification::Effect;
+use crate::search::fast_path::{FastPath, order_by_point};
 
 /// An item with the earliest and latest moments at which it can come in and go out.
 struct Item {
     push: u32,
     pop: Option<u32>,
-    comes: (u64, u64),
+    enqueued: (u64, u64),
     /// `OPEN` twice where it never leaves.
-    leaves: (u64, u64),
+    dequeued: (u64, u64),
 }
 
 /// The records of one queue's operations in order.
-pub(super) fn order(compiled: &Compiled, places: &[u32]) -> Direct {
+pub(super) fn order(compiled: &Compiled, indices: &[u32]) -> FastPath {
     let ops = &compiled.ops;
     // Item and whether it was dequeued, as one number; the place.
-    let mut found: Vec<(u64, u32)> = Vec::with_capacity(places.len());
-    let mut nothing: Vec<u32> = Vec::new();
-    let mut open = Vec::new();
-    for place in places {
-        let op = &ops[*place as usize];
+    let mut found: Vec<(u64, u32)> = Vec::with_capacity(indices.len());
+    let mut empty_dequeues: Vec<u32> = Vec::new();
+    let mut pending = Vec::new();
+    for index in indices {
+        let op = &ops[*index as usize];
         match op.steps[..] {
-            [step] => match step.act {
-                Act::Push(item) => found.push((u64::from(item) * 2, *place)),
-                Act::Pop(item) => found.push((u64::from(item) * 2 + 1, *place)),
-                Act::PopNone => nothing.push(*place),
-                Act::PopAny if !op.required => open.push(*place),
-                _ => return Direct::General,
+            [step] => match step.effect {
+                Effect::Push(item) => found.push((u64::from(item) * 2, *index)),
+                Effect::Pop(item) => found.push((u64::from(item) * 2 + 1, *index)),
+                Effect::PopNone => empty_dequeues.push(*index),
+                Effect::PopAny if !op.required => pending.push(*index),
+                _ => return FastPath::NeedsSearch,
             },
-            _ => return Direct::General,
+            _ => return FastPath::NeedsSearch,
         }
     }
     compact_sort::sort(&mut found);
@@ -65,77 +65,84 @@ pub(super) fn order(compiled: &Compiled, places: &[u32]) -> Direct {
                     items.push(item(ops, push, None));
                 }
             }
-            [_, (of, _), ..] if is_push(of) => return Direct::General,
+            [_, (of, _), ..] if is_push(of) => return FastPath::NeedsSearch,
             [(of, push), (_, pop)] if is_push(of) => items.push(item(ops, push, Some(pop))),
-            _ => return Direct::Impossible,
+            _ => return FastPath::Impossible,
         }
     }
-    if items.iter().any(|item| item.leaves.1 < item.comes.0) {
-        return Direct::Impossible;
+    if items.iter().any(|item| item.dequeued.1 < item.enqueued.0) {
+        return FastPath::Impossible;
     }
-    take(ops, &mut items, &open);
-    let Some(empty) = empty_moments(ops, &items, &nothing) else { return Direct::Impossible };
+    assign_pending_dequeues(ops, &mut items, &pending);
+    let Some(empty) = empty_moments(ops, &items, &empty_dequeues) else {
+        return FastPath::Impossible;
+    };
     // Items that need not have come before a moment of emptiness come after it.
     for item in &mut items {
-        let before = empty.partition_point(|(moment, _)| *moment <= item.comes.1);
+        let before = empty.partition_point(|(moment, _)| *moment <= item.enqueued.1);
         if let Some(last) = before.checked_sub(1) {
-            item.comes.0 = item.comes.0.max(empty[last].0);
-            item.leaves.0 = item.leaves.0.max(item.comes.0);
+            item.enqueued.0 = item.enqueued.0.max(empty[last].0);
+            item.dequeued.0 = item.dequeued.0.max(item.enqueued.0);
         }
     }
-    let sequence = if compiled.machine.is_bag { Some(by_latest(&items)) } else { sequence(&items) };
-    let Some(sequence) = sequence else { return Direct::Impossible };
-    let mut latest: Vec<u64> = items.iter().map(|item| item.comes.1).collect();
+    let sequence = if compiled.spec.is_bag { Some(by_latest(&items)) } else { sequence(&items) };
+    let Some(sequence) = sequence else { return FastPath::Impossible };
+    let mut latest: Vec<u64> = items.iter().map(|item| item.enqueued.1).collect();
     latest.sort_unstable();
     // By moment, and then by place of the item in the sequence and whether it comes or leaves.
-    let mut moments = Vec::with_capacity(places.len());
-    for (moment, place) in empty {
+    let mut moments = Vec::with_capacity(indices.len());
+    for (moment, index) in empty {
         let gone = latest.partition_point(|latest| *latest < moment) as u32;
-        moments.push(((moment, pair(gone, 0)), place));
+        moments.push(((moment, pair(gone, 0)), index));
     }
-    let (mut comes, mut leaves) = (0, 0);
+    let (mut enqueued, mut dequeued) = (0, 0);
     for (at, item) in (0..).zip(sequence.iter().map(|item| &items[*item as usize])) {
-        if compiled.machine.is_bag {
-            (comes, leaves) = (0, 0);
+        if compiled.spec.is_bag {
+            (enqueued, dequeued) = (0, 0);
         }
-        comes = item.comes.0.max(comes);
-        moments.push(((comes, pair(at, 1)), item.push));
-        leaves = item.leaves.0.max(comes).max(leaves);
+        enqueued = item.enqueued.0.max(enqueued);
+        moments.push(((enqueued, pair(at, 1)), item.push));
+        dequeued = item.dequeued.0.max(enqueued).max(dequeued);
         if let Some(pop) = item.pop {
-            moments.push(((leaves, pair(at, 2)), pop));
+            moments.push(((dequeued, pair(at, 2)), pop));
         }
     }
-    by_moment(compiled, moments)
+    order_by_point(compiled, moments)
 }
 
 fn item(ops: &[Op], push: u32, pop: Option<u32>) -> Item {
-    let about = &ops[push as usize];
-    let mut item = Item { push, pop, comes: (about.call, about.returned), leaves: (OPEN, OPEN) };
+    let details = &ops[push as usize];
+    let mut item = Item {
+        push,
+        pop,
+        enqueued: (details.call, details.returned),
+        dequeued: (PENDING, PENDING),
+    };
     if let Some(pop) = pop {
         let pop = &ops[pop as usize];
-        item.comes.1 = about.returned.min(pop.returned);
-        item.leaves = (pop.call.max(about.call), pop.returned);
+        item.enqueued.1 = details.returned.min(pop.returned);
+        item.dequeued = (pop.call.max(details.call), pop.returned);
     }
     item
 }
 
 /// Gives open dequeues the items that nobody else took.
-fn take(ops: &[Op], items: &mut [Item], open: &[u32]) {
+fn assign_pending_dequeues(ops: &[Op], items: &mut [Item], pending: &[u32]) {
     let mut taken: Vec<&mut Item> = items.iter_mut().filter(|item| item.pop.is_none()).collect();
-    compact_sort::by_number(&mut taken, |item| item.comes.1);
-    for (item, pop) in taken.into_iter().zip(open) {
+    compact_sort::by_number(&mut taken, |item| item.enqueued.1);
+    for (item, pop) in taken.into_iter().zip(pending) {
         item.pop = Some(*pop);
         // Some time, and before what never leaves.
-        item.leaves = (ops[*pop as usize].call.max(item.comes.0), OPEN - 1);
+        item.dequeued = (ops[*pop as usize].call.max(item.enqueued.0), PENDING - 1);
     }
 }
 
 /// The earliest moment at which each dequeue can have found nothing, in order; `None` where one has
 /// none.
-fn empty_moments(ops: &[Op], items: &[Item], nothing: &[u32]) -> Option<Vec<(u64, u32)>> {
+fn empty_moments(ops: &[Op], items: &[Item], empty_dequeues: &[u32]) -> Option<Vec<(u64, u32)>> {
     let mut times: Vec<(u64, u64)> = items
         .iter()
-        .map(|item| (item.comes.1, item.leaves.0))
+        .map(|item| (item.enqueued.1, item.dequeued.0))
         .filter(|(from, to)| from < to)
         .collect();
     compact_sort::by_number(&mut times, |(from, _)| *from);
@@ -146,16 +153,16 @@ fn empty_moments(ops: &[Op], items: &[Item], nothing: &[u32]) -> Option<Vec<(u64
             _ => unions.push((from, to)),
         }
     }
-    let mut moments = Vec::with_capacity(nothing.len());
-    for place in nothing {
-        let op = &ops[*place as usize];
+    let mut moments = Vec::with_capacity(empty_dequeues.len());
+    for index in empty_dequeues {
+        let op = &ops[*index as usize];
         let before = unions.partition_point(|(from, _)| *from < op.call);
         let last = before.checked_sub(1).map_or(0, |last| unions[last].1);
         let moment = op.call.max(last);
         if moment > op.returned {
             return None;
         }
-        moments.push((moment, *place));
+        moments.push((moment, *index));
     }
     compact_sort::sort(&mut moments);
     Some(moments)
@@ -164,7 +171,7 @@ fn empty_moments(ops: &[Op], items: &[Item], nothing: &[u32]) -> Option<Vec<(u64
 /// Items by the latest moment at which they came.
 fn by_latest(items: &[Item]) -> Vec<u32> {
     let mut all: Vec<u32> = (0..items.len() as u32).collect();
-    compact_sort::by_number(&mut all, |item| items[*item as usize].comes.1);
+    compact_sort::by_number(&mut all, |item| items[*item as usize].enqueued.1);
     all
 }
 
@@ -176,8 +183,8 @@ fn sequence(items: &[Item]) -> Option<Vec<u32>> {
         all
     };
     // For each side the items by earliest and by latest moment, and how many were looked at.
-    let earliest: [fn(&Item) -> u64; 2] = [|item| item.comes.0, |item| item.leaves.0];
-    let latest: [fn(&Item) -> u64; 2] = [|item| item.comes.1, |item| item.leaves.1];
+    let earliest: [fn(&Item) -> u64; 2] = [|item| item.enqueued.0, |item| item.dequeued.0];
+    let latest: [fn(&Item) -> u64; 2] = [|item| item.enqueued.1, |item| item.dequeued.1];
     let by_earliest = earliest.map(sorted);
     let by_latest = latest.map(sorted);
     let (mut started, mut ended) = ([0; 2], [0; 2]);

@@ -12,9 +12,9 @@
 
 use stdx::compact_sort;
 
-use crate::history::compile::{Compiled, OPEN};
-use crate::history::specification::{Act, Whole};
-use crate::search::fast_path::Direct;
+use crate::history::compile::{Compiled, PENDING};
+use crate::history::specification::{Effect, Outcome};
+use crate::search::fast_path::FastPath;
 
 /// Beside the place of a cluster: that it is a forward one.
 const FORWARD: u32 = 1 << 31;
@@ -30,22 +30,22 @@ struct Cluster {
 }
 
 /// The records of one register's operations in order.
-pub(super) fn order(compiled: &Compiled, places: &[u32]) -> Direct {
+pub(super) fn order(compiled: &Compiled, indices: &[u32]) -> FastPath {
     let ops = &compiled.ops;
-    let first = places.first().and_then(|place| ops[*place as usize].steps.first());
-    let Some(key) = first.map(|step| step.key) else { return Direct::General };
+    let first = indices.first().and_then(|index| ops[*index as usize].steps.first());
+    let Some(key) = first.map(|step| step.key) else { return FastPath::NeedsSearch };
     let initial = compiled.start[key as usize];
     // Value and whether it was read, as one number; the place.
-    let mut found: Vec<(u64, u32)> = Vec::with_capacity(places.len());
-    for place in places {
-        let op = &ops[*place as usize];
-        let [step] = op.steps[..] else { return Direct::General };
-        match step.act {
-            _ if step.key != key || op.whole == Whole::Refused => return Direct::General,
-            Act::Write(value) => found.push((u64::from(value) * 2, *place)),
+    let mut found: Vec<(u64, u32)> = Vec::with_capacity(indices.len());
+    for index in indices {
+        let op = &ops[*index as usize];
+        let [step] = op.steps[..] else { return FastPath::NeedsSearch };
+        match step.effect {
+            _ if step.key != key || op.outcome == Outcome::Refused => return FastPath::NeedsSearch,
+            Effect::Write(value) => found.push((u64::from(value) * 2, *index)),
             // The read of an open transaction need not have happened.
-            Act::Read(value) if op.required => found.push((u64::from(value) * 2 + 1, *place)),
-            _ => return Direct::General,
+            Effect::Read(value) if op.required => found.push((u64::from(value) * 2 + 1, *index)),
+            _ => return FastPath::NeedsSearch,
         }
     }
     compact_sort::sort(&mut found);
@@ -56,23 +56,23 @@ pub(super) fn order(compiled: &Compiled, places: &[u32]) -> Direct {
         let (write, reads) = match (writes, is_initial) {
             (1, false) => (Some(group[0].1), &group[1..]),
             (0, true) => (None, group),
-            (0, false) => return Direct::Impossible,
-            _ => return Direct::General,
+            (0, false) => return FastPath::Impossible,
+            _ => return FastPath::NeedsSearch,
         };
-        let reads: Vec<u32> = reads.iter().map(|(_, place)| *place).collect();
-        let mut cluster = Cluster { write, reads, returned: OPEN, called: 0 };
+        let reads: Vec<u32> = reads.iter().map(|(_, index)| *index).collect();
+        let mut cluster = Cluster { write, reads, returned: PENDING, called: 0 };
         if write.is_none() {
             cluster.returned = 0;
         }
         if let Some(write) = write {
-            let about = &ops[write as usize];
-            if about.returned == OPEN && cluster.reads.is_empty() {
+            let details = &ops[write as usize];
+            if details.returned == PENDING && cluster.reads.is_empty() {
                 continue;
             }
-            cluster.returned = about.returned;
-            cluster.called = about.call;
-            if cluster.reads.iter().any(|read| ops[*read as usize].returned < about.call) {
-                return Direct::Impossible;
+            cluster.returned = details.returned;
+            cluster.called = details.call;
+            if cluster.reads.iter().any(|read| ops[*read as usize].returned < details.call) {
+                return FastPath::Impossible;
             }
         }
         for read in &cluster.reads {
@@ -91,15 +91,15 @@ pub(super) fn order(compiled: &Compiled, places: &[u32]) -> Direct {
         .collect();
     compact_sort::by_number(&mut forward, |(from, _)| *from);
     if forward.windows(2).any(|pair| pair[1].0 < pair[0].1) {
-        return Direct::Impossible;
+        return FastPath::Impossible;
     }
     // The moment of each cluster: a backward one goes to the first moment of its zone that is in no
     // forward zone.
     // A forward one comes after those of its moment, unless it has the initial value.
     let mut moments: Vec<(u64, u32)> = Vec::with_capacity(clusters.len());
-    for (place, cluster) in (0..).zip(&clusters) {
+    for (index, cluster) in (0..).zip(&clusters) {
         if is_forward(cluster) {
-            let rank = if cluster.write.is_none() { place } else { FORWARD | place };
+            let rank = if cluster.write.is_none() { index } else { FORWARD | index };
             moments.push((cluster.returned, rank));
             continue;
         }
@@ -107,19 +107,19 @@ pub(super) fn order(compiled: &Compiled, places: &[u32]) -> Direct {
         let moment = match after.checked_sub(1).map(|before| forward[before]) {
             Some((start, end)) if end > cluster.returned => {
                 let is_certain = start < cluster.called;
-                return if is_certain { Direct::Impossible } else { Direct::General };
+                return if is_certain { FastPath::Impossible } else { FastPath::NeedsSearch };
             }
             Some((_, end)) => end.max(cluster.called),
             None => cluster.called,
         };
-        moments.push((moment, place));
+        moments.push((moment, index));
     }
     compact_sort::sort(&mut moments);
-    let mut order = Vec::with_capacity(places.len());
-    for (_, place) in moments {
-        let cluster = &clusters[(place & !FORWARD) as usize];
+    let mut order = Vec::with_capacity(indices.len());
+    for (_, index) in moments {
+        let cluster = &clusters[(index & !FORWARD) as usize];
         order.extend(cluster.write);
         order.extend(&cluster.reads);
     }
-    Direct::Order(order.iter().map(|place| ops[*place as usize].record).collect())
+    FastPath::Order(order.iter().map(|index| ops[*index as usize].record).collect())
 }

@@ -10,28 +10,28 @@ use std::collections::BTreeMap;
 
 use stdx::compact_sort;
 
-use crate::history::compile::{Compiled, OPEN};
-use crate::history::specification::Act;
+use crate::history::compile::{Compiled, PENDING};
+use crate::history::specification::Effect;
 use crate::verdict::{Order, Verdict, Violation};
 
 /// The result of a read: its number, and whether it is one of several values.
-fn found(act: Act) -> Option<(u32, bool)> {
-    match act {
-        Act::Read(value) | Act::Items(value) => Some((value, false)),
-        Act::Among(values) => Some((values, true)),
+fn found(effect: Effect) -> Option<(u32, bool)> {
+    match effect {
+        Effect::Read(value) | Effect::Items(value) => Some((value, false)),
+        Effect::ReadSiblings(values) => Some((values, true)),
         _ => None,
     }
 }
 
 /// Judges a history.
-pub(crate) fn judge(compiled: &Compiled) -> Verdict {
+pub(crate) fn check(compiled: &Compiled) -> Verdict {
     // For each key the moment after the last write, whether a write is open, and the last reads.
     let mut quiet = vec![(0, false); compiled.start.len()];
     for op in compiled.ops.iter().filter(|op| op.mutates()) {
-        for step in op.steps.iter().filter(|step| step.act.mutates()) {
+        for step in op.steps.iter().filter(|step| step.effect.mutates()) {
             let (moment, open) = &mut quiet[step.key as usize];
             match op.returned {
-                OPEN => *open = true,
+                PENDING => *open = true,
                 returned => *moment = returned.max(*moment),
             }
         }
@@ -39,7 +39,7 @@ pub(crate) fn judge(compiled: &Compiled) -> Verdict {
     let mut last: BTreeMap<(u32, u32), ((u32, bool), u32)> = BTreeMap::new();
     for op in &compiled.ops {
         for step in &op.steps {
-            if let Some(value) = found(step.act)
+            if let Some(value) = found(step.effect)
                 && op.call > quiet[step.key as usize].0
             {
                 last.insert((step.key, op.process), (value, op.record));

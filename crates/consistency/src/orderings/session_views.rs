@@ -15,11 +15,11 @@ use std::collections::BTreeMap;
 
 use stdx::compact_sort;
 
-use crate::history::compile::{Compiled, OPEN, Op};
-use crate::history::specification::{Act, KeyAct, Whole};
+use crate::history::compile::{Compiled, Op, PENDING};
+use crate::history::specification::{Effect, KeyEffect, Outcome};
 use crate::model::Model;
 use crate::search::backtracking::Problem;
-use crate::search::relation::{self, Pairs, Relation, Source};
+use crate::search::relation::{self, Pairs, ReadSource, Relation};
 
 /// One way to say who wrote what was read: for each source with several writers, which.
 pub(crate) type Choice = Vec<u32>;
@@ -28,11 +28,11 @@ pub(crate) type Choice = Vec<u32>;
 ///
 /// # Errors
 /// Says why they cannot be told.
-pub(crate) fn sources(compiled: &Compiled, model: Model) -> Result<Vec<Source>, &'static str> {
+pub(crate) fn sources(compiled: &Compiled, model: Model) -> Result<Vec<ReadSource>, &'static str> {
     if !has_sources(model) {
         return Ok(Vec::new());
     }
-    relation::sources(&compiled.ops, &compiled.machine, &compiled.start)
+    relation::sources(&compiled.ops, &compiled.spec, &compiled.start)
 }
 
 /// The most steps that [`sources`] takes for so many operations: each read may list each write.
@@ -64,7 +64,7 @@ pub(crate) fn view(
     compiled: &Compiled,
     model: Model,
     viewer: u32,
-    sources: &[Source],
+    sources: &[ReadSource],
     choice: &Choice,
 ) -> Problem {
     let mut all = compiled.ops.clone();
@@ -84,43 +84,43 @@ pub(crate) fn view(
     let is_long = all.len() > relation::SATURATE_MAX;
     let mut kept = Vec::new();
     let mut ops = Vec::new();
-    for (place, op) in (0..).zip(&all) {
+    for (index, op) in (0..).zip(&all) {
         let seen = if op.process == viewer { Some(op.clone()) } else { seen_by_others(op) };
-        let is_cause = is_long && model == Model::Causal && op.returned != OPEN;
-        if let Some(op) = seen.or_else(|| is_cause.then(|| Op::between(op.call))) {
-            kept.push(place);
+        let is_cause = is_long && model == Model::Causal && op.returned != PENDING;
+        if let Some(op) = seen.or_else(|| is_cause.then(|| Op::barrier(op.call))) {
+            kept.push(index);
             ops.push(op);
         }
     }
-    let mut places = vec![None; all.len()];
-    (0..).zip(&kept).for_each(|(place, op)| places[*op as usize] = Some(place));
+    let mut indices = vec![None; all.len()];
+    (0..).zip(&kept).for_each(|(index, op)| indices[*op as usize] = Some(index));
     let own = |op: &Op| op.process == viewer;
     let pairs = match model {
         Model::Causal => {
-            let mut causal = relation::sessions(&all);
+            let mut causal = relation::session_order(&all);
             causal.extend(chosen);
             if is_long {
                 let among = |(first, second): &(u32, u32)| {
-                    Some((places[*first as usize]?, places[*second as usize]?))
+                    Some((indices[*first as usize]?, indices[*second as usize]?))
                 };
                 causal.iter().filter_map(among).collect()
             } else {
                 let mut relation = Relation::new(all.len(), &causal);
                 relation.close();
-                relation.among(&kept)
+                relation.transitive_reduction(&kept)
             }
         }
         Model::ReadYourWrites => {
             let mut fence = Fence::default();
             let mut pairs = Vec::new();
-            for place in 0..ops.len() as u32 {
-                let op = &ops[place as usize];
-                let (is_own, mutates, is_open) = (own(op), op.mutates(), op.returned == OPEN);
+            for index in 0..ops.len() as u32 {
+                let op = &ops[index as usize];
+                let (is_own, mutates, is_open) = (own(op), op.mutates(), op.returned == PENDING);
                 if is_own && op.observes() {
-                    fence.before(place, &mut ops, &mut pairs);
+                    fence.before(index, &mut ops, &mut pairs);
                 }
                 if is_own && mutates && !is_open {
-                    fence.add(place);
+                    fence.add(index);
                 }
             }
             pairs
@@ -134,16 +134,16 @@ pub(crate) fn view(
             }
             let mut fences: BTreeMap<u32, Fence> = BTreeMap::new();
             let (mut pairs, mut late) = (Vec::new(), Vec::new());
-            for (place, op) in (0..).zip(&all) {
+            for (index, op) in (0..).zip(&all) {
                 let fence = fences.entry(op.process).or_default();
-                if let Some(place) = places[place as usize].filter(|_| op.mutates()) {
-                    fence.before(place, &mut ops, &mut pairs);
+                if let Some(index) = indices[index as usize].filter(|_| op.mutates()) {
+                    fence.before(index, &mut ops, &mut pairs);
                 }
-                let found = sources.get(&place).filter(|_| op.returned != OPEN);
+                let found = sources.get(&index).filter(|_| op.returned != PENDING);
                 for writer in found.into_iter().flatten() {
-                    let is_later = all[*writer as usize].process == op.process && *writer > place;
+                    let is_later = all[*writer as usize].process == op.process && *writer > index;
                     if !is_later {
-                        places[*writer as usize].into_iter().for_each(|writer| fence.add(writer));
+                        indices[*writer as usize].into_iter().for_each(|writer| fence.add(writer));
                         continue;
                     }
                     // A value that is found before its session writes it comes before all writes between.
@@ -152,19 +152,20 @@ pub(crate) fn view(
                         let later = &all[*later as usize];
                         later.process == op.process && later.mutates()
                     };
-                    let among = |later| Some((places[*writer as usize]?, places[later as usize]?));
-                    pairs.extend((place + 1..*writer).filter(is_between).filter_map(among));
+                    let among =
+                        |later| Some((indices[*writer as usize]?, indices[later as usize]?));
+                    pairs.extend((index + 1..*writer).filter(is_between).filter_map(among));
                 }
-                if late.contains(&place) {
-                    places[place as usize].into_iter().for_each(|writer| fence.add(writer));
+                if late.contains(&index) {
+                    indices[index as usize].into_iter().for_each(|writer| fence.add(writer));
                 }
             }
             pairs
         }
-        _ => relation::sessions(&ops),
+        _ => relation::session_order(&ops),
     };
-    let before = relation::saturate(&ops, &compiled.machine, &compiled.start, pairs);
-    Problem { ops, before, real_time: false, claims: Vec::new(), start: compiled.start.clone() }
+    let before = relation::saturate(&ops, &compiled.spec, &compiled.start, pairs);
+    Problem { ops, before, real_time: false, write_sets: Vec::new(), start: compiled.start.clone() }
 }
 
 /// Operations that all have to come before each of those that follow: one that does nothing stands between.
@@ -176,21 +177,21 @@ struct Fence {
 }
 
 impl Fence {
-    fn add(&mut self, place: u32) {
-        self.new.push(place);
+    fn add(&mut self, index: u32) {
+        self.new.push(index);
     }
 
     /// Puts all so far before an operation.
-    fn before(&mut self, place: u32, ops: &mut Vec<Op>, pairs: &mut Pairs) {
+    fn before(&mut self, index: u32, ops: &mut Vec<Op>, pairs: &mut Pairs) {
         if self.new.len() + usize::from(self.last.is_some()) > 1 {
             let between = ops.len() as u32;
-            ops.push(Op::between(ops[place as usize].call));
+            ops.push(Op::barrier(ops[index as usize].call));
             pairs.extend(self.new.drain(..).chain(self.last).map(|first| (first, between)));
             self.last = Some(between);
         } else if let Some(only) = self.new.pop() {
             self.last = Some(only);
         }
-        pairs.extend(self.last.filter(|first| *first != place).map(|first| (first, place)));
+        pairs.extend(self.last.filter(|first| *first != index).map(|first| (first, index)));
     }
 }
 
@@ -201,32 +202,32 @@ fn seen_by_others(op: &Op) -> Option<Op> {
         return None;
     }
     let mut op = op.clone();
-    op.steps = op.steps.iter().filter_map(hidden).collect();
-    if op.steps.iter().any(|step| matches!(step.act, Act::Pay(_))) {
-        op.whole = Whole::Either;
+    op.steps = op.steps.iter().filter_map(without_result).collect();
+    if op.steps.iter().any(|step| matches!(step.effect, Effect::Pay(_))) {
+        op.outcome = Outcome::Unknown;
     }
     (!op.steps.is_empty()).then_some(op)
 }
 
-fn hidden(step: &KeyAct) -> Option<KeyAct> {
-    let act = match step.act {
-        act if !act.mutates() => return None,
-        Act::Swap(_, value) => Act::Write(value),
-        Act::Pop(_) => Act::PopAny,
-        Act::Take(holder) => Act::MayTake(holder),
-        Act::Release(holder) => Act::MayRelease(holder),
-        act => act,
+fn without_result(step: &KeyEffect) -> Option<KeyEffect> {
+    let effect = match step.effect {
+        effect if !effect.mutates() => return None,
+        Effect::Cas(_, value) => Effect::Write(value),
+        Effect::Pop(_) => Effect::PopAny,
+        Effect::Acquire(holder) => Effect::MaybeAcquire(holder),
+        Effect::Release(holder) => Effect::MaybeRelease(holder),
+        effect => effect,
     };
-    Some(KeyAct { key: step.key, act })
+    Some(KeyEffect { key: step.key, effect })
 }
 
 /// The part that all choices share: a read with several possible writers gets none.
-pub(crate) fn common_choice(sources: &[Source]) -> Choice {
+pub(crate) fn common_choice(sources: &[ReadSource]) -> Choice {
     sources.iter().map(|source| if source.writers.len() == 1 { 0 } else { u32::MAX }).collect()
 }
 
 /// The next choice, counting up; `None` after the last.
-pub(crate) fn next_choice(sources: &[Source], choice: &Choice) -> Option<Choice> {
+pub(crate) fn next_choice(sources: &[ReadSource], choice: &Choice) -> Option<Choice> {
     let mut next = choice.clone();
     for (digit, source) in next.iter_mut().zip(sources) {
         *digit += 1;

@@ -29,11 +29,11 @@ use std::collections::BTreeMap;
 use stdx::compact_sort;
 use stdx::delta_debugging::Chunks;
 
-use crate::history::compile::{Compiled, OPEN, Op};
-use crate::history::specification::{Act, Whole};
+use crate::history::compile::{Compiled, Op, PENDING};
+use crate::history::specification::{Effect, Outcome};
 
 /// The result.
-pub(crate) enum Arbitrated {
+pub(crate) enum Arbitration {
     /// The updates in an order that explains every answer.
     Holds(Vec<u32>),
     /// These records cannot be explained together.
@@ -44,66 +44,66 @@ pub(crate) enum Arbitrated {
 
 /// Ways to explain one answer that are looked for, combinations of them that are tried, and updates
 /// that are looked at.
-const WAYS_MAX: usize = 16;
+const DERIVATIONS_MAX: usize = 16;
 const TRIES_MAX: u32 = 4096;
 const STEPS_MAX: u64 = 10_000_000;
 
 /// A reader and the ways to explain it: updates in the order that they must have.
-type Ways = (u32, Vec<Vec<u32>>);
+type Derivations = (u32, Vec<Vec<u32>>);
 
 struct Arbiter<'a> {
     compiled: &'a Compiled,
     /// By key, whether texts or lists grow there.
-    grows: Vec<bool>,
+    has_appends: Vec<bool>,
     /// By key and value, the update that made it first; `None` for the beginning.
     known: BTreeMap<(u32, u32), Option<u32>>,
     /// By key and value, the unknown cas that expect it, with what they write.
-    swaps: BTreeMap<(u32, u32), Vec<(u32, u32)>>,
+    pending_cas: BTreeMap<(u32, u32), Vec<(u32, u32)>>,
     /// By key and item or holder, who added or took it.
     items: BTreeMap<(u32, u32), Vec<u32>>,
     /// By key, the updates that happened.
     updates: Vec<Vec<u32>>,
     pairs: Vec<(u32, u32)>,
-    ways: Vec<Ways>,
+    derivations: Vec<Derivations>,
     /// True if there may be more ways than were found.
     is_partial: bool,
     steps: u64,
 }
 
 /// Judges a history in about so many steps, or fewer.
-pub(crate) fn judge(compiled: &Compiled, steps: u64) -> Arbitrated {
-    let is_single = |op: &Op| op.steps.len() == 1 && op.whole != Whole::Refused;
-    let is_transfer = |op: &Op| matches!(op.steps[0].act, Act::Pay(_) | Act::Receive(_));
+pub(crate) fn check(compiled: &Compiled, steps: u64) -> Arbitration {
+    let is_single = |op: &Op| op.steps.len() == 1 && op.outcome != Outcome::Refused;
+    let is_transfer = |op: &Op| matches!(op.steps[0].effect, Effect::Pay(_) | Effect::Receive(_));
     if !compiled.ops.iter().all(|op| is_single(op) && !is_transfer(op)) {
-        return Arbitrated::NotApplicable(
+        return Arbitration::NotApplicable(
             "this model speaks of single updates, and the history has transactions of several steps",
         );
     }
     let keys = compiled.start.len();
     let mut arbiter = Arbiter {
         compiled,
-        grows: vec![false; keys],
+        has_appends: vec![false; keys],
         known: BTreeMap::new(),
-        swaps: BTreeMap::new(),
+        pending_cas: BTreeMap::new(),
         items: BTreeMap::new(),
         updates: vec![Vec::new(); keys],
         pairs: Vec::new(),
-        ways: Vec::new(),
+        derivations: Vec::new(),
         is_partial: false,
         steps: steps.min(STEPS_MAX),
     };
     for op in &compiled.ops {
         let step = op.steps[0];
-        arbiter.grows[step.key as usize] |= matches!(step.act, Act::AppendText(_));
+        arbiter.has_appends[step.key as usize] |= matches!(step.effect, Effect::AppendText(_));
     }
     for (key, value) in (0..).zip(&compiled.start) {
         arbiter.known.insert((key, *value), None);
     }
     if let Err(stuck) = arbiter.place_all() {
-        return Arbitrated::Violated(vec![compiled.ops[stuck as usize].record]);
+        return Arbitration::Violated(vec![compiled.ops[stuck as usize].record]);
     }
     if arbiter.steps == 0 {
-        return Arbitrated::GaveUp("too many updates may explain a value that grew");
+        return Arbitration::GaveUp("too many updates may explain a value that grew");
     }
     arbiter.arbitrate(steps)
 }
@@ -112,121 +112,124 @@ impl Arbiter<'_> {
     /// Puts every operation at its moment; one that nothing explains is the error.
     fn place_all(&mut self) -> Result<(), u32> {
         let ops = &self.compiled.ops;
-        let is_told = |op: &Op| op.returned != OPEN && op.steps[0].act.observes();
+        let has_result = |op: &Op| op.returned != PENDING && op.steps[0].effect.observes();
         let mut waiting: Vec<u32> = Vec::new();
         let mut next = 0;
         loop {
             let first = waiting.iter().copied().min_by_key(|op| ops[*op as usize].returned);
-            let limit = first.map_or(OPEN, |op| ops[op as usize].returned);
+            let limit = first.map_or(PENDING, |op| ops[op as usize].returned);
             if let Some(op) = ops.get(next)
                 && (op.call <= limit || waiting.is_empty())
             {
                 waiting.push(next as u32);
                 next += 1;
                 // Those that nothing holds up do not wait.
-                if op.mutates() && !is_told(op) {
+                if op.mutates() && !has_result(op) {
                     waiting.pop();
-                    self.happen(next as u32 - 1);
+                    self.apply_update(next as u32 - 1);
                 }
                 continue;
             }
             let Some(first) = first else { return Ok(()) };
             let before = waiting.len();
-            waiting.retain(|place| {
-                let op = &ops[*place as usize];
-                let happens = op.mutates() && self.is_explained(*place);
+            waiting.retain(|index| {
+                let op = &ops[*index as usize];
+                let happens = op.mutates() && self.is_explained(*index);
                 if happens {
-                    self.happen(*place);
+                    self.apply_update(*index);
                 }
                 !happens
             });
             if waiting.len() < before {
                 continue;
             }
-            if is_told(&ops[first as usize]) && !self.is_explained(first) {
+            if has_result(&ops[first as usize]) && !self.is_explained(first) {
                 return Err(first);
             }
-            waiting.retain(|place| *place != first);
+            waiting.retain(|index| *index != first);
         }
     }
 
     /// An update happens.
-    fn happen(&mut self, place: u32) {
-        let step = self.compiled.ops[place as usize].steps[0];
+    fn apply_update(&mut self, index: u32) {
+        let step = self.compiled.ops[index as usize].steps[0];
         let key = step.key;
-        self.updates[key as usize].push(place);
-        match step.act {
-            Act::Write(value) | Act::Swap(_, value) => self.learn(key, value, place),
-            Act::MaySwap(expected, value) => {
-                self.swaps.entry((key, expected)).or_default().push((place, value));
+        self.updates[key as usize].push(index);
+        match step.effect {
+            Effect::Write(value) | Effect::Cas(_, value) => self.add_value(key, value, index),
+            Effect::MaybeCas(expected, value) => {
+                self.pending_cas.entry((key, expected)).or_default().push((index, value));
                 if let Some(from) = self.known.get(&(key, expected)).copied() {
-                    self.follow(key, value, place, from);
+                    self.apply_pending_cas(key, value, index, from);
                 }
             }
-            Act::Push(item) | Act::Add(item) | Act::Take(item) | Act::MayTake(item) => {
-                self.items.entry((key, item)).or_default().push(place);
+            Effect::Push(item)
+            | Effect::Add(item)
+            | Effect::Acquire(item)
+            | Effect::MaybeAcquire(item) => {
+                self.items.entry((key, item)).or_default().push(index);
             }
             _ => {}
         }
     }
 
     /// An unknown cas makes a value of what another made.
-    fn follow(&mut self, key: u32, value: u32, place: u32, from: Option<u32>) {
+    fn apply_pending_cas(&mut self, key: u32, value: u32, index: u32, from: Option<u32>) {
         if !self.known.contains_key(&(key, value)) {
-            self.pairs.extend(from.map(|from| (from, place)));
-            self.learn(key, value, place);
+            self.pairs.extend(from.map(|from| (from, index)));
+            self.add_value(key, value, index);
         }
     }
 
-    fn learn(&mut self, key: u32, value: u32, place: u32) {
+    fn add_value(&mut self, key: u32, value: u32, index: u32) {
         if self.known.contains_key(&(key, value)) {
             return;
         }
-        self.known.insert((key, value), Some(place));
-        for (later, next) in self.swaps.get(&(key, value)).cloned().unwrap_or_default() {
-            self.follow(key, next, later, Some(place));
+        self.known.insert((key, value), Some(index));
+        for (later, next) in self.pending_cas.get(&(key, value)).cloned().unwrap_or_default() {
+            self.apply_pending_cas(key, next, later, Some(index));
         }
     }
 
     /// True if what has happened explains what an operation was told. Notes what that says of the
     /// arbitration.
-    fn is_explained(&mut self, place: u32) -> bool {
-        let op = &self.compiled.ops[place as usize];
+    fn is_explained(&mut self, index: u32) -> bool {
+        let op = &self.compiled.ops[index as usize];
         let step = op.steps[0];
         let key = step.key;
-        let machine = &self.compiled.machine;
+        let spec = &self.compiled.spec;
         let has = |item: u32| self.items.contains_key(&(key, item));
-        match step.act {
-            Act::Read(value) | Act::Swap(value, _) => {
-                if !self.grows[key as usize] {
+        match step.effect {
+            Effect::Read(value) | Effect::Cas(value, _) => {
+                if !self.has_appends[key as usize] {
                     return self.known.contains_key(&(key, value));
                 }
-                let mut ways = Vec::new();
-                let text = machine.texts.text(value).clone();
-                self.texts(key, &text, &mut Vec::new(), &mut ways);
-                self.choose(place, ways)
+                let mut derivations = Vec::new();
+                let text = spec.texts.text(value).clone();
+                self.derive_text(key, &text, &mut Vec::new(), &mut derivations);
+                self.add_derivations(index, derivations)
             }
-            Act::Among(values) => {
-                let mut values = machine.sequences.items(values).iter();
+            Effect::ReadSiblings(values) => {
+                let mut values = spec.sequences.items(values).iter();
                 values.all(|value| self.known.contains_key(&(key, *value)))
             }
-            Act::Differ(value) => {
+            Effect::FailedCas(value) => {
                 let mut others = self.known.range((key, 0)..=(key, u32::MAX));
                 others.any(|((_, other), _)| *other != value)
                     || self.updates[key as usize].iter().any(|update| {
-                        let act = self.compiled.ops[*update as usize].steps[0].act;
-                        matches!(act, Act::AppendText(text) if text != 0)
+                        let effect = self.compiled.ops[*update as usize].steps[0].effect;
+                        matches!(effect, Effect::AppendText(text) if text != 0)
                     })
             }
-            Act::Items(list) if machine.seen_lists.is_some() => {
-                let mut ways = Vec::new();
-                let items = machine.sequences.items(list);
-                self.lists(key, items, &mut Vec::new(), &mut ways);
-                self.choose(place, ways)
+            Effect::Items(list) if spec.seen_lists.is_some() => {
+                let mut derivations = Vec::new();
+                let items = spec.sequences.items(list);
+                self.derive_list(key, items, &mut Vec::new(), &mut derivations);
+                self.add_derivations(index, derivations)
             }
-            Act::Items(list) => machine.sequences.items(list).iter().all(|item| has(*item)),
-            Act::Has(item) | Act::Pop(item) | Act::Release(item) => has(item),
-            Act::TakeRefused(holder) => {
+            Effect::Items(list) => spec.sequences.items(list).iter().all(|item| has(*item)),
+            Effect::Has(item) | Effect::Pop(item) | Effect::Release(item) => has(item),
+            Effect::AcquireRefused(holder) => {
                 let mut all = self.items.range((key, 0)..=(key, u32::MAX));
                 all.any(|((_, other), _)| *other != holder)
             }
@@ -235,87 +238,100 @@ impl Arbiter<'_> {
     }
 
     /// Takes the ways to explain an operation; whether there is one. One update alone says nothing.
-    fn choose(&mut self, place: u32, ways: Vec<Vec<u32>>) -> bool {
-        if ways.is_empty() {
+    fn add_derivations(&mut self, index: u32, derivations: Vec<Vec<u32>>) -> bool {
+        if derivations.is_empty() {
             // The search stopped early, so there may still be one.
             return self.steps == 0;
         }
-        if ways.iter().all(|way| way.len() > 1) {
+        if derivations.iter().all(|derivation| derivation.len() > 1) {
             // Later events may explain it in other ways.
-            self.is_partial |= self.compiled.ops[place as usize].mutates();
-            self.ways.push((place, ways));
+            self.is_partial |= self.compiled.ops[index as usize].mutates();
+            self.derivations.push((index, derivations));
         }
         true
     }
 
     /// True if another way is to be looked for; counts it.
-    fn may_go_on(&mut self, ways: &[Vec<u32>]) -> bool {
+    fn take_step(&mut self, derivations: &[Vec<u32>]) -> bool {
         self.steps = self.steps.saturating_sub(1);
-        self.is_partial |= ways.len() == WAYS_MAX;
-        self.steps > 0 && ways.len() < WAYS_MAX
+        self.is_partial |= derivations.len() == DERIVATIONS_MAX;
+        self.steps > 0 && derivations.len() < DERIVATIONS_MAX
     }
 
     /// The ways in which a text came about; `last` are the updates after it, the last first.
-    fn texts(&mut self, key: u32, text: &str, last: &mut Vec<u32>, ways: &mut Vec<Vec<u32>>) {
+    fn derive_text(
+        &mut self,
+        key: u32,
+        text: &str,
+        last: &mut Vec<u32>,
+        derivations: &mut Vec<Vec<u32>>,
+    ) {
         let start = self.compiled.start[key as usize];
-        if **self.compiled.machine.texts.text(start) == *text {
-            ways.push(last.iter().rev().copied().collect());
+        if **self.compiled.spec.texts.text(start) == *text {
+            derivations.push(last.iter().rev().copied().collect());
         }
         for at in 0..self.updates[key as usize].len() {
-            if !self.may_go_on(ways) {
+            if !self.take_step(derivations) {
                 return;
             }
             let update = self.updates[key as usize][at];
-            let texts = &self.compiled.machine.texts;
+            let texts = &self.compiled.spec.texts;
             let is = |number: u32| **texts.text(number) == *text;
-            let before = match self.compiled.ops[update as usize].steps[0].act {
+            let before = match self.compiled.ops[update as usize].steps[0].effect {
                 _ if last.contains(&update) => continue,
-                Act::Write(value) | Act::Swap(_, value) if is(value) => {
-                    ways.push([update].into_iter().chain(last.iter().rev().copied()).collect());
+                Effect::Write(value) | Effect::Cas(_, value) if is(value) => {
+                    derivations
+                        .push([update].into_iter().chain(last.iter().rev().copied()).collect());
                     continue;
                 }
-                Act::MaySwap(expected, value) if is(value) => &**texts.text(expected),
-                Act::AppendText(end) => match text.strip_suffix(&**texts.text(end)) {
+                Effect::MaybeCas(expected, value) if is(value) => &**texts.text(expected),
+                Effect::AppendText(end) => match text.strip_suffix(&**texts.text(end)) {
                     Some(before) => before,
                     None => continue,
                 },
                 _ => continue,
             };
             last.push(update);
-            self.texts(key, before, last, ways);
+            self.derive_text(key, before, last, derivations);
             last.pop();
         }
     }
 
     /// The ways in which a list came about.
-    fn lists(&mut self, key: u32, list: &[u32], last: &mut Vec<u32>, ways: &mut Vec<Vec<u32>>) {
+    fn derive_list(
+        &mut self,
+        key: u32,
+        list: &[u32],
+        last: &mut Vec<u32>,
+        derivations: &mut Vec<Vec<u32>>,
+    ) {
         let Some((item, before)) = list.split_last() else {
-            return ways.push(last.iter().rev().copied().collect());
+            return derivations.push(last.iter().rev().copied().collect());
         };
         for update in self.items.get(&(key, *item)).cloned().unwrap_or_default() {
-            if !self.may_go_on(ways) {
+            if !self.take_step(derivations) {
                 return;
             }
             if !last.contains(&update) {
                 last.push(update);
-                self.lists(key, before, last, ways);
+                self.derive_list(key, before, last, derivations);
                 last.pop();
             }
         }
     }
 
     /// Seeks the arbitration.
-    fn arbitrate(&self, steps: u64) -> Arbitrated {
-        let record = |place: &u32| self.compiled.ops[*place as usize].record;
-        let all: Vec<&Ways> = self.ways.iter().collect();
-        let pairs: usize = all.iter().map(|(_, ways)| ways[0].len()).sum();
+    fn arbitrate(&self, steps: u64) -> Arbitration {
+        let record = |index: &u32| self.compiled.ops[*index as usize].record;
+        let all: Vec<&Derivations> = self.derivations.iter().collect();
+        let pairs: usize = all.iter().map(|(_, derivations)| derivations[0].len()).sum();
         let cost = (1 + pairs + self.compiled.ops.len()) as u64;
         let mut tries = (steps / cost).min(TRIES_MAX.into()) as u32;
         if let Some(order) = self.order(&all, &mut tries) {
-            return Arbitrated::Holds(order.iter().map(record).collect());
+            return Arbitration::Holds(order.iter().map(record).collect());
         }
         if tries == 0 || self.is_partial {
-            return Arbitrated::GaveUp("what was read may have come about in too many ways");
+            return Arbitration::GaveUp("what was read may have come about in too many ways");
         }
         // Readers are left out as long as the others still form a cycle.
         let mut culprits = all;
@@ -329,27 +345,27 @@ impl Arbiter<'_> {
                 chunks.removed();
             }
         }
-        Arbitrated::Violated(culprits.iter().map(|(reader, _)| record(reader)).collect())
+        Arbitration::Violated(culprits.iter().map(|(reader, _)| record(reader)).collect())
     }
 
     /// The updates in an order that explains these readers; `None` where there is none, or no more
     /// combination may be tried.
-    fn order(&self, readers: &[&Ways], tries: &mut u32) -> Option<Vec<u32>> {
+    fn order(&self, readers: &[&Derivations], tries: &mut u32) -> Option<Vec<u32>> {
         let mut choice = vec![0; readers.len()];
         while *tries > 0 {
             *tries -= 1;
             let mut pairs = self.pairs.clone();
-            for ((_, ways), choice) in readers.iter().zip(&choice) {
-                pairs.extend(ways[*choice].windows(2).map(|pair| (pair[0], pair[1])));
+            for ((_, derivations), choice) in readers.iter().zip(&choice) {
+                pairs.extend(derivations[*choice].windows(2).map(|pair| (pair[0], pair[1])));
             }
-            if let Some(order) = self.sorted(pairs) {
+            if let Some(order) = self.topological_order(pairs) {
                 return Some(order);
             }
             let mut digits = choice.iter_mut().zip(readers);
             loop {
-                let (digit, (_, ways)) = digits.next()?;
+                let (digit, (_, derivations)) = digits.next()?;
                 *digit += 1;
-                if *digit < ways.len() {
+                if *digit < derivations.len() {
                     break;
                 }
                 *digit = 0;
@@ -359,7 +375,7 @@ impl Arbiter<'_> {
     }
 
     /// All updates in an order that keeps these pairs; `None` where they form a cycle.
-    fn sorted(&self, mut pairs: Vec<(u32, u32)>) -> Option<Vec<u32>> {
+    fn topological_order(&self, mut pairs: Vec<(u32, u32)>) -> Option<Vec<u32>> {
         compact_sort::pairs(&mut pairs);
         pairs.dedup();
         let mut before = vec![0_u32; self.compiled.ops.len()];

@@ -21,7 +21,7 @@ use crate::transactions::Isolation;
 use crate::verdict::{Limits, Order, Progress, Verdict};
 
 /// The most numbers of an order that are told with a verdict; of the rest their count.
-const PLACES_MAX: usize = 20_000;
+const INDICES_MAX: usize = 20_000;
 /// The most culprits that are told; of the rest their count.
 const CULPRITS_MAX: usize = 200;
 /// The most characters of an operation that are told.
@@ -131,7 +131,7 @@ impl Judging {
                 (Some(answered), strongest)
             }
             None if self.judge.is_some() => (None, None),
-            None => (Checker::new(&self.file, self.limits).at_once(model), None),
+            None => (Checker::new(&self.file, self.limits).without_search(model), None),
         };
         let (progress, finding) = match answered {
             Some(Answered { verdict, finding, further }) => {
@@ -151,11 +151,11 @@ impl Judging {
             }
             Progress::Done(verdict) => {
                 self.judge = None;
-                let verdict = self.settled(model, verdict);
+                let verdict = self.final_verdict(model, verdict);
                 standing.judged += 1;
                 let anomaly = finding.map(|finding| anomaly(&self.file.recorded, &finding));
                 self.anomalies.extend(anomaly.clone().map(|it| (self.id(model).to_owned(), it)));
-                let view = self.remarked(&verdict, strongest.as_ref());
+                let view = self.view_with_remarks(&verdict, strongest.as_ref());
                 standing.verdict = Some(VerdictView { anomaly, ..view });
                 self.verdicts.push(verdict);
             }
@@ -175,7 +175,11 @@ impl Judging {
             let anomaly = further.or(finding).map(|found| anomaly(&self.file.recorded, &found));
             self.anomalies.extend(anomaly.clone().map(|it| (level.name(), it)));
             let weaker = Isolation::all().filter(|other| *other != level && level.implies(*other));
-            let view = VerdictView { anomaly, orders: Vec::new(), ..self.remarked(&verdict, None) };
+            let view = VerdictView {
+                anomaly,
+                orders: Vec::new(),
+                ..self.view_with_remarks(&verdict, None)
+            };
             let implies = weaker.map(Isolation::name).collect();
             views.push(LevelView { id: level.name(), implies, verdict: view });
             self.levels.push((level.name(), verdict));
@@ -205,7 +209,7 @@ impl Judging {
     }
 
     /// A verdict as plain data. One that holds says what was not checked.
-    fn remarked(&self, verdict: &Verdict, last: Option<&String>) -> VerdictView {
+    fn view_with_remarks(&self, verdict: &Verdict, last: Option<&String>) -> VerdictView {
         let mut view = self.view(verdict);
         let remarks = self.remarks.iter().filter(|_| verdict.holds() == Some(true));
         for sentence in remarks.chain(last) {
@@ -218,18 +222,18 @@ impl Judging {
     }
 
     /// The last word on a model; a question has had its own.
-    fn settled(&self, model: Model, verdict: Verdict) -> Verdict {
+    fn final_verdict(&self, model: Model, verdict: Verdict) -> Verdict {
         match verdict.holds() {
             _ if self.question.is_some() => verdict,
-            Some(_) => self.file.earned(verdict.into()).verdict,
+            Some(_) => self.file.require_evidence(verdict.into()).verdict,
             None => {
                 let checker = Checker::new(&self.file, self.limits);
                 // As in `Checker::model`, unless the search for a linearization has failed already.
                 let may_follow = model == Model::Eventual
-                    && checker.at_once(model).is_none()
+                    && checker.without_search(model).is_none()
                     && self.verdict("linearizable").is_none_or(|it| it.holds() == Some(true));
                 let implied = may_follow.then(|| checker.by_strongest(model)).flatten();
-                checker.settled(model, implied.unwrap_or(verdict).into()).verdict
+                checker.final_verdict(model, implied.unwrap_or(verdict).into()).verdict
             }
         }
     }
@@ -285,12 +289,13 @@ impl Judging {
                 let longest = Some(&violation.longest).filter(|order| !order.records.is_empty());
                 let (orders, more_orders) = self.orders(longest.map_or(&[], std::slice::from_ref));
                 let culprits = &violation.culprits;
-                let told = culprits.iter().take(CULPRITS_MAX).map(|place| self.told(*place));
+                let described =
+                    culprits.iter().take(CULPRITS_MAX).map(|place| self.describe(*place));
                 let mut records = (0..).zip(&self.file.recorded.history.records);
                 VerdictView {
                     state: "violated",
                     why: violation.explanation.clone(),
-                    culprits: told.collect(),
+                    culprits: described.collect(),
                     more: culprits.len().saturating_sub(CULPRITS_MAX),
                     at: records
                         .find(|(_, record)| record.returned == Some(violation.at))
@@ -307,7 +312,7 @@ impl Judging {
         }
     }
 
-    fn told(&self, place: u32) -> Told {
+    fn describe(&self, place: u32) -> Told {
         let record = &self.file.recorded.history.records[place as usize];
         Told {
             place,
@@ -319,20 +324,20 @@ impl Judging {
 
     /// The first orders, and how many there are behind them.
     fn orders(&self, orders: &[Order]) -> (Vec<OrderView>, usize) {
-        let (mut told, mut places) = (Vec::new(), 0);
+        let (mut described, mut places) = (Vec::new(), 0);
         for order in orders {
             places += order.records.len();
-            if places > PLACES_MAX {
+            if places > INDICES_MAX {
                 break;
             }
-            told.push(OrderView {
+            described.push(OrderView {
                 client: order.viewer.map(|(client, _)| client_name(&self.file.recorded, client)),
                 session: order.viewer.map_or(0, |(_, session)| session),
                 places: order.records.clone(),
             });
         }
-        let more = orders.len() - told.len();
-        (told, more)
+        let more = orders.len() - described.len();
+        (described, more)
     }
 }
 
@@ -371,7 +376,7 @@ mod tests {
             let found = judged(STALE, "linearizable sequential", Limits::default(), steps);
             let [(_, broken), (_, holds)] = &found[..] else { panic!("{found:?}") };
             assert_eq!((broken.state, broken.at), ("violated", Some(2)));
-            assert_eq!(broken.culprits.last().map(|told| told.line), Some(4));
+            assert_eq!(broken.culprits.last().map(|described| described.line), Some(4));
             assert!(broken.why.starts_with("client B read x=1 after"), "{}", broken.why);
             assert_eq!(holds.state, "holds");
             assert_eq!(holds.orders[0].places, [0, 2, 1]);

@@ -7,7 +7,7 @@ use crate::history::{label, short};
 use crate::transactions::{Dependency, Finding};
 
 /// The most dependencies of a circle that are told; of the rest their count.
-const TOLD_MAX: usize = 30;
+const DEPENDENCIES_MAX: usize = 30;
 /// The most characters of a transaction that are told.
 const TEXT_MAX: usize = 300;
 
@@ -48,7 +48,7 @@ pub struct DependencyView {
 
 /// An anomaly that breaks a level of isolation, for pages to draw.
 pub fn anomaly(recorded: &Recorded, finding: &Finding) -> AnomalyView {
-    let told = |dependency: &Dependency| {
+    let described = |dependency: &Dependency| {
         let record = &recorded.history.records[dependency.from as usize];
         DependencyView {
             place: dependency.from,
@@ -59,14 +59,15 @@ pub fn anomaly(recorded: &Recorded, finding: &Finding) -> AnomalyView {
             kind: dependency.kind.name(),
         }
     };
-    let more = finding.circle.len().saturating_sub(TOLD_MAX);
+    let more = finding.circle.len().saturating_sub(DEPENDENCIES_MAX);
     // The last one closes the circle, however long it is.
-    let first = finding.circle.iter().take(finding.circle.len().min(TOLD_MAX).saturating_sub(1));
+    let first =
+        finding.circle.iter().take(finding.circle.len().min(DEPENDENCIES_MAX).saturating_sub(1));
     AnomalyView {
         name: finding.name.clone(),
         also: finding.also.map(|also| also.name()),
         excludes: finding.excludes.iter().map(|level| level.name()).collect(),
-        circle: first.chain(finding.circle.last()).map(told).collect(),
+        circle: first.chain(finding.circle.last()).map(described).collect(),
         more,
     }
 }

@@ -13,7 +13,7 @@ use stdx::worded;
 use super::anomaly::{AnomalyView, DependencyView};
 use super::markup::escaped;
 use crate::formats::Recorded;
-use crate::history::label::{held, list};
+use crate::history::label::{list, value_text};
 use crate::history::{Answer, Command, Record, Step, Text, short};
 use crate::transactions::Kind;
 use crate::transactions::finding::names_key;
@@ -72,18 +72,20 @@ fn accesses(record: &Record) -> Vec<Access<'_>> {
             let mut all = Vec::new();
             for step in steps {
                 all.push(match step {
-                    Step::Read(key, found) => read(key, found.as_ref().map(|it| held(it.as_ref()))),
+                    Step::Read(key, found) => {
+                        read(key, found.as_ref().map(|it| value_text(it.as_ref())))
+                    }
                     Step::ReadList(key, items) => read_list(key, items.as_deref()),
-                    Step::Write(key, value) => write(key, "write", held(value.as_ref())),
+                    Step::Write(key, value) => write(key, "write", value_text(value.as_ref())),
                     Step::Append(key, item) => write(key, "append", item),
                     Step::Transfer(..) => continue,
                 });
             }
             all
         }
-        (Command::Write(value), _) => vec![write(key, "write", held(value.as_ref()))],
+        (Command::Write(value), _) => vec![write(key, "write", value_text(value.as_ref()))],
         (Command::Append(item), _) => vec![write(key, "append", item)],
-        (_, Answer::Found(value)) => vec![read(key, Some(held(value.as_ref())))],
+        (_, Answer::Found(value)) => vec![read(key, Some(value_text(value.as_ref())))],
         (_, Answer::Items(items)) => vec![read_list(key, Some(items))],
         _ => Vec::new(),
     }

@@ -50,10 +50,10 @@ pub fn layout(
     // Clients in the order in which they come, so that those who come for others who are gone make
     // steps downwards.
     let mut by_call = shown.to_vec();
-    compact_sort::by_number(&mut by_call, |place| records[*place].call);
+    compact_sort::by_number(&mut by_call, |index| records[*index].call);
     let (mut lanes, mut clients) = (Vec::new(), BTreeMap::new());
-    for place in by_call {
-        let client = records[place].client;
+    for index in by_call {
+        let client = records[index].client;
         clients.entry(client).or_insert_with(|| {
             lanes.push(client);
             lanes.len() - 1
@@ -61,17 +61,17 @@ pub fn layout(
     }
     // A call and a return are two events; the second of a pair is the return.
     let mut events: Vec<(u64, bool, usize)> = Vec::new();
-    for (bar, place) in shown.iter().enumerate() {
-        events.push((records[*place].call, false, bar));
-        events.extend(records[*place].returned.map(|returned| (returned, true, bar)));
+    for (bar, index) in shown.iter().enumerate() {
+        events.push((records[*index].call, false, bar));
+        events.extend(records[*index].returned.map(|returned| (returned, true, bar)));
     }
     compact_sort::by_number(&mut events, |(_, is_return, _)| u64::from(*is_return));
     compact_sort::by_number(&mut events, |(moment, ..)| *moment);
     let mut bars: Vec<Bar> = shown
         .iter()
-        .map(|place| {
-            let lane = clients[&records[*place].client];
-            Bar { record: *place, lane, from: 0, to: 0, point: None }
+        .map(|index| {
+            let lane = clients[&records[*index].client];
+            Bar { record: *index, lane, from: 0, to: 0, point: None }
         })
         .collect();
     let mut positions = Vec::with_capacity(events.len() + 1);
@@ -151,7 +151,7 @@ mod tests {
     #[test]
     fn labels_fit_and_events_keep_their_order() {
         let records = [record(3, 0, 3), record(1, 1, 2), record(1, 4, 0)];
-        let found = layout(&records, &[0, 1, 2], |place| [200, 50, 80][place], &[]);
+        let found = layout(&records, &[0, 1, 2], |index| [200, 50, 80][index], &[]);
         assert_eq!(found.lanes, [3, 1]);
         let [one, two, three] = &found.bars[..] else { panic!() };
         assert_eq!((one.lane, two.lane, three.lane), (0, 1, 1));
@@ -166,7 +166,7 @@ mod tests {
         let order = [2, 0, 1, 3];
         let found = layout(&records, &[0, 1, 2, 3], |_| 30, &order);
         let points: Vec<u32> =
-            order.iter().map(|place| found.bars[*place as usize].point.unwrap()).collect();
+            order.iter().map(|index| found.bars[*index as usize].point.unwrap()).collect();
         assert!(points.is_sorted_by(|one, other| one < other), "{points:?}");
         for bar in &found.bars {
             assert!((bar.from * 10..bar.to * 10).contains(&bar.point.unwrap()));

@@ -43,7 +43,7 @@ pub(super) fn overview(recorded: &Recorded, culprits: &[u32]) -> Overview {
     let (aborted, unknown) = (count(Answer::Aborted), count(Answer::Unknown));
     // In etcd's logs a comparison that failed is among the failures, and is kept as a record.
     let refused = if recorded.format == Format::Etcd { count(Answer::Refused) } else { 0 };
-    let few: Vec<usize> = culprits.iter().map(|place| *place as usize).collect();
+    let few: Vec<usize> = culprits.iter().map(|index| *index as usize).collect();
     let has_own = (1..=CULPRITS_MAX).contains(&few.len()) && few.len() < records.len();
     let own = has_own.then(|| PictureView::of(recorded, &few, &[], culprits));
     Overview {
@@ -78,8 +78,8 @@ fn strip(records: &[Record], culprits: &[usize]) -> String {
     for record in records {
         fill(usize::from(!matches!(record.answer, Answer::Unknown | Answer::Aborted)), record, 1);
     }
-    for place in culprits {
-        fill(2, &records[*place], CULPRIT_CELLS);
+    for index in culprits {
+        fill(2, &records[*index], CULPRIT_CELLS);
     }
     let mut svg = format!("<svg viewBox=\"0 0 {width} {rows}\" preserveAspectRatio=\"none\">");
     for (class, layer) in CLASSES.iter().zip(filled.chunks(rows * width)) {

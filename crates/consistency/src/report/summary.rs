@@ -57,7 +57,7 @@ pub fn judged(
         Verdict::Violated(violation) => (violation.explanation, violation.culprits),
         Verdict::GaveUp(why) | Verdict::NotApplicable(why) => (why.to_owned(), Vec::new()),
     };
-    let line = |place: &u32| recorded.lines.get(*place as usize).copied();
+    let line = |index: &u32| recorded.lines.get(*index as usize).copied();
     let (format, object) = (file.format().0, named(recorded).1);
     Ok(JudgedFile {
         format,

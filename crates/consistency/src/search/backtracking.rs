@@ -17,9 +17,9 @@
 use stdx::compact_sort;
 use stdx::stable_hash::scramble;
 
-use crate::history::compile::{NO_RECORD, OPEN, Op};
-use crate::history::intern::{Places, Slices};
-use crate::history::specification::{Act, Machine};
+use crate::history::compile::{NO_RECORD, Op, PENDING};
+use crate::history::intern::{IndexTable, Slices};
+use crate::history::specification::{Effect, Specification};
 
 /// Up to so many operations a search is quick, and finds the very first violation.
 pub(crate) const SHORT_MAX: usize = 64;
@@ -34,7 +34,7 @@ pub(crate) struct Problem {
     /// True if an operation must come before those called after its return.
     pub real_time: bool,
     /// By operation what it claims; none where nothing is claimed.
-    pub claims: Vec<Claim>,
+    pub write_sets: Vec<WriteSet>,
     /// The value of each key at first.
     pub start: Vec<u32>,
 }
@@ -42,7 +42,7 @@ pub(crate) struct Problem {
 /// Keys that an operation claims until another one ends that, which is possible only where nobody else claims
 /// them.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Claim {
+pub(crate) struct WriteSet {
     pub keys: Vec<u32>,
     /// True if it ends what the operation before it began.
     pub ends: bool,
@@ -50,15 +50,15 @@ pub(crate) struct Claim {
 
 /// The state of a search.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Found {
+pub(crate) enum SearchStatus {
     /// Not done.
-    Open,
+    Running,
     /// There is an order: `Search::placed`.
     Order,
     /// There is none.
-    None,
+    Exhausted,
     /// The memory is used up.
-    Memory,
+    OutOfMemory,
     /// Not done, and `Search::patience` orders were tried without progress in time.
     Stuck,
 }
@@ -77,8 +77,8 @@ pub(crate) struct Search {
     ops: Vec<Op>,
     real_time: bool,
     successors: Vec<Vec<u32>>,
-    pending: Vec<u32>,
-    claims: Vec<Claim>,
+    unplaced_predecessors: Vec<u32>,
+    write_sets: Vec<WriteSet>,
     /// The number that claim each key.
     claimed: Vec<u32>,
     next: Vec<u32>,
@@ -90,14 +90,14 @@ pub(crate) struct Search {
     open_words: usize,
     hash: u64,
     state: u32,
-    missing: u32,
+    required_left: u32,
     frames: Vec<Frame>,
     cursor: u32,
     limit: u64,
     /// True if the operations without effect were placed since the last placing.
-    closed: bool,
+    has_placed_read_only: bool,
     memo: Memo,
-    supply: Supply,
+    value_counts: ValueCounts,
     longest: Vec<u32>,
     /// The number of frames at the beginning that are as in `longest`.
     shared: usize,
@@ -105,52 +105,52 @@ pub(crate) struct Search {
     pub frontier: u64,
     /// The number of orders that had been tried when it was reached.
     tried_at_frontier: u64,
-    /// The number of orders without progress after which the search reports [`Found::Stuck`].
+    /// The number of orders without progress after which the search reports [`SearchStatus::Stuck`].
     pub patience: u64,
 }
 
 impl Search {
-    pub fn new(problem: Problem, machine: &mut Machine) -> Self {
-        let Problem { ops, before, real_time, claims, start } = problem;
+    pub fn new(problem: Problem, spec: &mut Specification) -> Self {
+        let Problem { ops, before, real_time, write_sets, start } = problem;
         let count = ops.len();
         let mut successors = vec![Vec::new(); count];
-        let mut pending = vec![0; count];
+        let mut unplaced_predecessors = vec![0; count];
         for (first, second) in before {
             successors[first as usize].push(second);
-            pending[second as usize] += 1;
+            unplaced_predecessors[second as usize] += 1;
         }
         let open = ops.iter().filter(|op| !op.required).count();
         let open_words = open.div_ceil(64);
-        let mut places = [0, open_words as u32 * 64];
+        let mut indices = [0, open_words as u32 * 64];
         let mut bit = vec![0; count];
         let mut by_call: Vec<u32> = (0..count as u32).collect();
         compact_sort::by_number(&mut by_call, |op| ops[*op as usize].call);
         for op in by_call {
-            let place = &mut places[usize::from(ops[op as usize].required)];
-            bit[op as usize] = *place;
-            *place += 1;
+            let index = &mut indices[usize::from(ops[op as usize].required)];
+            bit[op as usize] = *index;
+            *index += 1;
         }
-        let words = (places[1] as usize).div_ceil(64).max(open_words);
+        let words = (indices[1] as usize).div_ceil(64).max(open_words);
         let mut search = Search {
-            supply: Supply::new(&ops, machine, &start),
-            missing: (count - open) as u32,
+            value_counts: ValueCounts::new(&ops, spec, &start),
+            required_left: (count - open) as u32,
             next: vec![NONE; count + 1],
             previous: vec![NONE; count + 1],
             ops,
             real_time,
             successors,
-            pending,
-            claimed: vec![0; if claims.is_empty() { 0 } else { start.len() }],
-            claims,
+            unplaced_predecessors,
+            claimed: vec![0; if write_sets.is_empty() { 0 } else { start.len() }],
+            write_sets,
             bit,
             placed: vec![0; words],
             open_words,
             hash: 0,
-            state: machine.state(&start),
+            state: spec.state(&start),
             frames: Vec::new(),
             cursor: NONE,
-            limit: OPEN,
-            closed: false,
+            limit: PENDING,
+            has_placed_read_only: false,
             memo: Memo::new(),
             longest: Vec::new(),
             shared: 0,
@@ -162,7 +162,7 @@ impl Search {
         search.next[count] = count as u32;
         search.previous[count] = count as u32;
         for op in 0..count as u32 {
-            if real_time || search.pending[op as usize] == 0 {
+            if real_time || search.unplaced_predecessors[op as usize] == 0 {
                 search.link_last(op);
             }
         }
@@ -176,7 +176,7 @@ impl Search {
 
     fn restart(&mut self) {
         self.cursor = self.next[self.head() as usize];
-        self.limit = OPEN;
+        self.limit = PENDING;
     }
 
     fn link_last(&mut self, op: u32) {
@@ -200,25 +200,25 @@ impl Search {
         self.previous[after as usize] = op;
     }
 
-    fn place(&mut self, op: u32, state: u32, forced: bool) {
+    fn push_op(&mut self, op: u32, state: u32, forced: bool) {
         self.frames.push(Frame { op, state: self.state, limit: self.limit, forced });
         self.state = state;
         self.unlink(op);
         self.flip(op);
-        self.supply.remove(&self.ops[op as usize]);
+        self.value_counts.remove(&self.ops[op as usize]);
         self.claim(op, 1);
-        for place in 0..self.successors[op as usize].len() {
-            let later = self.successors[op as usize][place];
-            self.pending[later as usize] -= 1;
-            if !self.real_time && self.pending[later as usize] == 0 {
+        for index in 0..self.successors[op as usize].len() {
+            let later = self.successors[op as usize][index];
+            self.unplaced_predecessors[later as usize] -= 1;
+            if !self.real_time && self.unplaced_predecessors[later as usize] == 0 {
                 self.link_last(later);
             }
         }
-        self.missing -= u32::from(self.ops[op as usize].required);
+        self.required_left -= u32::from(self.ops[op as usize].required);
     }
 
     /// Takes the last operation back.
-    fn take_back(&mut self) -> Option<Frame> {
+    fn pop_op(&mut self) -> Option<Frame> {
         if self.frames.len() > self.longest.len() {
             self.longest.truncate(self.shared);
             self.longest.extend(self.frames[self.shared..].iter().map(|frame| frame.op));
@@ -227,19 +227,19 @@ impl Search {
         let frame = self.frames.pop()?;
         self.shared = self.shared.min(self.frames.len());
         let op = frame.op;
-        for place in (0..self.successors[op as usize].len()).rev() {
-            let later = self.successors[op as usize][place];
-            if !self.real_time && self.pending[later as usize] == 0 {
+        for index in (0..self.successors[op as usize].len()).rev() {
+            let later = self.successors[op as usize][index];
+            if !self.real_time && self.unplaced_predecessors[later as usize] == 0 {
                 self.unlink(later);
             }
-            self.pending[later as usize] += 1;
+            self.unplaced_predecessors[later as usize] += 1;
         }
-        self.supply.restore(&self.ops[op as usize]);
+        self.value_counts.restore(&self.ops[op as usize]);
         self.claim(op, u32::MAX);
         self.relink(op);
         self.flip(op);
         self.state = frame.state;
-        self.missing += u32::from(self.ops[op as usize].required);
+        self.required_left += u32::from(self.ops[op as usize].required);
         Some(frame)
     }
 
@@ -251,13 +251,13 @@ impl Search {
 
     /// The state after an operation that may come next.
     #[inline]
-    fn after(&self, op: u32, machine: &mut Machine) -> Option<u32> {
-        if self.pending[op as usize] != 0 {
+    fn state_after(&self, op: u32, spec: &mut Specification) -> Option<u32> {
+        if self.unplaced_predecessors[op as usize] != 0 {
             return None;
         }
-        let about = &self.ops[op as usize];
-        let state = machine.apply(self.state, about.whole, &about.steps)?;
-        if let Some(claim) = self.claims.get(op as usize).filter(|claim| claim.ends)
+        let details = &self.ops[op as usize];
+        let state = spec.apply(self.state, details.outcome, &details.steps)?;
+        if let Some(claim) = self.write_sets.get(op as usize).filter(|claim| claim.ends)
             && claim.keys.iter().any(|key| self.claimed[*key as usize] > 1)
         {
             return None;
@@ -267,7 +267,7 @@ impl Search {
 
     /// Counts what an operation claims, or the other way round, by `u32::MAX`, which is one less.
     fn claim(&mut self, op: u32, by: u32) {
-        if let Some(claim) = self.claims.get(op as usize) {
+        if let Some(claim) = self.write_sets.get(op as usize) {
             let by = if claim.ends { by.wrapping_neg() } else { by };
             for key in &claim.keys {
                 let claimed = &mut self.claimed[*key as usize];
@@ -277,54 +277,59 @@ impl Search {
     }
 
     /// Goes on for about `steps` steps; takes away what it used.
-    pub fn advance(&mut self, machine: &mut Machine, steps: &mut u64, memory: u64) -> Found {
+    pub fn advance(
+        &mut self,
+        spec: &mut Specification,
+        steps: &mut u64,
+        memory: u64,
+    ) -> SearchStatus {
         while *steps > 0 {
-            if self.missing == 0 {
-                return Found::Order;
+            if self.required_left == 0 {
+                return SearchStatus::Order;
             }
-            if !self.closed {
-                self.close(machine, steps);
-                if self.missing == 0 {
-                    return Found::Order;
+            if !self.has_placed_read_only {
+                self.place_read_only(spec, steps);
+                if self.required_left == 0 {
+                    return SearchStatus::Order;
                 }
                 if self.limit > self.frontier {
                     (self.frontier, self.tried_at_frontier) = (self.limit, self.tried());
                 }
-                self.closed = true;
+                self.has_placed_read_only = true;
                 self.restart();
                 // The set alone is what must not be tried twice, so it is noted when closed.
                 if !self.memo.insert(self.hash, self.state, &self.placed, self.open_words) {
-                    if !self.back() {
-                        return Found::None;
+                    if !self.backtrack() {
+                        return SearchStatus::Exhausted;
                     }
                     continue;
                 }
-                if self.memo.bytes() + machine.bytes() > memory {
-                    return Found::Memory;
+                if self.memo.bytes() + spec.bytes() > memory {
+                    return SearchStatus::OutOfMemory;
                 }
                 if self.tried() - self.tried_at_frontier >= self.patience {
-                    return Found::Stuck;
+                    return SearchStatus::Stuck;
                 }
             }
-            if !self.branch(machine, steps) && !self.back() {
-                return Found::None;
+            if !self.branch(spec, steps) && !self.backtrack() {
+                return SearchStatus::Exhausted;
             }
         }
-        Found::Open
+        SearchStatus::Running
     }
 
     /// Places every operation that may come next and never changes anything.
-    fn close(&mut self, machine: &mut Machine, steps: &mut u64) {
+    fn place_read_only(&mut self, spec: &mut Specification, steps: &mut u64) {
         loop {
             self.restart();
             let mut any = false;
             while self.cursor != self.head() && self.ops[self.cursor as usize].call <= self.limit {
                 let op = self.cursor;
                 *steps = steps.saturating_sub(1);
-                let is_free = self.ops[op as usize].is_free();
+                let is_free = self.ops[op as usize].can_place_eagerly();
                 let next = self.next[op as usize];
-                if is_free && self.after(op, machine) == Some(self.state) {
-                    self.place(op, self.state, true);
+                if is_free && self.state_after(op, spec) == Some(self.state) {
+                    self.push_op(op, self.state, true);
                     any = true;
                     // Operations that have just become possible are linked behind.
                     self.cursor = if next == self.head() {
@@ -333,17 +338,17 @@ impl Search {
                         next
                     };
                 } else {
-                    self.pass(op);
+                    self.skip(op);
                 }
             }
-            if !any || self.missing == 0 {
+            if !any || self.required_left == 0 {
                 return;
             }
         }
     }
 
     /// Goes past an operation of the list.
-    fn pass(&mut self, op: u32) {
+    fn skip(&mut self, op: u32) {
         if self.real_time {
             self.limit = self.limit.min(self.ops[op as usize].returned);
         }
@@ -351,29 +356,29 @@ impl Search {
     }
 
     /// Places the next operation that leads to something new.
-    fn branch(&mut self, machine: &mut Machine, steps: &mut u64) -> bool {
+    fn branch(&mut self, spec: &mut Specification, steps: &mut u64) -> bool {
         while self.cursor != self.head() && self.ops[self.cursor as usize].call <= self.limit {
             let op = self.cursor;
             *steps = steps.saturating_sub(1);
-            if let Some(state) = self.after(op, machine)
-                && self.supply.allows(&self.ops[op as usize], self.state, state, machine)
+            if let Some(state) = self.state_after(op, spec)
+                && self.value_counts.allows(&self.ops[op as usize], self.state, state, spec)
             {
-                self.place(op, state, false);
-                self.closed = false;
+                self.push_op(op, state, false);
+                self.has_placed_read_only = false;
                 return true;
             }
-            self.pass(op);
+            self.skip(op);
         }
         false
     }
 
     /// Takes operations back up to the last that had alternatives, and goes past it.
-    fn back(&mut self) -> bool {
-        while let Some(frame) = self.take_back() {
+    fn backtrack(&mut self) -> bool {
+        while let Some(frame) = self.pop_op() {
             if !frame.forced {
                 self.limit = frame.limit;
-                self.closed = true;
-                self.pass(frame.op);
+                self.has_placed_read_only = true;
+                self.skip(frame.op);
                 return true;
             }
         }
@@ -397,13 +402,13 @@ impl Search {
 
     /// The number of orders tried.
     pub fn tried(&self) -> u64 {
-        self.memo.places.len() as u64
+        self.memo.table.len() as u64
     }
 }
 
 /// The values of each key that are still to be read and to be written, to see that one would be
 /// overwritten too early.
-struct Supply {
+struct ValueCounts {
     /// For each key the place of its first value in the counts; `NONE` where values can come about
     /// in other ways than by being written.
     base: Vec<u32>,
@@ -413,33 +418,34 @@ struct Supply {
 }
 
 /// More keys times values are not counted.
-const SUPPLY_MAX: u64 = 1 << 20;
+const VALUE_COUNTS_MAX: u64 = 1 << 20;
 
-impl Supply {
-    fn new(ops: &[Op], machine: &Machine, start: &[u32]) -> Self {
-        let values = machine.texts.len();
+impl ValueCounts {
+    fn new(ops: &[Op], spec: &Specification, start: &[u32]) -> Self {
+        let values = spec.texts.len();
         let mut base: Vec<u32> =
             (0..start.len() as u32).map(|key| key.wrapping_mul(values)).collect();
-        if u64::from(values) * start.len() as u64 > SUPPLY_MAX {
+        if u64::from(values) * start.len() as u64 > VALUE_COUNTS_MAX {
             base.fill(NONE);
         }
         for step in ops.iter().flat_map(|op| &op.steps) {
-            match step.act {
-                Act::Read(_)
-                | Act::Write(_)
-                | Act::Swap(..)
-                | Act::Differ(_)
-                | Act::MaySwap(..) => {}
+            match step.effect {
+                Effect::Read(_)
+                | Effect::Write(_)
+                | Effect::Cas(..)
+                | Effect::FailedCas(_)
+                | Effect::MaybeCas(..) => {}
                 _ => base[step.key as usize] = NONE,
             }
         }
         let used =
             if base.iter().all(|base| *base == NONE) { 0 } else { start.len() * values as usize };
-        let mut supply = Supply { base, readers: vec![0; used], writers: vec![0; used], values };
+        let mut value_counts =
+            ValueCounts { base, readers: vec![0; used], writers: vec![0; used], values };
         for op in ops {
-            supply.restore(op);
+            value_counts.restore(op);
         }
-        supply
+        value_counts
     }
 
     fn count(&mut self, op: &Op, by: u32) {
@@ -448,10 +454,10 @@ impl Supply {
             if base == NONE {
                 continue;
             }
-            let (read, written) = match step.act {
-                Act::Read(value) => (Some(value), None),
-                Act::Write(value) | Act::MaySwap(_, value) => (None, Some(value)),
-                Act::Swap(expected, value) => (Some(expected), Some(value)),
+            let (read, written) = match step.effect {
+                Effect::Read(value) => (Some(value), None),
+                Effect::Write(value) | Effect::MaybeCas(_, value) => (None, Some(value)),
+                Effect::Cas(expected, value) => (Some(expected), Some(value)),
                 _ => (None, None),
             };
             if let Some(value) = read.filter(|_| op.required) {
@@ -474,19 +480,19 @@ impl Supply {
     }
 
     /// True if nobody has to read what this operation overwrites, who could not read it otherwise.
-    fn allows(&mut self, op: &Op, state: u32, after: u32, machine: &Machine) -> bool {
+    fn allows(&mut self, op: &Op, state: u32, after: u32, spec: &Specification) -> bool {
         if self.readers.is_empty() || state == after {
             return true;
         }
         self.remove(op);
         let allows = op.steps.iter().all(|step| {
             let base = self.base[step.key as usize];
-            let value = machine.sub(state, step.key);
-            if base == NONE || value >= self.values || machine.sub(after, step.key) == value {
+            let value = spec.key_state(state, step.key);
+            if base == NONE || value >= self.values || spec.key_state(after, step.key) == value {
                 return true;
             }
-            let place = (base + value) as usize;
-            self.readers[place] == 0 || self.writers[place] > 0
+            let index = (base + value) as usize;
+            self.readers[index] == 0 || self.writers[index] > 0
         });
         self.restore(op);
         allows
@@ -495,13 +501,13 @@ impl Supply {
 
 /// The sets of placed operations, each with its state, that were tried.
 struct Memo {
-    noted: Slices<u64>,
-    places: Places,
+    entries: Slices<u64>,
+    table: IndexTable,
 }
 
 impl Memo {
     fn new() -> Self {
-        Memo { noted: Slices::new(), places: Places::new() }
+        Memo { entries: Slices::new(), table: IndexTable::new() }
     }
 
     /// Notes one; whether it is new. Of the words after the open ones, those full of ones at the
@@ -514,16 +520,16 @@ impl Memo {
         let first = (u64::from(state) << 32) | full as u64;
         let parts = [&[first][..], open, &rest[..used]];
         let hash = scramble(hash ^ scramble(u64::from(state) ^ 0x5DEE_CE66_D1CE_4E5B));
-        let Memo { noted, places } = self;
-        let is_it = |place: u32| noted.get(place).iter().eq(parts.iter().copied().flatten());
-        if places.find(hash, is_it).is_some() {
+        let Memo { entries, table } = self;
+        let predicate = |index: u32| entries.get(index).iter().eq(parts.iter().copied().flatten());
+        if table.find(hash, predicate).is_some() {
             return false;
         }
-        places.add(hash, noted.add(&parts));
+        table.add(hash, entries.add(&parts));
         true
     }
 
     fn bytes(&self) -> u64 {
-        self.noted.bytes() + self.places.bytes()
+        self.entries.bytes() + self.table.bytes()
     }
 }

@@ -8,8 +8,8 @@ use std::collections::BTreeMap;
 use stdx::compact_sort;
 use stdx::scc::Components;
 
-use crate::history::compile::{OPEN, Op};
-use crate::history::specification::{Act, Machine, Whole};
+use crate::history::compile::{Op, PENDING};
+use crate::history::specification::{Effect, Outcome, Specification};
 
 /// More writers of what was found are not listed: it costs the square.
 pub(crate) const SOURCES_MAX: usize = 1 << 20;
@@ -18,7 +18,7 @@ pub(crate) const SOURCES_MAX: usize = 1 << 20;
 pub(crate) type Pairs = Vec<(u32, u32)>;
 
 /// Each operation after the last of its session that had returned.
-pub(crate) fn sessions(ops: &[Op]) -> Pairs {
+pub(crate) fn session_order(ops: &[Op]) -> Pairs {
     chains(ops, |_| true)
 }
 
@@ -26,27 +26,28 @@ pub(crate) fn sessions(ops: &[Op]) -> Pairs {
 pub(crate) fn chains(ops: &[Op], is_member: impl Fn(&Op) -> bool) -> Pairs {
     let mut last: BTreeMap<u32, u32> = BTreeMap::new();
     let mut pairs = Vec::new();
-    for (place, op) in (0..).zip(ops).filter(|(_, op)| is_member(op)) {
+    for (index, op) in (0..).zip(ops).filter(|(_, op)| is_member(op)) {
         let before = match op.returned {
-            OPEN => last.get(&op.process).copied(),
-            _ => last.insert(op.process, place),
+            PENDING => last.get(&op.process).copied(),
+            _ => last.insert(op.process, index),
         };
-        pairs.extend(before.map(|before| (before, place)));
+        pairs.extend(before.map(|before| (before, index)));
     }
     pairs
 }
 
 /// Operations in an order that respects pairs; those that have to come before themselves, and what comes
 /// after them, are missing.
-pub(crate) fn sorted(count: usize, pairs: &[(u32, u32)]) -> Vec<u32> {
-    let (after, mut pending) = followers(count, pairs);
-    let mut order: Vec<u32> = (0..count as u32).filter(|op| pending[*op as usize] == 0).collect();
+pub(crate) fn topological_order(count: usize, pairs: &[(u32, u32)]) -> Vec<u32> {
+    let (after, mut in_degrees) = adjacency(count, pairs);
+    let mut order: Vec<u32> =
+        (0..count as u32).filter(|op| in_degrees[*op as usize] == 0).collect();
     let mut at = 0;
     while let Some(op) = order.get(at).copied() {
         at += 1;
         for later in after.of(op) {
-            pending[*later as usize] -= 1;
-            if pending[*later as usize] == 0 {
+            in_degrees[*later as usize] -= 1;
+            if in_degrees[*later as usize] == 0 {
                 order.push(*later);
             }
         }
@@ -55,11 +56,11 @@ pub(crate) fn sorted(count: usize, pairs: &[(u32, u32)]) -> Vec<u32> {
 }
 
 /// Operations that all have to come before themselves, each because of the others.
-pub(crate) fn circle(count: usize, pairs: &[(u32, u32)]) -> Option<Vec<u32>> {
+pub(crate) fn find_cycle(count: usize, pairs: &[(u32, u32)]) -> Option<Vec<u32>> {
     let mut is_sorted = vec![false; count];
-    sorted(count, pairs).iter().for_each(|op| is_sorted[*op as usize] = true);
-    let turned: Pairs = pairs.iter().map(|(first, second)| (*second, *first)).collect();
-    let (after, before) = (followers(count, pairs).0, followers(count, &turned).0);
+    topological_order(count, pairs).iter().for_each(|op| is_sorted[*op as usize] = true);
+    let reversed: Pairs = pairs.iter().map(|(first, second)| (*second, *first)).collect();
+    let (after, before) = (adjacency(count, pairs).0, adjacency(count, &reversed).0);
     // Whatever is left comes after something that is left, which leads into a circle.
     let mut op = (0..count as u32).find(|op| !is_sorted[*op as usize])?;
     let mut is_passed = vec![false; count];
@@ -72,42 +73,42 @@ pub(crate) fn circle(count: usize, pairs: &[(u32, u32)]) -> Option<Vec<u32>> {
 }
 
 /// The operations that come directly after each.
-struct Followers {
+struct Adjacency {
     ends: Vec<u32>,
     all: Vec<u32>,
 }
 
-impl Followers {
+impl Adjacency {
     fn of(&self, op: u32) -> &[u32] {
         &self.all[self.ends[op as usize] as usize..self.ends[op as usize + 1] as usize]
     }
 }
 
 /// Those that follow each operation, and how many each follows.
-fn followers(count: usize, pairs: &[(u32, u32)]) -> (Followers, Vec<u32>) {
-    let (mut ends, mut pending) = (vec![0; count + 1], vec![0; count]);
+fn adjacency(count: usize, pairs: &[(u32, u32)]) -> (Adjacency, Vec<u32>) {
+    let (mut ends, mut in_degrees) = (vec![0; count + 1], vec![0; count]);
     for (first, second) in pairs {
         ends[*first as usize + 1] += 1;
-        pending[*second as usize] += 1;
+        in_degrees[*second as usize] += 1;
     }
     (0..count).for_each(|op| ends[op + 1] += ends[op]);
     let (mut next, mut all) = (ends.clone(), vec![0; pairs.len()]);
     for (first, second) in pairs {
-        let place = &mut next[*first as usize];
-        all[*place as usize] = *second;
-        *place += 1;
+        let index = &mut next[*first as usize];
+        all[*index as usize] = *second;
+        *index += 1;
     }
-    (Followers { ends, all }, pending)
+    (Adjacency { ends, all }, in_degrees)
 }
 
 /// Something that an operation found, and who may have written it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Source {
+pub(crate) struct ReadSource {
     pub reader: u32,
     /// Of values: the key. Items are added beside each other and overwrite nothing.
     pub key: Option<u32>,
     /// True if it is one of several values that were found side by side.
-    pub is_beside: bool,
+    pub is_sibling: bool,
     /// `None` where it may have been there from the beginning.
     pub writers: Vec<Option<u32>>,
 }
@@ -118,46 +119,54 @@ pub(crate) struct Source {
 /// Says why that cannot be told.
 pub(crate) fn sources(
     ops: &[Op],
-    machine: &Machine,
+    spec: &Specification,
     start: &[u32],
-) -> Result<Vec<Source>, &'static str> {
-    const HIDDEN: &str = "the answers do not tell which writes they saw, so causes are not known";
-    const MANY: &str = "each answer may have seen too many writes, so causes are not known";
+) -> Result<Vec<ReadSource>, &'static str> {
+    const UNKNOWN_WRITERS: &str =
+        "the answers do not tell which writes they saw, so causes are not known";
+    const TOO_MANY_WRITERS: &str =
+        "each answer may have seen too many writes, so causes are not known";
 
     // By key, kind and number of what is written.
     let mut writers: BTreeMap<(u32, bool, u32), Vec<Option<u32>>> = BTreeMap::new();
-    for (place, op) in (0..).zip(ops) {
+    for (index, op) in (0..).zip(ops) {
         for step in &op.steps {
-            let (is_item, number) = match step.act {
-                Act::Write(value) | Act::Swap(_, value) | Act::MaySwap(_, value) => (false, value),
-                Act::Push(item) | Act::Add(item) => (true, item),
-                Act::AppendText(_) | Act::Pay(_) | Act::Receive(_) => return Err(HIDDEN),
-                Act::Take(_) | Act::Release(_) | Act::TakeRefused(_) => return Err(HIDDEN),
-                Act::ReleaseRefused(_) | Act::MayTake(_) | Act::MayRelease(_) => {
-                    return Err(HIDDEN);
+            let (is_item, number) = match step.effect {
+                Effect::Write(value) | Effect::Cas(_, value) | Effect::MaybeCas(_, value) => {
+                    (false, value)
+                }
+                Effect::Push(item) | Effect::Add(item) => (true, item),
+                Effect::AppendText(_) | Effect::Pay(_) | Effect::Receive(_) => {
+                    return Err(UNKNOWN_WRITERS);
+                }
+                Effect::Acquire(_) | Effect::Release(_) | Effect::AcquireRefused(_) => {
+                    return Err(UNKNOWN_WRITERS);
+                }
+                Effect::ReleaseRefused(_) | Effect::MaybeAcquire(_) | Effect::MaybeRelease(_) => {
+                    return Err(UNKNOWN_WRITERS);
                 }
                 _ => continue,
             };
             let found = writers.entry((step.key, is_item, number)).or_default();
-            if found.last() != Some(&Some(place)) {
-                found.push(Some(place));
+            if found.last() != Some(&Some(index)) {
+                found.push(Some(index));
             }
         }
     }
     let (mut sources, mut count) = (Vec::new(), 0);
     for (reader, op) in (0..).zip(ops) {
         for (at, step) in op.steps.iter().enumerate() {
-            if op.steps[..at].iter().any(|own| own.key == step.key && own.act.mutates()) {
+            if op.steps[..at].iter().any(|own| own.key == step.key && own.effect.mutates()) {
                 continue;
             }
-            let is_beside = matches!(step.act, Act::Among(_));
+            let is_sibling = matches!(step.effect, Effect::ReadSiblings(_));
             let mut add = |is_item: bool, number: u32| {
                 let all = writers.get(&(step.key, is_item, number)).map_or(&[][..], |all| all);
                 let mut all: Vec<_> =
                     all.iter().copied().filter(|writer| *writer != Some(reader)).collect();
                 let first = start[step.key as usize];
                 let was_there = match is_item {
-                    true => machine.sequences.items(first).contains(&number),
+                    true => spec.sequences.items(first).contains(&number),
                     false => first == number,
                 };
                 if was_there {
@@ -165,22 +174,22 @@ pub(crate) fn sources(
                 }
                 count += 1 + all.len();
                 let key = (!is_item).then_some(step.key);
-                sources.push(Source { reader, key, is_beside, writers: all });
+                sources.push(ReadSource { reader, key, is_sibling, writers: all });
             };
-            match step.act {
-                Act::Read(value) | Act::Swap(value, _) => add(false, value),
-                Act::Among(values) => {
-                    machine.sequences.items(values).iter().for_each(|value| add(false, *value));
+            match step.effect {
+                Effect::Read(value) | Effect::Cas(value, _) => add(false, value),
+                Effect::ReadSiblings(values) => {
+                    spec.sequences.items(values).iter().for_each(|value| add(false, *value));
                 }
-                Act::Has(item) | Act::Pop(item) => add(true, item),
-                Act::Items(sequence) => {
-                    machine.sequences.items(sequence).iter().for_each(|item| add(true, *item));
+                Effect::Has(item) | Effect::Pop(item) => add(true, item),
+                Effect::Items(sequence) => {
+                    spec.sequences.items(sequence).iter().for_each(|item| add(true, *item));
                 }
                 _ => {}
             }
         }
         if count > SOURCES_MAX {
-            return Err(MANY);
+            return Err(TOO_MANY_WRITERS);
         }
     }
     Ok(sources)
@@ -238,9 +247,9 @@ impl Relation {
 
     /// The pairs among these operations, renumbered by their order in `kept`, without those that
     /// follow from others; an operation before itself stays so.
-    pub fn among(&self, kept: &[u32]) -> Pairs {
+    pub fn transitive_reduction(&self, kept: &[u32]) -> Pairs {
         let mut order: Vec<(u32, u32)> =
-            (0..).zip(kept).map(|(place, op)| (self.size(*op), place)).collect();
+            (0..).zip(kept).map(|(index, op)| (self.size(*op), index)).collect();
         compact_sort::pairs(&mut order);
         let mut pairs = Vec::new();
         for second in 0..kept.len() as u32 {
@@ -275,22 +284,22 @@ pub(crate) fn cost(count: usize) -> u64 {
 /// Adds to pairs what follows where only one operation can have written what was read: the reader
 /// comes after it, and another writer of that key comes before it or after the reader (the bad
 /// patterns of Bouajjani et al. 2017, as a fixed point).
-pub(crate) fn saturate(ops: &[Op], machine: &Machine, start: &[u32], pairs: Pairs) -> Pairs {
+pub(crate) fn saturate(ops: &[Op], spec: &Specification, start: &[u32], pairs: Pairs) -> Pairs {
     if ops.len() > SATURATE_MAX {
         return pairs;
     }
-    let Ok(mut sources) = sources(ops, machine, start) else { return pairs };
+    let Ok(mut sources) = sources(ops, spec, start) else { return pairs };
     let mut overwriters: BTreeMap<u32, Vec<u32>> = BTreeMap::new();
-    for (place, op) in (0..).zip(ops) {
+    for (index, op) in (0..).zip(ops) {
         for step in &op.steps {
             let of_key = overwriters.entry(step.key).or_default();
-            let writes = match step.act {
-                Act::Write(_) => true,
-                Act::Swap(..) => step.act.mutates(),
+            let writes = match step.effect {
+                Effect::Write(_) => true,
+                Effect::Cas(..) => step.effect.mutates(),
                 _ => false,
             };
-            if writes && op.whole == Whole::Done && of_key.last() != Some(&place) {
-                of_key.push(place);
+            if writes && op.outcome == Outcome::Done && of_key.last() != Some(&index) {
+                of_key.push(index);
             }
         }
     }
@@ -310,7 +319,7 @@ pub(crate) fn saturate(ops: &[Op], machine: &Machine, start: &[u32], pairs: Pair
     }
     relation.close();
     // Of values side by side none was written after another that its writer had met.
-    for source in sources.iter().filter(|source| source.is_beside) {
+    for source in sources.iter().filter(|source| source.is_sibling) {
         let ([Some(writer)], Some(key)) = (&source.writers[..], source.key) else { continue };
         let reader = source.reader;
         for other in overwriters.get(&key).into_iter().flatten() {
@@ -319,7 +328,7 @@ pub(crate) fn saturate(ops: &[Op], machine: &Machine, start: &[u32], pairs: Pair
             }
         }
     }
-    sources.retain(|source| !source.is_beside);
+    sources.retain(|source| !source.is_sibling);
     loop {
         relation.close();
         let mut any = false;
@@ -350,5 +359,5 @@ pub(crate) fn saturate(ops: &[Op], machine: &Machine, start: &[u32], pairs: Pair
         }
     }
     let all: Vec<u32> = (0..ops.len() as u32).collect();
-    relation.among(&all)
+    relation.transitive_reduction(&all)
 }

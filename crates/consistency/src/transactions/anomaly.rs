@@ -71,7 +71,7 @@ impl Anomaly {
 
 /// Something that no order of versions can explain.
 #[derive(Clone)]
-pub(super) struct Wrong {
+pub(super) struct NonCycleAnomaly {
     pub anomaly: Anomaly,
     pub key: u32,
     /// The transactions that it takes: the writer first and the reader last, where it has both.
@@ -80,8 +80,8 @@ pub(super) struct Wrong {
     pub value: Text,
 }
 
-impl Wrong {
+impl NonCycleAnomaly {
     pub fn new(anomaly: Anomaly, key: u32, by: &[u32]) -> Self {
-        Wrong { anomaly, key, by: by.to_vec(), value: Text::default() }
+        NonCycleAnomaly { anomaly, key, by: by.to_vec(), value: Text::default() }
     }
 }

@@ -7,48 +7,52 @@
 
 use stdx::compact_sort::{self, pair};
 
-use super::anomaly::{Anomaly, Wrong};
+use super::anomaly::{Anomaly, NonCycleAnomaly};
 use super::cycles::Hop;
-use super::finding::{Finding, found, name};
+use super::finding::{Finding, name, to_finding};
 use super::graph::Kind;
-use super::inference::{NOBODY, Read};
+use super::inference::{NO_TRANSACTION, Read};
 use super::isolation::{Base, Isolation, Reach};
 use super::level_check::{Judged, Transactions};
 use super::unknown_order::view_of;
 
 /// A read, and a writer of its key that is visible to the reader by a dependency of this kind.
-type Sight<'a> = (&'a Read, u32, Kind);
+type VisibleWrite<'a> = (&'a Read, u32, Kind);
 
 impl Transactions<'_> {
     /// Judges monotonic atomic view or read atomic, where the known dependencies have no circle.
     pub(super) fn atomic(&self, Isolation { base, reach }: Isolation) -> Judged {
-        let mut sights = self.read_from(base);
+        let mut visible_writes = self.read_from(base);
         if base == Base::ReadAtomic && reach > Reach::Nothing {
             if self.implies(reach, Reach::Session) {
-                self.add_earlier(Kind::Session, &mut sights);
+                self.add_earlier(Kind::Session, &mut visible_writes);
             }
             if reach == Reach::Time {
-                self.add_earlier(Kind::Time, &mut sights);
+                self.add_earlier(Kind::Time, &mut visible_writes);
             }
         }
-        sights.retain(|(read, visible, _)| read.writer != *visible);
-        if let Some(sight) = sights.iter().find(|(read, ..)| self.is_initial(read)) {
-            return Judged::Broken(Box::new(self.missed(base, &[*sight], Reach::Nothing)));
+        visible_writes.retain(|(read, visible, _)| read.writer != *visible);
+        if let Some(visible_write) = visible_writes.iter().find(|(read, ..)| self.is_initial(read))
+        {
+            return Judged::Broken(Box::new(self.missed(base, &[*visible_write], Reach::Nothing)));
         }
-        let edges: Vec<_> =
-            sights.iter().map(|(read, visible, _)| (*visible, read.writer, read.key)).collect();
+        let edges: Vec<_> = visible_writes
+            .iter()
+            .map(|(read, visible, _)| (*visible, read.writer, read.key))
+            .collect();
         let (graph, view) = (self.graph.with(&edges), view_of(base, reach));
-        let Ok(Some((_, circle))) = self.broken(&graph, Base::ReadCommitted, reach) else {
+        let Ok(Some((_, cycle))) = self.forbidden_cycle(&graph, Base::ReadCommitted, reach) else {
             return Judged::Holds(self.sorted(&graph.components(view), view));
         };
-        let sight = |hop: &Hop| {
+        let visible_write = |hop: &Hop| {
             let at = edges.iter().position(|edge| *edge == (hop.from, hop.to, hop.key));
-            at.filter(|_| hop.kind == Kind::Write).map(|at| sights[at])
+            at.filter(|_| hop.kind == Kind::Write).map(|at| visible_writes[at])
         };
-        let sights: Vec<Sight<'_>> = circle.iter().filter_map(sight).collect();
-        let mut finding = self.missed(base, &sights, name(&circle).1);
+        let visible_writes: Vec<VisibleWrite<'_>> =
+            cycle.iter().filter_map(visible_write).collect();
+        let mut finding = self.missed(base, &visible_writes, name(&cycle).1);
         let transactions = &self.observed.transactions;
-        finding.culprits.extend(circle.iter().map(|hop| transactions[hop.from as usize].record));
+        finding.culprits.extend(cycle.iter().map(|hop| transactions[hop.from as usize].record));
         compact_sort::numbers(&mut finding.culprits);
         finding.culprits.dedup();
         // The circle may pass through several readers, which this level allows.
@@ -58,47 +62,53 @@ impl Transactions<'_> {
 
     /// True if a read found what was there before all writes.
     fn is_initial(&self, read: &Read) -> bool {
-        read.writer == NOBODY
+        read.writer == NO_TRANSACTION
             && (read.version == 0 || !self.observed.keys[read.key as usize].is_list)
     }
 
     /// The finding that not all of these readers can have seen what was visible to them.
-    fn missed(&self, base: Base, sights: &[Sight<'_>], assumed: Reach) -> Finding {
+    fn missed(&self, base: Base, visible_writes: &[VisibleWrite<'_>], assumed: Reach) -> Finding {
         let by: Vec<u32> =
-            sights.iter().flat_map(|(read, visible, _)| [*visible, read.by]).collect();
+            visible_writes.iter().flat_map(|(read, visible, _)| [*visible, read.by]).collect();
         let anomaly =
             if base == Base::ReadAtomic { Anomaly::FracturedRead } else { Anomaly::Vanishing };
-        let wrong = Wrong::new(anomaly, sights.first().map_or(0, |(read, ..)| read.key), &by);
-        let earlier = sights.iter().filter(|(.., kind)| *kind != Kind::Read);
+        let non_cycle = NonCycleAnomaly::new(
+            anomaly,
+            visible_writes.first().map_or(0, |(read, ..)| read.key),
+            &by,
+        );
+        let earlier = visible_writes.iter().filter(|(.., kind)| *kind != Kind::Read);
         let Some((read, visible, kind)) = earlier.max_by_key(|(.., kind)| *kind) else {
-            return found(self.history, &self.observed, &wrong, &[], assumed);
+            return to_finding(self.history, &self.observed, &non_cycle, &[], assumed);
         };
-        let circle = [
+        let cycle = [
             Hop { from: *visible, to: read.by, kind: *kind, key: 0 },
             Hop { from: read.by, to: *visible, kind: Kind::Anti, key: read.key },
         ];
-        let finding = found(self.history, &self.observed, &wrong, &circle, assumed);
-        if sights.len() > 1 { finding.in_every_order() } else { finding }
+        let finding = to_finding(self.history, &self.observed, &non_cycle, &cycle, assumed);
+        if visible_writes.len() > 1 { finding.in_every_order() } else { finding }
     }
 
     /// The writers that are visible to a reader because it read from them.
-    fn read_from(&self, base: Base) -> Vec<Sight<'_>> {
-        let mut sights = Vec::new();
+    fn read_from(&self, base: Base) -> Vec<VisibleWrite<'_>> {
+        let mut visible_writes = Vec::new();
         for reads in self.observed.reads.chunk_by(|one, other| one.by == other.by) {
-            for (at, seen) in reads.iter().enumerate().filter(|(_, seen)| seen.writer != NOBODY) {
+            for (at, seen) in
+                reads.iter().enumerate().filter(|(_, seen)| seen.writer != NO_TRANSACTION)
+            {
                 for other in &reads[if base == Base::ReadAtomic { 0 } else { at + 1 }..] {
-                    if self.observed.place(other.key, seen.writer).is_some() {
-                        sights.push((other, seen.writer, Kind::Read));
+                    if self.observed.position(other.key, seen.writer).is_some() {
+                        visible_writes.push((other, seen.writer, Kind::Read));
                     }
                 }
             }
         }
-        sights
+        visible_writes
     }
 
     /// Adds the latest writers that came before each reader, in its session or in real time. The order of
     /// the level puts all earlier ones before those.
-    fn add_earlier<'a>(&'a self, kind: Kind, sights: &mut Vec<Sight<'a>>) {
+    fn add_earlier<'a>(&'a self, kind: Kind, visible_writes: &mut Vec<VisibleWrite<'a>>) {
         let all = &self.observed.transactions;
         let group = |key: u32, by: u32| {
             let one = &all[by as usize];
@@ -110,7 +120,7 @@ impl Transactions<'_> {
             one.returned.map(|returned| if kind == Kind::Session { one.call } else { returned })
         };
         let mut writers = Vec::new();
-        for (by, key) in self.observed.written().filter(|(by, _)| all[*by as usize].counts) {
+        for (by, key) in self.observed.written().filter(|(by, _)| all[*by as usize].is_committed) {
             writers.extend(end(by).map(|end| (group(key, by), end, by)));
         }
         compact_sort::by(&mut writers, Ord::cmp);
@@ -123,7 +133,7 @@ impl Transactions<'_> {
                     break;
                 }
                 latest_call = latest_call.max(all[*by as usize].call);
-                sights.push((read, *by, kind));
+                visible_writes.push((read, *by, kind));
             }
         }
     }

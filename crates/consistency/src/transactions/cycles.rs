@@ -17,13 +17,13 @@ pub(super) struct Hop {
 const NONE: u32 = u32::MAX;
 
 /// A search from one place after the other.
-struct Walk {
+struct Bfs {
     /// The number of the present search.
     number: u32,
     /// By node, the last search that came there.
     seen: Vec<u32>,
     /// By node, where that search came from, and by which edge.
-    came: Vec<(u32, u32)>,
+    parents: Vec<(u32, u32)>,
 }
 
 impl Graph {
@@ -31,7 +31,7 @@ impl Graph {
     /// stops looking for a shorter one when the steps are used up, but not before it has found one, or tried
     /// from everywhere. `around` has all circles that are sought. If it is of another view, there may be
     /// none, and the search ends with the steps.
-    pub fn circle(
+    pub fn shortest_cycle(
         &self,
         first: Kinds,
         view: View,
@@ -39,11 +39,12 @@ impl Graph {
         steps: &mut u64,
     ) -> Option<Vec<Hop>> {
         let count = self.nodes(view) as usize;
-        let mut walk = Walk { number: 0, seen: vec![NONE; count], came: vec![(NONE, NONE); count] };
+        let mut walk =
+            Bfs { number: 0, seen: vec![NONE; count], parents: vec![(NONE, NONE); count] };
         let mut best: Option<Vec<Hop>> = None;
-        let node = |view: View, place: u32, is_commit: bool| match view.is_split {
-            true => place * 2 + u32::from(is_commit),
-            false => place,
+        let node = |view: View, vertex: u32, is_commit: bool| match view.is_split {
+            true => vertex * 2 + u32::from(is_commit),
+            false => vertex,
         };
         for from in 0..self.transactions {
             let (components, outer) = around;
@@ -62,9 +63,9 @@ impl Graph {
                     continue;
                 }
                 let start = node(view, edge.to, is_anti);
-                let is_inside = |place: u32| {
+                let is_inside = |vertex: u32| {
                     [false, true].iter().any(|is_commit| {
-                        components.ids()[node(outer, place, *is_commit) as usize] == around
+                        components.ids()[node(outer, vertex, *is_commit) as usize] == around
                     })
                 };
                 let Some(end) =
@@ -72,7 +73,7 @@ impl Graph {
                 else {
                     continue;
                 };
-                let hops = self.unfold(&walk, view, edge, start, end);
+                let hops = self.trace_back(&walk, view, edge, start, end);
                 if hops.len() < length {
                     best = Some(hops);
                 }
@@ -82,21 +83,22 @@ impl Graph {
     }
 
     /// A shortest circle through one transaction, which may be left out of the view.
-    pub fn around(&self, from: u32, view: View) -> Option<Vec<Hop>> {
+    pub fn cycle_through(&self, from: u32, view: View) -> Option<Vec<Hop>> {
         let count = self.nodes(view) as usize;
-        let mut walk = Walk { number: 0, seen: vec![NONE; count], came: vec![(NONE, NONE); count] };
+        let mut walk =
+            Bfs { number: 0, seen: vec![NONE; count], parents: vec![(NONE, NONE); count] };
         let mut best: Option<Vec<Hop>> = None;
         for edge in self.leaving(from) {
             if self.step(view, from, edge).is_none() {
                 continue;
             }
             let length = best.as_ref().map_or(usize::MAX, Vec::len);
-            let open = View { but: from, ..view };
+            let open = View { kept_reader: from, ..view };
             let (mut steps, start) = (u64::MAX, edge.to);
             if let Some(end) =
                 self.walk(&mut walk, (open, &|_| true), start, from, false, length, &mut steps)
             {
-                let hops = self.unfold(&walk, open, edge, start, end);
+                let hops = self.trace_back(&walk, open, edge, start, end);
                 best = Some(hops).filter(|hops| hops.len() < length).or(best);
             }
         }
@@ -104,12 +106,12 @@ impl Graph {
     }
 
     /// The hops of a walk that began with this edge.
-    fn unfold(&self, walk: &Walk, view: View, first: &Edge, start: u32, end: u32) -> Vec<Hop> {
+    fn trace_back(&self, walk: &Bfs, view: View, first: &Edge, start: u32, end: u32) -> Vec<Hop> {
         let mut edges = Vec::new();
         let mut at = end;
         while at != start {
-            let (before, by) = walk.came[at as usize];
-            edges.push(self.leaving(Self::place(view, before))[by as usize]);
+            let (before, by) = walk.parents[at as usize];
+            edges.push(self.leaving(Self::vertex(view, before))[by as usize]);
             at = before;
         }
         edges.push(*first);
@@ -131,7 +133,7 @@ impl Graph {
     #[expect(clippy::too_many_arguments, reason = "a search is all of these")]
     fn walk(
         &self,
-        walk: &mut Walk,
+        walk: &mut Bfs,
         (view, is_inside): (View, &dyn Fn(u32) -> bool),
         start: u32,
         goal: u32,
@@ -148,19 +150,19 @@ impl Graph {
             let mut at = 0;
             while let Some(node) = layer.get(at).copied() {
                 at += 1;
-                let place = Self::place(view, node);
+                let vertex = Self::vertex(view, node);
                 // After an anti-dependency no other may follow, so the circle must close at a snapshot.
-                if place == goal && !(is_anti && view.is_split && node % 2 == 1) {
+                if vertex == goal && !(is_anti && view.is_split && node % 2 == 1) {
                     return Some(node);
                 }
-                for (by, edge) in (0..).zip(self.leaving(place)) {
+                for (by, edge) in (0..).zip(self.leaving(vertex)) {
                     *steps = steps.saturating_sub(1);
                     let Some(to) = self.step(view, node, edge) else { continue };
                     if walk.seen[to as usize] == number || !is_inside(edge.to) {
                         continue;
                     }
                     walk.seen[to as usize] = number;
-                    walk.came[to as usize] = (node, by);
+                    walk.parents[to as usize] = (node, by);
                     // Points are no transactions, and cost nothing.
                     if edge.to < self.transactions { next.push(to) } else { layer.push(to) }
                 }
@@ -175,18 +177,18 @@ impl Graph {
     /// The first transaction that can be left by an edge of `first` and reached again along a view,
     /// which has no circle of its own; `Err` where the steps are used up. Sixty-four are tried at a
     /// time.
-    pub fn comes_back(
+    pub fn first_on_cycle(
         &self,
         first: Kinds,
         view: View,
-        leavers: &[u32],
+        candidates: &[u32],
         steps: &mut u64,
     ) -> Result<Option<u32>, ()> {
         let components = self.components(view);
         let mut order: Vec<u32> = (0..self.nodes(view)).collect();
         compact_sort::by_number(&mut order, |node| u64::from(!components.ids()[*node as usize]));
         let mut slots = vec![0_u64; order.len()];
-        for batch in leavers.chunks(64) {
+        for batch in candidates.chunks(64) {
             let mut bits = vec![0_u64; order.len()];
             for (slot, leaver) in (0..).zip(batch) {
                 slots[*leaver as usize] = 1 << slot;

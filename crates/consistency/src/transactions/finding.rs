@@ -2,10 +2,10 @@
 
 use stdx::{Phrase, Say, phrase, worded};
 
-use super::anomaly::{Anomaly, Wrong};
+use super::anomaly::{Anomaly, NonCycleAnomaly};
 use super::cycles::Hop;
 use super::graph::Kind;
-use super::inference::{NOBODY, Observed, Read};
+use super::inference::{NO_TRANSACTION, Observations, Read};
 use super::isolation::{Base, Isolation, Reach};
 use crate::history::label::client_phrase;
 use crate::history::{History, short};
@@ -65,9 +65,9 @@ pub(crate) fn names_key(why: &str, key: &str) -> bool {
 }
 
 /// The name of a circle.
-pub(super) fn name(circle: &[Hop]) -> (Anomaly, Reach) {
-    let has = |kind: Kind| circle.iter().any(|hop| hop.kind == kind);
-    let anti: Vec<bool> = circle.iter().map(|hop| hop.kind == Kind::Anti).collect();
+pub(super) fn name(cycle: &[Hop]) -> (Anomaly, Reach) {
+    let has = |kind: Kind| cycle.iter().any(|hop| hop.kind == kind);
+    let anti: Vec<bool> = cycle.iter().map(|hop| hop.kind == Kind::Anti).collect();
     let follows = (0..anti.len()).any(|at| anti[at] && anti[(at + 1) % anti.len()]);
     let anomaly = match anti.iter().filter(|is_anti| **is_anti).count() {
         0 if has(Kind::Read) => Anomaly::G1c,
@@ -85,10 +85,10 @@ pub(super) fn name(circle: &[Hop]) -> (Anomaly, Reach) {
 }
 
 /// The narrower name of a circle, where it has one.
-fn also(circle: &[Hop]) -> Option<Anomaly> {
+fn also(cycle: &[Hop]) -> Option<Anomaly> {
     use Kind::{Anti, Read, Write};
-    let kinds: Vec<Kind> = circle.iter().map(|hop| hop.kind).collect();
-    match (&kinds[..], circle) {
+    let kinds: Vec<Kind> = cycle.iter().map(|hop| hop.kind).collect();
+    match (&kinds[..], cycle) {
         ([Anti, Write] | [Write, Anti], [one, other]) if one.key == other.key => {
             Some(Anomaly::LostUpdate)
         }
@@ -100,26 +100,26 @@ fn also(circle: &[Hop]) -> Option<Anomaly> {
 }
 
 /// The finding that a circle, or something wrong, is. `assumed` is the order that was needed to infer it.
-pub(super) fn found(
+pub(super) fn to_finding(
     history: &History,
-    observed: &Observed,
-    wrong: &Wrong,
-    circle: &[Hop],
+    observed: &Observations,
+    non_cycle: &NonCycleAnomaly,
+    cycle: &[Hop],
     assumed: Reach,
 ) -> Finding {
     // A dirty update shows only in a read of the aborted write.
-    let dirty = Some(wrong.anomaly).filter(|anomaly| *anomaly == Anomaly::DirtyUpdate);
-    let (anomaly, reach) = match circle {
+    let dirty = Some(non_cycle.anomaly).filter(|anomaly| *anomaly == Anomaly::DirtyUpdate);
+    let (anomaly, reach) = match cycle {
         [] if dirty.is_some() => (Anomaly::G1a, Reach::Nothing),
-        [] => (wrong.anomaly, Reach::Nothing),
-        circle => name(circle),
+        [] => (non_cycle.anomaly, Reach::Nothing),
+        cycle => name(cycle),
     };
     let reach = reach.max(assumed);
     let record = |by: u32| observed.transactions[by as usize].record;
     let who = |by: u32| client_phrase(history, history.records[record(by) as usize].client);
     let key = |key: u32| key_words(&observed.keys[key as usize].name);
-    let mut by = wrong.by.clone();
-    let tell = |hop: &Hop| {
+    let mut by = non_cycle.by.clone();
+    let describe = |hop: &Hop| {
         let (from, to, key) = (who(hop.from), who(hop.to), key(hop.key));
         let (reader, writer) =
             (&observed.transactions[hop.from as usize], &observed.transactions[hop.to as usize]);
@@ -145,8 +145,8 @@ pub(super) fn found(
             why: why.english(),
         }
     };
-    let told: Vec<Dependency> = circle.iter().map(tell).collect();
-    for hop in circle {
+    let dependencies: Vec<Dependency> = cycle.iter().map(describe).collect();
+    for hop in cycle {
         by.extend([hop.from, hop.to]);
         // The order of two writes is what a third saw.
         let about = &observed.keys[hop.key as usize];
@@ -154,7 +154,7 @@ pub(super) fn found(
             by.push(about.reader);
         }
     }
-    by.retain(|by| *by != NOBODY);
+    by.retain(|by| *by != NO_TRANSACTION);
     stdx::compact_sort::numbers(&mut by);
     by.dedup();
     let name = match reach {
@@ -162,50 +162,56 @@ pub(super) fn found(
         Reach::Session => worded!("{0}-process", anomaly.name()),
         Reach::Time => worded!("{0}-realtime", anomaly.name()),
     };
-    let why = match &told[..] {
-        [] => because(observed, wrong, &who),
-        told => {
-            const TOLD_MAX: usize = 4;
-            let mut why: Vec<&str> = told.iter().take(TOLD_MAX).map(|one| &*one.why).collect();
-            why.extend((told.len() > TOLD_MAX).then_some("and so on"));
+    let why = match &dependencies[..] {
+        [] => describe_non_cycle(observed, non_cycle, &who),
+        dependencies => {
+            const DESCRIBED_MAX: usize = 4;
+            let mut why: Vec<&str> =
+                dependencies.iter().take(DESCRIBED_MAX).map(|one| &*one.why).collect();
+            why.extend((dependencies.len() > DESCRIBED_MAX).then_some("and so on"));
             Phrase::Plain(why.join(", "))
         }
     };
     let readers =
-        circle.iter().filter(|hop| !observed.transactions[hop.from as usize].writes).count();
+        cycle.iter().filter(|hop| !observed.transactions[hop.from as usize].writes).count();
     let mut excludes = Isolation::excluded(anomaly, reach, readers);
     // One transaction missed a write of another that it had read from, or that came before it.
     if anomaly == Anomaly::GSingle
-        && circle.len() == 2
-        && circle.iter().all(|hop| hop.kind != Kind::Write)
+        && cycle.len() == 2
+        && cycle.iter().all(|hop| hop.kind != Kind::Write)
     {
         excludes.insert(0, Isolation { base: Base::ReadAtomic, reach });
     }
     Finding {
         anomaly,
-        also: dirty.or(also(circle)),
+        also: dirty.or(also(cycle)),
         explanation: phrase!("{0}: {1}.", name, why).english(),
         name,
-        circle: told,
+        circle: dependencies,
         culprits: by.iter().map(|by| record(*by)).collect(),
         excludes,
     }
 }
 
 /// Why something is wrong without a circle. `who` names the client of a transaction.
-fn because(observed: &Observed, wrong: &Wrong, who: &dyn Fn(u32) -> Phrase) -> Phrase {
-    let by: Vec<u32> = wrong.by.iter().copied().filter(|by| *by != NOBODY).collect();
+fn describe_non_cycle(
+    observed: &Observations,
+    non_cycle: &NonCycleAnomaly,
+    who: &dyn Fn(u32) -> Phrase,
+) -> Phrase {
+    let by: Vec<u32> = non_cycle.by.iter().copied().filter(|by| *by != NO_TRANSACTION).collect();
     let (first, last) = (who(by[0]), who(by[by.len() - 1]));
-    let key = key_words(&observed.keys[wrong.key as usize].name);
-    let value = if wrong.value.is_empty() { "nil".into() } else { short(&wrong.value, VALUE_MAX) };
+    let key = key_words(&observed.keys[non_cycle.key as usize].name);
+    let value =
+        if non_cycle.value.is_empty() { "nil".into() } else { short(&non_cycle.value, VALUE_MAX) };
     let read = phrase!("{0} read {1} in {2}", last, value, key);
     let client = |by: u32| observed.transactions[by as usize].client;
     let is_unrepeatable = || {
-        let own = |read: &&Read| (read.by, read.key) == (by[by.len() - 1], wrong.key);
+        let own = |read: &&Read| (read.by, read.key) == (by[by.len() - 1], non_cycle.key);
         let mut versions = observed.reads.iter().filter(own).map(|read| read.version);
         versions.next().is_some_and(|first| versions.any(|other| other != first))
     };
-    match wrong.anomaly {
+    match non_cycle.anomaly {
         Anomaly::G1a | Anomaly::DirtyUpdate => {
             phrase!("{0}, which {1} had written in a transaction that aborted", read, first)
         }
@@ -216,7 +222,7 @@ fn because(observed: &Observed, wrong: &Wrong, who: &dyn Fn(u32) -> Phrase) -> P
         Anomaly::GarbageRead => phrase!("{0}, which nobody had written", read),
         Anomaly::FutureRead => phrase!("{0}, which its own transaction wrote only later", read),
         Anomaly::DuplicateElements => phrase!("{0} twice, though it was appended once", read),
-        Anomaly::IncompatibleOrder if !wrong.value.is_empty() => {
+        Anomaly::IncompatibleOrder if !non_cycle.value.is_empty() => {
             phrase!("{0} without what {1} had appended before it", read, first)
         }
         Anomaly::IncompatibleOrder if client(by[0]) == client(by[1]) => {
@@ -227,8 +233,10 @@ fn because(observed: &Observed, wrong: &Wrong, who: &dyn Fn(u32) -> Phrase) -> P
         }
         Anomaly::LostUpdate => {
             let claim = |by: u32| {
-                let mut reads = observed.reads.iter().filter(|read| read.claims);
-                reads.find(|read| (read.by, read.key) == (by, wrong.key)).map(|read| read.version)
+                let mut reads = observed.reads.iter().filter(|read| read.precedes_write);
+                reads
+                    .find(|read| (read.by, read.key) == (by, non_cycle.key))
+                    .map(|read| read.version)
             };
             let other = who(by[1]);
             if claim(by[0]) == claim(by[1]) {

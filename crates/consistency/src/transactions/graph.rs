@@ -7,7 +7,7 @@
 use stdx::compact_sort::{self, pair};
 use stdx::scc::Components;
 
-use super::inference::{NOBODY, Observed};
+use super::inference::{NO_TRANSACTION, Observations};
 
 /// The kind of an edge.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -76,8 +76,8 @@ pub(super) struct View {
     /// from a commit to a snapshot (Cerone and Gotsman, "Analysing snapshot isolation", 2016).
     pub is_split: bool,
     /// True if transactions that only read are left out, but for one.
-    pub is_of_writers: bool,
-    pub but: u32,
+    pub is_writers_only: bool,
+    pub kept_reader: u32,
 }
 
 impl View {
@@ -85,8 +85,8 @@ impl View {
         View {
             kinds: kinds | Kind::Through.bit(),
             is_split: false,
-            is_of_writers: false,
-            but: NOBODY,
+            is_writers_only: false,
+            kept_reader: NO_TRANSACTION,
         }
     }
 }
@@ -99,37 +99,37 @@ pub(super) struct Graph {
     /// By transaction, whether it writes.
     writes: Vec<bool>,
     /// True if each session's order is one of real time, too.
-    pub is_timely: bool,
+    pub sessions_follow_time: bool,
 }
 
 impl Graph {
-    pub fn new(observed: &Observed) -> Self {
+    pub fn new(observed: &Observations) -> Self {
         let transactions = observed.transactions.len() as u32;
         let mut graph = Graph {
             edges: Vec::new(),
             starts: Vec::new(),
             transactions,
             writes: observed.transactions.iter().map(|one| one.writes).collect(),
-            is_timely: true,
+            sessions_follow_time: true,
         };
         let mut nodes = transactions;
-        graph.depend(observed, &mut nodes);
-        graph.follow(observed, &mut nodes);
-        graph.keep_time(observed, &mut nodes);
+        graph.add_dependencies(observed, &mut nodes);
+        graph.add_session_order(observed, &mut nodes);
+        graph.add_real_time(observed, &mut nodes);
         graph.index(nodes);
         graph
     }
 
     fn add(&mut self, from: u32, to: u32, kind: Kind, key: u32) {
-        if from != to && from != NOBODY && to != NOBODY {
+        if from != to && from != NO_TRANSACTION && to != NO_TRANSACTION {
             self.edges.push(Edge { from, to, kind, key });
         }
     }
 
     /// Adds the dependencies that versions show.
-    fn depend(&mut self, observed: &Observed, nodes: &mut u32) {
+    fn add_dependencies(&mut self, observed: &Observations, nodes: &mut u32) {
         // The rows of writers behind the last version that was read, by key.
-        let mut rows = vec![NOBODY; observed.keys.len()];
+        let mut rows = vec![NO_TRANSACTION; observed.keys.len()];
         for (number, key) in (0..).zip(&observed.keys) {
             for both in key.order.windows(2) {
                 self.add(both[0], both[1], Kind::Write, number);
@@ -138,7 +138,7 @@ impl Graph {
                 key.others.iter().for_each(|other| self.add(*last, *other, Kind::Write, number));
             }
             if key.others.len() > 1 {
-                rows[number as usize] = self.row(&key.others, nodes);
+                rows[number as usize] = self.add_fan_out(&key.others, nodes);
             }
         }
         // Of registers who wrote over what was read, by key and value.
@@ -146,7 +146,7 @@ impl Graph {
         for read in &observed.reads {
             let key = &observed.keys[read.key as usize];
             self.add(read.writer, read.by, Kind::Read, read.key);
-            if !key.is_list && read.claims {
+            if !key.is_list && read.precedes_write {
                 over.push((pair(read.key, read.version), read.by));
                 self.add(read.writer, read.by, Kind::Write, read.key);
             }
@@ -162,11 +162,11 @@ impl Graph {
                     read.version as usize == key.order.len()
                 }
                 false => {
-                    let what = pair(number, read.version);
-                    let from = over.partition_point(|(other, _)| *other < what);
-                    let next = over[from..].iter().take_while(|(other, _)| *other == what);
+                    let key_value = pair(number, read.version);
+                    let from = over.partition_point(|(other, _)| *other < key_value);
+                    let next = over[from..].iter().take_while(|(other, _)| *other == key_value);
                     next.take(2).for_each(|(_, by)| self.add(read.by, *by, Kind::Anti, number));
-                    read.writer == NOBODY
+                    read.writer == NO_TRANSACTION
                 }
             };
             if !is_last {
@@ -193,7 +193,7 @@ impl Graph {
 
     /// Points from each of which all of a row from some place on can be reached, and as many for all
     /// up to one.
-    fn row(&mut self, all: &[u32], nodes: &mut u32) -> u32 {
+    fn add_fan_out(&mut self, all: &[u32], nodes: &mut u32) -> u32 {
         let (first, count) = (*nodes, all.len() as u32);
         *nodes += count * 2;
         for (at, one) in (0..).zip(all) {
@@ -209,27 +209,28 @@ impl Graph {
     }
 
     /// Adds the order of sessions. It leads through points, so that a view can leave transactions out.
-    fn follow(&mut self, observed: &Observed, nodes: &mut u32) {
+    fn add_session_order(&mut self, observed: &Observations, nodes: &mut u32) {
         let all = &observed.transactions;
         let mut order: Vec<u32> =
-            (0..self.transactions).filter(|one| all[*one as usize].counts).collect();
+            (0..self.transactions).filter(|one| all[*one as usize].is_committed).collect();
         let session = |one: u32| pair(all[one as usize].client, all[one as usize].session);
         compact_sort::by_number(&mut order, |one| session(*one));
-        let (mut last, mut point) = (NOBODY, NOBODY);
+        let (mut last, mut point) = (NO_TRANSACTION, NO_TRANSACTION);
         for one in order {
-            if last != NOBODY && session(last) == session(one) {
+            if last != NO_TRANSACTION && session(last) == session(one) {
                 self.add(point, *nodes, Kind::Through, 0);
                 point = *nodes;
                 *nodes += 1;
                 self.add(last, point, Kind::Session, 0);
                 self.add(point, one, Kind::Through, 0);
                 let returned = all[last as usize].returned;
-                self.is_timely &= returned.is_some_and(|end| end < all[one as usize].call);
+                self.sessions_follow_time &=
+                    returned.is_some_and(|end| end < all[one as usize].call);
             } else {
-                point = NOBODY;
+                point = NO_TRANSACTION;
             }
             if all[one as usize].returned.is_some()
-                || last == NOBODY
+                || last == NO_TRANSACTION
                 || session(last) != session(one)
             {
                 last = one;
@@ -238,8 +239,8 @@ impl Graph {
     }
 
     /// Adds real time.
-    fn keep_time(&mut self, observed: &Observed, nodes: &mut u32) {
-        let counted = || (0..).zip(&observed.transactions).filter(|(_, one)| one.counts);
+    fn add_real_time(&mut self, observed: &Observations, nodes: &mut u32) {
+        let counted = || (0..).zip(&observed.transactions).filter(|(_, one)| one.is_committed);
         let mut returns: Vec<(u64, u32)> =
             counted().filter_map(|(at, one)| Some((one.returned?, at))).collect();
         compact_sort::sort(&mut returns);
@@ -270,9 +271,9 @@ impl Graph {
         }
         let mut sorted = self.edges.clone();
         for edge in &self.edges {
-            let place = &mut starts[edge.from as usize + 1];
-            sorted[*place as usize] = *edge;
-            *place += 1;
+            let slot = &mut starts[edge.from as usize + 1];
+            sorted[*slot as usize] = *edge;
+            *slot += 1;
         }
         starts.pop();
         (self.edges, self.starts) = (sorted, starts);
@@ -291,7 +292,7 @@ impl Graph {
             starts: Vec::new(),
             transactions: self.transactions,
             writes: self.writes.clone(),
-            is_timely: self.is_timely,
+            sessions_follow_time: self.sessions_follow_time,
         };
         more.iter().for_each(|edge| graph.add(edge.from, edge.to, edge.kind, edge.key));
         graph.index(self.starts.len() as u32 - 1);
@@ -302,18 +303,20 @@ impl Graph {
         (self.starts.len() as u32 - 1) * if view.is_split { 2 } else { 1 }
     }
 
-    fn edges_of(&self, place: u32) -> std::ops::Range<u32> {
-        self.starts[place as usize]..self.starts[place as usize + 1]
+    fn edges_of(&self, vertex: u32) -> std::ops::Range<u32> {
+        self.starts[vertex as usize]..self.starts[vertex as usize + 1]
     }
 
-    pub fn leaving(&self, place: u32) -> &[Edge] {
-        let range = self.edges_of(place);
+    pub fn leaving(&self, vertex: u32) -> &[Edge] {
+        let range = self.edges_of(vertex);
         &self.edges[range.start as usize..range.end as usize]
     }
 
     /// True if a view does not have a transaction.
     pub fn is_left_out(&self, view: View, one: u32) -> bool {
-        view.is_of_writers && self.writes.get(one as usize) == Some(&false) && one != view.but
+        view.is_writers_only
+            && self.writes.get(one as usize) == Some(&false)
+            && one != view.kept_reader
     }
 
     /// The target of an edge from a node of a view.
@@ -336,23 +339,23 @@ impl Graph {
     /// The nodes that a node leads to. A snapshot leads to its commit.
     pub fn targets(&self, view: View, node: u32) -> impl Iterator<Item = u32> {
         let commit = (view.is_split && node.is_multiple_of(2)).then_some(node + 1);
-        let edges = self.leaving(Self::place(view, node)).iter();
+        let edges = self.leaving(Self::vertex(view, node)).iter();
         edges.filter_map(move |edge| self.step(view, node, edge)).chain(commit)
     }
 
     /// The transaction or point of a node.
-    pub fn place(view: View, node: u32) -> u32 {
+    pub fn vertex(view: View, node: u32) -> u32 {
         if view.is_split { node / 2 } else { node }
     }
 
     /// The strongly connected components (Tarjan 1972).
     pub fn components(&self, view: View) -> Components {
         let edges = |node: u32| {
-            let place = Self::place(view, node);
-            let range = self.edges_of(place);
+            let vertex = Self::vertex(view, node);
+            let range = self.edges_of(vertex);
             // A snapshot node has one extra edge, which leads to the commit node of its transaction.
             let end = range.end as usize + usize::from(view.is_split && node.is_multiple_of(2));
-            if self.is_left_out(view, place) { 0..0 } else { range.start as usize..end }
+            if self.is_left_out(view, vertex) { 0..0 } else { range.start as usize..end }
         };
         let target = |node: u32, edge: usize| {
             let is_extra = view.is_split && edge == self.edges_of(node / 2).end as usize;

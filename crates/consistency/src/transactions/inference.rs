@@ -8,12 +8,12 @@
 
 use stdx::compact_sort::{self, pair};
 
-use super::anomaly::{Anomaly, Wrong};
+use super::anomaly::{Anomaly, NonCycleAnomaly};
 use crate::history::intern::Texts;
 use crate::history::{Answer, Command, History, Record, Step, Text};
 
 /// In the place of a transaction: the beginning, or an aborted one.
-pub(super) const NOBODY: u32 = u32::MAX;
+pub(super) const NO_TRANSACTION: u32 = u32::MAX;
 
 /// More steps in one transaction are not looked at: each is compared with those before.
 const STEPS_MAX: usize = 1_000;
@@ -29,7 +29,7 @@ pub(super) struct Transaction {
     pub call: u64,
     pub returned: Option<u64>,
     /// True if it took effect: it committed, or somebody read what it wrote.
-    pub counts: bool,
+    pub is_committed: bool,
     pub writes: bool,
 }
 
@@ -58,28 +58,28 @@ pub(super) struct Read {
     /// The writer of that version.
     pub writer: u32,
     /// True if the reader writes the key next.
-    pub claims: bool,
+    pub precedes_write: bool,
 }
 
 /// The last write of a transaction to a key.
 struct Write {
     /// Key and item, or value.
-    what: u64,
+    key_value: u64,
     by: u32,
     /// The number of writes of its transaction to the key before it.
     earlier: u32,
     /// True if its transaction writes the key no more.
     is_last: bool,
     /// The place in the list, from 1; 0 where nobody read it.
-    place: u32,
+    position: u32,
 }
 
-pub(super) struct Observed {
+pub(super) struct Observations {
     pub transactions: Vec<Transaction>,
     pub keys: Vec<Key>,
     pub reads: Vec<Read>,
     /// An anomaly that no order of versions can explain.
-    pub wrong: Vec<Wrong>,
+    pub non_cycle: Vec<NonCycleAnomaly>,
     writes: Vec<Write>,
     initial: Vec<u32>,
     /// By transaction and key the place of the last item.
@@ -107,7 +107,7 @@ fn steps(record: &Record) -> Option<&[Step]> {
     }
 }
 
-impl Observed {
+impl Observations {
     /// Reads a history.
     ///
     /// # Errors
@@ -116,44 +116,44 @@ impl Observed {
         if !history.contents.is_empty() {
             return Err("who appended what was there at the beginning is not known");
         }
-        let mut places: Vec<u32> = (0..history.records.len() as u32).collect();
-        compact_sort::by_number(&mut places, |place| history.records[*place as usize].call);
-        let mut found = Observed {
-            transactions: Vec::with_capacity(places.len()),
+        let mut indices: Vec<u32> = (0..history.records.len() as u32).collect();
+        compact_sort::by_number(&mut indices, |index| history.records[*index as usize].call);
+        let mut found = Observations {
+            transactions: Vec::with_capacity(indices.len()),
             keys: Vec::new(),
             reads: Vec::new(),
-            wrong: Vec::new(),
+            non_cycle: Vec::new(),
             writes: Vec::new(),
             initial: Vec::new(),
             lasts: Vec::new(),
         };
         let mut names = Names { keys: [Texts::new(), Texts::new()], texts: Texts::new() };
-        let mut all = Vec::with_capacity(places.len());
-        for place in places {
-            let record = &history.records[place as usize];
+        let mut all = Vec::with_capacity(indices.len());
+        for index in indices {
+            let record = &history.records[index as usize];
             let (Some(steps), Answer::Done | Answer::Unknown | Answer::Aborted) =
                 (steps(record), &record.answer)
             else {
                 return Err("the history has more than reads, writes and appends");
             };
-            let is_told =
+            let has_result =
                 |step: &Step| matches!(step, Step::Read(_, Some(_)) | Step::ReadList(_, Some(_)));
-            if record.returned.is_none() && steps.iter().any(is_told) {
+            if record.returned.is_none() && steps.iter().any(has_result) {
                 return Err("a transaction that never returned was told something");
             }
             found.transactions.push(Transaction {
-                record: place,
+                record: index,
                 client: record.client,
                 session: record.session,
                 call: record.call,
                 returned: record.returned,
-                counts: record.returned.is_some() && record.answer != Answer::Aborted,
+                is_committed: record.returned.is_some() && record.answer != Answer::Aborted,
                 writes: false,
             });
             found.note_writes(steps, &mut names)?;
             all.push(steps);
         }
-        compact_sort::by_number(&mut found.writes, |write| write.what);
+        compact_sort::by_number(&mut found.writes, |write| write.key_value);
         found.initial = vec![0; found.keys.len()];
         for (key, value) in &history.initial {
             let key = names.key(key, false);
@@ -162,7 +162,7 @@ impl Observed {
             }
         }
         for (by, steps) in (0..).zip(&all) {
-            if found.transactions[by as usize].counts {
+            if found.transactions[by as usize].is_committed {
                 found.note_reads(by, steps, &mut names)?;
             }
         }
@@ -176,7 +176,7 @@ impl Observed {
     fn key(&mut self, names: &mut Names, key: &Text, is_list: bool) -> usize {
         let number = names.key(key, is_list);
         while self.keys.len() <= number {
-            self.keys.push(Key { reader: NOBODY, ..Key::default() });
+            self.keys.push(Key { reader: NO_TRANSACTION, ..Key::default() });
         }
         if self.keys[number].name.is_empty() {
             self.keys[number].name = key.clone();
@@ -206,23 +206,28 @@ impl Observed {
                 }
                 Step::Transfer(..) => return Err("transfers do not show whose balance they read"),
             };
-            let what = pair(key as u32, number);
+            let key_value = pair(key as u32, number);
             let mut earlier = 0;
-            let own = self.writes[first..].iter_mut().filter(|own| own.what >> 32 == what >> 32);
+            let own = self.writes[first..]
+                .iter_mut()
+                .filter(|own| own.key_value >> 32 == key_value >> 32);
             own.for_each(|own| {
                 own.is_last = false;
                 earlier += 1;
             });
-            self.writes.push(Write { what, by, earlier, is_last: true, place: 0 });
+            self.writes.push(Write { key_value, by, earlier, is_last: true, position: 0 });
             self.transactions[by as usize].writes = true;
         }
         Ok(())
     }
 
     /// Notes the first anomaly of each kind, with the value that shows it.
-    fn blame(&mut self, anomaly: Anomaly, key: u32, by: &[u32], value: &str) {
-        if !self.wrong.iter().any(|wrong| wrong.anomaly == anomaly) {
-            self.wrong.push(Wrong { value: value.into(), ..Wrong::new(anomaly, key, by) });
+    fn report(&mut self, anomaly: Anomaly, key: u32, by: &[u32], value: &str) {
+        if !self.non_cycle.iter().any(|non_cycle| non_cycle.anomaly == anomaly) {
+            self.non_cycle.push(NonCycleAnomaly {
+                value: value.into(),
+                ..NonCycleAnomaly::new(anomaly, key, by)
+            });
         }
     }
 
@@ -246,7 +251,7 @@ impl Observed {
                     });
                     let mut reads = self.reads[first..].iter_mut().rev();
                     if let Some(read) = reads.find(|read| read.key == key).filter(|_| is_first) {
-                        read.claims = true;
+                        read.precedes_write = true;
                     }
                 }
                 Step::Read(key, Some(value)) => {
@@ -261,15 +266,15 @@ impl Observed {
                             if own.as_ref().filter(|own| !own.is_empty())
                                 == value.as_ref().filter(|value| !value.is_empty()) => {}
                         Some(_) => {
-                            self.blame(Anomaly::Internal, key, &[by], names.texts.text(version))
+                            self.report(Anomaly::Internal, key, &[by], names.texts.text(version))
                         }
                         None => {
                             self.reads.push(Read {
                                 by,
                                 key,
                                 version,
-                                writer: NOBODY,
-                                claims: false,
+                                writer: NO_TRANSACTION,
+                                precedes_write: false,
                             });
                         }
                     }
@@ -288,7 +293,7 @@ impl Observed {
                         Some(others) => self.note_list(by, key, items, others as u32, names),
                         None => {
                             let list = ["[", &items.join(" "), "]"].concat();
-                            self.blame(Anomaly::Internal, key, &[by], &list);
+                            self.report(Anomaly::Internal, key, &[by], &list);
                             self.check_stray(by, key, items, 0, names);
                         }
                     }
@@ -306,7 +311,7 @@ impl Observed {
         let is_same = |(number, item): (&u32, &Text)| names.texts.text(*number) == item;
         if !known.items.iter().zip(items).all(is_same) {
             let other = known.reader;
-            self.blame(Anomaly::IncompatibleOrder, key, &[other, by], "");
+            self.report(Anomaly::IncompatibleOrder, key, &[other, by], "");
             return self.check_stray(by, key, items, version, names);
         }
         if items.len() > known.items.len() {
@@ -314,42 +319,43 @@ impl Observed {
             known.items.extend(more.iter().map(|item| names.texts.number(item)));
             known.reader = by;
         }
-        self.reads.push(Read { by, key, version, writer: NOBODY, claims: false });
+        self.reads.push(Read { by, key, version, writer: NO_TRANSACTION, precedes_write: false });
     }
 
     /// Checks the items of a list that has no place in the order of versions. They may show a more specific
     /// anomaly. The first `version` of them are not the reader's own.
     fn check_stray(&mut self, by: u32, key: u32, items: &[Text], version: u32, names: &mut Names) {
         let mut found = Vec::new();
-        for (place, item) in (0..).zip(items) {
+        for (position, item) in (0..).zip(items) {
             let at = match self.write(pair(key, names.texts.number(item))) {
                 Ok(Some(at)) => at,
                 Ok(None) => {
-                    self.blame(Anomaly::GarbageRead, key, &[by], item);
+                    self.report(Anomaly::GarbageRead, key, &[by], item);
                     continue;
                 }
                 Err(_) => continue,
             };
             let writer = self.writes[at].by;
-            let Transaction { counts, returned, .. } = self.transactions[writer as usize];
-            if writer == by && place < version {
-                self.blame(Anomaly::FutureRead, key, &[by], item);
-            } else if returned.is_some() && !counts {
-                self.blame(Anomaly::G1a, key, &[writer, by], item);
+            let Transaction { is_committed, returned, .. } = self.transactions[writer as usize];
+            if writer == by && position < version {
+                self.report(Anomaly::FutureRead, key, &[by], item);
+            } else if returned.is_some() && !is_committed {
+                self.report(Anomaly::G1a, key, &[writer, by], item);
             }
-            found.push((at as u64, place));
+            found.push((at as u64, position));
         }
         compact_sort::sort(&mut found);
         if let Some(both) = found.windows(2).find(|both| both[0].0 == both[1].0) {
             let (writer, item) = (self.writes[both[0].0 as usize].by, &items[both[0].1 as usize]);
-            self.blame(Anomaly::DuplicateElements, key, &[writer, by], item);
+            self.report(Anomaly::DuplicateElements, key, &[writer, by], item);
         }
     }
 
     /// The write of this; `Err` where there are several.
-    fn write(&self, what: u64) -> Result<Option<usize>, &'static str> {
-        let from = self.writes.partition_point(|write| write.what < what);
-        let is_it = |at: usize| self.writes.get(at).is_some_and(|write| write.what == what);
+    fn write(&self, key_value: u64) -> Result<Option<usize>, &'static str> {
+        let from = self.writes.partition_point(|write| write.key_value < key_value);
+        let is_it =
+            |at: usize| self.writes.get(at).is_some_and(|write| write.key_value == key_value);
         match (is_it(from), is_it(from + 1)) {
             (false, _) => Ok(None),
             (true, false) => Ok(Some(from)),
@@ -365,33 +371,33 @@ impl Observed {
             let items = std::mem::take(&mut self.keys[key as usize].items);
             let reader = self.keys[key as usize].reader;
             let mut aborted = None;
-            for (place, item) in (1..).zip(&items) {
+            for (position, item) in (1..).zip(&items) {
                 let value = texts.text(*item);
                 let Some(at) = self.write(pair(key, *item))? else {
-                    self.blame(Anomaly::GarbageRead, key, &[reader], value);
-                    self.keys[key as usize].order.push(NOBODY);
+                    self.report(Anomaly::GarbageRead, key, &[reader], value);
+                    self.keys[key as usize].order.push(NO_TRANSACTION);
                     continue;
                 };
                 let by = self.writes[at].by;
-                if self.writes[at].place > 0 {
-                    self.blame(Anomaly::DuplicateElements, key, &[by, reader], value);
+                if self.writes[at].position > 0 {
+                    self.report(Anomaly::DuplicateElements, key, &[by, reader], value);
                 }
-                self.writes[at].place = place;
+                self.writes[at].position = position;
                 // The appends of one transaction come whole and in their order.
                 if self.writes[at].earlier != found[by as usize] {
-                    self.blame(Anomaly::IncompatibleOrder, key, &[by, reader], value);
+                    self.report(Anomaly::IncompatibleOrder, key, &[by, reader], value);
                 }
                 found[by as usize] += 1;
-                let counts = self.take_part(by);
-                if !counts {
-                    self.blame(Anomaly::G1a, key, &[by, reader], value);
+                let is_committed = self.commit_if_pending(by);
+                if !is_committed {
+                    self.report(Anomaly::G1a, key, &[by, reader], value);
                     aborted = Some((by, value));
                 } else if let Some((aborted, value)) = aborted
                     && self.transactions[by as usize].returned.is_some()
                 {
-                    self.blame(Anomaly::DirtyUpdate, key, &[aborted, by, reader], value);
+                    self.report(Anomaly::DirtyUpdate, key, &[aborted, by, reader], value);
                 }
-                self.keys[key as usize].order.push(if counts { by } else { NOBODY });
+                self.keys[key as usize].order.push(if is_committed { by } else { NO_TRANSACTION });
             }
             for item in &items {
                 if let Some(at) = self.write(pair(key, *item))? {
@@ -404,21 +410,21 @@ impl Observed {
     }
 
     /// Lets a transaction that was read count if it was left open; whether it does.
-    fn take_part(&mut self, by: u32) -> bool {
+    fn commit_if_pending(&mut self, by: u32) -> bool {
         let transaction = &mut self.transactions[by as usize];
-        transaction.counts |= transaction.returned.is_none();
-        transaction.counts
+        transaction.is_committed |= transaction.returned.is_none();
+        transaction.is_committed
     }
 
     /// Finds who wrote the version that each read found.
     fn find_writers(&mut self, texts: &Texts) -> Result<(), &'static str> {
         for at in 0..self.reads.len() {
-            let Read { by, key, version, claims, .. } = self.reads[at];
+            let Read { by, key, version, precedes_write, .. } = self.reads[at];
             let about = &self.keys[key as usize];
             // Its own earlier appends are no part of the version.
             let mut writers = about.order.iter().take(version as usize);
             if let Some(own) = writers.position(|writer| *writer == by) {
-                self.blame(Anomaly::FutureRead, key, &[by], texts.text(about.items[own]));
+                self.report(Anomaly::FutureRead, key, &[by], texts.text(about.items[own]));
                 continue;
             }
             let item = match about.is_list {
@@ -433,32 +439,32 @@ impl Observed {
                 Some(write) => &self.writes[write],
                 None if is_initial || about.is_list => continue,
                 None => {
-                    self.blame(Anomaly::GarbageRead, key, &[by], value);
-                    self.reads[at].by = NOBODY;
+                    self.report(Anomaly::GarbageRead, key, &[by], value);
+                    self.reads[at].by = NO_TRANSACTION;
                     continue;
                 }
             };
             let (writer, is_last) = (write.by, write.is_last);
             if writer == by {
-                self.blame(Anomaly::FutureRead, key, &[by], value);
-            } else if !self.take_part(writer) {
-                let anomaly = if claims { Anomaly::DirtyUpdate } else { Anomaly::G1a };
-                self.blame(anomaly, key, &[writer, by], value);
+                self.report(Anomaly::FutureRead, key, &[by], value);
+            } else if !self.commit_if_pending(writer) {
+                let anomaly = if precedes_write { Anomaly::DirtyUpdate } else { Anomaly::G1a };
+                self.report(anomaly, key, &[writer, by], value);
             } else {
                 if !is_last {
-                    self.blame(Anomaly::G1b, key, &[writer, by], value);
+                    self.report(Anomaly::G1b, key, &[writer, by], value);
                 }
                 self.reads[at].writer = writer;
             }
         }
         // A value that nobody wrote has no place among the versions, so its reader depends on nobody by it.
-        self.reads.retain(|read| read.by != NOBODY);
+        self.reads.retain(|read| read.by != NO_TRANSACTION);
         Ok(())
     }
 
     /// Notes where the last write of each transaction to each key stands.
     fn note_lasts(&mut self) {
-        let last = |write: &Write| (pair(write.by, (write.what >> 32) as u32), write.place);
+        let last = |write: &Write| (pair(write.by, (write.key_value >> 32) as u32), write.position);
         self.lasts = self.writes.iter().filter(|write| write.is_last).map(last).collect();
         compact_sort::sort(&mut self.lasts);
     }
@@ -466,9 +472,9 @@ impl Observed {
     /// Notes who wrote what nobody read.
     fn note_others(&mut self) {
         for write in &self.writes {
-            let key = &mut self.keys[(write.what >> 32) as usize];
-            let is_unread = !key.is_list || write.place == 0;
-            if is_unread && self.transactions[write.by as usize].counts {
+            let key = &mut self.keys[(write.key_value >> 32) as usize];
+            let is_unread = !key.is_list || write.position == 0;
+            if is_unread && self.transactions[write.by as usize].is_committed {
                 key.others.push(write.by);
             }
         }
@@ -485,9 +491,9 @@ impl Observed {
 
     /// The place of a transaction's last item in a list, from 1, and 0 where nobody read it or it is no list;
     /// `None` where it does not write the key.
-    pub fn place(&self, key: u32, by: u32) -> Option<u32> {
-        let what = pair(by, key);
-        let at = self.lasts.binary_search_by(|(other, _)| other.cmp(&what)).ok()?;
+    pub fn position(&self, key: u32, by: u32) -> Option<u32> {
+        let key_value = pair(by, key);
+        let at = self.lasts.binary_search_by(|(other, _)| other.cmp(&key_value)).ok()?;
         Some(self.lasts[at].1)
     }
 }

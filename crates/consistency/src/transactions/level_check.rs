@@ -11,11 +11,11 @@ use std::sync::{Arc, OnceLock};
 use stdx::compact_sort;
 use stdx::scc::Components;
 
-use super::anomaly::{Anomaly, Wrong};
+use super::anomaly::{Anomaly, NonCycleAnomaly};
 use super::cycles::Hop;
-use super::finding::{Finding, found};
+use super::finding::{Finding, to_finding};
 use super::graph::{Graph, Kind, Kinds, View};
-use super::inference::{NOBODY, Observed};
+use super::inference::{NO_TRANSACTION, Observations};
 use super::isolation::{Base, Isolation, Reach};
 use crate::history::History;
 use crate::model::Model;
@@ -24,7 +24,7 @@ use crate::verdict::{Order, Verdict, Violation};
 /// Steps to look for a shorter circle, or for one of a worse kind.
 const SHORTER_STEPS: u64 = 5_000_000;
 /// Steps to make sure that there is no circle of a kind that components do not tell.
-const SURE_STEPS: u64 = 2_000_000_000;
+const REACHABILITY_STEPS: u64 = 2_000_000_000;
 /// The time that the linear work for one level takes, in steps for each transaction.
 const PASSES_STEPS: u64 = 64;
 
@@ -47,7 +47,7 @@ pub enum Judged {
 /// A history of transactions with its dependencies.
 pub struct Transactions<'a> {
     pub(super) history: &'a History,
-    pub(super) observed: Arc<Observed>,
+    pub(super) observed: Arc<Observations>,
     pub(super) graph: Arc<Graph>,
     /// The steps left for all levels together, if nobody asked about them.
     allowance: Option<AtomicU64>,
@@ -82,7 +82,7 @@ impl Finding {
     /// The finding as the violation of a model.
     pub fn violation(&self, history: &History) -> Violation {
         let ends =
-            self.culprits.iter().filter_map(|place| history.records[*place as usize].returned);
+            self.culprits.iter().filter_map(|index| history.records[*index as usize].returned);
         Violation {
             culprits: self.culprits.clone(),
             at: ends.max().unwrap_or_default(),
@@ -93,10 +93,10 @@ impl Finding {
 }
 
 /// The anomaly that breaks a level: something wrong, or a circle.
-type Broken = (Wrong, Vec<Hop>);
+type Counterexample = (NonCycleAnomaly, Vec<Hop>);
 
-fn circle(circle: Vec<Hop>) -> Broken {
-    (Wrong::new(Anomaly::G2Item, 0, &[]), circle)
+fn cycle(cycle: Vec<Hop>) -> Counterexample {
+    (NonCycleAnomaly::new(Anomaly::G2Item, 0, &[]), cycle)
 }
 
 pub(super) const ANTI: Kinds = Kind::Anti.bit();
@@ -116,7 +116,7 @@ impl<'a> Transactions<'a> {
     /// # Errors
     /// Says why they do not show.
     pub fn new(history: &'a History) -> Result<Self, &'static str> {
-        let observed = Observed::new(history)?;
+        let observed = Observations::new(history)?;
         let graph = Graph::new(&observed);
         let verdicts = Isolation::all().map(|_| OnceLock::new()).collect();
         let (observed, graph) = (Arc::new(observed), Arc::new(graph));
@@ -180,7 +180,7 @@ impl<'a> Transactions<'a> {
     /// What breaks a level beside reads of values that nobody wrote. An excerpt from a longer history has
     /// such reads, because it lacks the earlier writers.
     pub(crate) fn beside_garbage(&self, isolation: Isolation) -> Option<Box<Finding>> {
-        match self.of_written(isolation) {
+        match self.ignoring_garbage(isolation) {
             Judged::Broken(finding) => Some(finding),
             _ => None,
         }
@@ -190,8 +190,8 @@ impl<'a> Transactions<'a> {
     fn alone(&self, isolation: Isolation) -> &Judged {
         self.verdicts[isolation.base as usize * 3 + isolation.reach as usize].get_or_init(|| {
             // Values that nobody wrote are reported first: others may follow from it.
-            let Some(garbage) = self.wrong(Anomaly::GarbageRead) else {
-                return self.of_written(isolation);
+            let Some(garbage) = self.non_cycle(Anomaly::GarbageRead) else {
+                return self.ignoring_garbage(isolation);
             };
             match isolation.base {
                 Base::ReadUncommitted => {
@@ -202,22 +202,22 @@ impl<'a> Transactions<'a> {
         })
     }
 
-    fn wrong(&self, anomaly: Anomaly) -> Option<&Wrong> {
-        self.observed.wrong.iter().find(|wrong| wrong.anomaly == anomaly)
+    fn non_cycle(&self, anomaly: Anomaly) -> Option<&NonCycleAnomaly> {
+        self.observed.non_cycle.iter().find(|non_cycle| non_cycle.anomaly == anomaly)
     }
 
-    fn verdict(&self, (wrong, circle): Broken) -> Judged {
-        Judged::Broken(Box::new(found(
+    fn verdict(&self, (non_cycle, cycle): Counterexample) -> Judged {
+        Judged::Broken(Box::new(to_finding(
             self.history,
             &self.observed,
-            &wrong,
-            &circle,
+            &non_cycle,
+            &cycle,
             Reach::Nothing,
         )))
     }
 
     /// The verdict on a level by the reads of values that somebody wrote.
-    fn of_written(&self, isolation: Isolation) -> Judged {
+    fn ignoring_garbage(&self, isolation: Isolation) -> Judged {
         use Anomaly::{
             DirtyUpdate, DuplicateElements, FutureRead, G1a, G1b, IncompatibleOrder, Internal,
         };
@@ -226,11 +226,11 @@ impl<'a> Transactions<'a> {
         // The most specific comes first: a list with an item twice or too early is also out of order.
         let kinds =
             [DuplicateElements, DirtyUpdate, G1a, FutureRead, Internal, IncompatibleOrder, G1b];
-        match kinds.into_iter().find_map(|anomaly| self.wrong(anomaly)) {
-            Some(wrong) if wrong.anomaly.excludes(isolation.base, 0) => {
-                return broken((wrong.clone(), Vec::new()));
+        match kinds.into_iter().find_map(|anomaly| self.non_cycle(anomaly)) {
+            Some(non_cycle) if non_cycle.anomaly.excludes(isolation.base, 0) => {
+                return broken((non_cycle.clone(), Vec::new()));
             }
-            Some(wrong) if wrong.anomaly != G1b => return Judged::Unclear(NO_ORDER),
+            Some(non_cycle) if non_cycle.anomaly != G1b => return Judged::Unclear(NO_ORDER),
             _ => {}
         }
         if !self.pay_for_passes() {
@@ -238,26 +238,27 @@ impl<'a> Transactions<'a> {
         }
         // Circles of what was read and written come before what takes fewer transactions.
         if isolation.base > Base::ReadCommitted {
-            if let Ok(Some(circle)) = self.broken(&self.graph, Base::ReadCommitted, Reach::Nothing)
+            if let Ok(Some(cycle)) =
+                self.forbidden_cycle(&self.graph, Base::ReadCommitted, Reach::Nothing)
             {
-                return broken(circle);
+                return broken(cycle);
             }
-            if let Some(wrong) = self.single(isolation.base) {
-                return broken((wrong, Vec::new()));
+            if let Some(non_cycle) = self.find_non_cycle(isolation.base) {
+                return broken((non_cycle, Vec::new()));
             }
         }
         for reach in [Reach::Nothing, Reach::Session, Reach::Time] {
             // Real time does not order a session's operations of one moment.
-            let is_other = reach == Reach::Session && !self.graph.is_timely;
+            let is_other = reach == Reach::Session && !self.graph.sessions_follow_time;
             if reach > isolation.reach || is_other && isolation.reach == Reach::Time {
                 continue;
             }
-            match self.broken(&self.graph, isolation.base, reach) {
+            match self.forbidden_cycle(&self.graph, isolation.base, reach) {
                 // Of registers the weakest level says nothing about the order of versions.
                 Ok(Some(_)) if is_weakest && !self.is_ordered() => {
                     return Judged::Unclear(UNORDERED);
                 }
-                Ok(Some(circle)) => return broken(circle),
+                Ok(Some(cycle)) => return broken(cycle),
                 Ok(None) => {}
                 Err(why) => return Judged::Unclear(why),
             }
@@ -265,14 +266,14 @@ impl<'a> Transactions<'a> {
         if isolation.base == Base::ReadAtomic && isolation.reach > Reach::Nothing {
             // A read that is fractured whatever the order is named so.
             let plain = Isolation { reach: Reach::Nothing, ..isolation };
-            return match self.of_written(plain) {
+            return match self.ignoring_garbage(plain) {
                 Judged::Holds(_) => self.atomic(isolation),
                 other => other,
             };
         }
         match self.witness(isolation) {
             Ok(order) => Judged::Holds(order),
-            Err(why) => self.judge_unordered(isolation).unwrap_or(Judged::Unclear(why)),
+            Err(why) => self.check_unknown_order(isolation).unwrap_or(Judged::Unclear(why)),
         }
     }
 
@@ -282,40 +283,45 @@ impl<'a> Transactions<'a> {
     }
 
     /// An anomaly that breaks a level without a circle.
-    fn single(&self, base: Base) -> Option<Wrong> {
+    fn find_non_cycle(&self, base: Base) -> Option<NonCycleAnomaly> {
         let is_out = |anomaly: Anomaly| anomaly.excludes(base, 0);
-        let wrong = |anomaly, key, by: &[u32]| Some(Wrong::new(anomaly, key, by));
+        let non_cycle = |anomaly, key, by: &[u32]| Some(NonCycleAnomaly::new(anomaly, key, by));
         if is_out(Anomaly::LostUpdate) {
             // Transactions that read a version and write the next.
-            let mut claims: Vec<(u64, u32)> = Vec::new();
-            for read in self.observed.reads.iter().filter(|read| read.claims) {
+            let mut precedes_write: Vec<(u64, u32)> = Vec::new();
+            for read in self.observed.reads.iter().filter(|read| read.precedes_write) {
                 let key = &self.observed.keys[read.key as usize];
                 match key.order.get(read.version as usize) {
-                    Some(next) if key.is_list && *next != read.by && *next != NOBODY => {
-                        return wrong(Anomaly::LostUpdate, read.key, &[read.by, *next, key.reader]);
+                    Some(next) if key.is_list && *next != read.by && *next != NO_TRANSACTION => {
+                        return non_cycle(
+                            Anomaly::LostUpdate,
+                            read.key,
+                            &[read.by, *next, key.reader],
+                        );
                     }
                     Some(_) if key.is_list => {}
-                    _ => claims.push((compact_sort::pair(read.key, read.version), read.by)),
+                    _ => precedes_write.push((compact_sort::pair(read.key, read.version), read.by)),
                 }
             }
-            compact_sort::sort(&mut claims);
-            if let Some(both) = claims.windows(2).find(|both| both[0].0 == both[1].0) {
+            compact_sort::sort(&mut precedes_write);
+            if let Some(both) = precedes_write.windows(2).find(|both| both[0].0 == both[1].0) {
                 let key = (both[0].0 >> 32) as u32;
-                return wrong(Anomaly::LostUpdate, key, &[both[0].1, both[1].1]);
+                return non_cycle(Anomaly::LostUpdate, key, &[both[0].1, both[1].1]);
             }
         }
         if base == Base::MonotonicAtomicView || base == Base::ReadAtomic {
             for reads in self.observed.reads.chunk_by(|one, other| one.by == other.by) {
-                for (at, seen) in reads.iter().enumerate().filter(|(_, seen)| seen.writer != NOBODY)
+                for (at, seen) in
+                    reads.iter().enumerate().filter(|(_, seen)| seen.writer != NO_TRANSACTION)
                 {
                     let from = if base == Base::ReadAtomic { 0 } else { at + 1 };
                     for other in &reads[from..] {
-                        let Some(place) = self.observed.place(other.key, seen.writer) else {
+                        let Some(position) = self.observed.position(other.key, seen.writer) else {
                             continue;
                         };
                         let missed = match self.observed.keys[other.key as usize].is_list {
-                            true => place == 0 || other.version < place,
-                            false => other.writer == NOBODY,
+                            true => position == 0 || other.version < position,
+                            false => other.writer == NO_TRANSACTION,
                         };
                         if missed {
                             let by = [seen.writer, seen.by];
@@ -323,7 +329,7 @@ impl<'a> Transactions<'a> {
                                 Base::ReadAtomic => Anomaly::FracturedRead,
                                 _ => Anomaly::Vanishing,
                             };
-                            return wrong(anomaly, other.key, &by);
+                            return non_cycle(anomaly, other.key, &by);
                         }
                     }
                 }
@@ -333,12 +339,12 @@ impl<'a> Transactions<'a> {
     }
 
     /// A circle that breaks a level, the worst that there is.
-    pub(super) fn broken(
+    pub(super) fn forbidden_cycle(
         &self,
         graph: &Graph,
         base: Base,
         reach: Reach,
-    ) -> Result<Option<Broken>, &'static str> {
+    ) -> Result<Option<Counterexample>, &'static str> {
         let order = order_of(reach);
         let writes = View::of(Kind::Write.bit() | order);
         let reads = View::of(Kind::Write.bit() | Kind::Read.bit() | order);
@@ -348,7 +354,7 @@ impl<'a> Transactions<'a> {
         let mut steps =
             if self.allowance.is_some() { graph.transactions.into() } else { SHORTER_STEPS };
         let mut seek = |first: Kinds, view: View, around: (&Components, View)| {
-            graph.circle(first, view, around, &mut steps).map(circle)
+            graph.shortest_cycle(first, view, around, &mut steps).map(cycle)
         };
         let widest = match base {
             Base::ReadUncommitted => writes,
@@ -376,17 +382,19 @@ impl<'a> Transactions<'a> {
                 return Ok(Some(single));
             }
             if base == Base::ParallelSnapshotIsolation {
-                let leavers: Vec<u32> =
+                let candidates: Vec<u32> =
                     (0..graph.transactions).filter(|one| inner.is_on_cycle(one * 2)).collect();
-                let search = |steps: &mut u64| graph.comes_back(ANTI, reads, &leavers, steps);
-                return match self.within(SURE_STEPS, search) {
+                let search =
+                    |steps: &mut u64| graph.first_on_cycle(ANTI, reads, &candidates, steps);
+                return match self.within(REACHABILITY_STEPS, search) {
                     Ok(None) => Ok(None),
                     // One was found, so that a search without a limit will find it.
                     Ok(Some(_)) => {
-                        let search =
-                            |steps: &mut u64| graph.circle(ANTI, reads, (&inner, split), steps);
+                        let search = |steps: &mut u64| {
+                            graph.shortest_cycle(ANTI, reads, (&inner, split), steps)
+                        };
                         self.within(u64::MAX, search)
-                            .map(|found| Some(circle(found)))
+                            .map(|found| Some(cycle(found)))
                             .ok_or(TOO_MANY)
                     }
                     Err(()) => Err(TOO_MANY),
@@ -397,19 +405,20 @@ impl<'a> Transactions<'a> {
         if base != Base::UpdateSerializable {
             return Ok(seek(ANTI, all, (&around, all)));
         }
-        let updates = View { is_of_writers: true, ..all };
+        let updates = View { is_writers_only: true, ..all };
         let inner = graph.components(updates);
         if inner.has_cycle() {
             return Ok(seek(ANTI, updates, (&inner, updates)));
         }
         let is_reader = |one: &u32| !self.observed.transactions[*one as usize].writes;
-        let leavers: Vec<u32> = (0..graph.transactions)
+        let candidates: Vec<u32> = (0..graph.transactions)
             .filter(|one| is_reader(one) && around.is_on_cycle(*one))
             .collect();
-        match self.within(SURE_STEPS, |steps| graph.comes_back(all.kinds, updates, &leavers, steps))
-        {
+        match self.within(REACHABILITY_STEPS, |steps| {
+            graph.first_on_cycle(all.kinds, updates, &candidates, steps)
+        }) {
             Ok(None) => Ok(None),
-            Ok(Some(reader)) => Ok(graph.around(reader, updates).map(circle)),
+            Ok(Some(reader)) => Ok(graph.cycle_through(reader, updates).map(cycle)),
             Err(()) => Err(TOO_MANY),
         }
     }
@@ -434,14 +443,14 @@ impl<'a> Transactions<'a> {
         if isolation.base == Base::CursorStability {
             // A transaction that read the last version and appends comes before all others that append.
             let mut more = Vec::new();
-            for read in self.observed.reads.iter().filter(|read| read.claims) {
+            for read in self.observed.reads.iter().filter(|read| read.precedes_write) {
                 let key = &self.observed.keys[read.key as usize];
                 if key.is_list && read.version as usize == key.order.len() {
                     more.extend(key.others.iter().map(|other| (read.by, *other, read.key)));
                 }
             }
             let graph = self.graph.with(&more);
-            return match self.broken(&graph, Base::ReadCommitted, isolation.reach)? {
+            return match self.forbidden_cycle(&graph, Base::ReadCommitted, isolation.reach)? {
                 Some(_) => Err(UNREAD),
                 None => Ok(self.sorted(&graph.components(reads), reads)),
             };
@@ -462,9 +471,9 @@ impl<'a> Transactions<'a> {
         if contested.is_empty() {
             return Ok(self.sorted(&components, view));
         }
-        let place = |one: u32| if view.is_split { one * 2 + 1 } else { one };
+        let position = |one: u32| if view.is_split { one * 2 + 1 } else { one };
         let transactions = &self.observed.transactions;
-        let by_graph = |one: u32| u64::from(!components.ids()[place(one) as usize]);
+        let by_graph = |one: u32| u64::from(!components.ids()[position(one) as usize]);
         let by_call = |one: u32| transactions[one as usize].call;
         let by_return = |one: u32| transactions[one as usize].returned.unwrap_or(u64::MAX);
         let ways: [&dyn Fn(u32) -> u64; 3] = [&by_graph, &by_return, &by_call];
@@ -478,7 +487,7 @@ impl<'a> Transactions<'a> {
                 more.extend(others.windows(2).map(|both| (both[0], both[1], *key)));
             }
             let graph = self.graph.with(&more);
-            if self.broken(&graph, isolation.base, isolation.reach)?.is_none() {
+            if self.forbidden_cycle(&graph, isolation.base, isolation.reach)?.is_none() {
                 return Ok(self.sorted(&graph.components(view), view));
             }
         }
@@ -496,11 +505,13 @@ impl<'a> Transactions<'a> {
         let transactions = &self.observed.transactions;
         let mut nodes: Vec<u32> = (0..self.graph.nodes(view))
             .filter(|node| {
-                let one = transactions.get(Graph::place(view, *node) as usize);
-                one.is_some_and(|one| one.counts && (one.writes || !view.is_split || node % 2 == 0))
+                let one = transactions.get(Graph::vertex(view, *node) as usize);
+                one.is_some_and(|one| {
+                    one.is_committed && (one.writes || !view.is_split || node % 2 == 0)
+                })
             })
             .collect();
         compact_sort::by_number(&mut nodes, |node| u64::from(rank(*node as usize)));
-        nodes.iter().map(|node| transactions[Graph::place(view, *node) as usize].record).collect()
+        nodes.iter().map(|node| transactions[Graph::vertex(view, *node) as usize].record).collect()
     }
 }

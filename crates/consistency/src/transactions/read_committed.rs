@@ -11,11 +11,11 @@ use std::collections::BTreeMap;
 use stdx::compact_sort;
 
 use crate::history::compile::{Compiled, Op};
-use crate::history::specification::Act;
+use crate::history::specification::Effect;
 use crate::search::relation;
 
 /// The result: culprits and why, or why nothing can be found.
-pub(crate) enum Committed {
+pub(crate) enum ReadCommittedResult {
     /// It holds, in this order.
     Holds(Vec<u32>),
     /// It does not, because of these records.
@@ -28,7 +28,7 @@ pub(crate) enum Committed {
 /// is its last write to the key.
 #[derive(Clone, Copy)]
 struct Writer {
-    place: u32,
+    index: u32,
     aborted: bool,
     last: bool,
 }
@@ -36,22 +36,22 @@ struct Writer {
 /// By key, whether it is an item, and its number.
 type Writers = BTreeMap<(u32, bool, u32), Vec<Writer>>;
 
-fn written(act: Act) -> Option<(bool, u32)> {
-    match act {
-        Act::Write(value) | Act::Swap(_, value) => Some((false, value)),
-        Act::Push(item) => Some((true, item)),
+fn written(effect: Effect) -> Option<(bool, u32)> {
+    match effect {
+        Effect::Write(value) | Effect::Cas(_, value) => Some((false, value)),
+        Effect::Push(item) => Some((true, item)),
         _ => None,
     }
 }
 
-fn note(writers: &mut Writers, ops: &[Op], aborted: bool) {
-    for (place, op) in (0..).zip(ops) {
+fn index_writers(writers: &mut Writers, ops: &[Op], aborted: bool) {
+    for (index, op) in (0..).zip(ops) {
         for (at, step) in op.steps.iter().enumerate() {
-            let Some((is_item, number)) = written(step.act) else { continue };
+            let Some((is_item, number)) = written(step.effect) else { continue };
             let mut later = op.steps[at + 1..].iter();
-            let last = !later.any(|other| other.key == step.key && written(other.act).is_some());
+            let last = !later.any(|other| other.key == step.key && written(other.effect).is_some());
             let all = writers.entry((step.key, is_item, number)).or_default();
-            all.push(Writer { place, aborted, last });
+            all.push(Writer { index, aborted, last });
         }
     }
 }
@@ -65,65 +65,68 @@ struct Check<'a> {
 }
 
 /// Judges a history.
-pub(crate) fn judge(compiled: &Compiled) -> Committed {
+pub(crate) fn check(compiled: &Compiled) -> ReadCommittedResult {
     let mut check =
         Check { compiled, writers: Writers::new(), pairs: Vec::new(), lists: BTreeMap::new() };
-    note(&mut check.writers, &compiled.ops, false);
-    note(&mut check.writers, &compiled.aborted, true);
+    index_writers(&mut check.writers, &compiled.ops, false);
+    index_writers(&mut check.writers, &compiled.aborted, true);
     match check.all() {
-        Err(wrong) => wrong,
+        Err(result) => result,
         Ok(()) => check.cycle(),
     }
 }
 
 impl Check<'_> {
-    fn record(&self, place: u32) -> u32 {
-        self.compiled.ops[place as usize].record
+    fn record(&self, index: u32) -> u32 {
+        self.compiled.ops[index as usize].record
     }
 
-    fn violated(&self, places: &[u32], why: &'static str) -> Committed {
-        Committed::Violated(places.iter().map(|place| self.record(*place)).collect(), why)
+    fn violated(&self, indices: &[u32], why: &'static str) -> ReadCommittedResult {
+        ReadCommittedResult::Violated(
+            indices.iter().map(|index| self.record(*index)).collect(),
+            why,
+        )
     }
 
-    fn all(&mut self) -> Result<(), Committed> {
+    fn all(&mut self) -> Result<(), ReadCommittedResult> {
         let compiled = self.compiled;
         for (reader, op) in (0..).zip(&compiled.ops) {
             let mut own: BTreeMap<u32, u32> = BTreeMap::new();
             let mut added: BTreeMap<u32, Vec<u32>> = BTreeMap::new();
             for step in &op.steps {
                 let key = step.key;
-                match step.act {
-                    Act::Read(value) | Act::Swap(value, _) => match own.get(&key) {
+                match step.effect {
+                    Effect::Read(value) | Effect::Cas(value, _) => match own.get(&key) {
                         Some(mine) if *mine == value => {}
                         Some(_) => {
                             let why = "a transaction did not find what it had written itself";
                             return Err(self.violated(&[reader], why));
                         }
-                        None => self.found(reader, key, false, value, true)?,
+                        None => self.check_read(reader, key, false, value, true)?,
                     },
-                    Act::Items(list) => {
+                    Effect::Items(list) => {
                         let mine = added.get(&key).map_or(&[][..], |items| items);
-                        let list = compiled.machine.sequences.items(list);
+                        let list = compiled.spec.sequences.items(list);
                         let Some(others) = list.strip_suffix(mine) else {
                             let why = "a transaction did not find what it had added itself";
                             return Err(self.violated(&[reader], why));
                         };
                         for (at, item) in others.iter().enumerate() {
-                            self.found(reader, key, true, *item, at + 1 == others.len())?;
+                            self.check_read(reader, key, true, *item, at + 1 == others.len())?;
                         }
                         // Its own items tell the order too, unless somebody else appended the same.
                         let is_own = |item: &u32| self.writers[&(key, true, *item)].len() == 1;
-                        let told = if mine.iter().all(is_own) { list } else { others };
-                        self.lists.entry(key).or_default().push((told.to_vec(), reader));
+                        let ordered = if mine.iter().all(is_own) { list } else { others };
+                        self.lists.entry(key).or_default().push((ordered.to_vec(), reader));
                     }
-                    Act::Write(_) => {}
-                    Act::Push(item) => added.entry(key).or_default().push(item),
+                    Effect::Write(_) => {}
+                    Effect::Push(item) => added.entry(key).or_default().push(item),
                     _ => {
                         let why = "transfers do not show whose balance they read";
-                        return Err(Committed::Unclear(why));
+                        return Err(ReadCommittedResult::Unclear(why));
                     }
                 }
-                if let Act::Write(value) | Act::Swap(_, value) = step.act {
+                if let Effect::Write(value) | Effect::Cas(_, value) = step.effect {
                     own.insert(key, value);
                 }
             }
@@ -132,14 +135,14 @@ impl Check<'_> {
     }
 
     /// A transaction found this; `whole` where it is the newest of what it found there.
-    fn found(
+    fn check_read(
         &mut self,
         reader: u32,
         key: u32,
         is_item: bool,
         number: u32,
         whole: bool,
-    ) -> Result<(), Committed> {
+    ) -> Result<(), ReadCommittedResult> {
         let all = self.writers.get(&(key, is_item, number)).map_or(&[][..], |all| all);
         let is_first = !is_item && self.compiled.start[key as usize] == number;
         let writer = match (all, is_first) {
@@ -149,35 +152,35 @@ impl Check<'_> {
             }
             ([writer], false) => *writer,
             _ => {
-                return Err(Committed::Unclear(
+                return Err(ReadCommittedResult::Unclear(
                     "a value of one key was written more than once, so it is not known whose was read",
                 ));
             }
         };
         if writer.aborted {
-            let aborted = self.compiled.aborted[writer.place as usize].record;
-            return Err(Committed::Violated(
+            let aborted = self.compiled.aborted[writer.index as usize].record;
+            return Err(ReadCommittedResult::Violated(
                 vec![aborted, self.record(reader)],
                 "a transaction read what an aborted transaction had written",
             ));
         }
-        if writer.place == reader {
+        if writer.index == reader {
             let why = "a transaction read what it wrote only later";
             return Err(self.violated(&[reader], why));
         }
         if whole && !writer.last {
             return Err(self.violated(
-                &[writer.place, reader],
+                &[writer.index, reader],
                 "a transaction read what another wrote in the middle and then overwrote",
             ));
         }
-        self.pairs.push((writer.place, reader));
+        self.pairs.push((writer.index, reader));
         Ok(())
     }
 
     /// The lists that were read of one key must be beginnings of each other; items follow in their
     /// order, and those that nobody read come last.
-    fn list_orders(&mut self) -> Result<(), Committed> {
+    fn list_orders(&mut self) -> Result<(), ReadCommittedResult> {
         for (key, mut lists) in std::mem::take(&mut self.lists) {
             compact_sort::by_number(&mut lists, |(list, _)| list.len() as u64);
             for pair in lists.windows(2) {
@@ -189,7 +192,7 @@ impl Check<'_> {
             let Some((longest, _)) = lists.pop() else { continue };
             let owner = |item: u32| {
                 let all = self.writers.get(&(key, true, item));
-                all.and_then(|all| all.first()).map_or(0, |writer| writer.place)
+                all.and_then(|all| all.first()).map_or(0, |writer| writer.index)
             };
             let owners: Vec<u32> = longest.iter().map(|item| owner(*item)).collect();
             let mut pairs: Vec<(u32, u32)> =
@@ -200,7 +203,7 @@ impl Check<'_> {
                 {
                     if !longest.contains(item) {
                         let committed = all.iter().filter(|writer| !writer.aborted);
-                        pairs.extend(committed.map(|writer| (*newest, writer.place)));
+                        pairs.extend(committed.map(|writer| (*newest, writer.index)));
                     }
                 }
             }
@@ -209,11 +212,11 @@ impl Check<'_> {
         Ok(())
     }
 
-    fn cycle(&self) -> Committed {
+    fn cycle(&self) -> ReadCommittedResult {
         let count = self.compiled.ops.len();
-        let Some(cycle) = relation::circle(count, &self.pairs) else {
-            let order = relation::sorted(count, &self.pairs);
-            return Committed::Holds(order.iter().map(|op| self.record(*op)).collect());
+        let Some(cycle) = relation::find_cycle(count, &self.pairs) else {
+            let order = relation::topological_order(count, &self.pairs);
+            return ReadCommittedResult::Holds(order.iter().map(|op| self.record(*op)).collect());
         };
         self.violated(&cycle, "each of these transactions depends on the others, in a cycle")
     }

@@ -9,36 +9,36 @@
 use stdx::compact_sort;
 
 use crate::history::compile::{Compiled, Op};
-use crate::history::specification::{KeyAct, Whole};
-use crate::search::backtracking::{Claim, Problem};
+use crate::history::specification::{KeyEffect, Outcome};
+use crate::search::backtracking::{Problem, WriteSet};
 use crate::search::relation;
 
 /// The problem of snapshots and commits.
 pub(crate) fn problem(compiled: &Compiled) -> Problem {
     let mut ops: Vec<Op> = Vec::new();
     let mut before = Vec::new();
-    let mut claims: Vec<Claim> = Vec::new();
+    let mut write_sets: Vec<WriteSet> = Vec::new();
     for op in &compiled.ops {
         if !op.mutates() {
             ops.push(op.clone());
-            claims.push(Claim::default());
+            write_sets.push(WriteSet::default());
             continue;
         }
         let mut keys: Vec<u32> =
-            op.steps.iter().filter(|step| step.act.mutates()).map(|step| step.key).collect();
+            op.steps.iter().filter(|step| step.effect.mutates()).map(|step| step.key).collect();
         compact_sort::numbers(&mut keys);
         keys.dedup();
-        let is_written = |step: &&KeyAct| keys.binary_search(&step.key).is_ok();
-        let commit: Vec<KeyAct> = op.steps.iter().filter(is_written).copied().collect();
-        let snapshot: Vec<KeyAct> =
+        let is_written = |step: &&KeyEffect| keys.binary_search(&step.key).is_ok();
+        let commit: Vec<KeyEffect> = op.steps.iter().filter(is_written).copied().collect();
+        let snapshot: Vec<KeyEffect> =
             op.steps.iter().filter(|step| !is_written(step)).copied().collect();
-        let place = ops.len() as u32;
-        ops.push(Op { steps: snapshot, whole: Whole::Done, held: true, ..op.clone() });
+        let index = ops.len() as u32;
+        ops.push(Op { steps: snapshot, outcome: Outcome::Done, is_snapshot: true, ..op.clone() });
         ops.push(Op { steps: commit, ..op.clone() });
-        before.push((place, place + 1));
-        claims.push(Claim { keys: keys.clone(), ends: false });
-        claims.push(Claim { keys, ends: true });
+        before.push((index, index + 1));
+        write_sets.push(WriteSet { keys: keys.clone(), ends: false });
+        write_sets.push(WriteSet { keys, ends: true });
     }
-    let before = relation::saturate(&ops, &compiled.machine, &compiled.start, before);
-    Problem { ops, before, real_time: false, claims, start: compiled.start.clone() }
+    let before = relation::saturate(&ops, &compiled.spec, &compiled.start, before);
+    Problem { ops, before, real_time: false, write_sets, start: compiled.start.clone() }
 }

@@ -3,12 +3,12 @@
 
 use stdx::worded;
 
-use super::anomaly::Wrong;
-use super::finding::{Finding, found};
+use super::anomaly::NonCycleAnomaly;
+use super::finding::{Finding, to_finding};
 use super::graph::{Kind, View};
 use super::isolation::{Base, Isolation, Reach};
 use super::level_check::{ANTI, Judged, Transactions, order_of};
-use super::version_search::{Chain, Conflict, Versions};
+use super::version_search::{Chain, Conflict, VersionSearch};
 
 const REACHES: [Reach; 3] = [Reach::Nothing, Reach::Session, Reach::Time];
 
@@ -31,7 +31,10 @@ impl Finding {
 
 impl Transactions<'_> {
     /// Judges a level over all orders of versions; `None` if that stays open.
-    pub(super) fn judge_unordered(&self, Isolation { base, reach }: Isolation) -> Option<Judged> {
+    pub(super) fn check_unknown_order(
+        &self,
+        Isolation { base, reach }: Isolation,
+    ) -> Option<Judged> {
         if matches!(base, Base::MonotonicAtomicView | Base::ReadAtomic) {
             return Some(self.atomic(Isolation { base, reach }));
         }
@@ -51,14 +54,16 @@ impl Transactions<'_> {
 
     /// True if whatever keeps one order keeps the other.
     pub(super) fn implies(&self, one: Reach, other: Reach) -> bool {
-        one >= other && (self.graph.is_timely || (one, other) != (Reach::Time, Reach::Session))
+        one >= other
+            && (self.graph.sessions_follow_time || (one, other) != (Reach::Time, Reach::Session))
     }
 
     fn search(&self, view: View, chains: &[Chain]) -> Result<Vec<u32>, Option<Conflict>> {
         if !self.pay_for_passes() {
             return Err(None);
         }
-        let mut versions = Versions::new(&self.observed, &self.graph, view, chains).ok_or(None)?;
+        let mut versions =
+            VersionSearch::new(&self.observed, &self.graph, view, chains).ok_or(None)?;
         self.within(versions.steps, |steps| {
             versions.steps = *steps;
             let found = versions.search();
@@ -80,15 +85,16 @@ impl Transactions<'_> {
             })
             .unwrap_or((asked, conflict));
         let known = view_of(Base::ReadCommitted, reach);
-        let ranks = Versions::new(&self.observed, &self.graph, known, &[])?.ranks;
+        let ranks = VersionSearch::new(&self.observed, &self.graph, known, &[])?.ranks;
         let mut edges = Vec::new();
         for [one, other] in &conflict.pairs {
             let is_first = ranks[one.first as usize] < ranks[other.first as usize];
             edges.extend(if is_first { one.before(other) } else { other.before(one) });
         }
-        let (wrong, circle) = self.broken(&self.graph.with_edges(&edges), base, reach).ok()??;
-        let wrong = Wrong { by: conflict.transactions, ..wrong };
-        let mut finding = found(self.history, &self.observed, &wrong, &circle, reach);
+        let (non_cycle, cycle) =
+            self.forbidden_cycle(&self.graph.with_edges(&edges), base, reach).ok()??;
+        let non_cycle = NonCycleAnomaly { by: conflict.transactions, ..non_cycle };
+        let mut finding = to_finding(self.history, &self.observed, &non_cycle, &cycle, reach);
         // Another order may have a milder circle, so only what was proved of all orders is excluded.
         finding.excludes.retain(|level| level.base == base || level.base >= Base::RepeatableRead);
         Some(finding.in_every_order())

@@ -12,7 +12,7 @@ use std::collections::BinaryHeap;
 use stdx::compact_sort::{self, pair};
 
 use super::graph::{Edge, Graph, Kind, View};
-use super::inference::{NOBODY, Observed};
+use super::inference::{NO_TRANSACTION, Observations};
 
 /// The steps of one search: so many, and so many more for each transaction.
 const STEPS: u64 = 5_000_000;
@@ -20,7 +20,7 @@ const STEPS_EACH: u64 = 2_000;
 /// The steps that a choice counts for, which bounds their memory too.
 const CHOICE_STEPS: u64 = 200;
 /// In the place of a choice: the edge is in the graph itself.
-const GIVEN: u32 = u32::MAX;
+const NO_CHOICE: u32 = u32::MAX;
 
 /// Versions of a key that follow each other directly.
 #[derive(Clone)]
@@ -36,7 +36,7 @@ pub(super) struct Chain {
 
 impl Chain {
     /// The chains of all keys, by key. No two writers may have read the same version.
-    pub fn all(observed: &Observed) -> Vec<Chain> {
+    pub fn all(observed: &Observations) -> Vec<Chain> {
         let mut reads: Vec<_> = observed.reads.iter().collect();
         compact_sort::by_number(&mut reads, |read| pair(read.key, read.writer));
         let reads_of = |key: u32, writer: u32| {
@@ -45,8 +45,9 @@ impl Chain {
         };
         let mut chains = Vec::new();
         for (key, about) in (0..).zip(&observed.keys).filter(|(_, key)| key.others.len() > 1) {
-            let next = |writer| reads_of(key, writer).find(|read| read.claims).map(|read| read.by);
-            let initial = next(about.order.last().copied().unwrap_or(NOBODY));
+            let next =
+                |writer| reads_of(key, writer).find(|read| read.precedes_write).map(|read| read.by);
+            let initial = next(about.order.last().copied().unwrap_or(NO_TRANSACTION));
             let mut followers: Vec<u32> = about.others.iter().filter_map(|by| next(*by)).collect();
             compact_sort::numbers(&mut followers);
             for &first in about.others.iter().filter(|by| followers.binary_search(by).is_err()) {
@@ -105,14 +106,14 @@ struct Choice {
     guesses: Vec<u32>,
     is_withdrawn: bool,
     /// The circle that ruled out the opposite.
-    reason: Circle,
+    reason: Cycle,
 }
 
 /// The nodes of a circle, each with the choice that made the edge which leaves it.
-type Circle = Vec<(u32, u32)>;
+type Cycle = Vec<(u32, u32)>;
 
 /// A search in one view of the graph, which has no circle by itself.
-pub(super) struct Versions<'a> {
+pub(super) struct VersionSearch<'a> {
     graph: &'a Graph,
     view: View,
     chains: &'a [Chain],
@@ -123,14 +124,14 @@ pub(super) struct Versions<'a> {
     chosen: Vec<Vec<(u32, u32)>>,
     choices: Vec<Choice>,
     /// By node, the node and choice from which the current walk reached it.
-    came: Vec<Option<(u32, u32)>>,
+    parents: Vec<Option<(u32, u32)>>,
     pub steps: u64,
 }
 
-impl<'a> Versions<'a> {
+impl<'a> VersionSearch<'a> {
     /// Orders the nodes as closely to real time as the graph allows; `None` if the view has a circle.
     pub fn new(
-        observed: &Observed,
+        observed: &Observations,
         graph: &'a Graph,
         view: View,
         chains: &'a [Chain],
@@ -138,7 +139,7 @@ impl<'a> Versions<'a> {
         let count = graph.nodes(view) as usize;
         let entry = |node: u32| {
             let is_snapshot = view.is_split && node.is_multiple_of(2);
-            let transaction = observed.transactions.get(Graph::place(view, node) as usize);
+            let transaction = observed.transactions.get(Graph::vertex(view, node) as usize);
             let moment = transaction
                 .map_or(0, |one| one.returned.filter(|_| !is_snapshot).unwrap_or(one.call));
             Reverse((moment, node))
@@ -162,7 +163,7 @@ impl<'a> Versions<'a> {
                 }
             }
         }
-        (order.len() == count).then(|| Versions {
+        (order.len() == count).then(|| VersionSearch {
             graph,
             view,
             chains,
@@ -170,7 +171,7 @@ impl<'a> Versions<'a> {
             ranks,
             chosen: vec![Vec::new(); count],
             choices: Vec::new(),
-            came: vec![None; count],
+            parents: vec![None; count],
             steps: STEPS + STEPS_EACH * u64::from(graph.transactions),
         })
     }
@@ -251,8 +252,8 @@ impl<'a> Versions<'a> {
     }
 
     /// Adds the edges of a choice that still stands, up to the first that would close a circle.
-    fn add_edges(&mut self, choice: u32) -> Option<Circle> {
-        if !stands(&self.choices, choice) {
+    fn add_edges(&mut self, choice: u32) -> Option<Cycle> {
+        if !is_in_force(&self.choices, choice) {
             return None;
         }
         let chains = self.chains;
@@ -260,8 +261,8 @@ impl<'a> Versions<'a> {
             self.choices[choice as usize].chains.map(|chain| &chains[chain as usize]);
         for edge in one.before(other) {
             let Some((from, to)) = self.ends(edge) else { continue };
-            if let Some(circle) = self.reorder(from, to, choice) {
-                return Some(circle);
+            if let Some(cycle) = self.reorder(from, to, choice) {
+                return Some(cycle);
             }
             self.chosen[from as usize].push((to, choice));
         }
@@ -269,50 +270,50 @@ impl<'a> Versions<'a> {
     }
 
     /// Moves `to`, and all that it leads to, behind `from`; the circle if it leads to `from` itself.
-    fn reorder(&mut self, from: u32, to: u32, choice: u32) -> Option<Circle> {
+    fn reorder(&mut self, from: u32, to: u32, choice: u32) -> Option<Cycle> {
         let (low, high) = (self.ranks[to as usize], self.ranks[from as usize]);
         if low > high {
             return None;
         }
-        self.came[to as usize] = Some((from, choice));
+        self.parents[to as usize] = Some((from, choice));
         let (mut reached, mut at) = (vec![to], 0);
-        while at < reached.len() && self.came[from as usize].is_none() {
+        while at < reached.len() && self.parents[from as usize].is_none() {
             let node = reached[at];
             at += 1;
-            self.chosen[node as usize].retain(|(_, choice)| stands(&self.choices, *choice));
-            let given = self.graph.targets(self.view, node).map(|next| (next, GIVEN));
+            self.chosen[node as usize].retain(|(_, choice)| is_in_force(&self.choices, *choice));
+            let given = self.graph.targets(self.view, node).map(|next| (next, NO_CHOICE));
             for (next, choice) in given.chain(self.chosen[node as usize].iter().copied()) {
                 self.steps = self.steps.saturating_sub(1);
-                if self.ranks[next as usize] <= high && self.came[next as usize].is_none() {
-                    self.came[next as usize] = Some((node, choice));
+                if self.ranks[next as usize] <= high && self.parents[next as usize].is_none() {
+                    self.parents[next as usize] = Some((node, choice));
                     reached.push(next);
                 }
             }
         }
-        let back = |&(node, _): &(u32, u32)| self.came[node as usize].filter(|_| node != from);
-        let circle: Circle = std::iter::successors(self.came[from as usize], back).collect();
-        if circle.is_empty() {
+        let back = |&(node, _): &(u32, u32)| self.parents[node as usize].filter(|_| node != from);
+        let cycle: Cycle = std::iter::successors(self.parents[from as usize], back).collect();
+        if cycle.is_empty() {
             self.steps = self.steps.saturating_sub(u64::from(high - low) / 4);
             let window = self.order[low as usize..=high as usize].iter();
             let (mut kept, moved): (Vec<u32>, Vec<u32>) =
-                window.partition(|node| self.came[**node as usize].is_none());
+                window.partition(|node| self.parents[**node as usize].is_none());
             kept.extend(moved);
             for (rank, node) in (low..).zip(kept) {
                 (self.order[rank as usize], self.ranks[node as usize]) = (node, rank);
             }
         }
-        reached.iter().for_each(|node| self.came[*node as usize] = None);
-        (!circle.is_empty()).then_some(circle)
+        reached.iter().for_each(|node| self.parents[*node as usize] = None);
+        (!cycle.is_empty()).then_some(cycle)
     }
 
     /// Collects all that a circle without guesses rests on.
-    fn conflict(&self, mut open: Circle) -> Conflict {
+    fn conflict(&self, mut open: Cycle) -> Conflict {
         let mut conflict = Conflict { pairs: Vec::new(), transactions: Vec::new() };
         let mut is_seen = vec![false; self.choices.len()];
         while let Some((node, choice)) = open.pop() {
-            let place = Graph::place(self.view, node);
-            conflict.transactions.extend((place < self.graph.transactions).then_some(place));
-            if choice != GIVEN && !std::mem::replace(&mut is_seen[choice as usize], true) {
+            let vertex = Graph::vertex(self.view, node);
+            conflict.transactions.extend((vertex < self.graph.transactions).then_some(vertex));
+            if choice != NO_CHOICE && !std::mem::replace(&mut is_seen[choice as usize], true) {
                 let Choice { chains, reason, .. } = &self.choices[choice as usize];
                 let chains = chains.map(|chain| self.chains[chain as usize].clone());
                 conflict
@@ -342,6 +343,6 @@ impl<'a> Versions<'a> {
 }
 
 /// True if no guess that a choice rests on is withdrawn.
-fn stands(choices: &[Choice], choice: u32) -> bool {
+fn is_in_force(choices: &[Choice], choice: u32) -> bool {
     choices[choice as usize].guesses.iter().all(|guess| !choices[*guess as usize].is_withdrawn)
 }

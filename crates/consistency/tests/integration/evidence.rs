@@ -15,9 +15,9 @@ fn edn(operations: &str) -> String {
             panic!()
         };
         let (function, end) = function.split_once('!').unwrap_or((function, "ok"));
-        let asked = if ["read", "dequeue", "drain"].contains(&function) { "nil" } else { value };
+        let request = if ["read", "dequeue", "drain"].contains(&function) { "nil" } else { value };
         format!(
-            "{{:process {process} :type :invoke :f :{function} :value {asked}}}\n\
+            "{{:process {process} :type :invoke :f :{function} :value {request}}}\n\
              {{:process {process} :type :{end} :f :{function} :value {value}}}\n"
         )
     });
@@ -161,7 +161,7 @@ fn times_that_rule_out_the_order_of_the_file_are_refused() {
 fn a_return_is_checked_or_refused_whatever_it_says() {
     let (misplaced, other) =
         ("line 2: expected the result in", "line 2: expected the value of the call");
-    for (function, asked, told, expected) in [
+    for (function, request, response, expected) in [
         ("read", "nil", "7 :value nil", "line 2: expected each field once, found `value` twice"),
         ("read", "nil", "nil :val 7", misplaced),
         ("read", "nil", "[] :items [7]", misplaced),
@@ -177,13 +177,13 @@ fn a_return_is_checked_or_refused_whatever_it_says() {
     ] {
         let event =
             |kind, value| format!("{{:process 0 :type :{kind} :f :{function} :value {value}}}\n");
-        says(&(event("invoke", asked) + &event("ok", told)), "", expected);
+        says(&(event("invoke", request) + &event("ok", response)), "", expected);
     }
     says(&transactions("0 [:w :x 1]; 1 [:r :x nil]"), "list-append", "line 1: expected :append");
     says(&transactions("0 [:append :x 1]; 1 [:r :x nil]"), "rw-register", "line 1: expected :w");
     says(&edn("0 enqueue 1; 1 drain [1]").replace('}', " :key 5}"), "total-queue", "holds");
-    let asked = r#"{"client":1,"call":0,"return":1,"do":"contains","value":1,"present":true}"#;
-    says(asked, "set-full", "line 1: expected add or read-all");
+    let request = r#"{"client":1,"call":0,"return":1,"do":"contains","value":1,"present":true}"#;
+    says(request, "set-full", "line 1: expected add or read-all");
 }
 
 #[test]

@@ -6,8 +6,8 @@ use consistency::report::{Judging, VerdictView};
 use consistency::{Bounds, Limits, Model, Verdict, judge};
 
 /// A call and its return by one process, in EDN.
-fn done(process: u32, function: &str, asked: &str, told: &str) -> String {
-    event(process, "invoke", function, asked) + &event(process, "ok", function, told)
+fn done(process: u32, function: &str, request: &str, response: &str) -> String {
+    event(process, "invoke", function, request) + &event(process, "ok", function, response)
 }
 
 fn event(process: u32, kind: &str, function: &str, value: &str) -> String {

@@ -7,9 +7,9 @@ use consistency::transactions::{BASES, Base, Isolation, Judged, Reach, Transacti
 use consistency::{Answer, Command, History, Limits, Model, Object, Record, Step, Text, judge};
 
 /// Numbers that look random and are always the same.
-struct Draw(u64);
+struct Rng(u64);
 
-impl Draw {
+impl Rng {
     fn below(&mut self, most: usize) -> usize {
         self.0 =
             self.0.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
@@ -24,19 +24,19 @@ fn item(transaction: usize, number: usize) -> Text {
 }
 
 /// Transactions that append to two lists and read them, each read at any moment of some order of the items.
-fn drawn(seed: u64) -> History {
-    let mut draw = Draw(seed.wrapping_mul(0x9E37_79B9_7F4A_7C15));
-    let count = 2 + draw.below(3);
+fn random_history(seed: u64) -> History {
+    let mut rng = Rng(seed.wrapping_mul(0x9E37_79B9_7F4A_7C15));
+    let count = 2 + rng.below(3);
     let mut steps: Vec<Vec<Step>> = vec![Vec::new(); count];
     let mut orders = [Vec::new(), Vec::new()];
     for (at, steps) in steps.iter_mut().enumerate() {
-        for number in 0..1 + draw.below(3) {
-            let key = draw.below(2);
-            if draw.below(2) == 0 {
+        for number in 0..1 + rng.below(3) {
+            let key = rng.below(2);
+            if rng.below(2) == 0 {
                 steps.push(Step::Append(KEYS[key].into(), item(at, number)));
-                let place = draw.below(orders[key].len() + 1);
+                let place = rng.below(orders[key].len() + 1);
                 // The appends of one transaction stay in their order, mostly.
-                let place = if draw.below(8) == 0 { place } else { orders[key].len() };
+                let place = if rng.below(8) == 0 { place } else { orders[key].len() };
                 orders[key].insert(place, item(at, number));
             } else {
                 steps.push(Step::ReadList(KEYS[key].into(), None));
@@ -46,7 +46,7 @@ fn drawn(seed: u64) -> History {
     let mut moment = 0;
     let mut history = History::default();
     for (at, mut steps) in steps.into_iter().enumerate() {
-        let answer = match draw.below(12) {
+        let answer = match rng.below(12) {
             0 => Answer::Aborted,
             1 => Answer::Unknown,
             _ => Answer::Done,
@@ -63,17 +63,17 @@ fn drawn(seed: u64) -> History {
                 .collect();
             let order = &orders[usize::from(&**key == "y")];
             let others: Vec<&Text> = order.iter().filter(|item| !own.contains(item)).collect();
-            let seen = draw.below(others.len() + 1);
+            let seen = rng.below(others.len() + 1);
             let items = others[..seen].iter().map(|item| (*item).clone()).chain(own);
             *found = (answer == Answer::Done).then(|| items.collect());
         }
-        let (client, session) = (draw.below(2) as u32, at as u32);
-        moment += draw.below(3) as u64;
+        let (client, session) = (rng.below(2) as u32, at as u32);
+        moment += rng.below(3) as u64;
         // A client stays in its session if its last call has returned.
         let last = history.records.iter().rfind(|record| record.client == client);
         let last = last.filter(|record| record.returned.is_some_and(|end| end < moment));
         let session = last.map_or(session, |record| record.session);
-        let returned = (answer != Answer::Unknown).then(|| moment + 1 + draw.below(6) as u64);
+        let returned = (answer != Answer::Unknown).then(|| moment + 1 + rng.below(6) as u64);
         let (key, command) = (Text::default(), Command::Transaction(steps));
         history.records.push(Record {
             client,
@@ -126,7 +126,7 @@ fn closed(mut relation: Relation) -> Relation {
     relation
 }
 
-fn has_circle(relation: &Relation) -> bool {
+fn has_cycle(relation: &Relation) -> bool {
     let closed = closed(relation.clone());
     (0..closed.len()).any(|one| closed[one][one])
 }
@@ -220,13 +220,13 @@ fn satisfies(
         }
     }
     let depends = union(&union(&ww, &wr), &time);
-    if has_circle(&union(&ww, &time)) {
+    if has_cycle(&union(&ww, &time)) {
         return false;
     }
     if level.base == Base::ReadUncommitted {
         return true;
     }
-    if has_circle(&depends) {
+    if has_cycle(&depends) {
         return false;
     }
     let writes = |one: usize| {
@@ -260,10 +260,10 @@ fn satisfies(
             })
         }),
         Base::ParallelSnapshotIsolation => {
-            let circles = after(&closed(depends), &rw);
-            (0..count).all(|one| !circles[one][one])
+            let cycles = after(&closed(depends), &rw);
+            (0..count).all(|one| !cycles[one][one])
         }
-        Base::SnapshotIsolation => !has_circle(&union(&depends, &after(&depends, &rw))),
+        Base::SnapshotIsolation => !has_cycle(&union(&depends, &after(&depends, &rw))),
         Base::UpdateSerializable => {
             let whole = union(&depends, &rw);
             let without = |reader: Option<usize>| {
@@ -274,11 +274,11 @@ fn satisfies(
                         *cell &= is_in(from) && is_in(to);
                     }
                 }
-                !has_circle(&part)
+                !has_cycle(&part)
             };
             without(None) && (0..count).all(|reader| writes(reader) || without(Some(reader)))
         }
-        Base::RepeatableRead | Base::Serializable => !has_circle(&union(&depends, &rw)),
+        Base::RepeatableRead | Base::Serializable => !has_cycle(&union(&depends, &rw)),
     }
 }
 
@@ -323,7 +323,7 @@ fn is_allowed(history: &History, level: Isolation) -> bool {
 fn levels_are_judged_as_defined() {
     let mut counts = std::collections::BTreeMap::new();
     for seed in 0..1_500 {
-        let history = drawn(seed);
+        let history = random_history(seed);
         let transactions = Transactions::new(&history).unwrap();
         let mut excluded = std::collections::BTreeSet::<Isolation>::new();
         for (base, name) in BASES {
@@ -373,7 +373,7 @@ fn levels_are_judged_as_defined() {
 fn snapshots_that_follow_sessions_are_causal() {
     let level = Isolation::of("strong-session-snapshot-isolation").unwrap();
     let mut count = 0;
-    for history in (0..1_500).map(drawn) {
+    for history in (0..1_500).map(random_history) {
         if matches!(Transactions::new(&history).unwrap().judge(level), Judged::Holds(_)) {
             let causal = judge(&history, Object::Bank, Model::Causal, Limits::default());
             assert_ne!(causal.holds(), Some(false), "{history:#?}");
@@ -384,7 +384,7 @@ fn snapshots_that_follow_sessions_are_causal() {
 }
 
 /// A history that no graph is made of: it has a transfer of nothing.
-fn sought(history: &History) -> History {
+fn forcing_search(history: &History) -> History {
     let mut history = history.clone();
     let nothing = Step::Transfer("a".into(), "b".into(), 0);
     let last =
@@ -414,10 +414,12 @@ fn the_graph_says_what_the_search_says() {
     ];
     let mut counts = [0, 0];
     for seed in 5_000..6_500 {
-        let history = drawn(seed);
+        let history = random_history(seed);
         for model in MODELS {
             let holds = |history| judge(history, Object::Bank, model, Limits::default()).holds();
-            if let (Some(found), Some(expected)) = (holds(&history), holds(&sought(&history))) {
+            if let (Some(found), Some(expected)) =
+                (holds(&history), holds(&forcing_search(&history)))
+            {
                 assert_eq!(found, expected, "{seed} {model:?}\n{history:#?}");
                 counts[usize::from(found)] += 1;
             }

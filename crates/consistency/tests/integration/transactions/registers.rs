@@ -85,7 +85,7 @@ fn compare(history: &History) -> bool {
         assert!(is_right, "{}: {judged:?}\n{history:?}", level.name());
     }
     for model in [Model::StrictSerializable, Model::Serializable, Model::SnapshotIsolation] {
-        let found = judge(&sought(history), Object::Bank, model, Limits::default()).holds();
+        let found = judge(&forcing_search(history), Object::Bank, model, Limits::default()).holds();
         assert_eq!(
             found,
             Isolation::of_model(model).map(|level| allowed.contains(&level)),
@@ -128,35 +128,31 @@ mod long {
 
 #[test]
 fn drawn_histories_are_judged_as_defined() {
-    let mut draw = Draw(1);
+    let mut rng = Rng(1);
     // With fewer reads, fewer histories break by their reads alone.
     let mut choose =
-        |most: usize| if most > 2 && draw.below(3) == 0 { most - 1 } else { draw.below(most) };
+        |most: usize| if most > 2 && rng.below(3) == 0 { most - 1 } else { rng.below(most) };
     let searched = (0..500).filter(|number| compare(&chosen(3 + number % 2, &mut choose))).count();
     assert!(searched >= 5, "{searched}");
 }
 
 /// A store with snapshot isolation, whose snapshots are up to `lag` commits old. Ten calls overlap.
 fn snapshots(count: usize, lag: usize, seed: u64) -> History {
-    let (mut draw, mut history) = (Draw(seed), History::default());
+    let (mut rng, mut history) = (Rng(seed), History::default());
     let mut writers = vec![Vec::new(); 8];
     for at in 0..count {
-        let (snapshot, first) = (at.saturating_sub(draw.below(lag + 1)), draw.below(8));
+        let (snapshot, first) = (at.saturating_sub(rng.below(lag + 1)), rng.below(8));
         let steps = (first..first + 3).map(|key| {
             let (name, writers) = (item(key % 8, 0), &mut writers[key % 8]);
             let seen = writers.iter().rfind(|writer| **writer < snapshot);
-            if seen != writers.last() || draw.below(2) == 0 {
+            if seen != writers.last() || rng.below(2) == 0 {
                 return Step::Read(name, Some(seen.map(|writer| item(*writer, 0))));
             }
             writers.push(at);
             Step::Write(name, Some(item(at, 0)))
         });
         let steps = steps.collect();
-        history.records.push(committed(
-            at % 20,
-            (at + draw.below(9), at + 9 + draw.below(9)),
-            steps,
-        ));
+        history.records.push(committed(at % 20, (at + rng.below(9), at + 9 + rng.below(9)), steps));
     }
     history
 }
