@@ -1,6 +1,8 @@
-//! Invariants of the histories of some tests, whatever the model: the sum of all accounts, the bounds of a
-//! counter, the order in which writes come into sight. The rules are those of Jepsen's checkers for the
-//! tests of these names; each takes about n log n. None holds of a history that could not have broken it.
+//! Decides the invariants of particular workloads, such as a bank's constant total, independently of
+//! any model.
+//!
+//! Source: Jepsen's checkers for the same workloads. Cost: O(n log n) in the size of the history. A
+//! history that could not have violated an invariant is reported as not applicable.
 
 use stdx::{Phrase, compact_sort, phrase};
 
@@ -9,38 +11,40 @@ use crate::history::label::client_phrase;
 use crate::history::{Answer, Command, History, Record, Step, Text};
 use crate::verdict::{Verdict, Violation};
 
-/// A property that one kind of test asks of its histories.
+/// A correctness condition of a particular Jepsen or Maelstrom workload.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Invariant {
-    /// All accounts that one read finds hold the same together, and none less than nothing.
+    /// Bank: every read of all accounts finds the same total, and no negative balance.
     Total,
-    /// A counter is read between what had certainly been added and what may have been.
+    /// Counter: every read lies within the bounds given by the acknowledged and the attempted additions.
     Counter,
-    /// An item that was once there is there in the last reads; of a queue, it comes out.
+    /// No added item is lost: the final read of a set contains it, or a queue eventually returns it.
     Lasting,
-    /// No id is given twice.
+    /// No generated id is returned twice.
     Unique,
-    /// Of two reads of the same keys one saw all writes that the other saw.
+    /// No long fork: of two reads of the same keys, one saw all the writes that the other saw.
     Unforked,
-    /// A read that misses a write misses those behind it, too.
+    /// Jepsen's `sequential` workload: a read that sees a client's write also sees that client's
+    /// earlier writes.
     Gapless,
-    /// A read that sees a write sees those that had returned when it was called.
+    /// Jepsen's `comments` workload: a read that sees a write also sees all writes that returned before
+    /// that write began.
     Foregone,
 }
 
-/// The numbers that a test was run with.
+/// The workload parameters that invariants depend on.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Bounds {
-    /// The sum of all accounts; that of the first read where it is not given.
+    /// The expected sum of all accounts; `None` takes the sum from the first read.
     pub total: Option<i64>,
-    /// True if an account may hold less than nothing.
+    /// True if negative balances are allowed.
     pub negative: bool,
-    /// The number of keys that are read together; any where it is not given.
+    /// The number of keys in each read of the long-fork workload; `None` accepts any number.
     pub group: Option<usize>,
 }
 
 impl Invariant {
-    /// Judges a history. Counters, sets, queues and banks under several keys are judged one by one.
+    /// Checks this invariant. Counters, sets, queues and banks under different keys are checked separately.
     pub fn judge(self, history: &History, bounds: &Bounds) -> Verdict {
         let records = &history.records;
         if self == Invariant::Unique || records.iter().all(|record| record.key == records[0].key) {
@@ -56,7 +60,7 @@ impl Invariant {
                 holds @ Verdict::Holds(_) if verdict == Verdict::NotApplicable(NO_WRITE) => {
                     verdict = holds
                 }
-                // One key with a write is evidence enough, as long as all were read.
+                // A key that was read but never written does not make the whole history inconclusive.
                 Verdict::Holds(_) | Verdict::NotApplicable(NO_WRITE) => {}
                 Verdict::Violated(mut violation) => {
                     violation.culprits.iter_mut().for_each(|at| *at = indices[*at as usize]);
@@ -88,7 +92,7 @@ impl Invariant {
     }
 }
 
-/// `Err` is what keeps an invariant from holding.
+/// `Ok` if an invariant holds; otherwise the verdict, which is a violation or inconclusive.
 type CheckResult = Result<(), Verdict>;
 
 fn violated(history: &History, mut culprits: Vec<u32>, why: Phrase) -> CheckResult {
@@ -100,14 +104,15 @@ fn violated(history: &History, mut culprits: Vec<u32>, why: Phrase) -> CheckResu
     Err(Verdict::Violated(Violation { culprits, at, explanation, ..Violation::default() }))
 }
 
-/// The end of a check that found nothing wrong: it holds only if something could have been.
+/// Passes if the history could have shown a violation; otherwise the check is not applicable, for the
+/// given reason.
 fn require_evidence(has_evidence: bool, otherwise: &'static str) -> CheckResult {
     if has_evidence { Ok(()) } else { Err(Verdict::NotApplicable(otherwise)) }
 }
 
 const UNSEEN: &str = "no read found any item";
 
-/// The operations that returned.
+/// The operations that returned, each with its index and return time.
 fn returned(history: &History) -> impl Iterator<Item = (u32, u64, &Record)> {
     let end = |(index, record): (u32, &'_ Record)| record.returned.map(|end| (index, end));
     (0..).zip(&history.records).filter_map(move |(index, record)| {
@@ -133,7 +138,7 @@ fn check_bank(history: &History, bounds: &Bounds) -> CheckResult {
             continue;
         };
         let mut sum = 0_i64;
-        // A read that found no account has no steps.
+        // A read that returned no accounts is recorded as a transaction without steps.
         let mut is_read = steps.is_empty();
         for step in steps {
             let Step::Read(key, Some(value)) = step else { continue };
@@ -193,14 +198,14 @@ fn check_bank(history: &History, bounds: &Bounds) -> CheckResult {
     let mut writers = history.records.iter().filter(
         |record| matches!(&record.command, Command::Transaction(steps) if steps.iter().any(is_write)),
     );
-    // A given total is an initial value, of which reads alone are evidence.
+    // If the user gave the expected total, reads can be checked against it even without any transfer.
     let is_of_initial = bounds.total.is_some() && writers.clone().next().is_none();
     let is_moved =
         writers.any(|record| !matches!(record.answer, Answer::Aborted | Answer::Refused));
     require_evidence(is_moved || is_of_initial, NO_WRITE)
 }
 
-/// Sums of amounts by moments: of those up to each of them.
+/// Times in ascending order, each with the sum of all amounts up to that time.
 struct PrefixSums(Vec<(u64, i64)>);
 
 impl PrefixSums {
@@ -214,7 +219,7 @@ impl PrefixSums {
         PrefixSums(amounts)
     }
 
-    /// The sum of what lies before a moment.
+    /// The sum of the amounts strictly before this time.
     fn before(&self, moment: u64) -> i64 {
         let count = self.0.partition_point(|(other, _)| *other < moment);
         count.checked_sub(1).map_or(0, |last| self.0[last].1)
@@ -230,7 +235,8 @@ fn check_counter(history: &History) -> CheckResult {
             continue;
         }
         let Some(amount) = integer(Some(amount)) else { return Err(NO_NUMBER) };
-        // An addition that may have happened counts for one of the bounds.
+        // An unacknowledged increment raises only the upper bound, and an unacknowledged decrement
+        // lowers only the lower bound.
         let side = usize::from(amount > 0);
         called[side].push((record.call, amount));
         if let Some(end) = record.returned {
@@ -286,7 +292,7 @@ fn check_unique_ids(history: &History) -> CheckResult {
     }
 }
 
-/// The added items, by their text: the places of the additions.
+/// The items added to a set, sorted, each with the index of the record that added it.
 struct Additions<'a>(Vec<(&'a Text, u32)>);
 
 impl<'a> Additions<'a> {
@@ -301,13 +307,13 @@ impl<'a> Additions<'a> {
         Additions(all)
     }
 
-    /// The place of an item in this list.
+    /// The position of an item among the sorted additions; `None` if it was never added.
     fn index(&self, item: &Text) -> Option<usize> {
         self.0.binary_search_by(|(other, _)| (*other).cmp(item)).ok()
     }
 }
 
-/// The reads of all items, with their places.
+/// The completed reads of a whole set, each with its record index and its items.
 fn reads(history: &History) -> impl Iterator<Item = (u32, &Record, &Vec<Text>)> {
     returned(history).filter_map(|(index, _, record)| match (&record.command, &record.answer) {
         (Command::ReadAll, Answer::Items(items)) => Some((index, record, items)),
@@ -329,7 +335,7 @@ fn check_set(history: &History) -> CheckResult {
         return Err(UNREAD);
     }
     compact_sort::by_number(&mut all, |(_, record, _)| record.call);
-    // For each item the first moment at which it was known, and the last read that has it.
+    // For each item, the earliest time at which its addition was acknowledged or a read returned it.
     let mut known: Vec<u64> = additions
         .0
         .iter()
@@ -347,8 +353,7 @@ fn check_set(history: &History) -> CheckResult {
             known[at] = known[at].min(record.returned.unwrap_or(u64::MAX));
         }
     }
-    // An item is lost if the last read that was called after it was known, and all from some read on, lack
-    // it. So the last read alone tells.
+    // Stale reads are allowed, so an item counts as lost only if the final read lacks it.
     let Some((last, record, _)) = all.last() else { return Ok(()) };
     for (at, (item, index)) in additions.0.iter().enumerate() {
         if seen[at] < all.len() as u32 && known[at] < record.call {
@@ -361,8 +366,8 @@ fn check_set(history: &History) -> CheckResult {
     require_evidence(seen.contains(&(all.len() as u32)), UNSEEN)
 }
 
-/// Every item whose enqueue was acknowledged comes out, and none that nobody tried to enqueue. An item may
-/// come out several times.
+/// Checks that every acknowledged enqueue is dequeued, and that every dequeued item has an attempted
+/// enqueue. Duplicate deliveries are allowed.
 fn check_queue(history: &History) -> CheckResult {
     let item = |(index, record): (u32, &'_ Record)| match (&record.command, &record.answer) {
         (Command::Enqueue(item), _) | (Command::Dequeue, Answer::Found(Some(item))) => {
@@ -409,7 +414,7 @@ fn check_comments(history: &History) -> CheckResult {
         }
         compact_sort::numbers(&mut found);
         found.dedup();
-        // Whatever had returned when the last of them was called must be there.
+        // The read must contain every write that returned before the latest write it saw was called.
         let latest = found.iter().max_by_key(|at| call(additions.0[**at as usize].1));
         let Some((seen, latest)) = latest.map(|at| additions.0[*at as usize]) else { continue };
         let must = &ends[..ends.partition_point(|(end, _)| *end < call(latest))];
@@ -452,7 +457,7 @@ fn check_sequential(history: &History) -> CheckResult {
     require_evidence(has_items(history), UNSEEN)
 }
 
-/// A read of several keys: the keys, those that had been written, and who read them.
+/// A read of several keys: all keys read, the keys that had a value, and the read's record index.
 type Group<'a> = (Vec<&'a Text>, Vec<&'a Text>, u32);
 
 fn check_long_fork(history: &History, bounds: &Bounds) -> CheckResult {

@@ -1,76 +1,77 @@
-//! The consistency models by name, what each one says, which implies which, and which can be kept
-//! while the network is cut.
+//! The consistency models: their definitions, their implications, and their availability during a
+//! network partition.
 //!
-//! The definitions are per-client views (Ahamad et al. 1995; Terry et al. 1994): a model says which
-//! operations a client's view holds and which pairs must stay in order. So a model that asks for
-//! more pairs implies one that asks for fewer, and the map below can be tested.
+//! The weaker models are defined by per-session views (Ahamad et al. 1995; Terry et al. 1994): each
+//! session needs an order of operations that respects certain pairs. A model that requires more pairs
+//! implies one that requires fewer.
 
 /// A consistency model.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 #[repr(u8)]
 pub enum Model {
-    /// One legal order that respects real time.
+    /// One order of all operations explains every result and respects real time.
     Linearizable,
-    /// One legal order that respects sessions.
+    /// One order of all operations explains every result and respects each session's order.
     Sequential,
-    /// A legal view for each session that respects causes.
+    /// Each session sees the writes in some order that puts causes before their effects.
     Causal,
-    /// A legal view for each session that respects sessions.
+    /// Each session sees the writes in some order that respects every session's own order.
     Pram,
-    /// Views in which a session's writes come before its later reads.
+    /// A session's reads reflect its own earlier writes.
     ReadYourWrites,
-    /// Views in which a session's reads stay in order.
+    /// A session never reads an older state than it has read before.
     MonotonicReads,
-    /// Views in which every session's writes stay in order.
+    /// Everyone sees each session's writes in the order in which it issued them.
     MonotonicWrites,
-    /// Views in which a write comes after those that its session had read.
+    /// Everyone sees a write after the writes that its session had read before.
     WritesFollowReads,
-    /// Replicas agree in the end.
+    /// Once writes stop, the final reads of all sessions agree.
     Eventual,
     /// Replicas that received the same updates agree.
     StrongEventual,
-    /// One legal order of transactions that respects real time.
+    /// One serial order of transactions explains every result and respects real time.
     StrictSerializable,
-    /// One legal order of transactions.
+    /// One serial order of transactions explains every result.
     Serializable,
-    /// Transactions read one snapshot, and of two that write one key at a time one aborts.
+    /// Each transaction reads from one snapshot, and concurrent transactions cannot both commit writes
+    /// to the same key.
     SnapshotIsolation,
-    /// Transactions read only what others committed.
+    /// Transactions read only committed writes.
     ReadCommitted,
 }
 
-/// A model, described in words.
+/// The names, definition and source of a consistency model.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ModelInfo {
-    /// The model.
+    /// The model that this entry describes.
     pub model: Model,
-    /// Its word in scenarios.
+    /// The model's identifier in options and files, such as `read-your-writes`.
     pub id: &'static str,
-    /// Its name.
+    /// The model's display name.
     pub title: &'static str,
-    /// Its definition, in one sentence.
+    /// The model's definition, in one sentence.
     pub definition: &'static str,
-    /// The author and place of the definition.
+    /// The publication that defines the model.
     pub source: &'static str,
-    /// Its availability while the network is cut.
+    /// How available a system with this model can be during a network partition.
     pub availability: Availability,
 }
 
-/// The answers that a model allows while the network is cut.
+/// How available a system can be during a network partition while it keeps a consistency model.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Availability {
-    /// Some node that runs cannot answer.
+    /// During a partition, some live nodes must stop answering.
     Unavailable,
-    /// A node can answer the clients that stay with it.
+    /// During a partition, clients are served as long as each stays with the same node.
     Sticky,
-    /// Every node that runs can answer everybody.
+    /// During a partition, every live node can serve every client.
     Total,
 }
 
 macro_rules! models {
     ($($model:ident $id:literal $title:literal $availability:ident
         $source:literal $definition:literal;)*) => {
-        /// All models, in the order of their numbers in links. Append only.
+        /// All models. Saved links store indices into this list, so new models must go at the end.
         pub const MODELS: &[ModelInfo] = &[$(ModelInfo {
             model: Model::$model,
             id: $id,
@@ -141,17 +142,17 @@ pub const IMPLICATIONS: &[(Model, Model)] = &[
 ];
 
 impl Model {
-    /// Its description.
+    /// The model's names, definition and source.
     pub fn info(self) -> &'static ModelInfo {
         &MODELS[self as usize]
     }
 
-    /// The model of this word.
+    /// The model with this identifier, such as `linearizable`.
     pub fn of_id(id: &str) -> Option<Model> {
         MODELS.iter().find(|info| info.id == id).map(|info| info.model)
     }
 
-    /// True if whatever satisfies this model satisfies `other`, by any way along the map.
+    /// True if every history that satisfies this model also satisfies `other`.
     pub fn implies(self, other: Model) -> bool {
         self == other || IMPLICATIONS.iter().any(|(from, to)| *from == self && to.implies(other))
     }

@@ -1,4 +1,4 @@
-//! The TypeScript declarations of what is told of a history: `types.d.ts`.
+//! Tests that `types.d.ts` matches the serialisable Rust types.
 
 use ts_rs::TypeVisitor;
 

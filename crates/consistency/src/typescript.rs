@@ -1,12 +1,12 @@
-//! Writes the TypeScript declarations of what is serialised, for tests that compare them with the
-//! committed ones.
+//! Generates TypeScript declarations of serialised types, so that tests can compare them with the
+//! committed files.
 
 use std::collections::BTreeMap;
 use std::path::Path;
 
 use ts_rs::{Config, TS, TypeVisitor};
 
-/// Declarations by name: types that were given, and all that they are made of.
+/// The TypeScript declarations of the visited types and their dependencies, by type name.
 pub struct Declared {
     config: Config,
     types: BTreeMap<String, String>,
@@ -14,7 +14,7 @@ pub struct Declared {
 
 impl Default for Declared {
     fn default() -> Self {
-        // No count of ours comes near to what a JavaScript number cannot hold.
+        // Declare 64-bit integers as `number`, not `bigint`: our counts stay far below 2^53.
         Declared { config: Config::new().with_large_int("number"), types: BTreeMap::new() }
     }
 }
@@ -22,12 +22,12 @@ impl Default for Declared {
 impl TypeVisitor for Declared {
     fn visit<T: TS + 'static + ?Sized>(&mut self) {
         let name = T::ident(&self.config);
-        // Numbers, texts and lists have no file and need no declaration.
+        // Built-in types, such as numbers and strings, have no output path and need no declaration.
         if T::output_path().is_none() || self.types.contains_key(&name) {
             return;
         }
         let docs = T::docs().unwrap_or_default();
-        // wasm-bindgen indents after a line that ends with `{`, and stops only at one that begins with `}`.
+        // Put the closing brace on its own line, or wasm-bindgen keeps indenting the following declarations.
         let declaration = T::decl(&self.config).replace(", }", ",\n}");
         self.types.insert(name, format!("{docs}export {declaration}\n"));
         T::visit_dependencies(self);
@@ -35,7 +35,8 @@ impl TypeVisitor for Declared {
 }
 
 impl Declared {
-    /// Compares the declarations with a file below the crate's folder; writes it where it shall be new.
+    /// Asserts that the file at `path`, relative to the crate, holds these declarations. With
+    /// `UPDATE_GOLDENS=1`, rewrites the file first.
     pub fn check(&self, path: &str) {
         let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(path);
         let mut text = "// Written from the Rust types by their tests; do not edit.\n".to_owned();

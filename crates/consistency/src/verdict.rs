@@ -1,12 +1,12 @@
-//! A checker's answer. It never answers "holds" by default: a check that stops early says which
-//! limit stopped it, and one that cannot be made says why.
+//! The limits, progress and result of a check. A check that stops early or does not apply says so, and
+//! never reports that the model holds.
 
-/// The limits of one check.
+/// The time and memory limits of one check.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Limits {
-    /// Steps of search; some ten million take a second.
+    /// The maximum number of search steps. Roughly ten million take a second.
     pub steps: u64,
-    /// Bytes of memory for what the search remembers.
+    /// The maximum memory for the search's visited states, in bytes.
     pub memory_bytes: u64,
 }
 
@@ -16,47 +16,47 @@ impl Default for Limits {
     }
 }
 
-/// Records in an order, by their places in the history.
+/// A sequence of operations that explains their results.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Order {
-    /// The client and session whose view it is; `None` where one order is everybody's.
+    /// The client and session that sees this order; `None` if the order is common to all.
     pub viewer: Option<(u32, u32)>,
-    /// The records. One that is open and missing never took effect.
+    /// Indices into `History::records`. A pending operation that is not listed never took effect.
     pub records: Vec<u32>,
 }
 
 /// The result of a check.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Verdict {
-    /// The model holds, because of these orders: one for all, or one for each session.
+    /// The model holds. The proof is one order of all operations, or one order for each session.
     Holds(Vec<Order>),
-    /// The model is broken.
+    /// The history violates the model.
     Violated(Violation),
-    /// The check stopped at a limit, which is named, and found nothing so far.
+    /// The check reached the named limit before it could decide.
     GaveUp(&'static str),
-    /// The model does not say anything about this history, or the history not enough for the model.
+    /// The model does not apply to this history, or the history lacks the information to decide it.
     NotApplicable(&'static str),
 }
 
-/// Why a model is broken.
+/// The evidence that a history violates a model.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Violation {
-    /// The operations that cannot be ordered, in the order of their calls: none of them can be
-    /// left out, as far as the check could afford to try.
+    /// The record indices of the operations that together prove the violation, in call order. The set
+    /// is minimised as far as the step limit allowed.
     pub culprits: Vec<u32>,
-    /// The position of the return at which it shows: the first such return where the model respects
-    /// real time and the history is short, otherwise the last of the culprits.
+    /// The time of the return at which the violation shows. For a short history and a real-time model
+    /// this is the earliest such return; otherwise it is the culprits' last.
     pub at: u64,
-    /// Why, in one sentence.
+    /// One sentence that explains the violation.
     pub explanation: String,
-    /// The longest order that the search could make of the history.
+    /// The longest legal prefix that the search found before it failed.
     pub longest: Order,
-    /// The number of partial orders tried.
+    /// The number of partial orders that the search tried.
     pub tried: u64,
 }
 
 impl Verdict {
-    /// True if the model holds; `None` where that is not known.
+    /// Whether the model holds; `None` if the check was inconclusive.
     pub fn holds(&self) -> Option<bool> {
         match self {
             Verdict::Holds(_) => Some(true),
@@ -69,15 +69,15 @@ impl Verdict {
 /// The progress of a check.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Progress {
-    /// It goes on: the parts that are done, of how many, and the orders tried in the present one.
+    /// The check has not finished yet.
     Running {
-        /// Parts done.
+        /// The number of subproblems (keys or sessions) checked so far.
         done: u32,
-        /// Parts in all.
+        /// The total number of subproblems (keys or sessions) to check.
         parts: u32,
-        /// Orders tried in the present part.
+        /// The number of partial orders that the search has tried in the current subproblem.
         tried: u64,
     },
-    /// It is over.
+    /// The check has finished with this verdict.
     Done(Verdict),
 }

@@ -1,4 +1,4 @@
-//! The one step from verdicts on a history to a [`Conclusion`].
+//! Converts a verdict into a [`Conclusion`]: holds, violated or inconclusive, with a summary sentence.
 
 use stdx::conclusion::{Conclusion, Findings, LIMIT, NOTHING_CHECKED};
 use stdx::wording::counted;
@@ -12,8 +12,8 @@ const CONSISTENCY: &str = "consistency";
 const NOT_APPLICABLE: &str = "not-applicable";
 
 impl HistoryFile {
-    /// The conclusion from the verdict on a consistency model or isolation level of this name. A test with a
-    /// rule of its own goes by the test's name instead. A pass without evidence is inconclusive.
+    /// Summarises the verdict on the model or isolation level `name`. A workload with its own invariant
+    /// is named instead of the model. A vacuous pass is inconclusive.
     pub fn conclusion(&self, name: &str, verdict: &Verdict) -> Conclusion {
         let subject = &self.recorded.subject;
         let is_test = subject.invariant.is_some();
@@ -36,7 +36,8 @@ impl HistoryFile {
                 format!("Cannot tell whether the history {passes} {name}: {why}."),
             )
         };
-        // The rule of a test asks for its own evidence.
+        // Workload invariants detect vacuous passes themselves, so the general test for evidence is
+        // skipped for them.
         match (verdict, self.lack.filter(|_| !is_test)) {
             (Verdict::Violated(_), _) => {
                 Conclusion::violated(CONSISTENCY, format!("The history {fails} {name}."))

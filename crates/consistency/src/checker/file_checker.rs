@@ -1,8 +1,7 @@
-//! The verdicts on a file, as the command line and the page give them.
+//! Checks a parsed file against models and isolation levels.
 //!
-//! The checkers say whether a history satisfies a model. A file earns "holds" only if it also has the
-//! evidence: what `History::lack_of_evidence` asks for, and the order of sessions or of real time where the
-//! model speaks of it.
+//! A file passes only if it could have shown a violation (see `History::lack_of_evidence`), and if it
+//! records the session order or real-time order that the model depends on.
 
 use std::cell::RefCell;
 
@@ -21,29 +20,30 @@ const NO_TRANSACTIONS: &str = "this level speaks of transactions, and the histor
 const NO_TIME: &str = "the file has no calls, so the real-time order is not known";
 const NO_SESSIONS: &str = "the file names no processes, so the sessions are not known";
 
-/// The most steps for a model that nobody asked about.
+/// The step limit for checking a model that the user did not request.
 const AUXILIARY_STEPS: u64 = 500_000;
 
-/// The steps for all models that nobody asked about: a fixed number, and a number for each operation.
+/// The step budgets for finding the strongest models that hold, each as (fixed steps, steps per operation).
 struct Effort {
     search: (u64, u64),
-    /// For levels of isolation, whose steps along dependencies are shorter.
+    /// The budget for isolation levels, in graph edges visited, which are cheaper than search steps.
     graph: (u64, u64),
 }
 
-/// About the time of starting the command and reading the file.
+/// A budget that takes about as long as starting the program and reading the file.
 const BRIEF: Effort = Effort { search: (45_000, 24), graph: (300_000, 700) };
 const THOROUGH: Effort = Effort { search: (10_000_000, 600), graph: (100_000_000, 20_000) };
 
-/// The verdict on one question.
+/// The verdict on one model or isolation level, with the anomalies behind a violation.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Answered {
-    /// The verdict.
+    /// Whether the model or isolation level holds.
     pub verdict: Verdict,
-    /// The finding in the dependencies of transactions, where they break the model.
+    /// The transaction anomaly that violates the model, if the dependency graph showed one.
     pub finding: Option<Box<Finding>>,
-    /// Where that is a garbage read, what breaks the model apart from such reads.
+    /// If `finding` is a read of a never-written value, another anomaly that remains when such reads
+    /// are ignored.
     pub further: Option<Box<Finding>>,
 }
 
@@ -53,23 +53,23 @@ impl From<Verdict> for Answered {
     }
 }
 
-/// The upper end of what a history satisfies.
+/// The strongest models or isolation levels that a history satisfies.
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
 pub struct Strongest {
-    /// The names of the models that hold, without those that they imply.
+    /// The names of the models that hold, omitting any that another listed model implies.
     pub holding: Vec<String>,
     /// The names of the models whose check stopped at a limit.
     pub undecided: Vec<String>,
 }
 
 impl Strongest {
-    /// True if a level of isolation is among those that hold, or implied by one.
+    /// True if `level` is listed as holding, or is implied by a listed level.
     pub fn covers(&self, level: Isolation) -> bool {
         self.holding.iter().filter_map(|name| Isolation::of(name)).any(|one| one.implies(level))
     }
 
-    /// It in a sentence.
+    /// One English sentence that lists the strongest models that hold and the undecided ones.
     pub fn sentence(&self) -> String {
         let (holding, undecided) = (Phrase::list(&self.holding), Phrase::list(&self.undecided));
         let sentence = match (self.holding.is_empty(), self.undecided.is_empty()) {
@@ -84,16 +84,17 @@ impl Strongest {
     }
 }
 
-/// Answers questions about one file; the dependencies of its transactions are read once for all.
+/// Checks one file against any number of models, and builds its dependency graph only once.
 pub struct Checker<'a> {
     file: &'a HistoryFile,
     transactions: Result<Transactions<'a>, &'static str>,
     limits: Limits,
-    /// The verdicts of searches so far, which shorter searches must not call undecided.
+    /// Whether each model searched so far holds, so that later checks with smaller limits can reuse the
+    /// result.
     searched: RefCell<Vec<(Model, bool)>>,
 }
 
-/// The order that a model needs to know.
+/// The order that a file must record for this model to be checked: session order, real time or neither.
 fn reach_of(model: Model) -> Reach {
     match model {
         Model::Eventual | Model::StrongEventual => Reach::Time,
@@ -102,12 +103,12 @@ fn reach_of(model: Model) -> Reach {
 }
 
 impl HistoryFile {
-    /// True if there is nothing to judge, because no operation has a result that could be wrong.
+    /// True if there is nothing to check, because no operation has a result that could be wrong.
     pub(crate) fn is_idle(&self) -> bool {
         self.lack == Some(NO_RESULT)
     }
 
-    /// A checker's verdict, unless it is a pass without evidence.
+    /// Turns a pass into "not applicable" if the history could not have shown a violation.
     pub(crate) fn require_evidence(&self, answered: Answered) -> Answered {
         match (&answered.verdict, self.lack) {
             (Verdict::Holds(_), Some(why)) => Verdict::NotApplicable(why).into(),
@@ -115,7 +116,8 @@ impl HistoryFile {
         }
     }
 
-    /// Why the file cannot show that an order is kept, if it cannot.
+    /// An explanation if the file does not record the given order (session order or real time);
+    /// otherwise `None`.
     fn lacks(&self, reach: Reach) -> Option<&'static str> {
         match reach {
             Reach::Time if self.coverage.lacks_time => Some(NO_TIME),
@@ -126,7 +128,7 @@ impl HistoryFile {
 }
 
 impl<'a> Checker<'a> {
-    /// Prepares the checks; each of them has the whole of the limits.
+    /// Prepares to check a file. The limits apply to each check separately.
     pub fn new(file: &'a HistoryFile, limits: Limits) -> Self {
         let Recorded { history, object, .. } = &file.recorded;
         let mut commands = history.records.iter().map(|record| &record.command);
@@ -137,8 +139,8 @@ impl<'a> Checker<'a> {
         Checker { file, transactions, limits, searched: RefCell::default() }
     }
 
-    /// The verdicts on all levels of isolation, each before those that it implies; none if the history has no
-    /// dependencies of transactions. Searches get few steps.
+    /// The verdicts on all isolation levels, strongest first, with a small step limit. Empty if the
+    /// history has no dependency graph.
     pub(crate) fn levels(&self) -> Vec<(Isolation, Answered)> {
         let limits = Some(self.auxiliary_limits());
         let levels = Isolation::all().filter(|_| self.transactions.is_ok());
@@ -159,11 +161,12 @@ impl<'a> Checker<'a> {
         )
     }
 
-    /// The last word on a model after its own check. If that left it undecided, a stronger model may hold,
-    /// or a weaker one be violated.
+    /// Finalises the verdict on a model. An undecided model still holds if a stronger one does, and is
+    /// violated if a weaker one is.
     pub(crate) fn final_verdict(&self, model: Model, answered: Answered) -> Answered {
         let Recorded { history, object, .. } = &self.file.recorded;
-        // A history without final reads, or without transactions, lacks what these speak of.
+        // Infer nothing for a model that does not apply: eventual consistency without final reads, or
+        // isolation without transactions.
         let is_beside = model == Model::Eventual
             || model > Model::Serializable && matches!(self.transactions, Err(NO_TRANSACTIONS));
         if answered.verdict.holds().is_some() || is_beside {
@@ -200,7 +203,8 @@ impl<'a> Checker<'a> {
         verdict
     }
 
-    /// What the searches so far say of something, given which models imply it and which it implies.
+    /// A verdict that follows from earlier searches. `relation` says whether a searched model is
+    /// (stronger, weaker) than the one in question.
     fn implied_by_earlier(&self, relation: &dyn Fn(Model) -> (bool, bool)) -> Option<bool> {
         self.searched.borrow().iter().find_map(|(model, holds)| {
             let (is_stronger, is_weaker) = relation(*model);
@@ -208,7 +212,7 @@ impl<'a> Checker<'a> {
         })
     }
 
-    /// The verdict on a model, unless it takes a search.
+    /// The verdict on a model, or `None` if it needs the backtracking search.
     pub(crate) fn without_search(&self, model: Model) -> Option<Answered> {
         let level = Isolation::of_model(model);
         if let Some(why) = self.file.lacks(reach_of(model)) {
@@ -219,7 +223,7 @@ impl<'a> Checker<'a> {
         let snapshots = Isolation { base: Base::SnapshotIsolation, reach: Reach::Session };
         match level {
             Some(level) => self.by_dependencies(level).ok(),
-            // A session sees its own transactions at their snapshots, and all others at their commits.
+            // Snapshot isolation with session order implies causal consistency, and so all weaker models.
             None if Model::Causal.implies(model) => {
                 self.by_dependencies(snapshots).ok().filter(|one| one.finding.is_none())
             }
@@ -232,8 +236,8 @@ impl<'a> Checker<'a> {
         self.by_strongest(model).unwrap_or_else(|| judge(history, *object, model, self.limits))
     }
 
-    /// Where the strongest model holds, it holds for those that it implies, with the same order; that is
-    /// found sooner, since it may be sought for each key alone.
+    /// Tries to prove a model by proving linearizability, which implies it and is often quicker because
+    /// keys are checked separately.
     pub(crate) fn by_strongest(&self, model: Model) -> Option<Verdict> {
         let Recorded { history, object, .. } = &self.file.recorded;
         let strongest =
@@ -253,7 +257,7 @@ impl<'a> Checker<'a> {
 
     fn level_within(&self, level: Isolation, search: Option<Limits>) -> Answered {
         if let Some(why) = self.file.lacks(level.reach) {
-            // Whatever the sessions were, they follow real time.
+            // Session order is part of real-time order, so a pass with real time holds for any sessions.
             if level.reach == Reach::Session && self.file.lacks(Reach::Time).is_none() {
                 let timed = self.by_dependencies(Isolation { reach: Reach::Time, ..level });
                 if let Some(holds) = timed.ok().filter(|timed| timed.finding.is_none()) {
@@ -290,8 +294,8 @@ impl<'a> Checker<'a> {
         Ok(Answered { verdict: Verdict::Violated(violation), finding: Some(finding), further })
     }
 
-    /// Dependencies may not show what a search for an order of all transactions does: that a stronger model
-    /// holds, or that a weaker one does not.
+    /// Decides an isolation level that the dependency graph left open, by searching for a stronger
+    /// model that holds or a weaker one that is violated.
     fn by_models(&self, level: Isolation, limits: Limits) -> Option<Verdict> {
         use Model::{
             ReadCommitted, Sequential, Serializable, SnapshotIsolation, StrictSerializable,
@@ -313,13 +317,14 @@ impl<'a> Checker<'a> {
         })
     }
 
-    /// The strongest levels of isolation that hold, or of other histories the strongest models. Searches get
-    /// few steps. `None` if the file has no evidence for any.
+    /// The strongest isolation levels that hold, or the strongest models if there are no transactions.
+    /// The effort is limited. `None` if the file could not have shown a violation.
     pub fn strongest(&self) -> Option<Strongest> {
         self.strongest_within(&THOROUGH)
     }
 
-    /// Like [`Checker::strongest`], in about the time that reading the file took. More stays undecided.
+    /// Like [`Checker::strongest`], but takes only about as long as reading the file, and so leaves
+    /// more undecided.
     pub fn strongest_briefly(&self) -> Option<Strongest> {
         self.strongest_within(&BRIEF)
     }
@@ -359,7 +364,7 @@ impl<'a> Checker<'a> {
                 None => undecided.push(level),
             }
         }
-        // An undecided level stands for its variants with sessions and real time.
+        // List the session and real-time variants of a level as undecided only if the plain level holds.
         let is_listed = |level: &&Isolation| {
             let plain = Isolation { reach: Reach::Nothing, ..**level };
             **level == plain
@@ -387,7 +392,8 @@ impl<'a> Checker<'a> {
             let is_serial = model == Model::Serializable
                 && holding.iter().any(|other| other.implies(Model::Sequential));
             let holds = recall(model).or(is_serial.then_some(true)).or_else(|| {
-                // One hard model must leave steps for the others.
+                // Give each model at most a third of the remaining steps, so that a hard one cannot
+                // starve the others.
                 let mut share = (steps / 3).min(self.limits.steps);
                 steps -= share;
                 let verdict =

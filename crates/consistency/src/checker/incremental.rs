@@ -1,7 +1,7 @@
-//! From a history, a type of object and a model to a verdict, in slices.
+//! Checks a history against a model, either at once or a bounded number of steps at a time.
 //!
-//! What is linearizable satisfies the weaker models of orders, and is often quicker to see, so that is tried
-//! first for a while. Then comes the check of the model itself, and the explanation of a violation.
+//! Linearizability implies the weaker models and is often quicker to decide, so it is tried briefly
+//! first. Then the model itself is checked, and a violation is minimised.
 
 use super::model_check::{Check, OUT_OF_STEPS, Purpose, prepare};
 use crate::explanation::minimise::{Minimiser, Oracle};
@@ -11,7 +11,7 @@ use crate::transactions::Finding;
 use crate::transactions::level_check::check_by_dependencies;
 use crate::verdict::{Limits, Progress, Verdict};
 
-/// A check that can be interrupted, shown and stopped.
+/// A resumable check of one history against one model.
 pub struct Judge {
     history: History,
     object: Object,
@@ -23,26 +23,27 @@ pub struct Judge {
     finding: Option<Box<Finding>>,
 }
 
-/// Steps for the attempt to satisfy a model by a stronger one: at least so many, and for each operation.
+/// The base step limit for first trying a stronger model, which would imply the requested one.
 const STRONGER_STEPS: u64 = 200_000;
+/// In a long history, the attempt at a stronger model gets this many steps per operation.
 const STRONGER_STEPS_EACH: u64 = 50;
 
 enum Stage {
-    /// A stronger model.
+    /// Trying a stronger model first, because it implies the requested one and may be quicker to prove.
     Stronger(Box<Attempt>),
     Check(Box<Check>),
     Explain(Box<Minimiser<Judge>>),
     Done(Verdict),
 }
 
-/// The attempt to satisfy a stronger model, which is given up after so many more steps.
+/// A check of a stronger model than the requested one, abandoned after `rest` more steps.
 struct Attempt {
     check: Check,
     model: Model,
     rest: u64,
 }
 
-/// Judges a history in one go.
+/// Checks a history against a model, and explains a violation by a small set of operations.
 pub fn judge(history: &History, object: Object, model: Model, limits: Limits) -> Verdict {
     let mut judge = Judge::new(history.clone(), object, model, limits);
     loop {
@@ -52,7 +53,7 @@ pub fn judge(history: &History, object: Object, model: Model, limits: Limits) ->
     }
 }
 
-/// Judges a history without looking for the few operations that show a violation, which takes longer.
+/// Like [`judge`], but faster, because it does not minimise a violation.
 pub fn decide(history: &History, object: Object, model: Model, limits: Limits) -> Verdict {
     let mut judge = Judge::new(history.clone(), object, model, limits);
     let mut steps = limits.steps;
@@ -61,7 +62,7 @@ pub fn decide(history: &History, object: Object, model: Model, limits: Limits) -
 }
 
 impl Judge {
-    /// Prepares a check.
+    /// Prepares a check; [`Judge::advance`] runs it.
     pub fn new(history: History, object: Object, model: Model, limits: Limits) -> Self {
         Judge::with_purpose(history, object, model, limits, Purpose::Shown)
     }
@@ -94,12 +95,12 @@ impl Judge {
         }
     }
 
-    /// The finding in the dependencies of transactions, where they break the model.
+    /// The transaction anomaly that violates the model, if the dependency graph showed one.
     pub fn finding(&self) -> Option<&Finding> {
         self.finding.as_deref()
     }
 
-    /// Goes on for about `steps` steps.
+    /// Continues the check for about `steps` search steps.
     pub fn advance(&mut self, steps: u64) -> Progress {
         let mut left = steps.min(self.limits.steps.saturating_sub(self.used));
         let given = left;
@@ -149,7 +150,7 @@ impl Judge {
             self.stage = next;
         } else if self.used >= self.limits.steps {
             self.stage = Stage::Done(match &mut self.stage {
-                // A violation that is known is not thrown away for want of a shorter explanation.
+                // If the steps run out during minimisation, report the violation as reduced so far.
                 Stage::Explain(minimiser) => Verdict::Violated(minimiser.finish(&self.history)),
                 _ => OUT_OF_STEPS,
             });
@@ -192,7 +193,8 @@ impl Oracle for Judge {
     }
 }
 
-/// The next thing to do: a model that implies this one, stronger than which none was tried, or this one.
+/// Starts the next stage: an attempt at a stronger model if one is left after `tried`, or else the
+/// check of `model` itself.
 fn begin(
     history: &History,
     object: Object,
@@ -215,13 +217,12 @@ fn begin(
     }
 }
 
-/// The model to try after `tried`: one that implies this one by an order that can be shown, and is often
-/// quicker to see.
+/// The next stronger model to try after `tried`. It implies `model`, and is often quicker to prove.
 fn stronger(object: Object, model: Model, tried: Option<Model>) -> Option<Model> {
     let is_free = model == Model::Serializable;
     let is_snapshots = model == Model::SnapshotIsolation && object == Object::Bank;
     let is_itself = matches!(model, Model::Linearizable | Model::StrictSerializable);
-    // Agreement in the end is seen at once.
+    // The eventual models are cheap to check directly, so trying a stronger model gains nothing.
     let is_quick = matches!(model, Model::Eventual | Model::StrongEventual);
     match tried {
         None if is_itself || is_quick => None,
@@ -229,14 +230,16 @@ fn stronger(object: Object, model: Model, tried: Option<Model>) -> Option<Model>
             let is_implied = Model::Linearizable.implies(model) || is_free || is_snapshots;
             is_implied.then_some(Model::Linearizable)
         }
-        // Sessions leave fewer orders to try.
+        // Sequential consistency adds session order, which leaves fewer orders to search than
+        // serializability.
         Some(Model::Linearizable) => (is_free || is_snapshots).then_some(Model::Sequential),
         Some(_) => None,
     }
 }
 
 impl Attempt {
-    /// Goes on; the verdict on the stronger model, or that it takes too long.
+    /// Continues checking the stronger model. Gives up when the attempt's own limit is reached; `None`
+    /// if `steps` run out first.
     fn advance(&mut self, steps: &mut u64, limits: Limits) -> Option<Verdict> {
         let mut given = self.rest.min(*steps);
         let before = given;

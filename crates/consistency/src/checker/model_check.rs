@@ -1,9 +1,9 @@
-//! The check of one model, without the explanation of a violation.
+//! Decides one model for one history, without minimising a violation.
 //!
-//! A check is made of parts: one for each key where the model is local (Herlihy and Wing 1990: a
-//! history is linearizable exactly if that of each object is), one for each session where sessions
-//! have views of their own, otherwise one. Where a relation depends on who wrote what was read and
-//! that is not known, every choice is tried.
+//! The check is split into subproblems: one per key for linearizability, which is local (Herlihy and
+//! Wing 1990); one per session for models where each session has its own view; otherwise just one. Each
+//! tries the fast paths before the backtracking search. If the model depends on which write a read saw,
+//! and several writes qualify, every choice is tried.
 
 use stdx::compact_sort;
 
@@ -25,39 +25,44 @@ use crate::transactions::read_committed::{self, ReadCommittedResult};
 use crate::transactions::snapshot_isolation;
 use crate::verdict::{Limits, Order, Progress, Verdict, Violation};
 
-/// Steps to find a long order of what is known to have no whole one.
+/// The step limit for finding a long legal prefix to display, when the history is already known to
+/// violate the model.
 const LONGEST_STEPS: u64 = 20_000;
 
-/// The orders without progress before the first window is tried, and the most steps for one window.
+/// The number of states that the search may visit without progress before it tries to refute a small
+/// window of the history instead.
 const PATIENCE: u64 = 1024;
+/// The step limit for searching one window of the history.
 const WINDOW_STEPS: u64 = 500_000;
-/// After so many choices of writers have failed, the check tries whether all fail for one reason.
+/// After this many failed assignments of writers to reads, test whether the constraints common to all
+/// assignments already fail.
 const FAILURES_BEFORE_COMMON: u64 = 16;
-/// The cost of compiling or copying one operation, in steps.
+/// The cost of compiling or copying one operation, measured in search steps.
 pub(super) const OPERATION_STEPS: u64 = 6;
 
 pub(super) const OUT_OF_STEPS: Verdict = Verdict::GaveUp("the limit of steps was reached");
 
-/// The use that is made of a check's result.
+/// Why a check runs, which determines how much work it may do.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Purpose {
-    /// It is shown, with the longest order if there is no whole one.
+    /// The user sees the result, so a violation also needs the longest legal prefix.
     Shown,
-    /// Only the verdict counts.
+    /// The caller needs only to know whether the model holds.
     Verdict,
-    /// Nobody asked for it, so no work starts that would exceed these steps.
+    /// The user did not request this model, so the check starts no work that would exceed this many steps.
     Auxiliary(u64),
 }
 
-/// One thing to be ordered.
+/// A part of a check that needs its own legal order of operations.
 enum Subproblem {
-    /// These operations, by real time.
+    /// Order the operations with these indices, respecting real time.
     RealTime(Vec<u32>),
-    /// All operations: with sessions, or free.
+    /// Order all operations, respecting the order within each session.
     Sessions,
+    /// Order all operations, with no session or real-time constraints.
     Free,
     Snapshots,
-    /// The view of a session.
+    /// Order the operations of this session together with the writes of all other sessions.
     View(u32),
 }
 
@@ -69,21 +74,23 @@ pub(super) struct Check {
     sources: Vec<ReadSource>,
     choice: Choice,
     at: usize,
-    /// The number of choices that failed.
+    /// The number of assignments of writers to reads that allowed no legal order.
     failures: u64,
-    /// The next choice, while the views are tried without any.
+    /// The next assignment of writers to reads, saved while the constraints common to all assignments
+    /// are tested.
     postponed: Option<Choice>,
-    /// A read of an outdated or unwritten value, so that no order has to be sought.
+    /// A read of an outdated or never-written value, which proves a violation without a search.
     stale: Option<StaleRead>,
-    /// A stretch of the present part that has no order.
+    /// A short stretch of the history that was found not to be linearizable.
     window: Option<Window>,
-    /// Two operations that show that there is no order.
+    /// Two operations on a set or list whose results contradict each other.
     conflict: Option<Conflict>,
     search: Option<Search>,
     orders: Vec<Order>,
 }
 
-/// Decides a model that nobody asked about. All work is paid from `steps`, by its estimated time.
+/// Checks a model that the user did not request. All work, including preparation, is subtracted from
+/// `steps`.
 pub(super) fn check_auxiliary(
     history: &History,
     object: Object,
@@ -93,7 +100,7 @@ pub(super) fn check_auxiliary(
 ) -> Verdict {
     let count = history.records.len() as u64;
     let preparation = count * OPERATION_STEPS + session_views::sources_cost(count, model);
-    // A check that could not go beyond its preparation is not prepared.
+    // Skip the preparation if too few steps would remain for the check itself.
     if *steps < 2 * preparation {
         return OUT_OF_STEPS;
     }
@@ -104,7 +111,7 @@ pub(super) fn check_auxiliary(
     }
 }
 
-/// The check to make, or the verdict where that is clear at once.
+/// Sets up the search for a model. Returns the verdict as `Err` if no search is needed.
 pub(super) fn prepare(
     history: &History,
     object: Object,
@@ -197,7 +204,7 @@ pub(super) fn prepare(
     })
 }
 
-/// Checks that an operation is one of the object's.
+/// True if the operation is a single enqueue or dequeue.
 fn is_of_queue(op: &Op) -> bool {
     let is_one = |effect| {
         matches!(effect, Effect::Push(_) | Effect::Pop(_) | Effect::PopNone | Effect::PopAny)
@@ -205,13 +212,14 @@ fn is_of_queue(op: &Op) -> bool {
     matches!(op.steps[..], [step] if is_one(step.effect))
 }
 
-/// True if operations may be about several keys.
+/// True if the history may have transactions that touch several keys.
 fn is_transactional(compiled: &Compiled, object: Object) -> bool {
     let is_long = |op: &Op| op.steps.len() > 1;
     object == Object::Bank || object == Object::Store && compiled.ops.iter().any(is_long)
 }
 
-/// One part for each key, and of sets that are never read as a whole for each item.
+/// Splits the operations into independent subproblems: one per key, or one per item for a set that is
+/// never read as a whole.
 fn local_parts(compiled: &Compiled) -> Vec<Subproblem> {
     let key = |op: &Op| op.steps.first().map_or(0, |step| step.key);
     let mut is_whole = vec![false; compiled.start.len()];
@@ -251,7 +259,8 @@ impl Check {
         }
     }
 
-    /// Goes on; the verdict where there is one. That of a violation is not explained yet.
+    /// Continues the check, and returns `None` if `steps` run out first. A violation is returned
+    /// without an explanation.
     pub fn advance(&mut self, model: Model, steps: &mut u64, limits: Limits) -> Option<Verdict> {
         loop {
             let Some(part) = self.parts.get(self.at) else {
@@ -305,7 +314,8 @@ impl Check {
                     }
                     let (problem, contradicts) = self.problem(model);
                     is_impossible |= contradicts;
-                    // Putting all of some before each of others would tear values apart.
+                    // These models insert barrier operations, which may have to lie between a write and
+                    // its reads. The single-register fast path cannot handle that.
                     let has_fences =
                         matches!(model, Model::ReadYourWrites | Model::WritesFollowReads);
                     let is_long = problem.ops.len() > relation::SATURATE_MAX;
@@ -333,7 +343,7 @@ impl Check {
             let found = if is_impossible && matches!(self.purpose, Purpose::Auxiliary(_)) {
                 SearchStatus::Exhausted
             } else if is_impossible {
-                // Only to show how far one comes.
+                // The violation is already proved. This short search only finds a legal prefix to display.
                 let mut few = LONGEST_STEPS;
                 let found = search.advance(&mut self.compiled.spec, &mut few, limits.memory_bytes);
                 *steps = steps.saturating_sub(LONGEST_STEPS - few);
@@ -382,8 +392,9 @@ impl Check {
         }
     }
 
-    /// Charges for building the present part's problem; false if an extra check cannot pay. A requested
-    /// check builds each problem once for free, since only the number of choices is exponential.
+    /// Subtracts the cost of building the current search problem from `steps`; false if an unrequested
+    /// check cannot afford it. A requested check pays only for rebuilds, since their number can be
+    /// exponential.
     fn pay_for_problem(&self, steps: &mut u64) -> bool {
         let is_auxiliary = matches!(self.purpose, Purpose::Auxiliary(_));
         let count = self.compiled.ops.len();
@@ -399,7 +410,8 @@ impl Check {
         true
     }
 
-    /// Continues the search of the present part.
+    /// Continues the backtracking search. If it stalls, tries to refute a small window of the history
+    /// instead.
     fn search(&mut self, search: &mut Search, steps: &mut u64, limits: Limits) -> SearchStatus {
         let weight = match self.purpose {
             Purpose::Auxiliary(_) => self.compiled.step_weight(),
@@ -408,7 +420,7 @@ impl Check {
         let mut left = *steps / weight;
         let found = search.advance(&mut self.compiled.spec, &mut left, limits.memory_bytes);
         *steps = left * weight;
-        // After a finished search, a window only shortens the explanation.
+        // If the search has already failed, a small failing window still helps to shorten the explanation.
         let is_explained = found == SearchStatus::Exhausted && self.purpose == Purpose::Shown;
         if found == SearchStatus::Stuck || is_explained && search.patience != u64::MAX {
             self.window = self.refuting_window(search, steps, limits);
@@ -417,7 +429,8 @@ impl Check {
         if self.window.is_some() { SearchStatus::Exhausted } else { found }
     }
 
-    /// A window without an order, around the frontier of a search. Each attempt is wider and longer.
+    /// Looks for a non-linearizable window of operations around the point where the search is stuck.
+    /// Each call tries a wider window, with more steps.
     fn refuting_window(
         &mut self,
         stuck: &Search,
@@ -434,14 +447,16 @@ impl Check {
         let given = (stuck.patience * STEPS_PER_ORDER).min(WINDOW_STEPS);
         let mut left = given;
         let found = Search::new(problem, spec).advance(spec, &mut left, limits.memory_bytes);
-        // The user's limit is for the search itself: a fruitless shortcut must not leave it undecided.
+        // Do not charge a requested check for this shortcut, or a failed shortcut could use up the
+        // user's step limit.
         if self.purpose != Purpose::Shown {
             *steps = steps.saturating_sub(given - left);
         }
         (found == SearchStatus::Exhausted).then_some(window)
     }
 
-    /// Explains a violation, if that takes no further search.
+    /// Explains a violation that a stale read or two conflicting operations prove; `None` if it needs
+    /// minimising.
     pub fn immediate_explanation(
         &self,
         history: &History,
@@ -460,8 +475,7 @@ impl Check {
         }
     }
 
-    /// The operations to order, and whether it is known that they cannot be: an operation that must be
-    /// there would have to come before itself.
+    /// Builds the current search problem. The flag is true if its ordering constraints already form a cycle.
     fn problem(&self, model: Model) -> (Problem, bool) {
         let Compiled { spec, ops, start, .. } = &self.compiled;
         let problem = match &self.parts[self.at] {
@@ -487,7 +501,8 @@ impl Check {
         (problem, contradicts)
     }
 
-    /// The operations of one key, as the only one; all operations where they share several.
+    /// Builds the linearizability problem for these operations. If they all use one key, the state is
+    /// reduced to that key.
     fn local(&self, indices: &[u32]) -> Problem {
         let mut ops: Vec<_> =
             indices.iter().map(|index| self.compiled.ops[*index as usize].clone()).collect();
@@ -499,7 +514,7 @@ impl Check {
             ops.iter_mut().flat_map(|op| &mut op.steps).for_each(|step| step.key = 0);
         }
         let before = match self.object {
-            // They know how to begin with nothing.
+            // The implied ordering constraints are valid only for a set or queue that starts empty.
             _ if start != [0] => Vec::new(),
             Object::Set | Object::Queue => implied_order::pairs(&ops, &self.compiled.spec),
             Object::Store if ops.iter().all(is_of_queue) => {
@@ -510,7 +525,8 @@ impl Check {
         Problem { ops, before, real_time: true, write_sets: Vec::new(), start }
     }
 
-    /// The records that have no order, and the position after which a return counts as open.
+    /// The indices of the records that have no legal order, and a cut-off time: operations that return
+    /// later count as pending.
     pub fn failed_records(&self) -> (Vec<u32>, u64) {
         let ops = &self.compiled.ops;
         let records = |indices: &[u32]| indices.iter().map(|at| ops[*at as usize].record).collect();
@@ -521,8 +537,8 @@ impl Check {
         }
     }
 
-    /// The orders that were found. Those of single keys become one: each operation takes effect at
-    /// the latest call up to it in the order of its key, which is within its time.
+    /// The legal orders that prove the model. Per-key linearizations are merged into one: each
+    /// operation is placed at the latest call time among itself and its predecessors on that key.
     fn witness(&mut self) -> Vec<Order> {
         let orders = std::mem::take(&mut self.orders);
         if orders.len() < 2 || !matches!(self.parts.first(), Some(Subproblem::RealTime(_))) {

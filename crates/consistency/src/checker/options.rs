@@ -1,5 +1,5 @@
-//! The options of `history` as a text, for callers that have no command line: the name of the object, which
-//! may be empty, and then a line for each option, such as `total-amount 100`.
+//! Parses checking options from text, for callers without a command line. The first line names the
+//! object type and may be empty. Each further line is an option, such as `total-amount 100`.
 
 use stdx::worded;
 
@@ -7,12 +7,12 @@ use crate::formats::{FORMATS, Reading, Subject};
 use crate::invariants::Bounds;
 use crate::transactions::Isolation;
 
-/// The way to read and judge a history.
+/// The user's options for parsing and checking a history.
 #[derive(Default)]
 pub(crate) struct Options<'a> {
     pub reading: Reading<'a>,
     pub bounds: Bounds,
-    /// The one level of isolation to judge.
+    /// An isolation level to check instead of the consistency models.
     pub level: Option<Isolation>,
 }
 

@@ -1,4 +1,4 @@
-//! Questions about a history that take the place of the consistency models, and are answered in one step.
+//! Single checks that replace the list of consistency models, such as a workload's invariant.
 
 use super::file_checker::{Answered, Checker};
 use super::options::Options;
@@ -8,19 +8,19 @@ use crate::invariants::{Bounds, Invariant};
 use crate::transactions::Isolation;
 use crate::verdict::{Limits, Verdict};
 
-/// The only question about a history.
+/// A single check that is run instead of the consistency models.
 #[derive(Clone, Copy)]
 pub(crate) enum Question {
-    /// The rule of a test.
+    /// Check a workload's invariant, with the workload's parameters.
     Rule(Invariant, Bounds),
-    /// A level of isolation.
+    /// Check one isolation level.
     Level(Isolation),
-    /// None, because no operation has a result that could be wrong.
+    /// Check nothing, because no operation has a result that could be wrong.
     Idle,
 }
 
 impl Question {
-    /// `None` if the history is judged by consistency models.
+    /// The single check that the file or the options call for; `None` if the consistency models apply.
     pub fn of(file: &HistoryFile, options: &Options<'_>) -> Option<Question> {
         match file.recorded.subject.invariant {
             Some(invariant) if !file.recorded.is_idle() => {
@@ -31,7 +31,7 @@ impl Question {
         }
     }
 
-    /// The word that stands in the place of a model's.
+    /// The identifier that reports use for this check in place of a model's id.
     pub fn id(self) -> &'static str {
         match self {
             Question::Rule(..) => "rule",
@@ -40,7 +40,8 @@ impl Question {
         }
     }
 
-    /// The answer; where a level does not hold, with those that do.
+    /// Runs the check. For a violated isolation level, also returns a sentence that names the strongest
+    /// levels that hold.
     pub fn answer(self, file: &HistoryFile, limits: Limits) -> (Answered, Option<String>) {
         let verdict = match self {
             Question::Rule(invariant, bounds) => invariant.judge(&file.recorded.history, &bounds),

@@ -1,4 +1,4 @@
-//! Verdicts that take no search: what nobody wrote, several values at once, and agreement in the end.
+//! Explains the violations whose culprits are already known, and so need no minimising.
 
 use stdx::compact_sort;
 
@@ -13,7 +13,8 @@ use crate::orderings::eventual;
 use crate::orderings::strong_eventual::{self, Arbitration};
 use crate::verdict::{Order, Verdict, Violation};
 
-/// The violation by a read of a value that was outdated, or not written.
+/// Adds the culprits and the explanation to a violation caused by reading an outdated or never-written
+/// value.
 pub(crate) fn stale(
     history: &History,
     compiled: &Compiled,
@@ -33,7 +34,7 @@ pub(crate) fn stale(
     Violation { at, explanation: explanation.english(), culprits, ..violation }
 }
 
-/// The violation that two operations on a set or list are.
+/// Builds the violation for two conflicting operations on a set or list.
 pub(crate) fn grow_only_violation(
     history: &History,
     compiled: &Compiled,
@@ -47,7 +48,7 @@ pub(crate) fn grow_only_violation(
     Violation { culprits, at, explanation, ..Violation::default() }
 }
 
-/// A read of several values side by side in an order of all operations, which leaves one.
+/// A violation if some read returned several concurrent values, which a single copy of the data never holds.
 pub(crate) fn siblings(history: &History, compiled: &Compiled) -> Option<Verdict> {
     let is_several = |step: &KeyEffect| matches!(step.effect, Effect::ReadSiblings(_));
     let is_one = |op: &&Op| op.steps.iter().any(is_several);
@@ -63,7 +64,7 @@ pub(crate) fn siblings(history: &History, compiled: &Compiled) -> Option<Verdict
     }))
 }
 
-/// Checks that sessions agree in the end.
+/// Checks eventual consistency, and adds an explanation to a violation.
 pub(crate) fn check_eventual(history: &History, compiled: &Compiled) -> Verdict {
     match eventual::check(compiled) {
         Verdict::Violated(mut violation) => {
@@ -74,7 +75,8 @@ pub(crate) fn check_eventual(history: &History, compiled: &Compiled) -> Verdict 
     }
 }
 
-/// Checks that one order of the updates explains every answer, and that sessions agree in the end.
+/// Checks strong eventual consistency: the final reads agree, and one order of the updates explains
+/// every result.
 pub(crate) fn check_strong_eventual(
     history: &History,
     compiled: &Compiled,
@@ -110,7 +112,7 @@ pub(crate) fn check_strong_eventual(
     }
 }
 
-/// Its records, and why they cannot be together.
+/// The record indices of two conflicting operations, and a sentence that explains the conflict.
 fn describe(
     conflict: &Conflict,
     history: &History,

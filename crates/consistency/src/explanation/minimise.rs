@@ -1,11 +1,11 @@
-//! From "there is no order" to the few operations that show it.
+//! Shrinks a violating history to a few operations that still violate the model.
 //!
-//! Method: leave operations out for as long as the rest still cannot be ordered (delta debugging,
-//! Zeller 2002): whole keys, then all that one value is about, then single operations. A write may
-//! only go when nothing is left that may have found it, since otherwise the rest would fail for
-//! another reason than the whole. The history is first cut after the first return at which it fails; a long
-//! one is halved by its values before that. All of it
-//! within a bound of steps; where that is reached, what is left is still a violation.
+//! Source: delta debugging (Zeller and Hildebrandt 2002). Cost: O(n) repeated checks of smaller
+//! histories, within a fixed step limit. The result is a violation even if the limit is reached.
+//!
+//! A long history first loses large groups of values. Then it is cut after the earliest return at which
+//! it fails. Then whole keys, all operations on one value, and single operations are removed in turn. A
+//! write stays while a remaining operation may have read it, or the rest would fail for a new reason.
 
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -21,11 +21,12 @@ use crate::model::Model;
 use crate::search::backtracking::SHORT_MAX;
 use crate::verdict::{Limits, Verdict, Violation};
 
-/// Steps for one attempt to leave something out, and for all of them.
+/// The step limit for checking one reduced history.
 const TRIAL_STEPS: u64 = 500_000;
+/// The step limit for the whole minimisation.
 const ALL_STEPS: u64 = 5_000_000;
 
-/// More operations than this say together why there is no order, and none alone.
+/// With more culprits than this, the explanation gives their number instead of listing them.
 const BLAMED_MAX: usize = 100;
 
 /// A resumable check that tells the minimiser whether a reduced history still violates the model.
@@ -36,22 +37,23 @@ pub(crate) trait Oracle {
     fn decide(&mut self, steps: &mut u64) -> Option<Verdict>;
 }
 
-/// Makes a violation smaller, in slices.
+/// A resumable minimisation of a violating history.
 pub(crate) struct Minimiser<O> {
     object: Object,
     model: Model,
     limits: Limits,
     violation: Violation,
-    /// The records that are left.
+    /// The indices of the records in the smallest violating history so far.
     kept: Vec<u32>,
-    /// The effects of the records, to see which depends on which; by record.
+    /// The compiled operation of each record, used to tell which reads may depend on which writes.
     ops: Vec<Option<Op>>,
-    /// The last event that is left, and the returns between which it is sought.
+    /// The time at which the history is cut off; operations that return later count as pending.
     cut: u64,
     returns: Vec<u64>,
-    /// Of `returns`: it is not violated up to the first, and is up to the second.
+    /// The bounds of a binary search in `returns`: the history up to the lower bound passes, and up to
+    /// the upper bound fails.
     bounds: (usize, usize),
-    /// The most returns by which the next cut lies above the first bound.
+    /// The largest step above the lower bound that the search for the first failing return may take next.
     stride: usize,
     phase: Phase,
     units: Vec<Vec<u32>>,
@@ -63,10 +65,11 @@ pub(crate) struct Minimiser<O> {
     used: u64,
 }
 
-/// The units that are being left out.
+/// The stages of minimisation, each of which removes a different kind of group from the history.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Phase {
-    /// Large shares of the values of a long history. Each success makes all later attempts cheaper.
+    /// Removes the operations on many values at once from a long history, which makes all later checks
+    /// cheaper.
     Coarse,
     Returns,
     Keys,
@@ -75,7 +78,7 @@ enum Phase {
     OperationsAgain,
 }
 
-/// The coarse phase ends when no share of this size can be left out.
+/// The coarse phase ends once its chunks are well below one in this many of the remaining values.
 const COARSE_SHARES: usize = 8;
 
 struct Trial<O> {
@@ -121,22 +124,22 @@ impl<O: Oracle> Minimiser<O> {
         };
         if minimiser.kept.len() > SHORT_MAX {
             minimiser.units = minimiser.groups(|step| (step.key, number(step.effect)));
-            // Later values go first, so that an early violation stays.
+            // Try removing later values first, so that an early violation is the one that remains.
             minimiser.units.reverse();
             minimiser.chunks = Chunks::forward(minimiser.units.len().div_ceil(2));
         }
         minimiser
     }
 
-    /// Starts the search for the first return at which the kept records fail.
+    /// Starts the binary search for the shortest prefix of the history that violates the model.
     fn start_cutting(&mut self, history: &History) {
         let returned = |index: &u32| history.records[*index as usize].returned;
         self.returns = self.kept.iter().filter_map(returned).filter(|at| *at <= self.cut).collect();
         self.returns.sort_unstable();
         self.bounds = (0, self.returns.len());
         if self.respects_time() && self.kept.len() > SHORT_MAX {
-            // The longest order explains every return before the first that it lacks, and seldom fewer than
-            // any other order.
+            // The history is linearizable up to the first return that the longest legal prefix lacks,
+            // and usually fails soon after. So the search starts there, with small steps.
             let mut ordered = self.violation.longest.records.clone();
             compact_sort::numbers(&mut ordered);
             let lacking = self.kept.iter().filter(|index| ordered.binary_search(index).is_err());
@@ -145,7 +148,7 @@ impl<O: Oracle> Minimiser<O> {
         }
     }
 
-    /// The number of returns in the next attempt to cut.
+    /// The number of returns in the next prefix of the history to test.
     fn middle(&self) -> usize {
         self.bounds.0 + self.stride.min((self.bounds.1 - self.bounds.0) / 2)
     }
@@ -158,7 +161,7 @@ impl<O: Oracle> Minimiser<O> {
         self.trials
     }
 
-    /// Goes on; the explained violation when it is as small as it gets.
+    /// Continues minimising. Returns the explained violation when done, or `None` if `steps` run out first.
     pub fn advance(&mut self, history: &History, steps: &mut u64) -> Option<Violation> {
         while *steps > 0 {
             let Some(mut trial) = self.trial.take() else {
@@ -191,7 +194,8 @@ impl<O: Oracle> Minimiser<O> {
         None
     }
 
-    /// The next history to try: the records to keep and the last event.
+    /// The next reduced history to test, as its record indices and cut-off time; `None` when
+    /// minimisation is over.
     fn propose(&mut self, history: &History) -> Option<(Vec<u32>, u64)> {
         while self.bounds.0 + 1 < self.bounds.1 {
             let middle = self.middle();
@@ -201,7 +205,8 @@ impl<O: Oracle> Minimiser<O> {
             if self.respects_time() {
                 return Some((kept, cut));
             }
-            // Otherwise answers are whole, and something may be found before it is written.
+            // In models without real time, a read may see a write that is called later, so the prefix
+            // is valid only if it drops no such write.
             if self.is_sound(history, &kept) {
                 return Some((kept, u64::MAX));
             }
@@ -219,7 +224,8 @@ impl<O: Oracle> Minimiser<O> {
                 {
                     return Some((kept, self.cut));
                 }
-                // A proposal that is not tried has still gone through all kept records.
+                // A rejected candidate still cost a pass over the records, so it counts against the
+                // step limit.
                 self.used += self.kept.len() as u64;
                 if self.used >= ALL_STEPS {
                     return None;
@@ -272,7 +278,7 @@ impl<O: Oracle> Minimiser<O> {
         }
     }
 
-    /// The kept records by something that their first steps have in common.
+    /// Groups the remaining records by the value of `of` for their first step.
     fn groups(&self, of: impl Fn(&KeyEffect) -> (u32, u32)) -> Vec<Vec<u32>> {
         let mut groups = std::collections::BTreeMap::<_, Vec<u32>>::new();
         for index in &self.kept {
@@ -283,7 +289,7 @@ impl<O: Oracle> Minimiser<O> {
         groups.into_values().collect()
     }
 
-    /// True if everything that is left out is of no consequence to what the rest found.
+    /// True if no operation in `kept` may depend on a write that would be removed.
     fn is_sound(&self, history: &History, kept: &[u32]) -> bool {
         let mut is_kept = vec![false; self.ops.len()];
         kept.iter().for_each(|index| is_kept[*index as usize] = true);
@@ -296,7 +302,7 @@ impl<O: Oracle> Minimiser<O> {
             .any(|left| dropped.may_affect(left, history.contents.is_empty()))
     }
 
-    /// The smallest violation found so far.
+    /// Ends the minimisation, and explains the smallest violation found so far.
     pub fn finish(&mut self, history: &History) -> Violation {
         let mut violation = std::mem::take(&mut self.violation);
         let mut culprits = self.kept.clone();
@@ -306,7 +312,7 @@ impl<O: Oracle> Minimiser<O> {
         let part = subhistory(history, &culprits, self.cut);
         let all: Vec<u32> = (0..culprits.len() as u32).collect();
         let viewer = violation.longest.viewer;
-        // A history that could not be made small blames none of them.
+        // If too many culprits remain to list, the explanation names only the last one to return.
         let last = (0..).zip(&part.records).filter(|(_, record)| record.returned.is_some());
         let last = last.max_by_key(|(_, record)| record.returned).map(|(index, _)| index);
         violation.explanation = match last.filter(|_| all.len() > BLAMED_MAX) {
@@ -318,7 +324,7 @@ impl<O: Oracle> Minimiser<O> {
     }
 }
 
-/// Some records of a history, as far as an event.
+/// The history of only the `kept` records. Operations that return after `cut` become pending.
 fn subhistory(history: &History, kept: &[u32], cut: u64) -> History {
     let records = kept.iter().map(|index| {
         let mut record = history.records[*index as usize].clone();
@@ -331,7 +337,7 @@ fn subhistory(history: &History, kept: &[u32], cut: u64) -> History {
     History { records: records.collect(), ..history.without_records() }
 }
 
-/// The value or item that an act is about.
+/// The id of the value or item that an effect reads or writes; 0 if it has none.
 fn number(effect: Effect) -> u32 {
     match effect {
         Effect::Read(number)
@@ -348,16 +354,16 @@ fn number(effect: Effect) -> u32 {
     }
 }
 
-/// Operations that change the state and are left out, by what they are about.
+/// A summary of the writes that a reduced history would drop.
 struct RemovedWrites {
-    /// By key, the kinds of steps there.
+    /// For each key, a bit set of the kinds of removed write, such as `VALUE` or `QUEUE`.
     kinds: BTreeMap<u32, u8>,
-    /// Key and value, or item, of the steps of each kind that has one.
+    /// The sorted (key, value) pairs of the removed writes, separately for registers, sets and queues.
     numbers: [Vec<(u64, u32)>; 3],
 }
 
-/// Kinds of steps: on a value, on a set, on a queue, others, and those of which nobody knows whether they
-/// took effect.
+/// The kind of effect that reads or writes a register's value. Kinds serve as bit positions and array
+/// indices.
 const VALUE: u8 = 0;
 const SET: u8 = 1;
 const QUEUE: u8 = 2;
@@ -395,23 +401,25 @@ impl RemovedWrites {
         dropped
     }
 
-    /// True if what an operation found, or left for others, may depend on one of them.
+    /// True if the remaining operation `left` may depend on one of the removed writes.
     fn may_affect(&self, left: &Op, begins_empty: bool) -> bool {
         left.steps.iter().any(|step| {
             let Some(kinds) = self.kinds.get(&step.key) else { return false };
             if left.outcome != Outcome::Done || kinds & 1 << INDETERMINATE != 0 {
                 return true;
             }
-            // A queue is still empty without items that came and went, and an open dequeue need not happen.
+            // Removing items from the history cannot invalidate a dequeue that found the queue empty,
+            // or one that never returned.
             let needs_no_item =
                 step.effect == Effect::PopNone || step.effect == Effect::PopAny && !left.required;
             let kind = match step.effect {
                 _ if needs_no_item && begins_empty => return *kinds != 1 << QUEUE,
-                // Nothing that was there before matters to them.
+                // These writes return no result, so removing earlier writes cannot make them illegal.
                 Effect::Write(_) | Effect::MaybeCas(..) | Effect::AppendText(_) => return false,
                 effect => kind_of(effect),
             };
-            // An item that is added and taken away again belongs together.
+            // Operations on the same value or item must be removed together. For other kinds of effect,
+            // assume a dependency.
             let Some(numbers) = self.numbers.get(usize::from(kind)) else { return true };
             let key_value = (pair(step.key, number(step.effect)), 0);
             kinds & !(1 << kind) != 0 || numbers.binary_search(&key_value).is_ok()

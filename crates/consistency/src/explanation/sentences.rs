@@ -1,4 +1,4 @@
-//! Operations as a person tells them, and the sentence that says why an order is impossible.
+//! English sentences that describe operations and explain violations.
 
 use stdx::{Phrase, Say, phrase};
 
@@ -11,12 +11,12 @@ fn named(record: &Record, value: &Value) -> String {
     if record.key.is_empty() { value.to_owned() } else { format!("{}={value}", record.key) }
 }
 
-/// Words about an operation with the key behind them, if it has one. `with_key` is their template.
+/// Adds the record's key to a phrase, using the template `with_key`. Without a key, the phrase is unchanged.
 fn at_key(record: &Record, words: Phrase, with_key: &'static str) -> Phrase {
     if record.key.is_empty() { words } else { Phrase::sentence(with_key, &[&words, &record.key]) }
 }
 
-/// An operation as it stands after its client's name: `read x=1`.
+/// Describes an operation in the past tense, without its client: `wrote x=1`.
 pub(super) fn past_tense(record: &Record) -> Phrase {
     verb_phrase(record, false)
 }
@@ -109,7 +109,7 @@ pub(super) fn after(history: &History, earlier: &Record, later: &Record) -> Phra
     }
 }
 
-/// The value that an operation leaves or finds.
+/// The value that a register holds just after this operation, if the operation reveals it.
 fn value_of(record: &Record) -> Option<&Value> {
     match (&record.command, &record.answer) {
         (Command::Write(value), _) | (Command::Cas(_, value), Answer::Done) => Some(value),
@@ -127,7 +127,7 @@ fn writes(record: &Record, value: &Value) -> bool {
     }
 }
 
-/// True if a model keeps the first of two operations before the second.
+/// True if the model requires `first` to be ordered before `second`.
 fn precedes(model: Model, first: &Record, second: &Record) -> bool {
     let session = (first.client, first.session) == (second.client, second.session);
     match model {
@@ -139,7 +139,7 @@ fn precedes(model: Model, first: &Record, second: &Record) -> bool {
     }
 }
 
-/// Why these records cannot be ordered, in one sentence.
+/// Explains in one sentence why the `culprits` have no legal order.
 pub(super) fn sentence(
     history: &History,
     model: Model,
@@ -148,7 +148,7 @@ pub(super) fn sentence(
 ) -> Phrase {
     let records: Vec<&Record> =
         culprits.iter().map(|index| &history.records[*index as usize]).collect();
-    // With an arbitration an earlier answer need not be an older one.
+    // Strong eventual consistency allows stale reads, so staleness must not be given as the reason.
     let keeps_order = model != Model::StrongEventual;
     for reader in records.iter().rev() {
         let (Command::Read, Answer::Found(value)) = (&reader.command, &reader.answer) else {
@@ -204,19 +204,19 @@ pub(super) fn sentence(
     }
 }
 
-/// Why more records than anybody reads cannot be ordered; the last to return comes at this place.
+/// The explanation for too many culprits to list. It gives their number and describes the record `last`.
 pub(super) fn many_culprits(history: &History, last: u32) -> Phrase {
     let count = history.records.len();
     let last = client(history, &history.records[last as usize]);
     phrase!("no order explains all {0} operations up to this one: {1}.", count, last)
 }
 
-/// An item with the object that it is of.
+/// Names an item together with the key of its collection, such as `3 in x`.
 fn item_of(record: &Record, item: &str) -> Phrase {
     at_key(record, item.said(), "{0} in {1}")
 }
 
-/// Why an answer cannot lack an item that another operation had added or found.
+/// The sentence for a read that missed an item which an earlier operation had added or seen.
 pub(super) fn lost(history: &History, [reader, other]: [u32; 2], item: &str) -> Phrase {
     let [reader, other] = [reader, other].map(|index| &history.records[index as usize]);
     let verb = if matches!(other.answer, Answer::Done) { "added" } else { "found" };
@@ -228,14 +228,14 @@ pub(super) fn lost(history: &History, [reader, other]: [u32; 2], item: &str) -> 
     phrase!("{0} did not find {1}, which {2} had already {3}.", client, item, who, verb)
 }
 
-/// Why an answer cannot have an item that came later.
+/// The sentence for a read that returned an item before its addition began.
 pub(super) fn early(history: &History, reader: u32, item: &str) -> Phrase {
     let reader = &history.records[reader as usize];
     let (client, item) = (client_phrase(history, reader.client), item_of(reader, item));
     phrase!("{0} found {1} before anybody began to add it.", client, item)
 }
 
-/// Why two answers cannot each have an item that the other lacks.
+/// The sentence for two reads that each contain an item which the other lacks.
 pub(super) fn incomparable_reads(
     history: &History,
     readers: [u32; 2],
@@ -248,12 +248,12 @@ pub(super) fn incomparable_reads(
     phrase!("{0} found {1} and not {2}, and {3} the other way round.", one, mine, theirs, other)
 }
 
-/// Why a read that found several values fits no order of all operations.
+/// The sentence for a read that returned several concurrent values, where the model allows only one.
 pub(super) fn siblings(history: &History, reader: &Record) -> Phrase {
     phrase!("{0}: several values side by side, where one copy has one.", client(history, reader))
 }
 
-/// Why replicas have not come to agree.
+/// The sentence for final reads that disagree after all writes have ended.
 pub(super) fn convergence(history: &History, culprits: &[u32]) -> Phrase {
     let descriptions: Vec<Phrase> = culprits
         .iter()

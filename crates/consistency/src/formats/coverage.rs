@@ -1,5 +1,5 @@
-//! What a file does not tell, and what of it no checker looks at. Readers note it here, so that a verdict can
-//! say so.
+//! Tracks the information that a file lacks and the input that was ignored, so that a verdict can
+//! mention both.
 
 use stdx::{Phrase, Say, phrase, worded};
 
@@ -8,29 +8,29 @@ use super::recorded::Recorded;
 use crate::history::{Answer, Command, Object, Record, Step};
 use crate::invariants::Invariant;
 
-/// The most names of ignored fields that are told.
+/// The maximum number of ignored fields that a remark names.
 const FIELDS_MAX: usize = 8;
-/// The most numbers of skipped lines that are told.
+/// The maximum number of skipped lines that a remark lists.
 const LINES_MAX: usize = 8;
 
-/// The state of reading one file.
+/// The input that a parser ignored, and the information that the file turned out to lack.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Coverage {
-    /// The most operations that the file may have.
+    /// The maximum number of operations that the file may have.
     pub operations_max: usize,
-    /// True if it has no calls and no times, so that real time is not known.
+    /// True if the file has no call events, so that the real-time order is unknown.
     pub lacks_time: bool,
-    /// True if it names no process, so that sessions are not known.
+    /// True if the file names no processes, so that the sessions are unknown.
     pub lacks_sessions: bool,
-    /// The events of the nemesis, and others that belong to no operation.
+    /// The number of skipped events that belong to no client operation, such as fault injections.
     pub events: u32,
-    /// The requests of which no model speaks.
+    /// The number of skipped requests that no model covers, such as etcd's compactions.
     pub requests: u32,
-    /// The numbers of the lines that are no events.
+    /// The line numbers of log lines that were skipped because they are not events.
     pub lines: Vec<u32>,
-    /// The events that stand behind one with a later time.
+    /// The number of events that appear in the file after an event with a later timestamp.
     pub inversions: u32,
-    /// The names of fields that mean nothing here.
+    /// The names of the fields that the parser ignored.
     fields: Vec<String>,
 }
 
@@ -39,7 +39,7 @@ impl Coverage {
         Coverage { operations_max, ..Coverage::default() }
     }
 
-    /// Refuses one more operation behind so many, where that is too many.
+    /// Fails if the `count` operations read so far leave no room for another under the limit.
     pub fn admit(&self, count: usize, line: u32) -> Result<(), FileError> {
         if count < self.operations_max {
             return Ok(());
@@ -64,7 +64,7 @@ impl Coverage {
             .then(|| phrase!("other lines ({0}: line {1})", self.lines.len(), numbers.join(" ")))
     }
 
-    /// All of it in sentences.
+    /// Sentences that tell the user which input was not checked, and which information the file lacks.
     pub fn remarks(&self, recorded: &Recorded) -> Vec<String> {
         let lacks_result =
             |step: &Step| matches!(step, Step::Read(_, None) | Step::ReadList(_, None));
@@ -99,7 +99,7 @@ impl Coverage {
     }
 }
 
-/// The number of additions to a test's set or counter that no read can have seen.
+/// The number of additions to a set or counter that began after the last read had returned.
 fn unread_writes(Recorded { history, object, subject, .. }: &Recorded) -> u32 {
     if *object != Object::Set || matches!(subject.invariant, None | Some(Invariant::Unique)) {
         return 0;

@@ -1,7 +1,7 @@
-//! Histories as CSV, in the forms in which spreadsheets save it.
+//! Parses histories in CSV, including the dialects that spreadsheets write.
 //!
-//! The header names the fields of our JSON lines or of Jepsen's events, and each row becomes a map of them.
-//! Cells have no types, so a cell that looks like a number is one.
+//! The header names the fields of our JSON lines or of Jepsen's events, and each row becomes a map. A
+//! cell that looks like a number is read as one.
 
 use std::borrow::Cow;
 
@@ -13,22 +13,23 @@ use super::error::FileError;
 use super::recorded::Format;
 
 const DELIMITERS: [u8; 4] = *b",;\t|";
-/// Titles and Excel's `sep=` line may stand above the header.
+/// How many lines are searched for the header, since titles or Excel's `sep=` line may precede it.
 const LINES_ABOVE_MAX: usize = 20;
 const HEADER_BYTES_MAX: usize = 1 << 16;
-/// A header has at least two of the columns of one format.
+/// The characteristic columns of each format. A line with at least two of one format's columns is the
+/// header.
 const COLUMNS: [(Format, &[&str]); 2] = [
     (Format::Jsonl, &["client", "call", "return", "do"]),
     (Format::Json, &["process", "type", "f"]),
 ];
 const TIMES: [&str; 3] = ["call", "return", "time"];
-/// Columns whose cells are compared, so that rounding could make different ones equal.
+/// The columns whose cells are compared for equality, and so must not have been rounded by a spreadsheet.
 const DATA: [&str; 5] = ["client", "key", "value", "expected", "found"];
-/// Columns of keywords, whose case means nothing.
+/// The columns whose cells are case-insensitive keywords.
 const KEYWORDS: [&str; 4] = ["do", "result", "type", "f"];
 
 struct Header {
-    /// The offset of its line.
+    /// The byte offset of the header line in the text.
     start: usize,
     delimiter: u8,
     format: Format,
@@ -38,7 +39,7 @@ struct Header {
 type Row = (u32, Vec<String>);
 
 pub(super) struct Table {
-    /// The format whose fields the columns are.
+    /// The format whose field names the columns use: our JSON lines, or Jepsen's events.
     pub format: Format,
     names: Vec<String>,
     rows: Vec<Row>,
@@ -53,7 +54,8 @@ fn name_of(cell: &str) -> String {
     cell.trim().trim_matches(['"', ':']).trim().to_ascii_lowercase()
 }
 
-/// A comment of EDN may list the names of fields, as a header does.
+/// True if the text is EDN. This is tested because an EDN comment that lists field names can look like
+/// a CSV header.
 fn is_edn(text: &str) -> bool {
     let mut lines = text.lines().map(|line| line.trim_start_matches(['[', '(', ' ', '\t']));
     let first = lines.find(|line| !line.is_empty() && !line.starts_with(';'));
@@ -83,7 +85,7 @@ fn line_feeds(bytes: &[u8]) -> u32 {
     bytes.iter().filter(|byte| **byte == b'\n').count() as u32
 }
 
-/// The rows from an offset on, without the empty ones.
+/// Parses the non-empty CSV rows from the byte offset `start` on.
 fn rows(text: &str, start: usize, delimiter: u8) -> Result<Vec<Row>, FileError> {
     let mut reader = ReaderBuilder::new().delimiter(delimiter).build();
     let (above, mut rest) = text.as_bytes().split_at(start);
@@ -102,7 +104,8 @@ fn rows(text: &str, start: usize, delimiter: u8) -> Result<Vec<Row>, FileError> 
         let source = std::mem::replace(&mut field, rest).trim_ascii_start();
         let is_quoted = source.starts_with(b"\"")
             && source.starts_with(format!("\"{}\"", cell.replace('"', "\"\"")).as_bytes());
-        // The parser takes later rows into a cell whose quote is not closed.
+        // After an unclosed quote, the CSV parser silently takes the following rows into the cell, so
+        // report that.
         if cell.contains('\n') && !is_quoted {
             let line = line + line_feeds(&row[..row.len() - source.len()]);
             return Err(FileError::expected(line, "the end of a text in quotes", "the end"));
@@ -153,7 +156,7 @@ fn is_rounded(cell: &str) -> bool {
 }
 
 impl Table {
-    /// `None` if the text has no header of a history.
+    /// Parses a CSV text; `None` if it has no header with the columns of a history.
     pub fn read(text: &str) -> Result<Option<Self>, FileError> {
         let Some(header) = header(text) else { return Ok(None) };
         let mut rows = rows(text, header.start, header.delimiter)?;
@@ -162,7 +165,8 @@ impl Table {
         rows.retain(|(_, cells)| *cells != titles);
         let names: Vec<String> = titles.iter().map(|title| name_of(title)).collect();
         check_titles(text, &header, &names)?;
-        // Some programs drop empty cells at the end of every row. One short last row was cut off.
+        // Short rows are allowed, since some programs omit trailing empty cells. But if only the last
+        // row is short, the file was probably truncated.
         if let [others @ .., (line, last)] = &rows[..]
             && last.len() < names.len()
             && others.iter().all(|(_, cells)| cells.len() >= names.len())
@@ -193,7 +197,8 @@ impl Table {
         Ok(Some(table))
     }
 
-    /// Turns decimal commas into points. Refuses times whose order their formatting may have changed.
+    /// Turns decimal commas in timestamps into points. Rejects timestamps in which the mark could be a
+    /// thousands separator.
     fn normalise_times(&mut self, delimiter: u8) -> Result<(), FileError> {
         let mut times: Vec<(u32, &mut String)> = Vec::new();
         for (line, cells) in &mut self.rows {
@@ -206,7 +211,8 @@ impl Table {
                 !time.starts_with('0') && groups.next() <= Some(3) && groups.all(|size| size == 3)
             };
             let mut marked = times.iter().filter(|(_, time)| time.contains(mark));
-            // If all times have the mark, both readings give the same order.
+            // The mark could be a decimal or a thousands separator. That affects the order only if some
+            // timestamps lack it.
             let is_ambiguous = (mark == ',' || delimiter == b';')
                 && marked.clone().all(|(_, time)| is_grouped(time))
                 && times.iter().any(|(_, time)| !time.is_empty() && !time.contains(mark));
@@ -224,7 +230,7 @@ impl Table {
         Ok(())
     }
 
-    /// Passes on each row as a map.
+    /// Calls `sink` with each row, as a map from column names to values.
     pub fn each<'a>(&'a self, sink: Sink<'_, 'a>) -> Result<(), FileError> {
         let clients = self.names.iter().position(|name| name == "client");
         let is_named = |at: usize| self.rows.iter().any(|row| whole(&row.1[at]).is_none());
@@ -242,7 +248,7 @@ impl Table {
                     "items" | "steps" => nested(text),
                     _ => value(text),
                 };
-                // An empty cell is nil where the operation has that field, and otherwise absent.
+                // An empty cell means nil if the operation needs that field; otherwise the field is omitted.
                 let is_needed = match (name, cell("do")) {
                     ("value", "write" | "cas") | ("expected", "cas") => true,
                     ("found", "read" | "dequeue") | ("items", "read-all") => is_answered,
@@ -258,7 +264,7 @@ impl Table {
     }
 }
 
-/// A whole number. Data frames write `1.0` in a column that has empty cells.
+/// Parses an integer. Also accepts `1.0`, which data frames write in a column that has empty cells.
 fn whole(cell: &str) -> Option<i64> {
     let digits = cell.strip_suffix(".0").unwrap_or(cell);
     digits.parse().ok().filter(|number: &i64| number.to_string() == digits)
@@ -278,7 +284,7 @@ fn value(cell: &str) -> Value<'_> {
     }
 }
 
-/// A cell that may hold a list or a map, in JSON or EDN.
+/// Parses a cell that may hold a list or a map, in JSON or EDN.
 fn nested(cell: &str) -> Value<'_> {
     let read = |notation| {
         let mut reader = Reader::new(cell, 1, notation);
@@ -288,7 +294,8 @@ fn nested(cell: &str) -> Value<'_> {
     notations.into_iter().flatten().find_map(read).map_or_else(|| value(cell), untyped)
 }
 
-/// Reads the items of a list like cells, so that a value is the same inside and outside.
+/// Reinterprets the scalars inside a list or map by the rules for CSV cells, so that `"1"` in a list
+/// equals the cell `1`.
 fn untyped(item: Value<'_>) -> Value<'_> {
     match item {
         Value::Name(text) | Value::Other(text) | Value::Text(Cow::Borrowed(text)) => value(text),

@@ -1,12 +1,10 @@
-//! A reader of values as EDN and JSON write them, with the line of each.
+//! A streaming parser for EDN (github.com/edn-format/edn) and JSON (RFC 8259) that tracks line numbers.
 //!
-//! The two notations share all that a history needs: numbers, texts, lists and maps. One reader for
-//! both is smaller than two crates, and it can say on which line of a file that is one single value
-//! something is wrong. It reads one value at a time, so a file is never held as a tree.
+//! One parser for both is smaller than two dependencies. It reads one value at a time, so a file is
+//! never held as a tree.
 //!
-//! Left out of EDN: ratios, big and floating numbers and characters keep their spelling
-//! ([`Value::Other`]); sets are lists; tags (`#inst`, `#jepsen.history.Op`) are dropped, their values
-//! stay. Sources: the edn format specification (github.com/edn-format/edn) and RFC 8259.
+//! EDN is simplified: sets become lists, tags such as `#inst` are dropped, and characters and
+//! non-integer numbers keep their spelling ([`Value::Other`]).
 
 use std::borrow::Cow;
 
@@ -14,53 +12,50 @@ use stdx::worded;
 
 use super::error::FileError;
 
-/// Takes a map with its line.
+/// A callback that receives each parsed map with its line number.
 pub(super) type Sink<'s, 'a> = &'s mut dyn FnMut(u32, Value<'a>) -> Result<(), FileError>;
 
-/// The deepest nesting of values: a history's are four deep.
+/// The maximum nesting depth, which prevents a stack overflow. Real histories nest about four deep.
 const DEPTH_MAX: u32 = 32;
 
-/// The two notations.
+/// The syntax to parse.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Notation {
-    /// Clojure's data: keywords, commas are blanks, `;` begins a comment.
+    /// Clojure's data notation: it has keywords, treats commas as whitespace, and starts comments with `;`.
     Edn,
-    /// JSON.
     Json,
 }
 
-/// A time on some clock: its whole part, and its fraction.
+/// A timestamp, as its integer part and its fraction in units of 10^-18.
 pub(super) type Timestamp = (u64, u64);
 
-/// A value.
+/// A parsed EDN or JSON value.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) enum Value<'a> {
-    /// `nil` or `null`.
+    /// EDN's `nil` or JSON's `null`.
     Nil,
-    /// `true` or `false`.
     Boolean(bool),
-    /// A whole number.
     Integer(i64),
-    /// A text in quotes.
+    /// A quoted string, with its escapes decoded.
     Text(Cow<'a, str>),
     /// A keyword without its colon, or a symbol.
     Name(&'a str),
-    /// A number that is not whole or too large, or a character; as it is written.
+    /// The source text of a non-integer number, an integer beyond 64 bits, or a character literal.
     Other(&'a str),
     /// A list, vector or set.
     List(Vec<Value<'a>>),
-    /// Keys and values in the order of the text.
+    /// A map's keys and values, in source order.
     Map(Vec<(Value<'a>, Value<'a>)>),
 }
 
 impl Value<'_> {
-    /// The value at a key that is a name or a text.
+    /// Looks up a keyword or string key in a map; `None` if the key is absent or this is not a map.
     pub(super) fn field(&self, name: &str) -> Option<&Self> {
         let Value::Map(entries) = self else { return None };
         entries.iter().find(|(key, _)| key.word() == Some(name)).map(|(_, value)| value)
     }
 
-    /// The word that it is: a keyword, or in JSON a text.
+    /// The text of a keyword, symbol or string; `None` for other values.
     pub(super) fn word(&self) -> Option<&str> {
         match self {
             Value::Name(name) => Some(name),
@@ -69,7 +64,7 @@ impl Value<'_> {
         }
     }
 
-    /// True for what programs write into a field that they do not use.
+    /// True for nil, false, an empty string or an empty list, which recorders write into unused fields.
     pub(super) fn is_blank(&self) -> bool {
         match self {
             Value::Nil | Value::Boolean(false) => true,
@@ -102,7 +97,7 @@ impl Value<'_> {
         }
     }
 
-    /// The time of an event, which may also be a text: a number, or a date and time in UTC as in RFC 3339.
+    /// Parses an event's time: a number, a number in a string, or an RFC 3339 date and time in UTC.
     pub(super) fn time(&self) -> Option<Timestamp> {
         const SECONDS_END: usize = "2000-01-01T00:00:00".len();
         let Value::Text(text) = self else { return self.timestamp() };
@@ -111,14 +106,14 @@ impl Value<'_> {
         }
         let (seconds, rest) = text.split_at_checked(SECONDS_END)?;
         let fraction = ["Z", "+00:00", "-00:00"].iter().find_map(|zone| rest.strip_suffix(zone));
-        // The digits of dates are in the order of their times.
+        // Without its separators, a date is a number that sorts chronologically.
         let digits = seconds.replace(['-', 'T', ' ', ':'], "") + fraction.unwrap_or(rest);
         Value::Other(&digits).timestamp()
     }
 
-    /// The time that it is: a number from 0 on, with or without a fraction or an exponent.
+    /// Parses a non-negative number, with an optional fraction or exponent, as a timestamp.
     pub(super) fn timestamp(&self) -> Option<Timestamp> {
-        /// The digits of a fraction that count. Times that differ only behind them are equal.
+        /// The number of decimal places kept; further digits of a timestamp are ignored.
         const DIGITS: i32 = 18;
         let written = match self {
             Value::Integer(whole) => return Some((u64::try_from(*whole).ok()?, 0)),
@@ -139,7 +134,7 @@ impl Value<'_> {
         Some((part(0..point)?, part(point..point + DIGITS)?))
     }
 
-    /// Its kind, in words.
+    /// The value's type, as error messages name it.
     pub(super) fn kind(&self) -> &'static str {
         match self {
             Value::Nil => "nil",
@@ -154,7 +149,7 @@ impl Value<'_> {
     }
 }
 
-/// A position in a text that is being read.
+/// A parser that reads EDN or JSON values from a text, one at a time.
 pub(super) struct Reader<'a> {
     text: &'a str,
     at: usize,
@@ -163,32 +158,32 @@ pub(super) struct Reader<'a> {
 }
 
 impl<'a> Reader<'a> {
-    /// Begins at the beginning of `text`, which is on this line of its file.
+    /// Starts parsing `text`, whose first line has the number `line` in its file.
     pub(super) fn new(text: &'a str, line: u32, notation: Notation) -> Self {
         Reader { text, at: 0, line, notation }
     }
 
-    /// The line where it is.
+    /// The number of the line that the parser has reached.
     pub(super) fn line(&self) -> u32 {
         self.line
     }
 
-    /// The next byte that means something, without reading on; `None` at the end.
+    /// Skips whitespace and comments, and returns the next byte without consuming it; `None` at the end.
     pub(super) fn peek(&mut self) -> Result<Option<u8>, FileError> {
         self.next_byte(DEPTH_MAX)
     }
 
-    /// Steps over the byte that [`Reader::peek`] saw.
+    /// Consumes the byte that [`Reader::peek`] returned.
     pub(super) fn step(&mut self) {
         self.at += 1;
     }
 
-    /// True if a blank or the end follows.
+    /// True if the parser is at whitespace or at the end of the text.
     pub(super) fn is_apart(&self) -> bool {
         self.byte().is_none_or(|byte| byte.is_ascii_whitespace())
     }
 
-    /// The next value.
+    /// Parses the next value.
     pub(super) fn read(&mut self) -> Result<Value<'a>, FileError> {
         self.value(DEPTH_MAX)
     }
@@ -198,7 +193,7 @@ impl<'a> Reader<'a> {
         &self.text[self.at..]
     }
 
-    /// An error at this line.
+    /// An error that says what was expected, and quotes the rest of the current line.
     pub(super) fn unexpected(&self, expected: &str) -> FileError {
         let rest = self.rest().lines().next().unwrap_or_default();
         match rest {
@@ -214,7 +209,7 @@ impl<'a> Reader<'a> {
     fn next_byte(&mut self, depth: u32) -> Result<Option<u8>, FileError> {
         loop {
             self.blanks();
-            // `#_` makes the value after it a comment.
+            // In EDN, `#_` comments out the value that follows it.
             if self.notation == Notation::Json || !self.text[self.at..].starts_with("#_") {
                 return Ok(self.byte());
             }
@@ -257,7 +252,7 @@ impl<'a> Reader<'a> {
                 self.step();
                 match self.byte() {
                     Some(b'{') => self.list(b'}', depth),
-                    // A tag says what the next value is of; the value is what counts.
+                    // Skip an EDN tag such as `#inst`, and return the tagged value.
                     Some(byte) if byte.is_ascii_alphabetic() => {
                         self.word();
                         self.value(depth)
@@ -297,7 +292,8 @@ impl<'a> Reader<'a> {
         Ok(Value::Map(entries))
     }
 
-    /// Steps over the end of a list or map, or over the comma before its next item.
+    /// Consumes the closing bracket of a list or map and returns true. Otherwise consumes JSON's comma
+    /// before the next item.
     fn closes(&mut self, closing: u8, is_first: bool, depth: u32) -> Result<bool, FileError> {
         let Some(byte) = self.next_byte(depth)? else {
             return Err(self.unexpected("the end of a list or map that was begun"));
@@ -315,7 +311,7 @@ impl<'a> Reader<'a> {
         Ok(false)
     }
 
-    /// Steps over all that belongs to a word, and returns it.
+    /// Consumes and returns the text up to the next whitespace or delimiter.
     fn word(&mut self) -> &'a str {
         let text = self.text;
         let rest = &text[self.at..];
@@ -329,7 +325,7 @@ impl<'a> Reader<'a> {
         let start = self.at;
         let is_edn = self.notation == Notation::Edn;
         if is_edn && self.byte() == Some(b'\\') {
-            // A character: whatever comes after the backslash belongs to it.
+            // In an EDN character literal, the character after the backslash may even be a delimiter.
             self.step();
             let Some(next) = self.text[self.at..].chars().next() else {
                 return Err(self.unexpected("a character after `\\`"));
@@ -392,7 +388,7 @@ impl<'a> Reader<'a> {
         Ok(Value::Text(found))
     }
 
-    /// The character that a backslash and the letters after it stand for.
+    /// Decodes one backslash escape in a string.
     fn escape(&mut self) -> Result<char, FileError> {
         let start = self.at;
         self.step();
@@ -406,7 +402,7 @@ impl<'a> Reader<'a> {
             Some(b'f') => Some('\u{c}'),
             Some(letter @ (b'"' | b'\\' | b'/')) => Some(char::from(letter)),
             Some(b'u') => self.code_unit().and_then(|first| match first {
-                // A character that does not fit into four digits is written as two halves.
+                // A character above U+FFFF is escaped as a UTF-16 surrogate pair.
                 0xd800..=0xdbff if self.text[self.at..].starts_with("\\u") => {
                     self.at += 2;
                     let second =
@@ -437,7 +433,7 @@ fn is_of_name(c: char) -> bool {
     c.is_alphabetic() || "*!_?$%&=<>+-./".contains(c)
 }
 
-/// A number, whole or not; `None` for other words.
+/// Parses a token as a number; `None` if it is not one.
 fn number(word: &str, is_edn: bool) -> Option<Value<'_>> {
     let digits = word.strip_prefix(if is_edn { &['-', '+'][..] } else { &['-'] }).unwrap_or(word);
     if !digits.starts_with(|c: char| c.is_ascii_digit()) {
@@ -525,7 +521,7 @@ mod tests {
         }
         let deep = "[".repeat(100_000);
         assert!(read(&deep, Notation::Edn).unwrap_err().to_string().contains("less deeply"));
-        // Comments in comments are values, too.
+        // Nested `#_` comments recurse like nested values, so the depth limit must stop them too.
         let deep = "#_".repeat(100_000);
         assert!(read(&deep, Notation::Edn).is_err());
     }

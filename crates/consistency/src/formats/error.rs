@@ -1,4 +1,4 @@
-//! An error in a history's file.
+//! Parse errors in history files.
 
 use std::fmt;
 
@@ -12,22 +12,24 @@ pub(super) const NO_OPERATIONS: &str =
 /// An error in a file, with its line.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FileError {
-    /// The line, from 1.
+    /// The line number of the error, starting at 1.
     pub line: u32,
-    /// The error, in a sentence.
+    /// The error message, without the line number.
     pub message: String,
 }
 
 impl FileError {
-    /// The conclusion on a file that is well-formed but has no operation.
+    /// An inconclusive result if the only problem is that the file has no operations; `None` for other
+    /// errors.
     pub fn conclusion(&self) -> Option<Conclusion> {
         let is_empty = [EMPTY, NO_OPERATIONS].contains(&&*self.message);
         is_empty
             .then(|| Conclusion::inconclusive(NOTHING_CHECKED, "The history has no operations."))
     }
 
-    /// The column of the error in the text of its line, from 1. `None` if the error is about the whole line.
-    // The released type has no room for a column, but a message quotes what it found or names its field.
+    /// The error's column in the text of its line, starting at 1; `None` if it cannot be located.
+    // Adding a column field would break the public struct, so the column is recovered from the text
+    // that the message quotes.
     pub fn column(&self, line: &str) -> Option<u32> {
         let message = &*self.message;
         let quoted = || {
@@ -45,12 +47,12 @@ impl FileError {
         Some(line[..offset].chars().count() as u32 + 1)
     }
 
-    /// Something else was expected; `found` says what was found.
+    /// The error "expected …, found …", where `found` is a description such as "a list".
     pub(super) fn expected(line: u32, expected: &str, found: &str) -> Self {
         FileError { line, message: worded!("expected {0}, found {1}", expected, found) }
     }
 
-    /// Something else was expected; `found` stands there, and is cut to what fits on a line.
+    /// The error "expected …, found …", where `found` is input text, which is quoted and truncated.
     pub(super) fn instead(line: u32, expected: &str, found: &str) -> Self {
         const FOUND_MAX: usize = 60;
         let mut quoted = String::from("“");
@@ -66,7 +68,7 @@ impl fmt::Display for FileError {
     }
 }
 
-/// The offset of a text that starts exactly one word of a line.
+/// The byte offset of `word` in a line, if it occurs exactly once at the start of a word.
 fn only_word(line: &str, word: &str) -> Option<usize> {
     let offsets = line.match_indices(word).map(|(at, _)| at);
     let mut starts = offsets.filter(|at| !line[..*at].ends_with(char::is_alphanumeric));

@@ -1,10 +1,10 @@
-//! The operations that etcd's robustness tests store: porcupine's, each with a request and a response of
-//! etcd, in JSON, one after the other. Each client has a file of its own; a run is all of them together.
+//! Parses the JSON reports of etcd's robustness tests. Each client writes one file, and a history is
+//! their concatenation.
 //!
-//! A comparison names the revision that a key has, not its value. Which value that is, other writes and
-//! reads tell. Where they do not, or where nobody was told which branch was taken, less is asked of the
-//! history, and never more than etcd promises. So it is with a lease that ends: the keys written with it may
-//! be gone.
+//! etcd's transactions compare revisions, which are translated to values by means of other reads and
+//! writes. If a revision's value or a transaction's branch is unknown, the operation is weakened, so
+//! that no more is checked than etcd guarantees. Revoking a lease becomes a possible deletion of each
+//! of its keys.
 
 use std::collections::BTreeMap;
 
@@ -18,37 +18,40 @@ use super::subjects::Subject;
 use super::timestamps::{check_sessions, sort};
 use crate::history::{Answer, Command, Object, Record, Step, Text, Value as Nullable};
 
-/// Of more keys than this those that a range did not find are not looked at: each would be a read.
+/// A range query counts as a read of nil for each key that it did not return, unless the history has
+/// more keys than this.
 const KEYS_MAX: usize = 1_000;
 
-/// One thing that a request did.
+/// One read, comparison or write within an etcd request.
 enum Part {
-    /// It read the keys from the first up to the second, or only the first where that is empty.
+    /// A range read: its start key, its end key (empty for a single key), the pairs returned, and
+    /// whether the result is complete.
     Range(Text, Text, Vec<(Text, Nullable)>, bool),
-    /// It found the key at this revision.
+    /// A comparison that found the key at this revision.
     Revision(Text, u64),
     Write(Text, Nullable),
 }
 
-/// A request and what became of it.
+/// An etcd request, with its times and the reads and writes that it made.
 struct Operation {
     line: u32,
     client: u32,
     call: u64,
-    /// `None` where nobody knows whether it took effect.
+    /// The time of the response; `None` if the request ended in an error and may or may not have taken
+    /// effect.
     returned: Option<u64>,
     parts: Vec<Part>,
 }
 
-/// All operations of a file, with what is known of keys.
+/// The requests parsed so far, with the keys, revisions and leases that they reveal.
 #[derive(Default)]
 struct Operations {
     all: Vec<Operation>,
     /// The value of a key at a revision.
     values: BTreeMap<(Text, u64), Nullable>,
-    /// The keys that were written with a lease.
+    /// For each lease id, the keys that were written with that lease.
     leased: BTreeMap<u64, Vec<Text>>,
-    /// The leases that were revoked: line, client, moment and lease.
+    /// The requests that revoke a lease, as (line, client, call time, lease id).
     revoked: Vec<(u32, u32, u64, u64)>,
     keys: Vec<Text>,
 }
@@ -85,7 +88,7 @@ pub(super) fn read(
     Ok(found)
 }
 
-/// True if parts are about one key, and one operation says them.
+/// True if a request can be expressed as one read, write or compare-and-set of a single key.
 fn is_single(parts: &[Part]) -> bool {
     match parts {
         [Part::Range(_, end, ..)] => end.is_empty(),
@@ -95,7 +98,7 @@ fn is_single(parts: &[Part]) -> bool {
     }
 }
 
-/// One object of the file.
+/// A JSON object of the report, with its line number for errors.
 #[derive(Clone, Copy)]
 struct Entry<'a> {
     line: u32,
@@ -113,7 +116,7 @@ impl<'a> Entry<'a> {
         }
     }
 
-    /// A whole number; 0 where it is absent, as Go leaves it out.
+    /// Reads a non-negative integer field. An absent field is 0, because Go's encoder omits zeros.
     fn number(self, name: &str) -> Result<u64, FileError> {
         match self.map.field(name) {
             None | Some(Value::Nil) => Ok(0),
@@ -129,7 +132,7 @@ impl<'a> Entry<'a> {
         self.map.field(name).and_then(Value::word).unwrap_or_default().into()
     }
 
-    /// The objects of a list; none where it is null.
+    /// The elements of a list field; none if the field is null or absent.
     fn list(self, name: &str) -> impl Iterator<Item = Entry<'a>> {
         let items = match self.map.field(name) {
             Some(Value::List(items)) => &items[..],
@@ -138,7 +141,8 @@ impl<'a> Entry<'a> {
         items.iter().map(move |map| Entry { line: self.line, map })
     }
 
-    /// A value, of which a long one has only its hash. One that is empty is there, unlike nil.
+    /// Reads an etcd value, or its hash if the report has only that. An empty value becomes two quote
+    /// marks, to distinguish it from nil.
     fn value(self) -> Result<Nullable, FileError> {
         let (text, hash) = (self.text("Value"), self.number("Hash")?);
         Ok(Some(match (&*text, hash) {
@@ -169,7 +173,7 @@ impl Operations {
         match &*input.text("Type") {
             "range" => {
                 let request = input.at("Range")?;
-                // Of an old revision a server may tell whatever the present is.
+                // Skip failed reads and reads of a past revision, which say nothing about the current state.
                 if !is_known || request.number("Revision")? != 0 {
                     return Ok(());
                 }
@@ -193,7 +197,7 @@ impl Operations {
                         parts.extend(self.step(step, result, Some(revision))?);
                     }
                 } else {
-                    // Both branches may have been taken, as far as anybody knows.
+                    // The outcome is unknown, so the writes of either branch may have happened.
                     let conditions = request.list("Conditions").collect::<Vec<_>>();
                     for branch in ["OperationsOnSuccess", "OperationsOnFailure"] {
                         for step in request.list(branch) {
@@ -223,7 +227,7 @@ impl Operations {
         Ok(())
     }
 
-    /// The keys that a range found.
+    /// Parses a range read, and records the value of each key and revision that it returned.
     fn range(&mut self, request: Entry<'_>, response: Entry<'_>) -> Result<Part, FileError> {
         let mut found = Vec::new();
         for pair in response.list("KVs") {
@@ -240,7 +244,8 @@ impl Operations {
         Ok(Part::Range(start, end, found, is_whole))
     }
 
-    /// A comparison that held; `None` where it says nothing of a value.
+    /// Parses a transaction's comparison of a key's revision; `None` for a comparison of versions,
+    /// which identifies no value.
     fn condition(&mut self, condition: Entry<'_>) -> Result<Option<Part>, FileError> {
         let (key, revision) = (condition.text("Key"), condition.number("ExpectedRevision")?);
         self.keys.push(key.clone());
@@ -285,7 +290,8 @@ impl Operations {
         })
     }
 
-    /// The operations as records: of one key each, or as transactions.
+    /// Converts the requests into history records: single-key operations for a key-value store, and
+    /// otherwise transactions.
     fn into_records(mut self, found: &mut Recorded) {
         let mut sessions: BTreeMap<u32, u32> = BTreeMap::new();
         for Operation { line, client, call, returned, parts } in std::mem::take(&mut self.all) {
@@ -319,7 +325,8 @@ impl Operations {
                 sessions.insert(client, session + 1);
             }
         }
-        // A key may have been written without the lease since, so that it is still there.
+        // Revoking a lease becomes a delete with unknown outcome for each key, because the key may have
+        // been rewritten without the lease.
         let mut session = u32::MAX;
         for (line, client, call, lease) in self.revoked {
             let mut keys = self.leased.get(&lease).cloned().unwrap_or_default();
@@ -370,7 +377,7 @@ impl Operations {
     }
 }
 
-/// The operation that steps on one key are.
+/// Converts steps on one key into the equivalent read, write or compare-and-set.
 fn single_key_operation(steps: Vec<Step>, is_known: bool) -> (Text, Command, Answer) {
     let done = if is_known { Answer::Done } else { Answer::Unknown };
     let mut steps = steps.into_iter();

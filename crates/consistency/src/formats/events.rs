@@ -1,13 +1,11 @@
-//! Calls and returns, put together into operations.
+//! Pairs Jepsen's call and return events into operations.
 //!
-//! All formats but our own tell events in the order in which they happened: a process calls, and
-//! later the same process returns. A process does one thing at a time. Where a call ends in `:info`
-//! (nobody knows what became of it) its operation stays open; a process that calls again does so in
-//! another session.
+//! A process has one call outstanding at a time. A call that ends in `:info` has an unknown outcome and
+//! stays pending; if the process calls again, it starts a new session. Elle's short forms, which omit
+//! the calls or the processes, are accepted too.
 //!
-//! Elle's short forms are read too: transactions that return without any call in the file, and that name no
-//! process. An operation precedes another by the order of the file, and also by its time; a file whose order
-//! the times rule out is refused.
+//! Both the order of the file and the timestamps order operations. A file in which they contradict each
+//! other is rejected.
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -19,21 +17,22 @@ use super::edn_json::{Timestamp, Value};
 use super::error::FileError;
 use super::operations::are_steps;
 
-/// The kind of an event.
+/// The `:type` of a Jepsen event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Kind {
     /// An operation is called.
     Invoke,
-    /// It returned.
+    /// The operation succeeded.
     Ok,
-    /// It failed; what that means differs between formats.
+    /// The operation failed. Usually it did not happen, but in etcd's logs a failed compare-and-set is
+    /// a result.
     Fail,
-    /// Nobody knows whether it took effect, or will.
+    /// The outcome is unknown: the operation may have taken effect, or may do so later.
     Info,
 }
 
 impl Kind {
-    /// The kind of this name, such as `invoke`.
+    /// Parses the name of an event type, such as `invoke`.
     pub(super) fn parse(name: &str) -> Option<Self> {
         match name {
             "invoke" => Some(Kind::Invoke),
@@ -45,83 +44,80 @@ impl Kind {
     }
 }
 
-/// One event of a file.
+/// A call or a return, as a Jepsen history records it.
 #[derive(Clone)]
 pub(super) struct Event<'a> {
-    /// Its line.
+    /// The event's line number in the file.
     pub(super) line: u32,
     /// The process, by its number or name; empty if the file names none.
     pub(super) process: Cow<'a, str>,
-    /// The kind.
     pub(super) kind: Kind,
     /// The function that was called, such as `read`.
     pub(super) function: Cow<'a, str>,
-    /// The object, where the format names it apart from the value.
+    /// The key operated on, if the format has a separate field for it.
     pub(super) key: Option<Cow<'a, str>>,
-    /// Argument or result.
+    /// The argument of a call, or the result of a return.
     pub(super) value: Value<'a>,
 }
 
-/// True if a process injects faults, and so asks for nothing.
+/// True for Jepsen's fault-injecting process, whose events are not client operations.
 pub(super) fn is_nemesis(process: &str) -> bool {
     process.trim_start_matches(':').starts_with("nemesis")
 }
 
-/// True if a process has a name in the place of a number.
+/// True if a process is identified by a name instead of a number.
 pub(super) fn is_named(process: &str) -> bool {
     process.starts_with(|c: char| !c.is_ascii_digit() && c != '-')
 }
 
-/// The end of an operation.
+/// Whether and how an operation returned.
 pub(super) enum Completion<'a> {
-    /// It may take effect at any later time, or never.
+    /// The operation never returned, so it may take effect at any later time, or never.
     Open,
-    /// It returned this at this place among the events, on this line.
+    /// The operation ended with an `:ok` or `:fail` event.
     Returned {
-        /// True if it said that it failed.
+        /// True if the return event has the type `:fail`.
         is_failed: bool,
-        /// The place among the events.
+        /// The position of the return in the order of all events.
         position: u32,
-        /// The result.
         value: Value<'a>,
-        /// The line.
+        /// The line number of the return event.
         line: u32,
     },
 }
 
-/// A call and its end.
+/// One operation: a call event and its matching return, if any.
 pub(super) struct Pair<'a> {
-    /// The event of the call.
     pub(super) call: Event<'a>,
-    /// Its place among the events.
+    /// The position of the call in the order of all events.
     pub(super) position: u32,
-    /// The number of calls of this process that were left open before.
+    /// The session number: how many earlier calls of this process never returned.
     pub(super) session: u32,
-    /// The end.
     pub(super) completion: Completion<'a>,
 }
 
-/// A time, and the line that has it.
+/// A timestamp, and the number of the line on which it appears.
 type Stamp = (Timestamp, u32);
 
-/// The present operation of a process.
+/// Whether a client process has a call outstanding.
 enum ProcessState {
-    /// Nothing, in this session, since this time.
+    /// No call is outstanding. Holds the session number and the timestamp of the last return.
     Idle(u32, Option<Stamp>),
-    /// An operation: its place among the pairs, and the latest time that its return must not precede.
+    /// A call is outstanding. Holds its index in `pairs`, and a timestamp that its return must not precede.
     Operation(usize, Option<Stamp>),
-    /// Nothing since its call on this line was left open, which ended this session.
+    /// The last call ended with an unknown outcome. Holds the line of that event and the number of the
+    /// session that it ended.
     Crashed(u32, u32),
 }
 
-/// Puts events together as they come.
+/// Matches each return event with the outstanding call of its process.
 pub(super) struct Pairing<'a, 'c> {
     pub(super) coverage: &'c mut Coverage,
     pairs: Vec<Pair<'a>>,
     processes: BTreeMap<Cow<'a, str>, ProcessState>,
     events: u32,
     latest: Option<Stamp>,
-    /// For each pair, the latest time up to its call.
+    /// For each operation, the largest timestamp seen up to its call.
     called: Vec<Option<Timestamp>>,
 }
 
@@ -137,7 +133,7 @@ impl<'a, 'c> Pairing<'a, 'c> {
         }
     }
 
-    /// Takes the next event, with its time if it has one.
+    /// Processes the file's next event, with its timestamp if it has one.
     pub(super) fn add(
         &mut self,
         event: Event<'a>,
@@ -146,12 +142,13 @@ impl<'a, 'c> Pairing<'a, 'c> {
         let is_busy =
             matches!(self.processes.get(&event.process), Some(ProcessState::Operation(..)));
         let is_transaction = event.function == "txn" || are_steps(&event.value);
-        // What has a name may report on the test; that is no operation.
+        // An `:info` event from a named process without an outstanding call is a log message, not an
+        // operation.
         if event.kind == Kind::Info && is_named(&event.process) && !is_busy && !is_transaction {
             self.coverage.events += 1;
             return Ok(());
         }
-        // The first event says whether the file is in a short form.
+        // The first event shows whether the file omits call events or process ids, as Elle's examples do.
         if self.events == 0 && is_transaction {
             self.coverage.lacks_time = event.kind != Kind::Invoke;
             self.coverage.lacks_sessions = event.process.is_empty();
@@ -192,7 +189,8 @@ impl<'a, 'c> Pairing<'a, 'c> {
                     _ => 0,
                 };
                 self.coverage.admit(self.pairs.len(), event.line)?;
-                // Without calls, the file claims the order of each process alone.
+                // In a file without call events, a timestamp is compared only with the previous one of
+                // the same process.
                 let before = match state {
                     Some(ProcessState::Idle(_, since)) if !process.is_empty() => {
                         self.latest.or(*since)
@@ -250,8 +248,8 @@ impl<'a, 'c> Pairing<'a, 'c> {
                         .insert(event.process, ProcessState::Crashed(event.line, session));
                     return Ok(());
                 }
-                // A recorder may write an event a little after it took the time. But no operation can end
-                // before an event that was written before it began.
+                // Events may be logged slightly out of time order. But an operation cannot return
+                // earlier than an event that was logged before its call.
                 if let (Some(time), Some((before, line))) = (time, before)
                     && time < *before
                 {
@@ -276,9 +274,11 @@ impl<'a, 'c> Pairing<'a, 'c> {
         }
     }
 
-    /// The place of the first call that stands before the return of an operation, but is later by its time.
+    /// The position of the first logged call whose timestamp is later than this return's. The return
+    /// belongs before that call.
     fn call_after(&self, open: usize, returned: Option<Timestamp>) -> Option<u32> {
-        // A recorder that copies a call to make its return repeats the time, which then tells nothing.
+        // Some recorders copy the call's timestamp to the return, so ignore a timestamp that is not
+        // later than the call's.
         if returned <= self.called[open] {
             return None;
         }
@@ -289,7 +289,7 @@ impl<'a, 'c> Pairing<'a, 'c> {
     /// The operations, in the order of their calls.
     pub(super) fn finish(mut self) -> Vec<Pair<'a>> {
         if self.coverage.inversions > 0 {
-            // A return that has the place of a call comes before it.
+            // Renumber the events. A return that was moved to the position of a call goes before that call.
             let mut positions: Vec<(bool, &mut u32)> = Vec::new();
             for pair in &mut self.pairs {
                 positions.push((true, &mut pair.position));

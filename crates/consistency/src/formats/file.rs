@@ -1,12 +1,4 @@
-//! Histories that others recorded, read from text.
-//!
-//! The formats are guessed from the content where nobody says which: what Jepsen logs and stores, in
-//! EDN or in JSON, the key-value lines of porcupine's tests, the operations of etcd's robustness tests,
-//! Plume's text, and our own operations in JSON or CSV (docs/histories.md). All become a [`History`], which
-//! the checkers judge.
-//!
-//! Pure text in, data out, so that the command line and the page read alike. A file is read once,
-//! value by value; what is wrong is said with its line.
+//! Detects the format of a text, runs the matching parser, and applies the reading options.
 
 use stdx::{compact_sort, text_file, worded};
 
@@ -21,29 +13,30 @@ use super::value_types::ValueTypes;
 use super::{etcd_robustness, jepsen_history, jepsen_log, jsonl, plume};
 use crate::history::{Answer, Command, History, Object, Step, Text};
 
-/// The largest file, in bytes, unless [`HistoryFile::read`] is given another limit.
+/// The maximum size of a history file in bytes, unless [`HistoryFile::read`] is given another limit.
 pub const BYTES_MAX: usize = 64 << 20;
 
-/// The most operations for each [`BYTES_MAX`] of that limit.
+/// The maximum number of operations in a file. It scales up when the size limit is raised above
+/// [`BYTES_MAX`].
 pub const OPERATIONS_MAX: usize = 1_000_000;
 
-/// Facts about a history beside its text.
+/// Options for parsing a history.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Reading<'a> {
-    /// The format; guessed where it is absent.
+    /// The file format; `None` detects it from the text.
     pub format: Option<Format>,
-    /// Its subject; guessed where it is absent.
+    /// The object type or workload; `None` infers it from the operations.
     pub subject: Option<&'a Subject>,
-    /// The value of registers and keys before the first operation, where that is not nil.
+    /// The initial value of all registers and keys; `None` means nil.
     pub initial: Option<&'a str>,
-    /// True if a read that found nil was told nothing; as is usual for the subject where it is absent.
+    /// Whether a read of nil counts as an unknown result; `None` uses the workload's default.
     pub nil_is_unknown: Option<bool>,
 }
 
-/// Reads a history; format and object are guessed where they are not given.
+/// Parses a history. The format and the type of object are detected if not given.
 ///
 /// # Errors
-/// The fault, with its line.
+/// The text is malformed, too large or has no operations.
 pub fn read(
     text: &str,
     format: Option<Format>,
@@ -53,31 +46,31 @@ pub fn read(
     read_as(text, &Reading { format, subject, ..Reading::default() })
 }
 
-/// Reads a history of which more may be known. Where the file does not tell the real-time order, its
-/// operations stand one behind the other; a [`Checker`] knows that this order is no evidence.
+/// Parses a history with the given options. If the file records no real-time order, its operations get
+/// consecutive times; [`Checker`](crate::checker::Checker) knows not to rely on those.
 ///
 /// # Errors
-/// The fault, with its line.
+/// The text is malformed, too large or has no operations.
 pub fn read_as(text: &str, reading: &Reading<'_>) -> Result<Recorded, FileError> {
     HistoryFile::read(text, reading, BYTES_MAX).map(|file| file.recorded)
 }
 
-/// A history as it was read, with what its file does not tell and what of it was left out.
+/// A parsed history, with notes on the information that its file lacks and the input that was ignored.
 #[derive(Clone, Debug)]
 pub struct HistoryFile {
     pub(crate) recorded: Recorded,
     pub(crate) coverage: Coverage,
-    /// The word of its format, where [`Recorded::format`] has several.
+    /// The identifier of the format's variant, such as `csv`, if [`Recorded::format`] does not determine it.
     variant: Option<&'static str>,
-    /// Why no model can be said to hold, if none can.
+    /// The reason why any pass would be vacuous; `None` if the history could have shown a violation.
     pub(crate) lack: Option<&'static str>,
 }
 
 impl HistoryFile {
-    /// Reads a text of at most so many bytes.
+    /// Parses a text of at most `bytes_max` bytes.
     ///
     /// # Errors
-    /// The fault, with its line.
+    /// The text is malformed, too large or has no operations.
     pub fn read(text: &str, reading: &Reading<'_>, bytes_max: usize) -> Result<Self, FileError> {
         if text.len() > bytes_max {
             let message = worded!("a history has at most {0} bytes", bytes_max);
@@ -139,19 +132,20 @@ impl HistoryFile {
             forget_nil(&mut recorded.history);
         }
         let lack = recorded.history.lack_of_evidence();
-        // The value that a format implies is no evidence, like nil.
+        // Plume's implicit initial value is set only after the test for a vacuous history, because
+        // reading it proves as little as reading nil.
         if is_plume && recorded.history.initial.is_empty() {
             set_initial_value(&mut recorded, plume::INITIAL)?;
         }
         Ok(HistoryFile { recorded, coverage, variant, lack })
     }
 
-    /// The history.
+    /// The parsed history.
     pub fn recorded(&self) -> &Recorded {
         &self.recorded
     }
 
-    /// The word and the name of its format.
+    /// The identifier and the display name of the file's format.
     pub fn format(&self) -> (&'static str, &'static str) {
         let row = FORMATS.iter().find(|(format, word, _)| {
             self.variant.map_or(*format == self.recorded.format, |variant| variant == *word)
@@ -159,13 +153,13 @@ impl HistoryFile {
         row.map_or(("", ""), |(_, word, name)| (word, name))
     }
 
-    /// Sentences on what no verdict covers.
+    /// Sentences that tell the user which input was not checked, and which information the file lacks.
     pub fn remarks(&self) -> Vec<String> {
         self.coverage.remarks(&self.recorded)
     }
 }
 
-/// Takes the items of each read as a set.
+/// Removes duplicate items from the result of each read.
 fn drop_duplicates(history: &mut History) {
     for record in &mut history.records {
         if let Answer::Items(items) = &mut record.answer {
@@ -179,7 +173,7 @@ fn drop_duplicates(history: &mut History) {
     }
 }
 
-/// Takes a read that found nil for one that was told nothing.
+/// Replaces every read result of nil by an unknown result.
 fn forget_nil(history: &mut History) {
     for record in &mut history.records {
         match &mut record.command {
@@ -198,7 +192,7 @@ fn forget_nil(history: &mut History) {
     }
 }
 
-/// Lets all registers and keys begin with this value.
+/// Sets the initial value of every key that the history uses.
 fn set_initial_value(recorded: &mut Recorded, value: &str) -> Result<(), FileError> {
     let history = &mut recorded.history;
     let mut keys: Vec<Text> = Vec::new();
@@ -224,7 +218,7 @@ fn set_initial_value(recorded: &mut Recorded, value: &str) -> Result<(), FileErr
     Ok(())
 }
 
-/// True if the first map of a text has a text in quotes as its first key, or nothing.
+/// Tells JSON from EDN: true if the text's first map is empty or starts with a quoted key.
 fn is_json(text: &str) -> bool {
     let is_bracket = |c: char| c.is_whitespace() || c == '[';
     let map = text.trim_start_matches(is_bracket).strip_prefix('{');
@@ -243,7 +237,7 @@ fn is_own_array(text: &str) -> bool {
 
 /// Guesses the format of a text from its first lines that are not blank.
 fn guess(text: &str) -> Result<Format, FileError> {
-    /// Logs may begin with other remarks.
+    /// How many lines are searched for signs of a format, since a log may start with unrelated messages.
     const LINES_MAX: usize = 200;
     let mut lines = (1..).zip(text.lines()).filter(|(_, line)| !line.trim().is_empty());
     let Some((number, first)) = lines.clone().next() else {

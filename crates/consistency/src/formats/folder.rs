@@ -1,18 +1,19 @@
-//! The history in a folder that a test left: which of its files are one.
+//! Finds the history files in the output folder of a test.
 
 use std::cmp::Reverse;
 
 use stdx::compact_sort;
 
-/// The files that hold a whole history, the best first: what a test stores before what it logs.
+/// The names of files that hold a complete history, in order of preference.
 const WHOLE: [&str; 6] =
     ["history.edn", "history.jsonl", "history.json", "history.txt", "jepsen.log", "history.csv"];
 
-/// The needs of a folder for its history to be found, in words.
+/// The file names that [`history_in`] looks for, as text for error messages.
 pub const RUN_FILES: &str = "history.edn, history.jsonl, history.json, history.txt, jepsen.log, \
     history.csv or client-*/operations.json";
 
-/// The folder of the run that a file is of, and how good a source the file is.
+/// For a history file, the folder of its test run and its rank, where lower is preferred. `None` for
+/// other files.
 fn run_of(path: &str) -> Option<(&str, usize)> {
     let (folder, name) = path.rsplit_once('/').unwrap_or(("", path));
     if name == "operations.json" {
@@ -24,10 +25,10 @@ fn run_of(path: &str) -> Option<(&str, usize)> {
     WHOLE.iter().position(|whole| *whole == name).map(|rank| (folder, rank + worse))
 }
 
-/// The files that are the history of a folder, by their places; `paths` are relative to it, with slashes.
+/// The indices of the `paths` that make up a folder's history. Paths are relative and use slashes.
 ///
-/// Of several runs the one that lies highest is taken, and of those the last by its name: names of runs begin
-/// with their time, and `latest` comes behind them. All clients of a run are one history.
+/// Of several test runs, the least deeply nested is chosen, and then the last by name: names start with
+/// a timestamp, and `latest` sorts after them.
 pub fn history_in(paths: &[&str]) -> Vec<usize> {
     let depth = |run: &str| if run.is_empty() { 0 } else { 1 + run.matches('/').count() };
     let runs = paths.iter().filter_map(|path| run_of(path));

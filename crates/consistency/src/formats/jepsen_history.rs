@@ -1,8 +1,8 @@
-//! From calls and returns to a history: what it is about, and what a failure means.
+//! Converts paired Jepsen events into a history, and infers the type of object.
 //!
-//! In Jepsen `:fail` says that the operation did not happen at all. It is left out then, except for
-//! a transaction, whose aborted writes must not be read by others. In the etcd log it says of a
-//! `:cas` that the comparison failed. A read that failed was told nothing, and is left out, too.
+//! `:fail` means that an operation did not happen, so it is dropped. A failed transaction is kept,
+//! because nobody may read its writes. In etcd's logs, a failed `:cas` is a result: the comparison did
+//! not match.
 
 use std::collections::BTreeMap;
 
@@ -18,7 +18,7 @@ use super::value_types::ValueTypes;
 use crate::history::{Answer, Command, Object, Record, Text};
 use crate::invariants::Invariant;
 
-/// Makes the history of a file's operations.
+/// Builds a history from paired call and return events. The workload is inferred if `subject` is `None`.
 pub(super) fn recorded(
     pairs: Vec<Pair<'_>>,
     format: Format,
@@ -28,7 +28,8 @@ pub(super) fn recorded(
     pairs.iter().try_for_each(check_workload)?;
     let is_independent = is_independent(&pairs);
     let mut subject = subject.unwrap_or_else(|| guess(&pairs, is_independent));
-    // Transactions and transfers are both what people call a bank.
+    // The name `bank` covers both general transactions and Jepsen's bank workload. Only the latter has
+    // a total to check.
     if subject == *Subject::of_object(Object::Bank) && has_accounts(&pairs) {
         subject.invariant = Some(Invariant::Total);
     }
@@ -63,7 +64,8 @@ pub(super) fn recorded(
                 record.answer = match &record.command {
                     Command::Cas(..) if format == Format::Etcd => Answer::Refused,
                     Command::Transaction(_) => Answer::Aborted,
-                    // It was tried, which is all that the rule of a queue's test asks.
+                    // Keep a failed enqueue, because the queue invariant allows dequeuing any item
+                    // whose enqueue was attempted.
                     Command::Enqueue(_) if subject.invariant.is_some() => Answer::Aborted,
                     _ => continue,
                 };
@@ -94,7 +96,8 @@ pub(super) fn recorded(
     Ok(found)
 }
 
-/// Names the workloads of Maelstrom whose operations no type of object has.
+/// Rejects operations of Maelstrom's unsupported `echo` and `kafka` workloads, with an error that names
+/// the workload.
 fn check_workload(Pair { call, .. }: &Pair<'_>) -> Result<(), FileError> {
     let is_of_kafka = |step: &Value<'_>| match step {
         Value::List(parts) => matches!(parts.first().and_then(Value::word), Some("send" | "poll")),
@@ -115,8 +118,8 @@ fn check_workload(Pair { call, .. }: &Pair<'_>) -> Result<(), FileError> {
     Err(FileError { line: call.line, message })
 }
 
-/// The client of each operation. Processes with names get the numbers behind all others, and an operation
-/// without a process gets one of its own.
+/// The client number of each operation. Named processes are numbered after the numeric ones, and each
+/// operation without a process is its own client.
 fn clients(pairs: &[Pair<'_>], names: &mut Vec<(u32, Text)>) -> Result<Vec<u32>, FileError> {
     let numbers = pairs.iter().filter_map(|pair| pair.call.process.parse::<u32>().ok());
     let free = numbers.max().map_or(0, |last| u64::from(last) + 1);
@@ -138,15 +141,15 @@ fn clients(pairs: &[Pair<'_>], names: &mut Vec<(u32, Text)>) -> Result<Vec<u32>,
     Ok(clients)
 }
 
-/// True if the return of a write tells of another write than its call did, or that it did not happen.
+/// True if an update's `:ok` event carries a different value than its call, or `false` to signal failure.
 fn contradicts(command: &Command, argument: &Value<'_>, response: &Value<'_>) -> bool {
     let is_same_kind = std::mem::discriminant(argument) == std::mem::discriminant(response);
     let is_other = match (command, response) {
         (Command::Read | Command::ReadAll | Command::Dequeue | Command::Transaction(_), _) => false,
-        // A new id stands in the return alone.
+        // A generated id appears only in the return, so it may differ from the call's value.
         (Command::Add(id), _) if id.is_empty() => false,
         (_, Value::Boolean(boolean)) => !boolean,
-        // These may return a fencing token.
+        // Lock operations may return a fencing token, which differs from the call's value.
         (Command::Lock | Command::Unlock, _) => false,
         (_, Value::Integer(_)) => is_same_kind || *argument == Value::Nil,
         (_, Value::List(_)) => is_same_kind,
@@ -158,7 +161,8 @@ fn contradicts(command: &Command, argument: &Value<'_>, response: &Value<'_>) ->
     is_other && argument != response
 }
 
-/// A drain takes one item after the other until there is none: so many dequeues, all within its time.
+/// Expands a queue's `drain` into one dequeue per item and a final empty dequeue, all with the drain's
+/// call and return times.
 fn drain(
     found: &mut Recorded,
     record: Record,
@@ -194,7 +198,8 @@ fn drain(
     Ok(())
 }
 
-/// The key and the rest of a value.
+/// An event's key and value. With `is_independent`, both come from a `[key value]` pair in the event's
+/// value.
 fn split_key<'a>(
     value: Value<'a>,
     key: Option<&str>,
@@ -213,8 +218,8 @@ fn split_key<'a>(
     }
 }
 
-/// True if values are pairs of a key and a value (`jepsen.independent`): then the call of a read,
-/// which has no argument otherwise, has the key.
+/// True if values are `[key value]` pairs, as `jepsen.independent` writes them. This shows in the calls
+/// of reads, which otherwise have no argument.
 fn is_independent(pairs: &[Pair<'_>]) -> bool {
     let mut reads = pairs.iter().filter(|pair| pair.call.function == "read").peekable();
     let has_key = |pair: &Pair<'_>| {
@@ -225,7 +230,7 @@ fn is_independent(pairs: &[Pair<'_>]) -> bool {
     reads.peek().is_some() && reads.all(has_key)
 }
 
-/// The kind of value that some call of this function returned.
+/// True if some successful call of `function` returned a value that satisfies `predicate`.
 fn returned(pairs: &[Pair<'_>], function: &str, predicate: fn(&Value<'_>) -> bool) -> bool {
     pairs.iter().any(|pair| match &pair.completion {
         Completion::Returned { is_failed: false, value, .. } => {
@@ -235,13 +240,14 @@ fn returned(pairs: &[Pair<'_>], function: &str, predicate: fn(&Value<'_>) -> boo
     })
 }
 
-/// True if money moves between accounts, or all of them are read at once.
+/// True if the history looks like the bank workload: it has a transfer, or a read that returns a map of
+/// balances.
 fn has_accounts(pairs: &[Pair<'_>]) -> bool {
     pairs.iter().any(|pair| pair.call.function == "transfer")
         || returned(pairs, "read", |value| matches!(value, Value::Map(_)))
 }
 
-/// The subject that fits what was asked and answered.
+/// Infers the object type or workload from the history's function names and results.
 fn guess(pairs: &[Pair<'_>], is_independent: bool) -> Subject {
     let has = |names: &[&str]| pairs.iter().any(|pair| names.contains(&&*pair.call.function));
     let reads_lists =
@@ -259,7 +265,7 @@ fn guess(pairs: &[Pair<'_>], is_independent: bool) -> Subject {
         let name = if name == "generate" { "unique-ids" } else { name };
         return *Subject::of(name).unwrap_or(Subject::of_object(Object::Set));
     } else if has(&["add", "remove"]) {
-        // A counter is read as a number.
+        // Counters and sets both have `add`, but only a counter's reads return a number.
         if returned(pairs, "read", |value| matches!(value, Value::Integer(_)))
             && let Some(counter) = Subject::of("counter")
         {
@@ -279,7 +285,7 @@ fn guess(pairs: &[Pair<'_>], is_independent: bool) -> Subject {
     *Subject::of_object(object)
 }
 
-/// True if a transaction appends to a list, or read one.
+/// True if a transaction appends to a list or reads one.
 fn has_list(pair: &Pair<'_>) -> bool {
     let is_of_lists = |step: &Value<'_>| match step {
         Value::List(parts) => {

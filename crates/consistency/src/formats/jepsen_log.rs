@@ -1,10 +1,7 @@
-//! The lines that Jepsen logs: `PROCESS  :TYPE  :FUNCTION  VALUE  ERROR`, set apart by tabs or blanks.
+//! Parses Jepsen's log lines: `PROCESS :TYPE :FUNCTION VALUE ERROR`, separated by tabs or spaces.
 //!
-//! They stand alone in a `history.txt`, and in a `jepsen.log` behind the name of what logged them, which
-//! each year's lines write a little differently. Other lines are noted with their numbers.
-//!
-//! In the logs of the etcd test, of which porcupine has a collection, `:fail` of a `:cas` is an answer: the
-//! value was not the expected one. A read that fails was told nothing, so it constrains nothing.
+//! A `history.txt` has only these fields. In a `jepsen.log` they follow the logger's name, whose format
+//! varies between versions. Other lines are skipped and reported.
 
 use std::borrow::Cow;
 
@@ -13,14 +10,14 @@ use super::edn_json::{Notation, Reader};
 use super::error::FileError;
 use super::events::{Event, Kind, Pair, Pairing, is_nemesis};
 
-/// The name of what logs events.
+/// The name of the logger that writes the events in a `jepsen.log`.
 pub(super) const LOGGER: &str = "jepsen.util";
 
 /// The text before each event in the logs of the etcd test.
 pub(super) const MARK: &str = "jepsen.util - ";
 
-/// The words of an event: process, type, function, and the rest. `is_log` says that the file has remarks
-/// between its events.
+/// Splits an event line into process, type, function and the rest; `None` for other lines. `is_log` is
+/// true if the file mixes events with other log messages.
 fn words(line: &str, is_log: bool) -> Option<[&str; 4]> {
     let event = match line.split_once(LOGGER) {
         Some((_, event)) => event.strip_prefix(" -").or(event.strip_prefix(':')).unwrap_or(event),
@@ -35,17 +32,19 @@ fn words(line: &str, is_log: bool) -> Option<[&str; 4]> {
     };
     let (process, kind, function) = (word(), word(), word());
     let is_number = !process.is_empty() && process.bytes().all(|byte| byte.is_ascii_digit());
-    // A remark of several lines may hold keywords, too.
+    // In a full log, look for the logger's name, because a line of a multi-line message can resemble an
+    // event.
     let is_in_place = !is_log || line.contains(LOGGER);
     let is_event = match kind.strip_prefix(':') {
         Some(kind) => is_number || is_in_place && Kind::parse(kind).is_some(),
-        // One that is misspelt must be refused: without it, its call would stay open and unchecked.
+        // Count a misspelt type such as `OK` as an event, so that it causes an error. Skipping it would
+        // leave its result unchecked.
         None => is_number && is_in_place && Kind::parse(&kind.to_ascii_lowercase()).is_some(),
     };
     is_event.then_some([process.trim_matches([':', '"']), kind, function, rest])
 }
 
-/// True if a line is an event of a client, or of what injects faults.
+/// True if a line starts like a Jepsen event: a process, then a type such as `:invoke`.
 pub(super) fn is_event(line: &str) -> bool {
     let mut words = line.split_whitespace();
     let process = words.next().unwrap_or_default().trim_start_matches(':');
@@ -76,7 +75,7 @@ pub(super) fn read<'a>(text: &'a str, coverage: &mut Coverage) -> Result<Vec<Pai
         }
         let mut reader = Reader::new(value, line, Notation::Edn);
         let value = reader.read()?;
-        // An error may follow.
+        // An error description may follow the value, but only after whitespace.
         if !reader.is_apart() {
             return Err(reader.unexpected("the end of the line"));
         }

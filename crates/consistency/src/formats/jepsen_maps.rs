@@ -1,9 +1,8 @@
-//! Events as maps: histories as Jepsen and Knossos store them, the same in JSON, and the key-value lines of
-//! porcupine's tests.
+//! Parses events written as maps: Jepsen's and Knossos's EDN, the same in JSON, and Porcupine's
+//! key-value lines.
 //!
-//! A map has `:process`, `:type`, `:f` and `:value`; a file is a vector or list of them, or one after the
-//! other. Porcupine's have a `:key`, too. The `:nemesis` injects faults and asks for nothing; every other
-//! process is a client. Transactions may lack their `:f`.
+//! Each map has `:process`, `:type`, `:f` and `:value`, and Porcupine's also `:key`. Transactions may
+//! omit `:f`. Events of the `:nemesis`, which injects faults, are skipped.
 
 use std::borrow::Cow;
 
@@ -16,18 +15,18 @@ use super::error::FileError;
 use super::events::{Event, Kind, Pair, Pairing, is_nemesis};
 use super::operations::are_steps;
 
-/// Fields that Jepsen's events have and that say nothing about a result.
+/// Standard fields of Jepsen's events that carry no result, and so can usually be ignored without a remark.
 const USUAL: [&str; 3] = ["error", "exception", "node"];
 /// Fields in which a recorder may have put a result by mistake.
 const RESULTS: [&str; 9] =
     ["result", "results", "found", "output", "values", "val", "ret", "got", "items"];
 
-/// The ways in which a file holds its maps.
+/// A source of maps, one for each event or operation of a file.
 #[derive(Clone, Copy)]
 pub(super) enum Maps<'a> {
     /// One JSON object on each line.
     Lines(&'a str),
-    /// In a list, or one after the other.
+    /// EDN or JSON maps, either inside one list or simply concatenated.
     Stream(&'a str, Notation),
     Table(&'a Table),
 }
@@ -117,7 +116,8 @@ pub(super) fn read<'a>(
     let (mut pairing, mut index) = (Pairing::new(coverage), None);
     let is_json = !matches!(maps, Maps::Stream(_, Notation::Edn));
     maps.each(&mut |line, value| {
-        // Recorders number events or operations, of all clients or of each, so this tells no order.
+        // Recorders use `index` in different ways, so it never orders events. If it decreases, tell the
+        // user that it was ignored.
         let next = value.field("index").and_then(Value::timestamp);
         if next.is_some() && next < index && value.field("time").is_none() {
             pairing.coverage.ignore_field("index");
@@ -128,7 +128,7 @@ pub(super) fn read<'a>(
     Ok(pairing.finish())
 }
 
-/// Adds the event that a map tells of.
+/// Converts a map into an event, and passes it on to be paired with its call or return.
 fn add<'a>(
     pairing: &mut Pairing<'a, '_>,
     line: u32,
@@ -165,7 +165,7 @@ fn add<'a>(
         None | Some(Value::Nil) => Cow::Borrowed(""),
         Some(Value::Integer(number)) => Cow::Owned(number.to_string()),
         Some(Value::Name(name)) => Cow::Borrowed(name),
-        // A table's export has its numbers as texts, too.
+        // Exports from spreadsheets write even numeric process ids as strings.
         Some(Value::Text(name)) => name,
         Some(other) => {
             return Err(FileError::expected(line, "a number or a name as :process", other.kind()));

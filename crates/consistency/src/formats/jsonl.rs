@@ -1,9 +1,8 @@
-//! Our own format: one operation a line, in JSON. docs/histories.md describes it.
+//! Parses this crate's own format: one JSON object per operation.
 //!
-//! `call` and `return` are moments of any clock that all clients share, numbers from 0 on. An operation
-//! comes before another where its `return` is smaller than the other's `call`; equal moments are at
-//! the same time. Moments become positions in one order of events: of equal ones, calls come first.
-//! So a client's next call needs a later moment than its last return.
+//! `call` and `return` are non-negative timestamps of a clock that all clients share. An operation
+//! precedes another only if its `return` is strictly less than the other's `call`. So a client's next
+//! call needs a later timestamp than its last return.
 
 use std::collections::BTreeMap;
 
@@ -21,15 +20,15 @@ use super::value_types::ValueTypes;
 use crate::history::{Answer, Command, Contents, History, OBJECTS, Object, Record, Step, Text};
 use crate::invariants::Invariant;
 
-/// The version that the first line may name.
+/// The format version that the optional header line must state.
 pub(super) const VERSION: i64 = 1;
 
-/// Clients that are single letters have the numbers that the playground gives them.
+/// The clients named `A` to `Z` get the numbers 0 to 25; other names are numbered from here.
 const LETTERS: u32 = 26;
 
 /// The fields that any operation may have.
 const COMMON: [&str; 7] = ["client", "session", "call", "return", "do", "key", "result"];
-/// The fields of arguments and results, each of which belongs to some operations.
+/// The argument and result fields that only certain kinds of operation may have.
 const SPECIAL: [&str; 6] = ["value", "expected", "steps", "found", "items", "present"];
 
 /// Reads the operations of a file.
@@ -90,10 +89,10 @@ pub(super) fn read(
     Ok(found)
 }
 
-/// The moments of a call and its return.
+/// The timestamps of a call and, if there is one, its return.
 type Span = (Timestamp, Option<Timestamp>);
 
-/// Replaces moments by their ranks, if any has a fraction: records hold whole numbers.
+/// If any timestamp has a fraction, replaces all timestamps by their ranks, because records store integers.
 fn rank_fractions(records: &mut [Record], spans: &[Span]) {
     let timestamps =
         spans.iter().flat_map(|(call, returned)| returned.iter().chain([call]).copied());
@@ -108,7 +107,7 @@ fn rank_fractions(records: &mut [Record], spans: &[Span]) {
     }
 }
 
-/// One line.
+/// The parsed JSON object of one line, with its line number for errors.
 struct Line<'a> {
     map: &'a Value<'a>,
     context: ValueContext<'a>,
@@ -151,7 +150,8 @@ impl Line<'_> {
         }
     }
 
-    /// The line that says what the others are about.
+    /// Reads the header line: stores the initial state in `history`, and returns the type of object if
+    /// one is named.
     fn header(
         &self,
         history: &mut History,
@@ -220,20 +220,21 @@ impl Line<'_> {
         Ok((call, returned))
     }
 
-    /// Siblings as one value.
+    /// Joins the concurrent values of a read with `|`, as the `found` field spells them.
     fn siblings(&self, items: &[Text]) -> String {
         let joined = items.join("|");
         if self.context.value_types.are_quoted { joined.replace('"', "") } else { joined }
     }
 
-    /// The fields that are none of these.
+    /// The fields of this line whose names are not in `known`.
     fn others(&self, known: &[&str]) -> impl Iterator<Item = (&str, &Value<'_>)> {
         let entries = if let Value::Map(entries) = self.map { &entries[..] } else { &[] };
         let named = entries.iter().map(|(name, value)| (name.word().unwrap_or_default(), value));
         named.filter(|(name, _)| !known.contains(name))
     }
 
-    /// Refuses a result that the record does not hold, and notes the fields that mean nothing.
+    /// Rejects a result that is misplaced or contradictory, and would otherwise go unchecked. Notes
+    /// unknown fields as ignored.
     fn check_fields(&self, record: &Record, coverage: &mut Coverage) -> Result<(), FileError> {
         let (arguments, results) = fields_of(&record.command);
         let is_open = record.returned.is_none();
@@ -244,7 +245,8 @@ impl Line<'_> {
         let unreturned = || refuse("an operation with a result needs `return`".to_owned());
         for (name, value) in self.others(&COMMON).filter(|(name, _)| !arguments.contains(name)) {
             if results.contains(&name) {
-                // `"return":null` says that the other nulls of its line are no results either.
+                // With an explicit `"return":null`, a null result field is a placeholder and not a read
+                // of nil.
                 let has_result = !value.is_blank() || self.map.field("return").is_none();
                 if is_open && has_result {
                     return unreturned();
@@ -252,7 +254,8 @@ impl Line<'_> {
                 if !value.is_blank() && matches!(record.answer, Answer::Unknown | Answer::Aborted) {
                     return refuse(worded!("`{0}` contradicts `{1}`", name, "result"));
                 }
-                // Runs are written with their siblings in `found` too, for readers that know no `items`.
+                // Our writer repeats a read's concurrent values in `found` for parsers that ignore
+                // `items`, so the two fields must agree.
                 if let ("found", Answer::Items(items)) = (name, &record.answer)
                     && !value.is_blank()
                     && value.word() != Some(&self.siblings(items))
@@ -359,7 +362,7 @@ impl Line<'_> {
         })
     }
 
-    /// The answer of an operation that returned.
+    /// Parses the result of an operation that returned.
     fn answer(&self, command: &Command) -> Result<Answer, FileError> {
         let is_said = self.map.field("result").is_some();
         match if is_said { self.word("result")? } else { "ok" } {
@@ -413,7 +416,7 @@ fn fields_of(command: &Command) -> (&'static [&'static str], &'static [&'static 
     }
 }
 
-/// The numbers of clients, and what the file calls them.
+/// Assigns numbers to the clients that a file names.
 #[derive(Default)]
 struct Clients {
     numbers: BTreeMap<String, u32>,
@@ -451,7 +454,7 @@ impl Clients {
     }
 }
 
-/// The type of object that all operations fit, as far as they tell.
+/// Infers the type of object from the kinds of operation in a history.
 fn guess(history: &History) -> Object {
     let has = |predicate: fn(&Command) -> bool| {
         history.records.iter().any(|record| predicate(&record.command))
@@ -489,7 +492,7 @@ fn guess(history: &History) -> Object {
     }
 }
 
-/// Checks that an operation is one of the object's.
+/// Fails if this type of object does not support the operation.
 fn check_object(record: &Record, object: Object, line: u32) -> Result<(), FileError> {
     use Command::{
         Add, Append, Cas, Contains, Dequeue, Enqueue, Lock, Propose, Read, ReadAll, Remove,
@@ -533,7 +536,7 @@ fn check_object(record: &Record, object: Object, line: u32) -> Result<(), FileEr
     if is_one { Ok(()) } else { Err(FileError::expected(line, expected, "another operation")) }
 }
 
-/// Checks that an operation is one that the rule of a test looks at.
+/// Fails if the workload's invariant would ignore the operation.
 fn check_invariant(record: &Record, invariant: Invariant, line: u32) -> Result<(), FileError> {
     use Command::{Add, Read, ReadAll, Transaction};
     let (is_one, expected) = match (invariant, &record.command) {

@@ -1,13 +1,13 @@
-//! Writing a history as lines of JSON, for others to check and for [`super::read`].
+//! Writes a history as JSON lines, which [`read`](crate::formats::read) can parse again.
 
 use stdx::sorted_map::SortedMap;
 
 use crate::history::{Answer, Command, Contents, History, OBJECTS, Object, Record, Step};
 
-/// The names of clients.
+/// Display names by client number.
 type Names<'a> = SortedMap<u32, &'a str>;
 
-/// A history's lines. Clients without a name have their number.
+/// Serialises a history as JSON lines: a header, then one line per operation.
 pub fn write(history: &History, object: Object) -> String {
     let names = history.names.iter().map(|(client, name)| (*client, &**name)).collect();
     let mut text = String::from("{\"history\":1");
@@ -52,7 +52,7 @@ fn initial(text: &mut String, history: &History, names: &Names<'_>) {
     text.push('}');
 }
 
-/// The beginning of something that a client does or has.
+/// Opens a JSON object and writes its `client` field.
 fn who(text: &mut String, client: u32, names: &Names<'_>) {
     *text += "{\"client\":";
     match names.get(&client) {
@@ -163,7 +163,7 @@ fn answer(text: &mut String, record: &Record) {
             | Command::Propose(_)
     );
     let word = match &record.answer {
-        // A missing answer is unknown for a read, and done for the others.
+        // Omit the default result, which is "unknown" for a read and "ok" for other operations.
         Answer::Unknown if is_read => return,
         Answer::Done if !is_read => return,
         Answer::Unknown => "unknown",
@@ -221,7 +221,7 @@ fn list<T>(text: &mut String, items: &[T], each: impl Fn(&mut String, &T)) {
     text.push(']');
 }
 
-/// A text in quotes, with what JSON wants to be escaped.
+/// Appends `content` as a quoted and escaped JSON string.
 fn quoted(text: &mut String, content: &str) {
     const DIGITS: &[u8; 16] = b"0123456789abcdef";
     text.push('"');
@@ -237,7 +237,7 @@ fn quoted(text: &mut String, content: &str) {
                 text.push(char::from(DIGITS[code >> 4]));
                 text.push(char::from(DIGITS[code & 15]));
             }
-            // Some readers of lines break here, too.
+            // Escape Unicode's line separators, because some tools split lines at them.
             '\u{85}' => *text += "\\u0085",
             '\u{2028}' => *text += "\\u2028",
             '\u{2029}' => *text += "\\u2029",

@@ -1,4 +1,4 @@
-//! The meaning of other formats' words: an operation of a file as a [`Command`] with its [`Answer`].
+//! Translates Jepsen's function names and values into a [`Command`] and its [`Answer`].
 
 use super::edn_json::Value;
 use super::error::FileError;
@@ -7,7 +7,7 @@ use super::value_types::ValueTypes;
 use crate::history::{Answer, Command, Object, Step, Text, Value as Nullable};
 use crate::invariants::Invariant;
 
-/// A plain value as text: a text, number, name or truth. `None` for lists and maps.
+/// Converts a scalar into a string, or into `Some(None)` if it is nil. Returns `None` for lists and maps.
 pub(super) fn plain(value: &Value<'_>) -> Option<Nullable> {
     let text: Text = match value {
         Value::Nil => return Some(None),
@@ -17,14 +17,14 @@ pub(super) fn plain(value: &Value<'_>) -> Option<Nullable> {
         Value::Boolean(boolean) => Text::from(if *boolean { "true" } else { "false" }),
         Value::List(_) | Value::Map(_) => return None,
     };
-    // The checkers take the empty text for nil.
+    // The checkers treat the empty string as nil.
     Some(if text.is_empty() { None } else { Some(text) })
 }
 
-/// The words of a transaction's steps.
+/// The function names that may start a step of a transaction.
 const STEPS: [&str; 5] = ["r", "w", "append", "read", "write"];
 
-/// True if a value is the steps of a transaction, whatever its function is called.
+/// True if a value is a non-empty list of transaction steps, such as `[[:r x nil]]`.
 pub(super) fn are_steps(value: &Value<'_>) -> bool {
     let is_step = |step: &Value<'_>| match step {
         Value::List(parts) => match &parts[..] {
@@ -37,7 +37,8 @@ pub(super) fn are_steps(value: &Value<'_>) -> bool {
     matches!(value, Value::List(steps) if !steps.is_empty() && steps.iter().all(is_step))
 }
 
-/// True if a step of a return is that of the call. A client may choose the value of a write after its call.
+/// True if a step in a transaction's return matches the step in its call. The return may fill in a
+/// read's result, or a write's value that was nil.
 fn is_answer(request: &Step, response: &Step) -> bool {
     match (request, response) {
         (Step::Read(key, _), Step::Read(other, _))
@@ -47,25 +48,25 @@ fn is_answer(request: &Step, response: &Step) -> bool {
     }
 }
 
-/// The subject of a file's operations.
+/// The settings that determine how a file's operations are interpreted.
 #[derive(Clone, Copy)]
 pub(super) struct Dialect {
-    /// The subject, which was named or guessed.
+    /// The object type or workload, as given by the user or inferred.
     pub(super) subject: Subject,
     /// True if a transaction's `:r` reads a list.
     pub(super) has_lists: bool,
 }
 
-/// The position of a value, for messages about it.
+/// The context for converting parsed values: the line number for errors, and the file's rule for
+/// quoting strings.
 #[derive(Clone, Copy)]
 pub(super) struct ValueContext<'a> {
-    /// The line of the event.
     pub(super) line: u32,
     pub(super) value_types: &'a ValueTypes<'a>,
 }
 
 impl ValueContext<'_> {
-    /// A plain value or nil.
+    /// Converts a scalar or nil into a register value; fails for lists and maps.
     pub(super) fn nullable(self, value: &Value<'_>) -> Result<Nullable, FileError> {
         Ok(self.untyped(value)?.map(|text| self.value_types.spelling(value, text)))
     }
@@ -75,7 +76,7 @@ impl ValueContext<'_> {
             .ok_or_else(|| FileError::expected(self.line, "a plain value or nil", value.kind()))
     }
 
-    /// A plain value that is not nil.
+    /// Converts a scalar into a collection item; fails for nil, lists and maps.
     pub(super) fn item(self, value: &Value<'_>) -> Result<Text, FileError> {
         let unexpected = || FileError::expected(self.line, "a value that is not nil", value.kind());
         plain(value)
@@ -84,19 +85,20 @@ impl ValueContext<'_> {
             .ok_or_else(unexpected)
     }
 
-    /// A key: any plain value; nil and the empty text are the key without a name.
+    /// Converts a scalar into a key; nil becomes the empty key.
     pub(super) fn key(self, value: &Value<'_>) -> Result<Text, FileError> {
         Ok(self.untyped(value)?.unwrap_or_default())
     }
 
-    /// An item of a set, which may be a list of plain values, as a text.
+    /// Converts a set element, which may be a scalar or a nested list, into a string.
     fn element(self, value: &Value<'_>) -> Result<Text, FileError> {
         let Value::List(parts) = value else { return self.item(value) };
         let parts: Result<Vec<Text>, _> = parts.iter().map(|part| self.element(part)).collect();
         Ok(Text::from(["[", &parts?.join(" "), "]"].concat()))
     }
 
-    /// The elements of a set; nil has none, and one that is nil is the empty text.
+    /// Converts the elements of a set into strings. Nil is the empty set, and a nil element becomes the
+    /// empty string.
     fn elements(self, value: &Value<'_>) -> Result<Vec<Text>, FileError> {
         let Value::List(items) = value else { return self.items(value) };
         let element = |item: &Value<'_>| match item {
@@ -106,7 +108,7 @@ impl ValueContext<'_> {
         items.iter().map(element).collect()
     }
 
-    /// All items of a set or list; nil has none.
+    /// Converts a list of scalars into items; nil counts as the empty list.
     pub(super) fn items(self, value: &Value<'_>) -> Result<Vec<Text>, FileError> {
         match value {
             Value::Nil => Ok(Vec::new()),
@@ -115,7 +117,7 @@ impl ValueContext<'_> {
         }
     }
 
-    /// Two plain values, as `[1 2]`.
+    /// Parses the `[expected new]` argument of a compare-and-set.
     fn two(self, value: &Value<'_>) -> Result<(Nullable, Nullable), FileError> {
         match value {
             Value::List(both) if both.len() == 2 => {
@@ -129,7 +131,7 @@ impl ValueContext<'_> {
         }
     }
 
-    /// The command that a function of this name asks for.
+    /// Translates a call's function name and argument into a command.
     pub(super) fn command(
         self,
         dialect: Dialect,
@@ -184,7 +186,7 @@ impl ValueContext<'_> {
         })
     }
 
-    /// The command of a test that has a rule of its own.
+    /// Translates a call of a workload that has its own invariant, such as bank or counter.
     fn workload_command(
         self,
         invariant: Invariant,
@@ -198,7 +200,7 @@ impl ValueContext<'_> {
             (Invariant::Lasting | Invariant::Foregone | Invariant::Gapless, "read") => {
                 return Ok(Command::ReadAll);
             }
-            // The id stands in the answer.
+            // The generated id is filled in later, from the return event.
             (Invariant::Unique, "generate") => return Ok(Command::Add(Text::default())),
             (Invariant::Counter | Invariant::Lasting | Invariant::Gapless, "add")
             | (Invariant::Lasting, "broadcast")
@@ -243,7 +245,8 @@ impl ValueContext<'_> {
         entries.iter().map(read).collect()
     }
 
-    /// The answer of an operation that returned. The steps of a transaction are told in its return.
+    /// Translates a return event's value into a result. For a transaction or a generated id, it also
+    /// fills in `command`.
     pub(super) fn answer(
         self,
         dialect: Dialect,
@@ -256,7 +259,8 @@ impl ValueContext<'_> {
             Command::Dequeue if matches!(value, Value::Nil) => Answer::Found(None),
             Command::Dequeue => Answer::Found(Some(self.element(value)?)),
             Command::ReadAll => match value {
-                // The subkeys stand behind their key.
+                // In Jepsen's `sequential` workload a read returns `[key [subkeys]]`, and only the
+                // subkeys matter.
                 Value::List(both) if invariant == Some(Invariant::Gapless) && both.len() == 2 => {
                     Answer::Items(self.elements(&both[1])?)
                 }
@@ -272,7 +276,7 @@ impl ValueContext<'_> {
                 *steps = self.balances(value)?;
                 Answer::Done
             }
-            // Of a transfer the call says all.
+            // A transfer's return adds no information to its call.
             Command::Transaction(steps) if matches!(steps[..], [Step::Transfer(..)]) => {
                 Answer::Done
             }
@@ -328,7 +332,8 @@ impl ValueContext<'_> {
                 Some("r" | "read") => {
                     Step::Read(key, if has_result { Some(self.nullable(value)?) } else { None })
                 }
-                // Reads are all of lists or all of values, so none could ever see the other kind of write.
+                // A history reads either lists or registers. Reject writes of the other kind, since no
+                // read could check them.
                 Some(name @ ("w" | "write")) if has_lists => {
                     return Err(FileError::instead(
                         self.line,

@@ -1,8 +1,8 @@
-//! The text format of Plume, which PolySI, AWDIT and IsoVista share: a line
-//! `r(KEY,VALUE,SESSION,TRANSACTION)` or `w(…)` for each step.
+//! Parses the text format of the Plume checker, which PolySI, AWDIT and IsoVista share: one line
+//! `r(KEY,VALUE,SESSION,TRANSACTION)` or `w(…)` per step.
 //!
-//! Keys hold 0 at first, and the transaction -1 stands for all that aborted. The lines tell the order of each
-//! session, and nothing of real time: the transactions are put one behind the other as they first appear.
+//! Keys start at 0, and transaction -1 stands for all aborted ones. The format has session order but no
+//! real time, so transactions get consecutive times in order of first appearance.
 
 use std::collections::BTreeMap;
 
@@ -16,12 +16,12 @@ use crate::history::{Answer, Command, Object, Record, Step, Text};
 pub(super) const INITIAL: &str = "0";
 const ABORTED: &str = "-1";
 
-/// True if a text begins as this format does.
+/// True if a text starts with a read or write in Plume's format.
 pub(super) fn is_plume(text: &str) -> bool {
     ["r(", "w("].iter().any(|step| text.trim_start().starts_with(step))
 }
 
-/// The step of a line, with its session and transaction.
+/// Parses a line into a read or write, its session and its transaction id.
 fn step(line: &str) -> Option<(Step, u32, &str)> {
     let (name, parts) = line.strip_suffix(')')?.split_once('(')?;
     let parts: Vec<&str> = parts.split(',').map(str::trim).collect();
@@ -80,7 +80,8 @@ pub(super) fn read(
             steps.push(step);
         }
     }
-    // Some files begin with the transaction that gives the keys their first value.
+    // Some files start with a transaction that only writes the initial values. Drop it, since those are
+    // implicit.
     let is_initial =
         |step: &Step| matches!(step, Step::Write(_, Some(value)) if &**value == INITIAL);
     if let Some(Command::Transaction(steps)) = found.history.records.first().map(|one| &one.command)

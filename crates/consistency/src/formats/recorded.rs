@@ -3,7 +3,7 @@
 use super::subjects::Subject;
 use crate::history::{Answer, History, OBJECTS, Object};
 
-/// The format of a history.
+/// The file format of a history.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Format {
     /// Log lines of Jepsen's etcd test.
@@ -12,9 +12,9 @@ pub enum Format {
     Kv,
     /// EDN as Jepsen and Knossos store it.
     Edn,
-    /// Our own lines of JSON.
+    /// This crate's own format, with one JSON object per operation.
     Jsonl,
-    /// Lines as Jepsen logs them, whatever it tests, or as Plume writes them.
+    /// Jepsen's log lines for any workload, or the text format of the Plume checker.
     Log,
     /// The events of Jepsen's EDN, in JSON.
     Json,
@@ -22,7 +22,8 @@ pub enum Format {
     Robustness,
 }
 
-/// All formats with their words and names. The content tells the kinds of one [`Format`] apart.
+/// Each format with its identifier and display name. A [`Format`] with several entries has variants
+/// that are detected from the content.
 pub const FORMATS: &[(Format, &str, &str)] = &[
     (Format::Etcd, "etcd", "log lines of Jepsen's etcd test"),
     (Format::Kv, "kv", "porcupine's key-value lines"),
@@ -36,18 +37,18 @@ pub const FORMATS: &[(Format, &str, &str)] = &[
     (Format::Jsonl, "csv", "CSV"),
 ];
 
-/// A history as it was read.
+/// A parsed history, with its format, type of object and line numbers.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Recorded {
-    /// The format.
+    /// The format of the file that the history was read from.
     pub format: Format,
-    /// The type of the object.
+    /// The data type that the history operates on.
     pub object: Object,
-    /// The subject of the history.
+    /// The object type or workload that determined how the file was interpreted.
     pub subject: Subject,
     /// The operations, in the order of their calls.
     pub history: History,
-    /// The line on which each of them is called.
+    /// For each operation, the line of the file on which it is called.
     pub lines: Vec<u32>,
     /// The number of operations that failed.
     pub failed: u32,
@@ -60,18 +61,18 @@ impl Recorded {
         Recorded { format, object: subject.object, subject, history, lines, failed: 0 }
     }
 
-    /// True if no operation is known to have happened.
+    /// True if the history is empty or all its operations were aborted.
     pub fn is_idle(&self) -> bool {
         self.history.records.iter().all(|record| record.answer == Answer::Aborted)
     }
 }
 
-/// The name of a client in the file.
+/// A client's name in the file, or its number if it has no name.
 pub fn client_name(recorded: &Recorded, client: u32) -> String {
     recorded.history.name(client).map_or_else(|| client.to_string(), |name| name.to_string())
 }
 
-/// The words of the format a history was read in and of what it is about: a type of object, or a test.
+/// The identifier of a history's format, and the name of its object type or workload.
 pub fn named(recorded: &Recorded) -> (&'static str, &'static str) {
     let format = FORMATS.iter().find(|(format, ..)| *format == recorded.format);
     let object = OBJECTS.iter().find(|(object, _)| *object == recorded.object);

@@ -1,21 +1,21 @@
-//! The names that people have for what a history is about: types of object, and the tests of Jepsen,
-//! Knossos and Elle, each of which reads a history in its own way.
+//! The object types and the workloads of Jepsen, Knossos and Elle that a user can name, each with its
+//! rules for reading a history.
 
 use crate::history::Object;
 use crate::invariants::Invariant;
 
-/// A subject of histories, by its name.
+/// A named object type or workload, which determines how a history is parsed and checked.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Subject {
-    /// Its name.
+    /// The name that selects this object type or workload, such as `list-append`.
     pub name: &'static str,
-    /// The type of the object.
+    /// The data type that the workload operates on.
     pub object: Object,
-    /// The invariant of such a history, where consistency models do not cover it.
+    /// The workload's own invariant, which is checked instead of the consistency models.
     pub invariant: Option<Invariant>,
-    /// True if a read that found nil was told nothing.
+    /// True if a read of nil counts as an unknown result.
     pub nil_is_unknown: bool,
-    /// What a transaction's `:r` reads; `None` where that is seen from the others.
+    /// Whether a transaction's `:r` step reads a list or a register; `None` infers this from the history.
     pub reads_lists: Option<bool>,
 }
 
@@ -27,7 +27,7 @@ const fn invariant(name: &'static str, of: Object, invariant: Invariant) -> Subj
     Subject { invariant: Some(invariant), ..object(name, of) }
 }
 
-/// All subjects.
+/// All object types and workloads that can be selected by name.
 pub const SUBJECTS: &[Subject] = &[
     object("register", Object::Register),
     object("kv", Object::Kv),
@@ -61,17 +61,17 @@ pub const SUBJECTS: &[Subject] = &[
 ];
 
 impl Subject {
-    /// True for Maelstrom's workloads, in which a node may list an item twice.
+    /// True for the Maelstrom workloads in which a read may list an item twice.
     pub(super) fn allows_duplicates(&self) -> bool {
         matches!(self.name, "broadcast" | "g-set")
     }
 
-    /// The subject of this name.
+    /// Looks up an object type or workload by name.
     pub fn of(name: &str) -> Option<&'static Subject> {
         SUBJECTS.iter().find(|subject| subject.name == name)
     }
 
-    /// The subject that is this type of object and nothing else.
+    /// The entry for a plain type of object, without any workload's special rules.
     pub fn of_object(object: Object) -> &'static Subject {
         SUBJECTS.iter().find(|subject| subject.object == object).unwrap_or(&SUBJECTS[0])
     }

@@ -8,10 +8,11 @@ use super::error::FileError;
 use super::recorded::{Recorded, client_name};
 use crate::history::Record;
 
-/// Beside the place of an operation: that it is its return; of one moment, calls come first.
+/// A flag bit on an operation's index that marks its return event, so that calls sort first among equal
+/// timestamps.
 const RETURN: u32 = 1 << 31;
 
-/// Puts operations into the order of their calls, and moments into one order of events.
+/// Sorts the operations by call time, and replaces timestamps by positions in one total order of events.
 pub(super) fn sort(found: &mut Recorded) {
     let records = std::mem::take(&mut found.history.records);
     let lines = std::mem::take(&mut found.lines);
@@ -34,7 +35,7 @@ pub(super) fn sort(found: &mut Recorded) {
     (found.history.records, found.lines) = both.into_iter().unzip();
 }
 
-/// Checks that each session does one thing at a time.
+/// Fails if two operations of the same session overlap in time.
 pub(super) fn check_sessions(found: &Recorded) -> Result<(), FileError> {
     let mut last: BTreeMap<(u32, u32), usize> = BTreeMap::new();
     for (index, record) in found.history.records.iter().enumerate() {

@@ -1,7 +1,7 @@
-//! Keeps the string "4" apart from the number 4, although the checkers compare values as texts.
+//! Distinguishes the string "4" from the number 4, although the checkers compare all values as strings.
 //!
-//! Most files have either strings alone or none. A file that mixes them with numbers, keywords or booleans is
-//! read a second time, and its strings then keep their quotes.
+//! A file that mixes strings with numbers, keywords or booleans is parsed a second time, and its
+//! strings then keep their quotes.
 
 use std::cell::Cell;
 
@@ -13,9 +13,9 @@ use crate::invariants::Invariant;
 #[derive(Default)]
 pub(super) struct ValueTypes<'a> {
     pub are_quoted: bool,
-    /// The initial value from the options, which has no type.
+    /// The initial value that the user gave as an option, which could mean a string or a number.
     initial: Option<&'a str>,
-    /// The types of all values, and of those that are spelled like the initial one.
+    /// A bit set of the value types seen in the file: `STRING`, `OTHER` or both.
     types: Cell<u8>,
     initial_types: Cell<u8>,
 }
@@ -32,7 +32,7 @@ impl<'a> ValueTypes<'a> {
         ValueTypes { initial, ..ValueTypes::default() }
     }
 
-    /// Notes the type of a value, and returns the text that stands for it.
+    /// Records a value's type, and returns its text, in quotes if it is a string in a file of mixed types.
     pub fn spelling(&self, value: &Value<'_>, text: Text) -> Text {
         let kind = if matches!(value, Value::Text(_)) { STRING } else { OTHER };
         self.types.update(|types| types | kind);
@@ -42,7 +42,8 @@ impl<'a> ValueTypes<'a> {
         if self.are_quoted && kind == STRING { quoted(&text) } else { text }
     }
 
-    /// True if the history mixes types and only compares its values. Sums and appended texts have no types.
+    /// True if strings must keep their quotes, because the history mixes types. False if it sums or
+    /// concatenates values, which quotes would break.
     pub fn need_quotes(&self, recorded: &Recorded) -> bool {
         let computes = |record: &Record| match &record.command {
             Command::Append(_) => recorded.object != Object::List,
@@ -54,7 +55,7 @@ impl<'a> ValueTypes<'a> {
             && !recorded.history.records.iter().any(computes)
     }
 
-    /// The initial value, as a string if the file has it only as one.
+    /// The user's initial value. In a file of mixed types it is quoted if it occurs there only as a string.
     pub fn initial(&self) -> Option<Text> {
         let initial = self.initial.filter(|initial| !initial.is_empty())?;
         let is_quoted = self.are_quoted && self.initial_types.get() == STRING;

@@ -1,4 +1,5 @@
-//! A history as the search wants it: everything a number, and what constrains nothing left out.
+//! Compiles a history for the checkers: keys and values become integers, and operations that constrain
+//! nothing are dropped.
 
 use std::collections::BTreeMap;
 
@@ -8,33 +9,35 @@ use super::object::Object;
 use super::record::{Answer, Command, Contents, History, Record, Step, Text, Value};
 use super::specification::{Effect, KeyEffect, Outcome, Specification};
 
-/// The return of an operation that is open.
+/// The return time of an operation that never returned.
 pub(crate) const PENDING: u64 = u64::MAX;
 
-/// The record of an operation that does nothing but stand between others.
+/// The record index of a synthetic barrier operation, which is not in the history.
 pub(crate) const NO_RECORD: u32 = u32::MAX;
 
-/// An operation that constrains an order or changes a state.
+/// A compiled operation, with its keys and values replaced by integers.
 #[derive(Clone, Debug)]
 pub(crate) struct Op {
-    /// Its place in the history.
+    /// The operation's index in `History::records`.
     pub record: u32,
-    /// Its session, as a small number.
+    /// The operation's client and session, as an index into `Compiled::processes`.
     pub process: u32,
     pub call: u64,
-    /// When it returned, or [`OPEN`].
+    /// The time of the return, or [`PENDING`] if the operation never returned.
     pub returned: u64,
-    /// True if it must be in every order: it returned, or only it can have written what was read.
+    /// True if the operation certainly took effect: it returned, or it is the only writer of a value
+    /// that was read.
     pub required: bool,
     pub outcome: Outcome,
     pub steps: Vec<KeyEffect>,
-    /// True if placing it early may cost something although it changes nothing.
+    /// True for the event that takes a writing transaction's snapshot. The search must not place it
+    /// eagerly like other reads, because an early snapshot can cause write conflicts.
     pub is_snapshot: bool,
 }
 
 impl Op {
-    /// An operation that does nothing, at some moment. Where all of some have to come before each of others
-    /// it stands between them, so that there are as many pairs as operations.
+    /// A synthetic no-op. Ordering m operations before a barrier and n after it takes m + n constraints
+    /// instead of m × n.
     pub fn barrier(call: u64) -> Self {
         Op {
             record: NO_RECORD,
@@ -48,8 +51,8 @@ impl Op {
         }
     }
 
-    /// True if some of its answers may fit one state and not another. A transfer of which nobody
-    /// knows whether it was refused fits every state.
+    /// True if the operation's result is possible in some states but not in others. A transfer with
+    /// unknown outcome is possible in every state.
     pub fn observes(&self) -> bool {
         let constrains = |effect: Effect| {
             effect.observes()
@@ -59,37 +62,38 @@ impl Op {
         self.outcome == Outcome::Refused || self.steps.iter().any(|step| constrains(step.effect))
     }
 
-    /// True if it may change a state.
+    /// True if the operation may change the object's state.
     pub fn mutates(&self) -> bool {
         self.outcome != Outcome::Refused && self.steps.iter().any(|step| step.effect.mutates())
     }
 
-    /// True if it can be placed as soon as it fits.
+    /// True for a completed read-only operation, which the search can place as soon as its result
+    /// matches the state.
     pub fn can_place_eagerly(&self) -> bool {
         self.required && !self.is_snapshot && !self.mutates()
     }
 }
 
-/// A whole history as numbers.
+/// A history with its keys and values replaced by integers.
 #[derive(Clone, Debug)]
 pub(crate) struct Compiled {
     pub spec: Specification,
-    /// In the order of their calls.
+    /// The operations, sorted by call time.
     pub ops: Vec<Op>,
-    /// Transactions that were aborted, for what they wrote.
+    /// The aborted transactions, kept to detect reads of their writes.
     pub aborted: Vec<Op>,
-    /// The value of each key at first.
+    /// The initial state of each key.
     pub start: Vec<u32>,
-    /// Client and session of each process.
+    /// The client and session that each process number stands for.
     pub processes: Vec<(u32, u32)>,
-    /// True if it matters which item a dequeue without an answer took from an unordered queue. It may have
-    /// taken any, and the general search tries only one.
+    /// True if an unordered queue has a dequeue with unknown result, and it matters which item was
+    /// removed. The search tries only one item, so its failure then proves nothing.
     pub has_ambiguous_dequeue: bool,
 }
 
 impl Compiled {
-    /// The time of one search step, in steps on a single register. A step copies and hashes the values of
-    /// all keys, and whatever it appends to.
+    /// The cost of one search step on this history, relative to a step on a single register. It grows
+    /// with the number of keys and the size of values, which a step copies and hashes.
     pub fn step_weight(&self) -> u64 {
         let size = |step: &KeyEffect| match step.effect {
             Effect::Read(value) => self.spec.texts.text(value).len() / 64,
@@ -101,12 +105,11 @@ impl Compiled {
     }
 }
 
-/// Why a history cannot be read as one of an object.
 const WRONG_OPERATION: &str = "an operation is not one of this type of object";
 const WRONG_ANSWER: &str = "an answer does not match its request";
 const WRONG_INITIAL_STATE: &str = "what a key holds at first is not of this type of object";
 
-/// A key, and of a store what it is the key of.
+/// A key's namespace (value, queue or lock) and its name.
 type Key = (Object, Text);
 
 struct Compiler<'a> {
@@ -115,10 +118,10 @@ struct Compiler<'a> {
     keys: &'a mut BTreeMap<Key, u32>,
 }
 
-/// Reads a history as one of `object`.
+/// Compiles a history of operations on the given type of object.
 ///
 /// # Errors
-/// Says why it is none.
+/// An operation, a result or the initial state does not fit that type.
 pub(crate) fn compile(history: &History, object: Object) -> Result<Compiled, &'static str> {
     let mut spec = Specification::new();
     let mut keys = BTreeMap::new();
@@ -179,7 +182,7 @@ pub(crate) fn compile(history: &History, object: Object) -> Result<Compiled, &'s
     Ok(Compiled { spec, ops, aborted, start, processes: names, has_ambiguous_dequeue })
 }
 
-/// The value of each key at first.
+/// The initial state of each key, indexed by key id.
 fn start(
     history: &History,
     object: Object,
@@ -209,7 +212,8 @@ fn start(
     Ok(start)
 }
 
-/// The number of a sequence that was seen; of a set in order.
+/// Interns a list of items and returns its id. Sets and unordered queues are sorted first, so that
+/// equal contents get equal ids.
 fn sequence(spec: &mut Specification, object: Object, items: &[Text]) -> u32 {
     let mut numbers: Vec<u32> = items.iter().map(|text| spec.texts.number(text)).collect();
     if object == Object::Set || object == Object::Bag {
@@ -225,7 +229,7 @@ fn sequence(spec: &mut Specification, object: Object, items: &[Text]) -> u32 {
     number
 }
 
-/// The values that some answer shows or compares, in order.
+/// The sorted values that some operation reads, or expects in a compare-and-set.
 fn seen_texts(spec: &Specification, ops: &[Op]) -> Vec<Text> {
     let texts = &spec.texts;
     let mut seen: Vec<Text> = Vec::new();
@@ -322,8 +326,8 @@ impl Compiler<'_> {
         }))
     }
 
-    /// The first proposal decides, and every proposal finds what is decided: one that finds its own
-    /// value is what takes a lock, which may be taken again.
+    /// Models consensus as a re-entrant lock that is never released: a winning proposal acquires the
+    /// lock for its value, and a losing one reads the holder.
     fn proposal(
         &mut self,
         command: &Command,
@@ -339,7 +343,8 @@ impl Compiler<'_> {
         }))
     }
 
-    /// A lock without a holder is a value that two kinds of operation swap.
+    /// Models a mutex without an owner as a register: lock and unlock are compare-and-set operations
+    /// between nil and "held".
     fn mutex(
         &mut self,
         command: &Command,
@@ -426,7 +431,7 @@ impl Compiler<'_> {
                 Step::Read(_, None) | Step::ReadList(_, None) => continue,
                 Step::Read(key, Some(value)) => (Object::Kv, key, Effect::Read(self.number(value))),
                 Step::Write(key, value) => (Object::Kv, key, Effect::Write(self.number(value))),
-                // A store has no lists.
+                // The `Store` object type does not support lists.
                 Step::Append(..) | Step::ReadList(..) if self.object == Object::Store => {
                     return Err(WRONG_OPERATION);
                 }
@@ -449,7 +454,7 @@ impl Compiler<'_> {
     }
 }
 
-/// The kinds of object that share keys: values, what holds items, and locks.
+/// The namespace of an object's keys. The same name may denote one value, one collection and one lock.
 fn namespace(kind: Object) -> Object {
     match kind {
         Object::Set | Object::Queue | Object::Bag | Object::List => Object::Queue,

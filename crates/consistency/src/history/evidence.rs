@@ -1,7 +1,7 @@
-//! Whether a history could have shown a failure. Files, sweeps and searches give a pass by this one rule.
+//! Detects histories that satisfy every model vacuously.
 //!
-//! A store that does nothing satisfies every model as long as nobody asks it for something that was written.
-//! So a history is evidence only if it has a result about a key that was written.
+//! A store that loses all writes looks correct as long as nobody reads a written key. So a history
+//! counts as evidence only if some result concerns a key that was written.
 
 use stdx::compact_sort;
 
@@ -10,10 +10,11 @@ use super::record::{Answer, Command, History, Record, Step, Text};
 pub(crate) const NO_RESULT: &str = "no operation has a result that could be wrong";
 pub(crate) const NO_WRITE: &str = "no result depends on a write that is known to have happened";
 
-/// Most histories have their evidence among so many first operations, which spares sorting the others.
+/// Evidence is first sought among this many leading operations, which usually avoids sorting the whole
+/// history.
 const PREFIX_LENGTH: usize = 64;
 
-/// One name may stand for one of each.
+/// The kinds of key. A value, a collection and a lock with the same name are separate objects.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Namespace {
     Value,
@@ -21,23 +22,26 @@ enum Namespace {
     Lock,
 }
 
-/// What an operation, or a step of one, has to do with a key.
+/// One access to a key, by an operation or by a step of a transaction.
 struct Access<'a> {
     key: (Namespace, &'a Text),
-    /// The place of the operation.
+    /// The index of the accessing operation in the history.
     by: usize,
-    /// True if some state of the key would have made its result wrong.
+    /// True if the access has a result that depends on the key's state, and so could be wrong.
     is_checked: bool,
-    /// True if it may have changed the key.
+    /// True if the access may have changed the key.
     writes: bool,
-    /// True if its result shows that a write happened: its own, or one that it found.
+    /// True if the access proves that a write happened: it is an acknowledged write, or it read a
+    /// written value.
     shows_write: bool,
 }
 
 impl History {
-    /// Why a model that holds says nothing about the system that made this history, if that is so. It takes
-    /// a result about a key that had an initial value, or about one that several operations share and on
-    /// which a write was acknowledged or seen. A violation needs no such evidence.
+    /// The reason why a pass on this history would be vacuous; `None` if the history could have shown a
+    /// violation.
+    ///
+    /// That requires a result about a key which has an initial value, or which several operations share
+    /// and on which a write was acknowledged or observed.
     pub fn lack_of_evidence(&self) -> Option<&'static str> {
         let first = &self.records[..self.records.len().min(PREFIX_LENGTH)];
         self.lack_in(first).and_then(|_| self.lack_in(&self.records))

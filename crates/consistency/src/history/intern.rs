@@ -1,11 +1,11 @@
-//! Small numbers for what is compared often: texts, and sequences of numbers. Equal ones get the
-//! same number, so that a state of the search is one word and comparing two states costs nothing.
+//! Interning of strings and integer sequences. Equal contents get equal ids, so a search state is a
+//! single integer.
 
 use stdx::stable_hash::scramble;
 
 use super::record::Text;
 
-/// Texts with their numbers; nil and the empty text are number 0.
+/// A string interner. Id 0 is the empty string, which also stands for nil.
 #[derive(Clone, Debug)]
 pub(crate) struct Texts {
     texts: Vec<Text>,
@@ -51,7 +51,7 @@ impl Texts {
     }
 }
 
-/// Sequences of numbers with their numbers; the empty one is number 0.
+/// An interner for sequences of integers. Id 0 is the empty sequence.
 #[derive(Clone, Debug)]
 pub(crate) struct Sequences {
     items: Slices<u32>,
@@ -87,16 +87,16 @@ impl Sequences {
     }
 }
 
-/// Slices by their numbers. They lie in blocks that stay where they are, since a list that grows takes three
-/// times its memory while it moves.
+/// An arena of slices, addressed by id. It uses separate blocks, because one growing vector needs three
+/// times its size while it reallocates.
 #[derive(Clone, Debug)]
 pub(crate) struct Slices<T> {
     blocks: Vec<Vec<T>>,
-    /// The block of each slice and its end there; it begins at the end of the one before.
+    /// The block and end offset of each slice. A slice starts where the previous one in its block ends.
     ends: Vec<(u32, u32)>,
 }
 
-/// The least number of bytes of a block, but for the first.
+/// The minimum size of an arena block. Only the first block starts smaller.
 const BLOCK_BYTES: usize = 1 << 20;
 
 impl<T: Copy> Slices<T> {
@@ -104,7 +104,7 @@ impl<T: Copy> Slices<T> {
         Slices { blocks: vec![Vec::new()], ends: Vec::new() }
     }
 
-    /// Adds a slice, which is given in parts.
+    /// Stores the concatenation of `parts` as one slice, and returns its id.
     pub fn add(&mut self, parts: &[&[T]]) -> u32 {
         let count: usize = parts.iter().map(|part| part.len()).sum();
         let least = BLOCK_BYTES / size_of::<T>();
@@ -140,11 +140,11 @@ impl<T: Copy> Slices<T> {
     }
 }
 
-/// A hash table of places in a list kept elsewhere, with open addressing: the caller compares what
-/// stands at a place, so nothing is ever taken for equal because its hash is.
+/// An open-addressing hash table of indices into a list that the caller owns. The caller compares the
+/// entries, so hash collisions are harmless.
 #[derive(Clone, Debug)]
 pub(crate) struct IndexTable {
-    /// Half of the hash and the place, or `EMPTY`.
+    /// Each slot packs the upper 32 bits of a hash with an index, or is `EMPTY`.
     slots: Vec<u64>,
     count: usize,
 }
@@ -156,7 +156,7 @@ impl IndexTable {
         IndexTable { slots: vec![EMPTY; 16], count: 0 }
     }
 
-    /// The place with this hash that `is_it`.
+    /// Finds a stored index that has this hash and satisfies `predicate`.
     #[inline]
     pub fn find(&self, hash: u64, predicate: impl Fn(u32) -> bool) -> Option<u32> {
         let mask = self.slots.len() - 1;
@@ -173,7 +173,7 @@ impl IndexTable {
         }
     }
 
-    /// Adds a place that is not there.
+    /// Inserts an index, which must not be in the table yet.
     pub fn add(&mut self, hash: u64, index: u32) {
         if self.count * 4 >= self.slots.len() * 3 {
             self.grow();
@@ -191,7 +191,8 @@ impl IndexTable {
         slots[at] = (hash >> 32 << 32) | u64::from(index);
     }
 
-    /// The upper half of a hash finds its slot, so that slots can be moved without the lower half.
+    /// Doubles the table. No rehashing is needed, because each slot stores the hash bits that determine
+    /// its position.
     fn grow(&mut self) {
         let mut slots = vec![EMPTY; self.slots.len() * 2];
         for slot in self.slots.iter().filter(|slot| **slot != EMPTY) {
@@ -200,7 +201,7 @@ impl IndexTable {
         self.slots = slots;
     }
 
-    /// Its bytes; with those that it takes to grow where it is about to.
+    /// The table's memory use. If the table is about to grow, this includes the new allocation.
     pub fn bytes(&self) -> u64 {
         let is_full = (self.count + 1) * 4 >= self.slots.len() * 3;
         self.slots.len() as u64 * if is_full { 24 } else { 8 }

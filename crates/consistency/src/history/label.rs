@@ -1,16 +1,16 @@
-//! An operation in a few characters.
+//! Short descriptions of operations and clients, for pictures and messages.
 
 use stdx::{Phrase, phrase};
 
 use super::record::{Answer, Command, History, Record, Step, Text};
 
-/// The most characters of a label in a picture.
+/// The maximum length of an operation's label on a timeline, in characters.
 pub const LABEL_MAX: usize = 26;
 
 /// An operation and its answer, such as `read x → 5` or `write x: 5`.
 pub fn label(record: &Record) -> String {
     let key = if record.key.is_empty() { String::new() } else { format!(" {}", record.key) };
-    // The value is set off from its key.
+    // A colon separates the key from the value, as in `write x: 5`.
     let to = if key.is_empty() { String::new() } else { format!("{key}:") };
     let request = match &record.command {
         Command::Read => format!("read{key}"),
@@ -66,8 +66,7 @@ pub(crate) fn list(items: &[Text]) -> String {
     format!("[{}]", items.join(" "))
 }
 
-/// At most so many characters: of a long text its beginning and, since values grow at the end, more
-/// of its end.
+/// Shortens a text to at most `most` characters by replacing its middle with `…`.
 pub fn short(text: &str, most: usize) -> String {
     let count = text.chars().count();
     if count <= most {
@@ -81,18 +80,18 @@ pub fn short(text: &str, most: usize) -> String {
     short
 }
 
-/// The least width of a label, with its edges: letters are of one width, others up to twice that.
+/// Estimates a label's width in pixels, with padding. Non-ASCII characters count almost double.
 pub fn label_width(label: &str) -> u32 {
     let tenths: u32 = label.chars().map(|c| if c.is_ascii() { 67 } else { 120 }).sum();
     tenths / 10 + 14
 }
 
-/// The name of a client, or its number.
+/// A client's name, or its number if it has no name.
 pub(crate) fn client_id(history: &History, client: u32) -> String {
     history.name(client).map_or_else(|| client.to_string(), |name| name.to_string())
 }
 
-/// A client as sentences call it: `client 3`.
+/// The phrase that refers to a client in explanations, such as `client 3`.
 pub(crate) fn client_phrase(history: &History, client: u32) -> Phrase {
     phrase!("client {0}", client_id(history, client))
 }

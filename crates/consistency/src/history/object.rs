@@ -1,12 +1,12 @@
 //! The types of object that a history can be about, such as registers, queues and locks.
 
-/// The type of the object that a history is about: what its operations do.
+/// The data type that a history operates on, which determines the legal operations and results.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 #[repr(u8)]
 pub enum Object {
-    /// One value: read, write, cas.
+    /// A single value, with read, write and compare-and-set.
     Register,
-    /// A value for each key: read, write, cas, append.
+    /// A key-value store, with read, write, compare-and-set and string append.
     Kv,
     /// A set for each key: add, remove, contains, read all.
     Set,
@@ -14,22 +14,21 @@ pub enum Object {
     Queue,
     /// A list for each key: append, read all.
     List,
-    /// A lock for each key: lock, unlock. A client that has it may take it again.
+    /// A re-entrant lock for each key, which only its holder can release.
     Lock,
-    /// Values and lists by key, in transactions; a key may name one of each.
+    /// A transactional store of values and lists. A value and a list with the same key are separate objects.
     Bank,
-    /// Values, queues and locks by key, and transactions over the values. A key may name one of
-    /// each: they are objects of their own.
+    /// Values, queues and locks in separate key namespaces, with transactions over the values.
     Store,
-    /// One value that the first proposal decides.
+    /// A single value, decided by the first proposal that takes effect.
     Consensus,
-    /// A lock for each key that nobody can take twice, and that anybody can give back.
+    /// A non-re-entrant lock for each key, which any client can release.
     Mutex,
-    /// A queue for each key that gives its items out in any order.
+    /// A queue for each key that may return its items in any order.
     Bag,
 }
 
-/// All types of object with their words.
+/// All types of object, with their names in files and options.
 pub const OBJECTS: &[(Object, &str)] = &[
     (Object::Register, "register"),
     (Object::Kv, "kv"),

@@ -1,36 +1,34 @@
-//! The input of the checkers: operations of clients, their calls, returns and answers, and nothing of
-//! the protocol that served them.
+//! Clients' operations, with their calls, returns and results.
 //!
-//! Calls and returns are positions in one total order of events, so that real time is the order of
-//! two numbers. An operation without a return is open: it may take effect at any time after its
-//! call, or never. An answer that nobody knows constrains nothing.
+//! Times are positions in one total order of events. An operation without a return is *pending*: it may
+//! take effect at any time after its call, or never. An unknown result constrains nothing.
 
 use stdx::compact_sort;
 
 use super::object::Object;
 
-/// The value of a register or a key; `None` is nil, the value of what was never written. The empty
-/// text and nil are one value.
+/// The value of a register or key. `None` is nil, the value before any write; the empty string counts
+/// as nil too.
 pub type Value = Option<Text>;
 
-/// A text that copies share: a key or a value.
+/// A reference-counted string, used for keys and values.
 pub type Text = std::sync::Arc<str>;
 
-/// Operations in any order, and what was so at the beginning.
+/// The recorded operations of all clients, and the initial state of the object.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct History {
-    /// The operations; verdicts name them by their place here.
+    /// The operations, in any order. Verdicts refer to them by their index in this list.
     pub records: Vec<Record>,
-    /// The values of keys before the first operation, where they are not nil.
+    /// The initial value of each key that does not start as nil.
     pub initial: Vec<(Text, Text)>,
-    /// The contents of queues, lists, sets and locks before it, where they are not empty or free.
+    /// The initial contents of each collection that does not start empty, and of each lock that starts held.
     pub contents: Vec<(Text, Contents)>,
-    /// The names of clients, where they are not their numbers.
+    /// Display names by client number. A client without an entry is shown as its number.
     pub names: Vec<(u32, Text)>,
 }
 
 impl History {
-    /// A history with the same beginning and without any operation.
+    /// A copy of the initial state and the client names, with no operations.
     pub(crate) fn without_records(&self) -> History {
         History {
             records: Vec::new(),
@@ -40,7 +38,7 @@ impl History {
         }
     }
 
-    /// True if what is there before the first operation can be held by objects of this type.
+    /// True if the history's initial state is valid for this type of object.
     pub fn begins_as(&self, object: Object) -> bool {
         use Object::{Bag, Bank, List, Lock, Mutex, Queue, Set, Store};
         let has_values = !matches!(object, Set | Queue | Bag | List | Lock | Mutex);
@@ -51,7 +49,7 @@ impl History {
             })
     }
 
-    /// The name of a client, where it is not its number.
+    /// The display name of a client, if it has one.
     pub fn name(&self, client: u32) -> Option<&Text> {
         self.names.iter().find(|(number, _)| *number == client).map(|(_, name)| name)
     }
@@ -65,50 +63,50 @@ impl History {
     }
 }
 
-/// The contents of an object that holds more than a single value.
+/// The initial state of a collection or a lock.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Contents {
-    /// Of a queue or list its items in their order, of a set in any order.
+    /// The items of a queue or list in order, or of a set in any order.
     Items(Vec<Text>),
-    /// Of a lock the client that has it.
+    /// The client that holds a lock.
     Holder(u32),
 }
 
 /// One operation of one client.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Record {
-    /// The caller; explanations name it, and locks are held by it.
+    /// The number of the client that issued the operation.
     pub client: u32,
-    /// The session of that client. Operations of one session follow each other; a client that goes
-    /// on after an operation that never returned does so in a new session.
+    /// The client's session number. Operations within a session do not overlap, so a client starts a
+    /// new session after an operation that never returned.
     pub session: u32,
-    /// The key, queue, set, list or lock; empty where the history has only one object, and for a
-    /// transaction, whose steps name their own.
+    /// The name of the object operated on. It is empty if the history has only one object, and for a
+    /// transaction, whose steps have their own keys.
     pub key: Text,
-    /// The operation.
+    /// The request that the client made.
     pub command: Command,
-    /// The answer.
+    /// The result that the client received.
     pub answer: Answer,
     /// The position of the call in the order of all events.
     pub call: u64,
-    /// The position of the return; `None` while open.
+    /// The position of the return in the order of all events; `None` if the operation never returned.
     pub returned: Option<u64>,
 }
 
-/// An operation.
+/// A client's request, with its arguments.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Command {
     /// Reads a register or key.
     Read,
-    /// Writes it; nil deletes it.
+    /// Writes a register or key; writing nil deletes the value.
     Write(Value),
-    /// Writes the second value where it holds the first.
+    /// Compare-and-set: writes the second value if the key holds the first.
     Cas(Value, Value),
     /// Adds text to the end of a key's value, or an item to the end of a list.
     Append(Text),
     /// Puts an item into a set.
     Add(Text),
-    /// Takes an item out of a set; also where it is not in it.
+    /// Removes an item from a set; succeeds even if the item is absent.
     Remove(Text),
     /// Asks whether an item is in a set.
     Contains(Text),
@@ -118,48 +116,48 @@ pub enum Command {
     Enqueue(Text),
     /// Takes the first item of a queue.
     Dequeue,
-    /// Takes a lock, unless another client has it.
+    /// Acquires a lock, unless another client holds it.
     Lock,
-    /// Gives a lock back; only its holder can.
+    /// Releases a lock.
     Unlock,
-    /// Several steps, all or nothing.
+    /// Runs several steps atomically.
     Transaction(Vec<Step>),
-    /// Proposes a value and finds the one that is decided: the first that took effect.
+    /// Proposes a value for consensus, and returns the decided value.
     Propose(Text),
 }
 
-/// One step of a transaction, with what it was told.
+/// One step of a transaction, including the result if the step is a read.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Step {
-    /// Reads a key; the second is what was found, `None` where nobody knows.
+    /// Reads a key. The second field is the result, or `None` if the result is unknown.
     Read(Text, Option<Value>),
     /// Writes a key.
     Write(Text, Value),
     /// Adds an item to the end of the list at a key.
     Append(Text, Text),
-    /// Reads the list at a key; the second is what was found, `None` where nobody knows.
+    /// Reads the list at a key. The second field is the result, or `None` if the result is unknown.
     ReadList(Text, Option<Vec<Text>>),
-    /// Moves an amount from the first account to the second. Where the first holds too little the
-    /// whole transaction is refused. An account is a key that holds a whole number, nil being 0.
+    /// Moves an amount from the first account to the second. If the balance is too low, the whole
+    /// transaction is refused. An account is a key with an integer value, where nil counts as 0.
     Transfer(Text, Text, u64),
 }
 
-/// An answer.
+/// The result of an operation, as its client saw it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Answer {
-    /// Nobody knows: it constrains nothing. The answer of every open operation.
+    /// The result is unknown, for example because the operation never returned.
     Unknown,
-    /// It took effect: a write, a cas that found its value, a lock taken, a transaction committed.
+    /// The operation succeeded and returned no data, like a write or a committed transaction.
     Done,
-    /// It found the object in a state that does not allow it, and changed nothing: a cas that found
-    /// another value, a lock that another client has, a transfer from too little.
+    /// The object's state did not allow the operation, as with a failed compare-and-set or a held lock.
+    /// Nothing changed.
     Refused,
-    /// It did not happen at all, whatever the state was: what an aborted transaction answers.
+    /// The operation had no effect and reveals nothing about the state, like an aborted transaction.
     Aborted,
-    /// The value that a read, dequeue or proposal found; nil from a queue that was empty.
+    /// The value that a read, dequeue or proposal returned; nil for an empty queue.
     Found(Value),
-    /// All items: of a list in its order, of a set in any order.
+    /// The items of a list in order, or of a set in any order.
     Items(Vec<Text>),
-    /// True if an item is in a set.
+    /// The result of a membership test: true if the set contained the item.
     Present(bool),
 }

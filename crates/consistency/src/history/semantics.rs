@@ -1,71 +1,69 @@
-//! The effects of operations on the contents of a key: the one definition that a store executes and the judge
-//! goes by.
+//! The effect of each operation on one key. Simulated stores and the checkers share this definition.
 //!
-//! Who executes has texts, and who judges has numbers that stand for them. Both say how what they have is put
-//! together ([`Cells`]); [`perform`] does the rest. To judge an answer is to do the operation again and to
-//! compare.
+//! A store holds strings, while the checkers hold interned integers. Each implements [`Cells`] for its
+//! representation and calls [`perform`]. A checker validates a result by repeating the operation.
 
-/// One step of an operation, about what one key holds. Values, items and clients are written as what is held.
+/// An operation on one key. `H` is the representation of values, items and client ids.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Deed<H> {
-    /// Finds the value.
+    /// Returns the key's value.
     Read,
-    /// Replaces the value; by nothing where it deletes it.
+    /// Replaces the key's value; writing the default value deletes the key.
     Write(H),
     /// Adds text to the end of the value.
     Append(H),
-    /// Writes the second value where it finds the first.
+    /// Compare-and-set: writes the second value if the key holds the first.
     Cas(H, H),
-    /// Adds an item at the end.
+    /// Adds an item at the back of a queue.
     Enqueue(H),
-    /// Takes the first item.
+    /// Removes and returns the item at the front of a queue.
     Dequeue,
-    /// Gives the lock to this client, unless another has it.
+    /// Acquires the lock for this client, unless another client holds it.
     Lock(H),
-    /// Takes the lock from this client, if it has it.
+    /// Releases the lock if this client holds it.
     Unlock(H),
-    /// Takes an amount out of an account that holds as much.
+    /// Withdraws this amount from an account, unless the balance is too low.
     Pay(u64),
     /// Adds an amount to an account.
     Receive(u64),
 }
 
-/// The answer for the client.
+/// The result that an operation returns to its client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Told<H> {
-    /// It took effect.
+    /// The operation took effect.
     Done,
-    /// The contents do not allow it: nothing changed.
+    /// The key's state did not allow the operation, and nothing changed.
     Refused,
-    /// It found this, a value or an item.
+    /// The value that was read, or the item that was dequeued.
     Found(H),
-    /// It found no item.
+    /// A dequeue found the queue empty.
     Empty,
 }
 
-/// The contents of keys, and how they are put together.
+/// A representation of keys' contents, with the primitives that [`perform`] needs.
 pub trait Cells {
-    /// A value, items in their order, or the client that has a lock. The default is nothing: no value, no
-    /// items, a free lock.
+    /// The contents of one key: a value, a queue or a lock's holder. The default means nil, empty or
+    /// unlocked.
     type Held: Clone + Default + PartialEq;
 
-    /// A text with another one at its end; `None` where there is no room for it.
+    /// Concatenates two strings; `None` if the result would exceed the store's size limit.
     fn joined(&mut self, text: &Self::Held, end: &Self::Held) -> Option<Self::Held>;
 
-    /// Items with another one at their end; `None` where there is no room for it.
+    /// Appends an item to a queue; `None` if the queue is full.
     fn pushed(&mut self, items: &Self::Held, item: &Self::Held) -> Option<Self::Held>;
 
-    /// The first of some items, and the others.
+    /// Splits a non-empty queue into its first item and the rest.
     fn popped(&mut self, items: &Self::Held) -> (Self::Held, Self::Held);
 
-    /// The whole number that a value is, if it is one.
+    /// Parses a value as an account balance; `None` if it is not a non-negative integer.
     fn balance(&self, value: &Self::Held) -> Option<u64>;
 
-    /// A whole number as a value.
+    /// Converts an account balance into a stored value.
     fn amount(&mut self, balance: u64) -> Self::Held;
 }
 
-/// Does it: what the key holds then, and what the client is told.
+/// Applies an operation to a key's contents. Returns the new contents and the client's result.
 #[inline]
 pub fn perform<C: Cells>(
     cells: &mut C,
@@ -100,7 +98,7 @@ pub fn perform<C: Cells>(
     }
 }
 
-/// An account is a key whose value is a whole number; one never written holds nothing.
+/// The balance of an account. A key that was never written has balance 0.
 fn balance<C: Cells>(cells: &C, held: &C::Held) -> Option<u64> {
     if *held == C::Held::default() { Some(0) } else { cells.balance(held) }
 }

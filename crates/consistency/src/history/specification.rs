@@ -1,63 +1,64 @@
-//! The effect of each operation on an object: the sequential specification, with states as numbers.
-//! can be asked is defined in [`super::deed`], which stores execute too.
+//! The sequential specification of every type of object, on interned states.
 //!
-//! The state of one key is a number: of a text where it holds a value, of a sequence where it holds
-//! items, one more than its holder where it is a lock; 0 is nil, empty and free. With one key that
-//! number is the state; with several the state is the number of the sequence of them.
+//! A key's state is an integer: the id of a string, the id of a sequence of items, or a lock's holder
+//! plus one. Zero means nil, empty or unlocked. The state of several keys is the id of the sequence of
+//! their states.
 //!
-//! Appending could make endless states. But a value that is not the beginning of any value ever
-//! seen can never be seen, whatever is appended to it: all such values are one state, [`LOST`];
-//! unless there are transfers, which see what an account holds without telling.
+//! Appends can produce very many states. But a value that is not a prefix of any value read in the
+//! history can never be observed, so all such values share the state [`UNOBSERVABLE`]. Histories with
+//! transfers skip this reduction, because a transfer depends on a balance without reporting it.
 
 use super::intern::{Sequences, Texts};
 use super::record::Text;
 use super::semantics::{Cells, Deed, Told, perform};
 
-/// A value that no answer of the history can ever show, until it is overwritten.
+/// The one state that stands for all appended values which no read in the history could return.
 const UNOBSERVABLE: u32 = u32::MAX;
 
-/// The effect of one step on one key. Numbers are of texts, items, sequences or holders.
+/// An operation on one key together with its recorded result. The integers are interned values, items,
+/// sequences or lock holders.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Effect {
-    /// Finds this value.
+    /// A read that returned this value.
     Read(u32),
     Write(u32),
-    /// Finds the first value and writes the second.
+    /// A successful compare-and-set from the first value to the second.
     Cas(u32, u32),
-    /// Finds any value but this.
+    /// A failed compare-and-set: the key did not hold this expected value.
     FailedCas(u32),
-    /// Writes the second value where the first is there; nobody knows which happened.
+    /// A compare-and-set from the first value to the second, whose outcome is unknown.
     MaybeCas(u32, u32),
     AppendText(u32),
     Add(u32),
     Remove(u32),
     Has(u32),
     Lacks(u32),
-    /// Finds exactly this sequence.
+    /// A read of a whole set or list that returned this interned sequence.
     Items(u32),
-    /// Finds a value of this sequence, and some moment before it each of the others.
+    /// A read that returned several concurrent values, as an interned sequence. The key must hold one
+    /// of them.
     ReadSiblings(u32),
     Push(u32),
-    /// Takes this item.
+    /// A dequeue that returned this item.
     Pop(u32),
     PopNone,
-    /// Takes the first item, if there is one; nobody knows which.
+    /// A dequeue with unknown result, which removes the first item if there is one.
     PopAny,
     Acquire(u32),
-    /// Finds it held by another.
+    /// This client failed to acquire the lock, because another client held it.
     AcquireRefused(u32),
     MaybeAcquire(u32),
     Release(u32),
-    /// Finds it free or held by another.
+    /// This client failed to release the lock, because it was not the holder.
     ReleaseRefused(u32),
     MaybeRelease(u32),
-    /// Takes an amount away; impossible where there is less.
+    /// Withdraws this amount from an account, which requires a sufficient balance.
     Pay(u64),
     Receive(u64),
 }
 
 impl Effect {
-    /// True if it may change a state.
+    /// True if the effect may change the key's state.
     pub fn mutates(self) -> bool {
         match self {
             Effect::Read(_)
@@ -74,7 +75,7 @@ impl Effect {
         }
     }
 
-    /// The value that it may put in the place of another.
+    /// The new value that a write or compare-and-set may store; `None` for other effects.
     pub fn written(self) -> Option<u32> {
         match self {
             Effect::Write(value) | Effect::MaybeCas(_, value) => Some(value),
@@ -83,7 +84,7 @@ impl Effect {
         }
     }
 
-    /// True if it fits some states and not others.
+    /// True if the effect has a result that is possible only in some states of the key.
     pub fn observes(self) -> bool {
         !matches!(
             self,
@@ -100,39 +101,39 @@ impl Effect {
     }
 }
 
-/// One step of an operation.
+/// One step of a compiled operation: an effect, and the key that it applies to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct KeyEffect {
     pub key: u32,
     pub effect: Effect,
 }
 
-/// The end of a whole operation.
+/// Whether an operation or transaction succeeded as a whole.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Outcome {
-    /// Every step took effect.
+    /// Every step of the operation took effect.
     Done,
-    /// A step was impossible, and nothing changed.
+    /// A transfer in the transaction was refused, so nothing changed.
     Refused,
-    /// One or the other.
+    /// The transaction may have succeeded or been refused.
     Unknown,
 }
 
-/// The specification, and all states that were met.
+/// The state machine that defines legal results, with the interned states reached so far.
 #[derive(Clone, Debug)]
 pub(crate) struct Specification {
     pub texts: Texts,
     pub sequences: Sequences,
-    /// The number of keys of a state.
+    /// The number of keys that make up one state.
     pub keys: u32,
-    /// The values that were seen where texts are appended, in order.
+    /// The sorted strings that the history reads or compares. Appends that lead to none of them share
+    /// one state.
     pub seen_texts: Vec<Text>,
-    /// The sequences that were seen where items are appended to a list, in order; `None` where what
-    /// is pushed is taken out again.
+    /// The sorted lists that the history reads; `None` for objects other than append-only lists.
     pub seen_lists: Option<Vec<Vec<u32>>>,
-    /// True if values are seen without being told.
+    /// True if the history has transfers, which depend on balances without reporting them.
     pub has_transfers: bool,
-    /// True if items leave in any order: they are kept in that of their numbers.
+    /// True for an unordered queue, whose items are stored sorted by id.
     pub is_bag: bool,
     scratch: Vec<u32>,
     items: Vec<u32>,
@@ -157,17 +158,17 @@ impl Specification {
         self.sequences.bytes() + u64::from(self.texts.len()) * 64
     }
 
-    /// The state in which keys hold these values.
+    /// Combines the states of all keys into one state id.
     pub fn state(&mut self, key_states: &[u32]) -> u32 {
         if self.keys == 1 { key_states[0] } else { self.sequences.number(key_states) }
     }
 
-    /// The value of a key.
+    /// Extracts one key's state from the combined state of all keys.
     pub fn key_state(&self, state: u32, key: u32) -> u32 {
         if self.keys == 1 { state } else { self.sequences.items(state)[key as usize] }
     }
 
-    /// The state after an operation; `None` where its answers do not fit.
+    /// The state after an operation; `None` if its recorded result is impossible in `state`.
     #[inline]
     pub fn apply(&mut self, state: u32, outcome: Outcome, steps: &[KeyEffect]) -> Option<u32> {
         if self.keys == 1
@@ -209,8 +210,7 @@ impl Specification {
         next
     }
 
-    /// The contents of a key after a step; `None` where the step's answer does not fit. What a store can be
-    /// asked is done again, and the answers are compared.
+    /// A key's state after one effect; `None` if the recorded result is impossible in `key_state`.
     #[inline]
     fn apply_effect(&mut self, key_state: u32, effect: Effect) -> Option<u32> {
         let (operation, recorded) = match effect {
@@ -236,7 +236,8 @@ impl Specification {
             Effect::MaybeRelease(holder) => (Deed::Unlock(holder), None),
             Effect::Pay(amount) => (Deed::Pay(amount), Some(Told::Done)),
             Effect::Receive(amount) => (Deed::Receive(amount), Some(Told::Done)),
-            // No store has sets, or tells all items at once.
+            // The shared `perform` function has no sets or multi-item reads, so these effects are
+            // defined here.
             Effect::Items(items) => return (key_state == items).then_some(key_state),
             Effect::ReadSiblings(values) => {
                 return self.sequences.items(values).contains(&key_state).then_some(key_state);
@@ -250,12 +251,12 @@ impl Specification {
         recorded.is_none_or(|recorded| recorded == found).then_some(next)
     }
 
-    /// Sets are kept in order.
+    /// True if the set contains the item. Sets are stored sorted, which allows a binary search.
     fn has(&self, key_state: u32, item: u32) -> bool {
         self.sequences.items(key_state).binary_search(&item).is_ok()
     }
 
-    /// Adds an item, also one that is there.
+    /// Adds an item to a sorted multiset, and returns the new state.
     fn put(&mut self, key_state: u32, item: u32) -> u32 {
         let mut items = self.sequences.items(key_state).to_vec();
         items.insert(items.partition_point(|other| *other < item), item);
@@ -282,7 +283,7 @@ impl Specification {
     }
 }
 
-/// Numbers of texts, of sequences and of holders, without bounds.
+/// The operations on interned values, which have no size limit.
 impl Cells for Specification {
     type Held = u32;
 

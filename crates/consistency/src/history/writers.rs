@@ -1,15 +1,15 @@
-//! Finds the writer of each value that was read, in n log n: reads of what nobody wrote, and open operations
-//! that certainly took effect because they alone can have written what somebody found.
+//! Matches reads with writes, to find reads of never-written values, and pending writes that must have
+//! taken effect because their value was read.
 
 use stdx::compact_sort::{self, pair};
 
 use super::compile::{Op, PENDING};
 use super::specification::{Effect, KeyEffect, Outcome, Specification};
 
-/// The values that operations write: key and value or item as one number, and who writes it.
+/// An index from each (key, value) pair to the operations that write it.
 struct WriterIndex {
     writes: Vec<(u64, u32)>,
-    /// By key, whether values come about there in other ways than by being written.
+    /// For each key, whether appends or transfers can give it values that no operation wrote literally.
     is_computed: Vec<bool>,
 }
 
@@ -42,7 +42,7 @@ impl WriterIndex {
         written
     }
 
-    /// Those who write this.
+    /// The index entries of all operations that write this packed (key, value) pair.
     fn of(&self, key_value: u64) -> &[(u64, u32)] {
         let from = self.writes.partition_point(|(other, _)| *other < key_value);
         let count = self.writes[from..].partition_point(|(other, _)| *other == key_value);
@@ -50,7 +50,8 @@ impl WriterIndex {
     }
 }
 
-/// Goes through what an operation that returned found of others, where it was not there at the beginning.
+/// Calls `visit` with each packed (key, value) pair that a completed operation read, except for initial
+/// values and its own writes.
 fn for_each_external_read(
     op: &Op,
     spec: &Specification,
@@ -87,7 +88,7 @@ fn for_each_external_read(
     }
 }
 
-/// The first operation that found what nobody ever wrote.
+/// The first operation that read a value which no operation wrote.
 pub(crate) fn unwritten(ops: &[Op], spec: &Specification, start: &[u32]) -> Option<u32> {
     let written = WriterIndex::new(ops, start.len());
     let is_unwritten = |op: &Op| {
@@ -102,7 +103,7 @@ pub(crate) fn unwritten(ops: &[Op], spec: &Specification, start: &[u32]) -> Opti
     (0..).zip(ops).find(|(_, op)| is_unwritten(op)).map(|(index, _)| index)
 }
 
-/// Marks what certainly took effect: an open operation that alone can have written what was read.
+/// Marks a pending operation as required if it is the only possible writer of a value that was read.
 pub(crate) fn require_writers(ops: &mut [Op], spec: &Specification, start: &[u32]) {
     if ops.iter().all(|op| op.required) {
         return;

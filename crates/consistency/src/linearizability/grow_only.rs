@@ -1,13 +1,12 @@
-//! Linearizability of a set or list from which nothing is taken and to which each item was added
-//! once, in n log n of the operations and of the items in the answers.
+//! Decides linearizability of a grow-only set or list to which each item was added once.
 //!
-//! Method: of two reads of the whole one must have found all that the other found (of a list, as its
-//! beginning), so the answers by their size are the order of the reads, and an item was added between
-//! the last read that lacks it and the first that has it. Of a list the longest answer says also the
-//! order of what was added. With that order everything happens as early as it can, which is in time
-//! for all or there is no order. Questions for one item come before or after its addition alone.
+//! Source: the argument below. Cost: O(n log n), where n counts the operations and the items in all results.
 //!
-//! Questions about single items are decided for each item alone by the same method.
+//! Of two full reads, one must contain the other (for lists, as a prefix). So sorting the reads by size
+//! orders them, and each item was added between the last read without it and the first read with it.
+//! The longest list also orders the appends. Scheduling every operation as early as this order allows
+//! meets all return times exactly if the history is linearizable. A membership test is ordered only
+//! against the addition of its item.
 
 use std::collections::BTreeMap;
 
@@ -17,20 +16,21 @@ use crate::history::compile::Compiled;
 use crate::history::specification::Effect;
 use crate::search::fast_path::{FastPath, Point, order_by_point};
 
-/// The addition of an item.
+/// The operation that added an item, with the constraints on when it took effect.
 struct Addition {
     index: u32,
-    /// The first answer that has it, in the order of answers; their number where none has.
+    /// The index of the first read result that contains the item, with results sorted by size; past the
+    /// end if none does.
     group: u32,
-    /// The place in that answer.
+    /// The item's position in the first read result that contains it.
     rank: u32,
-    /// The latest call of a question that did not find it.
+    /// The latest call time of a membership test that did not find the item.
     absent_until: u64,
-    /// When it happens.
+    /// The time chosen as the addition's linearization point.
     moment: u64,
 }
 
-/// The records of one set's or list's operations in order.
+/// Linearizes the operations on one grow-only set or list.
 pub(super) fn order(compiled: &Compiled, indices: &[u32]) -> FastPath {
     let ops = &compiled.ops;
     let mut additions: BTreeMap<u32, Addition> = BTreeMap::new();
@@ -74,7 +74,7 @@ pub(super) fn order(compiled: &Compiled, indices: &[u32]) -> FastPath {
             if old.next_if_eq(&item).is_some() {
                 continue;
             }
-            // Of a list the old items come first; of a set both are in one order.
+            // In a list, a new item cannot precede items that a shorter read already returned.
             if is_list && old.peek().is_some() {
                 return FastPath::Impossible;
             }
@@ -90,7 +90,7 @@ pub(super) fn order(compiled: &Compiled, indices: &[u32]) -> FastPath {
         }
         last = list;
     }
-    // An open addition that nobody saw has not happened.
+    // Assume that an addition never happened if it did not return and no read saw its item.
     for item in absent {
         if additions.get(&item).is_some_and(|addition| addition.group == u32::MAX) {
             additions.remove(&item);
@@ -124,10 +124,11 @@ pub(super) fn order(compiled: &Compiled, indices: &[u32]) -> FastPath {
     order_by_point(compiled, moments)
 }
 
-/// When additions and reads happen: the moment, and then the group and the place in it.
+/// Linearization points, each with the index of its operation.
 type Points = Vec<(Point, u32)>;
 
-/// The earliest moments of additions and reads; `None` where one is too late.
+/// Gives each addition and read its earliest possible linearization point; `None` if one would lie
+/// after the operation's return.
 fn schedule(
     compiled: &Compiled,
     additions: &mut BTreeMap<u32, Addition>,
@@ -147,7 +148,8 @@ fn schedule(
             waiting.next_if(|addition| reads.is_none() || addition.group == group)
         {
             let op = &ops[addition.index as usize];
-            // The order of those that nobody read is free.
+            // List appends that were read must keep their order; other additions need only follow the
+            // previous reads.
             let after = if is_list && reads.is_some() { added } else { now };
             addition.moment = after.max(op.call).max(addition.absent_until);
             if addition.moment > op.returned {

@@ -1,5 +1,9 @@
-//! Why a set or list that only grows has no order, in two operations: an answer lacks what was there, has
-//! what was not, or two answers each have what the other lacks. In time that grows with the answers.
+//! Finds two operations that prove a grow-only set or list not linearizable: a read misses an item that
+//! was already present, returns an item before its addition began, or is incomparable with another
+//! read.
+//!
+//! Source: these follow directly from the definition. Cost: O(n log n), where n counts the operations
+//! and the items in all results.
 
 use std::collections::BTreeMap;
 
@@ -8,22 +12,23 @@ use stdx::compact_sort::{self, pair};
 use crate::history::compile::Compiled;
 use crate::history::specification::Effect;
 
-/// Two operations that cannot be together, by their records, and the items that show it.
+/// Two records whose results contradict each other, and the items that show it.
 pub(crate) enum Conflict {
-    /// The first did not find an item that the second had added or found before.
+    /// (reader, earlier operation, item): the reader missed an item that the earlier operation had
+    /// added or seen.
     Lost(u32, u32, u32),
-    /// The first found an item before the second began to add it.
+    /// (reader, writer, item): the reader returned the item before the writer began to add it.
     Early(u32, u32, u32),
-    /// The first found the first item and not the second, the second the other way round.
+    /// Two reads and two items: each read contains its own item and lacks the other's.
     Incomparable([u32; 2], [u32; 2]),
 }
 
-/// The clash between operations on one set or list, where there is one.
+/// Finds two contradictory operations on one grow-only set or list.
 pub(crate) fn conflict(compiled: &Compiled, indices: &[u32]) -> Option<Conflict> {
     let ops = &compiled.ops;
     let record = |index: u32| ops[index as usize].record;
     let items = |list: u32| compiled.spec.sequences.items(list);
-    // By item, who adds it; and from when on it was certainly there, and who shows that.
+    // For each item, the operation that added it.
     let mut added: BTreeMap<u32, u32> = BTreeMap::new();
     let mut present_since: BTreeMap<u32, (u64, u32)> = BTreeMap::new();
     let mut reads = Vec::new();

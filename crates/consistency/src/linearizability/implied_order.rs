@@ -1,11 +1,12 @@
-//! The order that follows for operations on a set or queue whose items were each added once.
+//! Derives ordering constraints that every linearization of a set or queue with unique items must
+//! satisfy. They prune the backtracking search without changing its verdict.
 //!
-//! Method: a set's item that nobody removes is added before every operation that found it and after
-//! every one that did not. A queue's items leave in the order in which they came, so the order of
-//! two dequeues is that of their enqueues, whichever of the two real time shows; an item that never
-//! left came after all that did (Henzinger, Sezgin and Vafeiadis, "Aspect-oriented linearizability
-//! proofs", 2013). With these pairs the general search goes straight on: the pairs are implied, so
-//! that none of its answers changes.
+//! Source, for queues: Henzinger, Sezgin and Vafeiadis, "Aspect-oriented linearizability proofs"
+//! (2013). Cost: every pair of operations is compared, so long histories are skipped.
+//!
+//! A set item that is never removed is added before every read that contains it, and after every read
+//! that lacks it. Queue items are dequeued in the order of their enqueues, and items that stay in the
+//! queue were enqueued last.
 
 use std::collections::BTreeMap;
 
@@ -13,10 +14,11 @@ use crate::history::compile::Op;
 use crate::history::specification::{Effect, Specification};
 use crate::search::relation::Pairs;
 
-/// More operations than this are not looked at: it costs the square.
+/// No constraints are derived for more operations than this, because the cost is quadratic.
 const ITEMS_MAX: usize = 2048;
 
-/// Pairs of places in `ops`, which are operations on one set or queue by real time.
+/// The (earlier, later) index pairs that every linearization of these operations on one set or queue
+/// must respect.
 pub(crate) fn pairs(ops: &[Op], spec: &Specification) -> Pairs {
     let single = ops.iter().all(|op| op.steps.len() == 1);
     if !single || ops.len() > ITEMS_MAX {
@@ -30,7 +32,7 @@ pub(crate) fn pairs(ops: &[Op], spec: &Specification) -> Pairs {
 }
 
 fn set(ops: &[Op], spec: &Specification) -> Pairs {
-    // The only addition of each item; `None` where there are more, or it may be removed.
+    // For each item, the operation that added it; `None` if the item is added twice or ever removed.
     let mut added: BTreeMap<u32, Option<u32>> = BTreeMap::new();
     for (index, op) in (0..).zip(ops) {
         match op.steps[0].effect {
@@ -65,7 +67,7 @@ fn set(ops: &[Op], spec: &Specification) -> Pairs {
 }
 
 fn queue(ops: &[Op]) -> Pairs {
-    // Enqueue and dequeue of each item.
+    // For each item, the indices of its enqueue and its dequeue.
     let mut items: BTreeMap<u32, (Option<u32>, Option<u32>)> = BTreeMap::new();
     for (index, op) in (0..).zip(ops) {
         let slot = match op.steps[0].effect {

@@ -1,24 +1,19 @@
-//! Linearizability of a queue whose items were each enqueued once, in n log n.
+//! Decides linearizability of a queue whose items were each enqueued once.
 //!
-//! Method: Henzinger, Sezgin and Vafeiadis, "Aspect-oriented linearizability proofs" (2013), whose
-//! patterns are found by sweeps as in Bouajjani, Emmi, Enea and Hamza, "On reducing linearizability
-//! to state reachability" (2015). There is an order exactly if
+//! Source: Henzinger, Sezgin and Vafeiadis, "Aspect-oriented linearizability proofs" (2013); Bouajjani,
+//! Emmi, Enea and Hamza, "On reducing linearizability to state reachability" (2015). Cost: O(n log n)
+//! for n operations.
 //!
-//! - no item is dequeued twice, before it was enqueued, or without having been;
-//! - items can be put in one order that both their enqueues and their dequeues allow, those that
-//!   never left behind all that did. Real time forbids an order of two items where an enqueue, or
-//!   a dequeue, returned before the other's was called. Items are taken one after the other of those
-//!   that come first on both sides; where there is none, the order is impossible;
-//! - each dequeue that found nothing has a moment at which the queue can be empty: an item is
-//!   certainly there between the return of its enqueue and the call of its dequeue, and the union of
-//!   these times must not cover it.
+//! The history is linearizable exactly if:
 //!
-//! Of an unordered queue the second does not matter: its items are taken in the order in which they
-//! must have come at the latest.
+//! - No item is dequeued twice, before its enqueue, or without one.
+//! - Some order of the items respects the real-time order of both their enqueues and their dequeues,
+//!   with items that stay in the queue last. An unordered queue skips this condition.
+//! - Each empty dequeue has a time at which the queue can be empty. An item is certainly present from
+//!   the return of its enqueue to the call of its dequeue.
 //!
-//! An order is then made by letting everything happen as early as it can. An open dequeue may have taken an
-//! item that nobody else took, at any time after its call. The earliest of them gets the item whose enqueue
-//! returned first, and so on: any other assignment that has an order can be exchanged for this one.
+//! The linearization then schedules every operation as early as possible. Pending dequeues take the
+//! leftover items, earliest first; any other legal assignment can be exchanged for this one.
 
 use stdx::compact_sort::{self, pair};
 
@@ -26,19 +21,20 @@ use crate::history::compile::{Compiled, Op, PENDING};
 use crate::history::specification::Effect;
 use crate::search::fast_path::{FastPath, order_by_point};
 
-/// An item with the earliest and latest moments at which it can come in and go out.
+/// A queue item, with the time intervals in which its enqueue and its dequeue can take effect.
 struct Item {
     push: u32,
     pop: Option<u32>,
     enqueued: (u64, u64),
-    /// `OPEN` twice where it never leaves.
+    /// The earliest and latest time of the dequeue; both are `PENDING` if the item stays in the queue.
     dequeued: (u64, u64),
 }
 
-/// The records of one queue's operations in order.
+/// Linearizes the operations on one queue.
 pub(super) fn order(compiled: &Compiled, indices: &[u32]) -> FastPath {
     let ops = &compiled.ops;
-    // Item and whether it was dequeued, as one number; the place.
+    // Each entry is (2 × item + 1 for a dequeue, operation index), so sorting puts an item's enqueue
+    // just before its dequeue.
     let mut found: Vec<(u64, u32)> = Vec::with_capacity(indices.len());
     let mut empty_dequeues: Vec<u32> = Vec::new();
     let mut pending = Vec::new();
@@ -77,7 +73,7 @@ pub(super) fn order(compiled: &Compiled, indices: &[u32]) -> FastPath {
     let Some(empty) = empty_moments(ops, &items, &empty_dequeues) else {
         return FastPath::Impossible;
     };
-    // Items that need not have come before a moment of emptiness come after it.
+    // If an enqueue can be delayed until after a dequeue that found the queue empty, delay it.
     for item in &mut items {
         let before = empty.partition_point(|(moment, _)| *moment <= item.enqueued.1);
         if let Some(last) = before.checked_sub(1) {
@@ -89,7 +85,8 @@ pub(super) fn order(compiled: &Compiled, indices: &[u32]) -> FastPath {
     let Some(sequence) = sequence else { return FastPath::Impossible };
     let mut latest: Vec<u64> = items.iter().map(|item| item.enqueued.1).collect();
     latest.sort_unstable();
-    // By moment, and then by place of the item in the sequence and whether it comes or leaves.
+    // Linearization points sort by time, then by the item's position in the queue, with its enqueue
+    // before its dequeue.
     let mut moments = Vec::with_capacity(indices.len());
     for (moment, index) in empty {
         let gone = latest.partition_point(|latest| *latest < moment) as u32;
@@ -126,19 +123,20 @@ fn item(ops: &[Op], push: u32, pop: Option<u32>) -> Item {
     item
 }
 
-/// Gives open dequeues the items that nobody else took.
+/// Assigns the items that no completed dequeue returned to the dequeues that never returned.
 fn assign_pending_dequeues(ops: &[Op], items: &mut [Item], pending: &[u32]) {
     let mut taken: Vec<&mut Item> = items.iter_mut().filter(|item| item.pop.is_none()).collect();
     compact_sort::by_number(&mut taken, |item| item.enqueued.1);
     for (item, pop) in taken.into_iter().zip(pending) {
         item.pop = Some(*pop);
-        // Some time, and before what never leaves.
+        // A pending dequeue has no deadline, but `PENDING - 1` orders its item before the items that
+        // stay in the queue.
         item.dequeued = (ops[*pop as usize].call.max(item.enqueued.0), PENDING - 1);
     }
 }
 
-/// The earliest moment at which each dequeue can have found nothing, in order; `None` where one has
-/// none.
+/// For each dequeue that found nothing, the earliest time at which the queue can be empty, sorted;
+/// `None` if some dequeue has no such time.
 fn empty_moments(ops: &[Op], items: &[Item], empty_dequeues: &[u32]) -> Option<Vec<(u64, u32)>> {
     let mut times: Vec<(u64, u64)> = items
         .iter()
@@ -168,21 +166,22 @@ fn empty_moments(ops: &[Op], items: &[Item], empty_dequeues: &[u32]) -> Option<V
     Some(moments)
 }
 
-/// Items by the latest moment at which they came.
+/// The indices of the items, sorted by the latest possible time of their enqueue.
 fn by_latest(items: &[Item]) -> Vec<u32> {
     let mut all: Vec<u32> = (0..items.len() as u32).collect();
     compact_sort::by_number(&mut all, |item| items[*item as usize].enqueued.1);
     all
 }
 
-/// Items in an order that enqueues and dequeues allow.
+/// A FIFO order of the items that respects the real-time order of both enqueues and dequeues; `None` if
+/// there is none.
 fn sequence(items: &[Item]) -> Option<Vec<u32>> {
     let sorted = |of: fn(&Item) -> u64| {
         let mut all: Vec<u32> = (0..items.len() as u32).collect();
         compact_sort::by_number(&mut all, |item| of(&items[*item as usize]));
         all
     };
-    // For each side the items by earliest and by latest moment, and how many were looked at.
+    // In these arrays, index 0 is for enqueues and index 1 for dequeues.
     let earliest: [fn(&Item) -> u64; 2] = [|item| item.enqueued.0, |item| item.dequeued.0];
     let latest: [fn(&Item) -> u64; 2] = [|item| item.enqueued.1, |item| item.dequeued.1];
     let by_earliest = earliest.map(sorted);

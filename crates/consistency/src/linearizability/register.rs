@@ -1,14 +1,13 @@
-//! Linearizability of a register whose values were each written once, in n log n.
+//! Decides linearizability of a read/write register whose values were each written once.
 //!
-//! Method: Gibbons and Korach, "Testing shared memories" (1997). A write and the reads of its value
-//! are a cluster. Its zone runs from the earliest return in it to the latest call in it: a forward
-//! zone if in this order, during all of which the register holds the value, otherwise a backward
-//! zone, somewhere in which the whole cluster can happen at once. There is an order exactly if no
-//! read returns before its write was called, no two forward zones overlap, and no backward zone
-//! lies in a forward one.
+//! Source: Gibbons and Korach, "Testing shared memories" (1997). Cost: O(n log n) for n operations.
 //!
-//! A zone may begin at the very moment of a call; which of the two came first is then left to the
-//! general search.
+//! A write and the reads of its value form a *cluster*, whose *zone* lies between its earliest return
+//! and its latest call. If the return comes first, the zone is *forward*, and the register holds the
+//! value throughout. Otherwise it is *backward*, and the whole cluster can happen at any instant in it.
+//! The history is linearizable exactly if no read returns before its write is called, no forward zones
+//! overlap, and no backward zone lies inside a forward one. Ties at the start of a zone are left to the
+//! backtracking search.
 
 use stdx::compact_sort;
 
@@ -16,26 +15,28 @@ use crate::history::compile::{Compiled, PENDING};
 use crate::history::specification::{Effect, Outcome};
 use crate::search::fast_path::FastPath;
 
-/// Beside the place of a cluster: that it is a forward one.
+/// A flag bit on a cluster's index that marks a forward zone, so that it sorts after backward zones of
+/// the same time.
 const FORWARD: u32 = 1 << 31;
 
 struct Cluster {
-    /// The write; `None` for what was there at the beginning.
+    /// The index of the operation that wrote the value; `None` for the initial value.
     write: Option<u32>,
     reads: Vec<u32>,
-    /// The earliest return.
+    /// The earliest return time among the write and its reads.
     returned: u64,
-    /// The latest call.
+    /// The latest call time among the write and its reads.
     called: u64,
 }
 
-/// The records of one register's operations in order.
+/// Linearizes the reads and writes of one register.
 pub(super) fn order(compiled: &Compiled, indices: &[u32]) -> FastPath {
     let ops = &compiled.ops;
     let first = indices.first().and_then(|index| ops[*index as usize].steps.first());
     let Some(key) = first.map(|step| step.key) else { return FastPath::NeedsSearch };
     let initial = compiled.start[key as usize];
-    // Value and whether it was read, as one number; the place.
+    // Each entry is (2 × value + 1 for a read, operation index), so sorting puts each write just before
+    // its reads.
     let mut found: Vec<(u64, u32)> = Vec::with_capacity(indices.len());
     for index in indices {
         let op = &ops[*index as usize];
@@ -43,7 +44,8 @@ pub(super) fn order(compiled: &Compiled, indices: &[u32]) -> FastPath {
         match step.effect {
             _ if step.key != key || op.outcome == Outcome::Refused => return FastPath::NeedsSearch,
             Effect::Write(value) => found.push((u64::from(value) * 2, *index)),
-            // The read of an open transaction need not have happened.
+            // A read in a transaction that never returned may not have happened, so it is left to the
+            // search.
             Effect::Read(value) if op.required => found.push((u64::from(value) * 2 + 1, *index)),
             _ => return FastPath::NeedsSearch,
         }
@@ -79,7 +81,7 @@ pub(super) fn order(compiled: &Compiled, indices: &[u32]) -> FastPath {
             cluster.returned = cluster.returned.min(ops[*read as usize].returned);
             cluster.called = cluster.called.max(ops[*read as usize].call);
         }
-        // The initial value precedes every write, also a write at time 0.
+        // The initial value goes first, because it precedes even a write at time 0.
         clusters.insert(if write.is_none() { 0 } else { clusters.len() }, cluster);
     }
     let is_forward =
@@ -93,9 +95,8 @@ pub(super) fn order(compiled: &Compiled, indices: &[u32]) -> FastPath {
     if forward.windows(2).any(|pair| pair[1].0 < pair[0].1) {
         return FastPath::Impossible;
     }
-    // The moment of each cluster: a backward one goes to the first moment of its zone that is in no
-    // forward zone.
-    // A forward one comes after those of its moment, unless it has the initial value.
+    // Choose a time for each cluster of a write and its reads: the start of a forward zone, or the
+    // first instant of a backward zone outside all forward zones.
     let mut moments: Vec<(u64, u32)> = Vec::with_capacity(clusters.len());
     for (index, cluster) in (0..).zip(&clusters) {
         if is_forward(cluster) {

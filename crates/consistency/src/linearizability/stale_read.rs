@@ -1,31 +1,38 @@
-//! Finds a stale read of a register or key without a search, in n log n.
+//! Refutes linearizability of a register by finding a stale read. Finding none proves nothing.
 //!
-//! A read is stale if an operation lies, in real time, wholly between the read and every write that the read
-//! may have seen, and rules out the value that was read. Most real violations of linearizability have this
-//! form, and a search would prove one only by trying every order of all earlier operations.
+//! Source: this follows directly from the definition. Cost: O(n log n) for n operations.
+//!
+//! A read is stale if some operation rules out its value, and lies in real time wholly between the read
+//! and every write that it may have seen. Most real violations have this form, and a search would prove
+//! one only by trying every order of all earlier operations.
 
 use stdx::compact_sort;
 
 use crate::history::compile::{Compiled, PENDING};
 use crate::history::specification::{Effect, Outcome};
 
-/// The number of returns before a read that are compared with it. Comparing appended texts costs more.
+/// Each read is tested for staleness against at most this many operations that returned just before it.
 const COMPARED_MAX: usize = 32;
+/// Replaces `COMPARED_MAX` for keys with appends, whose strings cost more to compare.
 const TEXTS_COMPARED_MAX: usize = 8;
-/// With appends, each length of a written text costs a look-up for each read.
+/// With appends, each read costs one look-up per distinct length of the written strings. The scan gives
+/// up beyond this many lengths.
 const LENGTHS_MAX: usize = 32;
 
-/// Operations that have no linearization, by their places among the compiled ones.
+/// A read of an outdated or never-written value, with the operations that prove it, as indices into
+/// `Compiled::ops`.
 #[derive(Clone, Copy)]
 pub(crate) struct StaleRead {
     pub reader: u32,
-    /// The last to return of the writes that the reader may have seen.
+    /// Of the writes that could have supplied the value read, the one that returned last.
     pub source: Option<u32>,
-    /// The operation between the two; `None` if no write of the value had begun.
+    /// An operation between the write and the read that shows the value was replaced; `None` if no
+    /// write of the value had begun.
     pub newer: Option<u32>,
 }
 
-/// The stale read that returns first. Each part has the operations of one key, in the order of their calls.
+/// Finds the stale read that returns first. Each element of `parts` lists one key's operations in call
+/// order.
 pub(crate) fn first(
     compiled: &Compiled,
     parts: &mut dyn Iterator<Item = &[u32]>,
@@ -35,7 +42,7 @@ pub(crate) fn first(
     found.min_by_key(|stale| compiled.ops[stale.reader as usize].returned)
 }
 
-/// True if the operations are single steps on one key that holds a value.
+/// True if all these operations are single reads or updates of the same register.
 pub(crate) fn is_single_register(compiled: &Compiled, indices: &[u32]) -> bool {
     use Effect::{AppendText, Cas, FailedCas, MaybeCas, Read, Write};
     let steps = |index: &u32| &compiled.ops[*index as usize].steps[..];
@@ -51,7 +58,8 @@ pub(crate) fn is_single_register(compiled: &Compiled, indices: &[u32]) -> bool {
     !indices.is_empty() && indices.iter().all(is_plain)
 }
 
-/// `writers` has the write of each value that returns last. Entries of other keys are skipped.
+/// Finds the first stale read of one key. `writers` is scratch space shared between keys, which maps
+/// each value to its last-returning write.
 fn first_of_key(
     compiled: &Compiled,
     indices: &[u32],
@@ -106,7 +114,7 @@ fn first_of_key(
         let earlier = &returns[..returns.partition_point(|(end, _)| *end < op(reader).call)];
         let between = earlier.iter().rev().take_while(|(end, _)| Some(*end) > since);
         let compared = between.take(if has_appends { TEXTS_COMPARED_MAX } else { COMPARED_MAX });
-        // A write explains more than a read of that write.
+        // Prefer the overwriting write to a read of its value, because that gives a clearer explanation.
         let newer = compared.map(|(_, index)| *index).filter(rules_out);
         if let newer @ Some(_) = newer.min_by_key(|index| effect(*index).observes()) {
             return Some(StaleRead { reader, source, newer });

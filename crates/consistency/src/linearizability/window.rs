@@ -1,8 +1,12 @@
-//! The operations around the point at which a search for a linearization is stuck.
+//! Selects a short window of a register's history around the point where the linearizability search is
+//! stuck.
 //!
-//! A write makes a register forget its past. If a history is linearizable, its operations from any write on
-//! are too. A short window without an order thus refutes the history, where the search would go back through
-//! every order of all earlier operations.
+//! Source: the argument below. Cost: O(n log n) to select the window, which is then searched with a
+//! step limit.
+//!
+//! A write erases a register's past, so a linearizable history is also linearizable from any write on.
+//! A non-linearizable window therefore refutes the whole history, without backtracking through all
+//! earlier operations.
 
 use stdx::compact_sort;
 
@@ -10,18 +14,20 @@ use super::stale_read::is_single_register;
 use crate::history::compile::{Compiled, Op, PENDING};
 use crate::history::specification::Effect;
 
-/// Operations beyond the frontier: a search also stops at a write that would destroy what a later read needs.
+/// How many operations a window extends past the point where the search is stuck, since a later read
+/// may be the cause.
 const AHEAD: usize = 24;
 
-/// A part of one key's history that is linearizable if the whole is.
+/// A stretch of one key's history that must be linearizable if the whole history is.
 pub(crate) struct Window {
-    /// The operations, in the order of their calls.
+    /// The indices of the window's operations, in call order.
     pub indices: Vec<u32>,
-    /// Operations that return after this position count as open.
+    /// Operations that return after this time are treated as if they never returned.
     pub cut: u64,
 }
 
-/// The window around the return at `frontier`. It grows with `margin` in both directions.
+/// The window around the operation that returns at time `frontier`. A larger `margin` widens it in both
+/// directions.
 pub(crate) fn around(
     compiled: &Compiled,
     indices: &[u32],
@@ -43,7 +49,8 @@ pub(crate) fn around(
         op => op.call > start.returned && op.returned <= cut,
     };
     let mut inside: Vec<u32> = called.iter().filter(is_inside).copied().collect();
-    // An explanation must not claim that nobody wrote a value, so one earlier writer of each stays.
+    // Keep one earlier writer of each value read in the window, or the explanation would wrongly say
+    // that nobody wrote it.
     let earlier = called.iter().rev().filter(|index| op(index).returned < start.call);
     let seen = |index| match effect(index) {
         Effect::Read(value) | Effect::Cas(value, _) => Some(value),
@@ -72,13 +79,15 @@ pub(crate) fn around(
     Some(Window { indices: inside, cut })
 }
 
-/// A write that returned before a position. No successful cas may overlap it, as that could need the past.
+/// A write at which a window can start: it returned before `before`, and overlaps no successful
+/// compare-and-set, which could depend on older state. The latest `skip` such writes are skipped.
 fn start<'a>(compiled: &'a Compiled, indices: &[u32], before: u64, skip: usize) -> Option<&'a Op> {
     let (mut writes, mut swapping_until) = (Vec::<&Op>::new(), None);
     for op in indices.iter().map(|index| &compiled.ops[*index as usize]) {
         match op.steps[0].effect {
             Effect::Write(_) if op.returned < before && swapping_until < Some(op.call) => {
-                // This keeps the returns in order, so that a cas overlaps only the last writes.
+                // Keep the candidate writes sorted by return time, so that those which a later
+                // compare-and-set overlaps are at the end.
                 while writes.pop_if(|last| last.returned > op.returned).is_some() {}
                 writes.push(op);
             }
@@ -93,7 +102,7 @@ fn start<'a>(compiled: &'a Compiled, indices: &[u32], before: u64, skip: usize) 
 }
 
 impl Window {
-    /// Makes the operations that return after the window optional.
+    /// Marks the operations that return after the window as pending, so that the search may omit them.
     pub fn cut_off(&self, ops: &mut [Op]) {
         for op in ops.iter_mut().filter(|op| op.returned > self.cut) {
             (op.returned, op.required) = (PENDING, false);

@@ -1,10 +1,11 @@
-//! Eventual consistency (Vogels 2009), as far as a history shows it: once no write is under way, the
-//! last read of each session finds what the last reads of the others find.
+//! Decides eventual consistency, as far as a finite history can show it: after the last write to a key
+//! has returned, the final reads of all sessions agree.
 //!
-//! Method: per key, the last read of each session that began after every write had ended. Where a
-//! write is still open it may take effect between two such reads, so that a difference says
-//! nothing. A history is finite: that replicas agree later cannot be seen in it, so a run should go
-//! on after its faults are healed. That values come from writes is the business of other models.
+//! Source: Vogels, "Eventually consistent" (2009). Cost: O(n log n) for n operations.
+//!
+//! A pending write may take effect between two final reads, so with one, disagreement proves nothing.
+//! Later convergence is invisible, so a test should keep reading after its faults have healed. This
+//! model does not check that the values read were ever written.
 
 use std::collections::BTreeMap;
 
@@ -14,7 +15,8 @@ use crate::history::compile::{Compiled, PENDING};
 use crate::history::specification::Effect;
 use crate::verdict::{Order, Verdict, Violation};
 
-/// The result of a read: its number, and whether it is one of several values.
+/// The id of a read's result, and whether the result is a set of concurrent values. `None` for other
+/// effects.
 fn found(effect: Effect) -> Option<(u32, bool)> {
     match effect {
         Effect::Read(value) | Effect::Items(value) => Some((value, false)),
@@ -23,9 +25,9 @@ fn found(effect: Effect) -> Option<(u32, bool)> {
     }
 }
 
-/// Judges a history.
+/// Checks that the final reads of each key agree.
 pub(crate) fn check(compiled: &Compiled) -> Verdict {
-    // For each key the moment after the last write, whether a write is open, and the last reads.
+    // For each key: the time at which its last write returned, and whether a write never returned.
     let mut quiet = vec![(0, false); compiled.start.len()];
     for op in compiled.ops.iter().filter(|op| op.mutates()) {
         for step in op.steps.iter().filter(|step| step.effect.mutates()) {

@@ -1,15 +1,15 @@
-//! Models of views: causal, PRAM and the four session guarantees.
+//! Decides causal consistency, PRAM and the four session guarantees, by building one search problem per
+//! session.
 //!
-//! Method: for each session there must be a legal order of its own operations and everybody's
-//! writes (Ahamad et al., "Causal memory", 1995). A model says which pairs that order must keep:
-//! those of every session for PRAM (Lipton and Sandberg 1988), the causal order for causal, and the
-//! few that their names say for the guarantees of Terry et al. ("Session guarantees for weakly
-//! consistent replicated data", 1994), whose set of writes at a server is the part of the order
-//! before a read. Objects other than memory as in Perrin et al. ("Causal consistency: beyond
-//! memory", 2016): what others were told is not compared in one's own view.
+//! Sources: Ahamad et al., "Causal memory" (1995); Lipton and Sandberg, "PRAM" (1988); Terry et al.,
+//! "Session guarantees for weakly consistent replicated data" (1994); for objects other than registers,
+//! Perrin et al., "Causal consistency: beyond memory" (2016). Cost: one backtracking search per
+//! session, exponential in the worst case.
 //!
-//! The causal order needs to know which write a read saw. Where several wrote the same value, one
-//! choice that explains everything is enough, and all are tried.
+//! A session's *view* is a legal order of its own operations and everyone's writes; other sessions'
+//! results are not checked in it. Each model requires the view to respect different pairs of
+//! operations. Causal order depends on which write each read saw. If several writes qualify, the
+//! searches are repeated for every choice until one succeeds.
 
 use std::collections::BTreeMap;
 
@@ -21,13 +21,13 @@ use crate::model::Model;
 use crate::search::backtracking::Problem;
 use crate::search::relation::{self, Pairs, ReadSource, Relation};
 
-/// One way to say who wrote what was read: for each source with several writers, which.
+/// An assignment of writers to reads: for each value read, an index into its list of possible writers.
 pub(crate) type Choice = Vec<u32>;
 
-/// The sources that a model's relation depends on; none where it depends on none.
+/// The possible writers of each value read; empty if the model does not depend on them.
 ///
 /// # Errors
-/// Says why they cannot be told.
+/// The writers cannot be determined from the history.
 pub(crate) fn sources(compiled: &Compiled, model: Model) -> Result<Vec<ReadSource>, &'static str> {
     if !has_sources(model) {
         return Ok(Vec::new());
@@ -35,7 +35,8 @@ pub(crate) fn sources(compiled: &Compiled, model: Model) -> Result<Vec<ReadSourc
     relation::sources(&compiled.ops, &compiled.spec, &compiled.start)
 }
 
-/// The most steps that [`sources`] takes for so many operations: each read may list each write.
+/// An upper bound on the steps that [`sources`] takes for `count` operations, where every read may
+/// match every write.
 pub(crate) fn sources_cost(count: u64, model: Model) -> u64 {
     const ENTRIES_PER_STEP: u64 = 16;
     let entries = (count * count / 4).min(relation::SOURCES_MAX as u64);
@@ -46,7 +47,7 @@ fn has_sources(model: Model) -> bool {
     matches!(model, Model::Causal | Model::WritesFollowReads)
 }
 
-/// The sessions whose views may fail: those that were told something.
+/// The sessions that need checking, because they received a result that depends on the state.
 pub(crate) fn viewers(compiled: &Compiled) -> Vec<u32> {
     let mut viewers: Vec<u32> = compiled
         .ops
@@ -59,7 +60,8 @@ pub(crate) fn viewers(compiled: &Compiled) -> Vec<u32> {
     viewers
 }
 
-/// The problem of one session's view.
+/// Builds the search problem for the session `viewer`: its own operations and all writes, constrained
+/// as the model requires.
 pub(crate) fn view(
     compiled: &Compiled,
     model: Model,
@@ -79,8 +81,8 @@ pub(crate) fn view(
     for (writer, _) in &chosen {
         all[*writer as usize].required = true;
     }
-    // Of many, those that others alone saw stay as what stands between operations, since the
-    // order of causes can then be kept without its closure.
+    // In a long history, other sessions' reads are kept as no-ops. They carry causal order, which
+    // avoids a costly transitive closure.
     let is_long = all.len() > relation::SATURATE_MAX;
     let mut kept = Vec::new();
     let mut ops = Vec::new();
@@ -146,7 +148,8 @@ pub(crate) fn view(
                         indices[*writer as usize].into_iter().for_each(|writer| fence.add(writer));
                         continue;
                     }
-                    // A value that is found before its session writes it comes before all writes between.
+                    // The session read a value that it writes only later, so that write must precede
+                    // the session's writes in between.
                     late.push(*writer);
                     let is_between = |later: &u32| {
                         let later = &all[*later as usize];
@@ -168,10 +171,11 @@ pub(crate) fn view(
     Problem { ops, before, real_time: false, write_sets: Vec::new(), start: compiled.start.clone() }
 }
 
-/// Operations that all have to come before each of those that follow: one that does nothing stands between.
+/// Orders a growing set of operations before later ones. It inserts no-op barriers to avoid a quadratic
+/// number of constraints.
 #[derive(Default)]
 struct Fence {
-    /// Those that came since the last one that stands between.
+    /// The operations added since the last barrier.
     new: Vec<u32>,
     last: Option<u32>,
 }
@@ -181,7 +185,7 @@ impl Fence {
         self.new.push(index);
     }
 
-    /// Puts all so far before an operation.
+    /// Orders all operations added so far before the operation at `index`.
     fn before(&mut self, index: u32, ops: &mut Vec<Op>, pairs: &mut Pairs) {
         if self.new.len() + usize::from(self.last.is_some()) > 1 {
             let between = ops.len() as u32;
@@ -195,8 +199,8 @@ impl Fence {
     }
 }
 
-/// Another session's operation as one's own view holds it: what it did, where its answer says it, and
-/// otherwise what it does there. `None` where it did nothing.
+/// An operation as other sessions see it: only its writes, without results to check. `None` if it is
+/// read-only.
 fn seen_by_others(op: &Op) -> Option<Op> {
     if !op.mutates() {
         return None;
@@ -221,12 +225,13 @@ fn without_result(step: &KeyEffect) -> Option<KeyEffect> {
     Some(KeyEffect { key: step.key, effect })
 }
 
-/// The part that all choices share: a read with several possible writers gets none.
+/// The part common to all assignments of writers to reads: a read with several possible writers is
+/// assigned none.
 pub(crate) fn common_choice(sources: &[ReadSource]) -> Choice {
     sources.iter().map(|source| if source.writers.len() == 1 { 0 } else { u32::MAX }).collect()
 }
 
-/// The next choice, counting up; `None` after the last.
+/// The next assignment of writers to reads, counting like an odometer; `None` after the last.
 pub(crate) fn next_choice(sources: &[ReadSource], choice: &Choice) -> Option<Choice> {
     let mut next = choice.clone();
     for (digit, source) in next.iter_mut().zip(sources) {

@@ -1,9 +1,11 @@
-//! The order of one register without real time, where each value was written once: in time that grows with
-//! the operations.
+//! Decides whether one register with uniquely written values has a legal order under given constraints,
+//! ignoring real time.
 //!
-//! Method: between the write of a value and its last read no other value is written, so that the operations
-//! on a value stand together. If one of them has to come before one of another value, all do. There is an
-//! order exactly if values can be put in one that keeps these pairs.
+//! Source: the argument below. Cost: O(n log n) for n operations and constraints.
+//!
+//! A write and the reads of its value are contiguous in any legal order. So a constraint between two
+//! operations orders their whole groups, and a legal order exists exactly if the groups can be sorted
+//! topologically.
 
 use crate::history::compile::Op;
 use crate::history::specification::Effect;
@@ -13,7 +15,7 @@ use crate::search::relation;
 
 const NO_ID: u32 = u32::MAX;
 
-/// The records of a problem in order.
+/// Finds a legal order of one register's reads and writes that respects the problem's constraints.
 pub(crate) fn order(problem: &Problem) -> FastPath {
     let Problem { ops, before, start, .. } = problem;
     let [initial] = start[..] else { return FastPath::NeedsSearch };
@@ -28,7 +30,7 @@ pub(crate) fn order(problem: &Problem) -> FastPath {
             _ => return FastPath::NeedsSearch,
         }
     }
-    // By value who writes it, and whether somebody reads it.
+    // For each value: the operation that writes it, and whether any operation reads it.
     let mut found = vec![(NO_ID, false); values.max(initial + 1) as usize];
     for (index, op) in (0..).zip(ops) {
         match op.steps.first().map(|step| step.effect) {
@@ -46,7 +48,8 @@ pub(crate) fn order(problem: &Problem) -> FastPath {
     if (0..).zip(&found).any(|(value, of)| of.0 == NO_ID && of.1 && value != initial) {
         return FastPath::Impossible;
     }
-    // The group of each operation: its value, or itself where it only stands between others.
+    // Operations are grouped by the value that they read or write. Each synthetic barrier operation is
+    // a group of its own.
     let mut groups = found.len() as u32;
     let group = |(index, op): (u32, &Op)| match op.steps.first().map(|step| step.effect) {
         Some(Effect::Write(value)) if !op.required && !found[value as usize].1 => NO_ID,
@@ -62,7 +65,7 @@ pub(crate) fn order(problem: &Problem) -> FastPath {
         match (of[*first as usize], of[*second as usize]) {
             (NO_ID, _) | (_, NO_ID) => {}
             (one, other) if one != other => pairs.push((one, other)),
-            // It is read before it is written, or something comes before itself.
+            // A read is ordered before the write of its value, or an operation before itself.
             _ if is_write(*second) || first == second => return FastPath::Impossible,
             _ => {}
         }
@@ -97,7 +100,8 @@ mod tests {
     use crate::search::backtracking::{Search, SearchStatus};
     use stdx::stable_hash::scramble;
 
-    /// Four values, of which each is written at most once, read in any way, with pairs drawn at random.
+    /// Six random reads and writes of one register, with each value written at most once, and random
+    /// ordering constraints.
     fn random_problem(seed: u64, spec: &mut Specification) -> Problem {
         let mut state = scramble(seed);
         let mut below = |bound: u64| {

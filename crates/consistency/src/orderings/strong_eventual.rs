@@ -1,28 +1,22 @@
-//! Strong eventual consistency (Shapiro, Preguiça, Baquero and Zawirski, "Conflict-free replicated
-//! data types", 2011): replicas that have received the same updates are in the same state. A history
-//! does not say which updates a replica had received, so the question is whether they can have been
-//! chosen, as in the axioms of Burckhardt, "Principles of eventual consistency" (2014):
+//! Decides strong eventual consistency: replicas that received the same updates are in the same state.
 //!
-//! - each operation happens at a moment between its call and its return, and there sees some of the
-//!   updates that happened before. So nothing is seen before its cause;
-//! - one order of all updates, the arbitration, is everybody's: an answer is right after the updates
-//!   that were seen, in that order. So who saw the same found the same;
-//! - once no update is under way the last reads of all sessions agree (see `convergence`). A history
-//!   ends, so that an update was never delivered to somebody is not to be seen in it.
+//! Source: Shapiro, Preguiça, Baquero and Zawirski, "Conflict-free replicated data types" (2011). A
+//! history does not record deliveries, so we ask whether suitable ones exist, as in Burckhardt,
+//! "Principles of eventual consistency" (2014):
 //!
-//! An update's answer says what it does wherever it is seen, as in the views of causality.
+//! - Each operation takes effect between its call and its return, and sees some subset of the earlier
+//!   updates.
+//! - One total order of all updates, the *arbitration*, explains every result when restricted to that
+//!   subset.
+//! - After the last update, the final reads agree. The `eventual` module checks this part.
 //!
-//! Method: operations are put at their moments one after the other, an update as soon as what is
-//! there explains its own answer, and a read as late as it may. As whatever was seen may be chosen,
-//! more updates explain more, and none has to wait for its alternatives. To explain a value one
-//! write is enough, so that nothing follows for the arbitration; a cas of which nobody knows the
-//! outcome comes after what it found, and it makes a value known once, so that such pairs have no
-//! circle. The items of a list, and texts that were appended, say in which order they were added:
-//! the arbitration is an order of these pairs, and there is none where they form a cycle.
-//! Where a value came about in several ways, all are tried, within a bound.
+//! Cost: polynomial for plain values. Lists and appended strings may have exponentially many
+//! derivations, so the check gives up after a fixed number of steps.
 //!
-//! Transactions of several steps are left out: they see one set of updates for all their keys, which
-//! no published definition of this model speaks of.
+//! Updates are applied as early as possible and reads as late as possible, because more visible updates
+//! can only explain more. One write explains a plain value and constrains nothing. A list or appended
+//! string fixes the order of its updates, and the arbitration is a topological order of these
+//! constraints. Multi-step transactions are outside the model's definition, and are not checked.
 
 use std::collections::BTreeMap;
 
@@ -32,45 +26,46 @@ use stdx::delta_debugging::Chunks;
 use crate::history::compile::{Compiled, Op, PENDING};
 use crate::history::specification::{Effect, Outcome};
 
-/// The result.
+/// The result of checking strong eventual consistency.
 pub(crate) enum Arbitration {
-    /// The updates in an order that explains every answer.
+    /// The model holds; these are the record indices of all updates, in an order that explains every result.
     Holds(Vec<u32>),
-    /// These records cannot be explained together.
+    /// No order of updates explains the results of all these records.
     Violated(Vec<u32>),
     GaveUp(&'static str),
     NotApplicable(&'static str),
 }
 
-/// Ways to explain one answer that are looked for, combinations of them that are tried, and updates
-/// that are looked at.
+/// The maximum number of update sequences that are collected as explanations of one read.
 const DERIVATIONS_MAX: usize = 16;
+/// The maximum number of combinations of derivations that are tested for a common order.
 const TRIES_MAX: u32 = 4096;
 const STEPS_MAX: u64 = 10_000_000;
 
-/// A reader and the ways to explain it: updates in the order that they must have.
+/// A reading operation, and the alternative sequences of updates that could have produced its result.
 type Derivations = (u32, Vec<Vec<u32>>);
 
 struct Arbiter<'a> {
     compiled: &'a Compiled,
-    /// By key, whether texts or lists grow there.
+    /// For each key, whether any operation appends to its string value.
     has_appends: Vec<bool>,
-    /// By key and value, the update that made it first; `None` for the beginning.
+    /// For each key and value, the first update that wrote the value; `None` for the initial value.
     known: BTreeMap<(u32, u32), Option<u32>>,
-    /// By key and value, the unknown cas that expect it, with what they write.
+    /// For each key and expected value, the compare-and-set operations with unknown outcome, and their
+    /// new values.
     pending_cas: BTreeMap<(u32, u32), Vec<(u32, u32)>>,
-    /// By key and item or holder, who added or took it.
+    /// For each key and item (or lock holder), the operations that added the item (or acquired the lock).
     items: BTreeMap<(u32, u32), Vec<u32>>,
-    /// By key, the updates that happened.
+    /// For each key, the updates applied so far.
     updates: Vec<Vec<u32>>,
     pairs: Vec<(u32, u32)>,
     derivations: Vec<Derivations>,
-    /// True if there may be more ways than were found.
+    /// True if some read may have explanations that were not collected, so that a failure proves nothing.
     is_partial: bool,
     steps: u64,
 }
 
-/// Judges a history in about so many steps, or fewer.
+/// Checks strong eventual consistency, and gives up after roughly `steps` steps.
 pub(crate) fn check(compiled: &Compiled, steps: u64) -> Arbitration {
     let is_single = |op: &Op| op.steps.len() == 1 && op.outcome != Outcome::Refused;
     let is_transfer = |op: &Op| matches!(op.steps[0].effect, Effect::Pay(_) | Effect::Receive(_));
@@ -109,7 +104,8 @@ pub(crate) fn check(compiled: &Compiled, steps: u64) -> Arbitration {
 }
 
 impl Arbiter<'_> {
-    /// Puts every operation at its moment; one that nothing explains is the error.
+    /// Applies all operations in an order that real time allows. The error is the index of an operation
+    /// whose result no earlier update explains.
     fn place_all(&mut self) -> Result<(), u32> {
         let ops = &self.compiled.ops;
         let has_result = |op: &Op| op.returned != PENDING && op.steps[0].effect.observes();
@@ -123,7 +119,7 @@ impl Arbiter<'_> {
             {
                 waiting.push(next as u32);
                 next += 1;
-                // Those that nothing holds up do not wait.
+                // An update without a result to explain can be applied as soon as it is called.
                 if op.mutates() && !has_result(op) {
                     waiting.pop();
                     self.apply_update(next as u32 - 1);
@@ -150,7 +146,7 @@ impl Arbiter<'_> {
         }
     }
 
-    /// An update happens.
+    /// Makes the update at `index` visible to later operations.
     fn apply_update(&mut self, index: u32) {
         let step = self.compiled.ops[index as usize].steps[0];
         let key = step.key;
@@ -173,7 +169,8 @@ impl Arbiter<'_> {
         }
     }
 
-    /// An unknown cas makes a value of what another made.
+    /// Lets a compare-and-set with unknown outcome produce `value`, ordered after the update `from`
+    /// that wrote its expected value.
     fn apply_pending_cas(&mut self, key: u32, value: u32, index: u32, from: Option<u32>) {
         if !self.known.contains_key(&(key, value)) {
             self.pairs.extend(from.map(|from| (from, index)));
@@ -191,8 +188,8 @@ impl Arbiter<'_> {
         }
     }
 
-    /// True if what has happened explains what an operation was told. Notes what that says of the
-    /// arbitration.
+    /// True if the updates applied so far can explain the operation's result. Also records the order of
+    /// updates that this result requires.
     fn is_explained(&mut self, index: u32) -> bool {
         let op = &self.compiled.ops[index as usize];
         let step = op.steps[0];
@@ -237,28 +234,30 @@ impl Arbiter<'_> {
         }
     }
 
-    /// Takes the ways to explain an operation; whether there is one. One update alone says nothing.
+    /// Records the update sequences that could explain a read, and returns false if there is none. A
+    /// sequence of one update constrains no order, so then nothing is recorded.
     fn add_derivations(&mut self, index: u32, derivations: Vec<Vec<u32>>) -> bool {
         if derivations.is_empty() {
-            // The search stopped early, so there may still be one.
+            // If the step limit cut the search short, an explanation may still exist.
             return self.steps == 0;
         }
         if derivations.iter().all(|derivation| derivation.len() > 1) {
-            // Later events may explain it in other ways.
+            // An update is applied as early as possible, so later updates might explain its result too.
             self.is_partial |= self.compiled.ops[index as usize].mutates();
             self.derivations.push((index, derivations));
         }
         true
     }
 
-    /// True if another way is to be looked for; counts it.
+    /// Spends one step. Returns false once the steps are used up or enough derivations are collected.
     fn take_step(&mut self, derivations: &[Vec<u32>]) -> bool {
         self.steps = self.steps.saturating_sub(1);
         self.is_partial |= derivations.len() == DERIVATIONS_MAX;
         self.steps > 0 && derivations.len() < DERIVATIONS_MAX
     }
 
-    /// The ways in which a text came about; `last` are the updates after it, the last first.
+    /// Collects the sequences of writes and appends that produce `text`, working backwards from its
+    /// end. `last` holds the updates chosen so far, latest first.
     fn derive_text(
         &mut self,
         key: u32,
@@ -297,7 +296,7 @@ impl Arbiter<'_> {
         }
     }
 
-    /// The ways in which a list came about.
+    /// Collects the sequences of appends that produce `list`, working backwards from its last item.
     fn derive_list(
         &mut self,
         key: u32,
@@ -320,7 +319,7 @@ impl Arbiter<'_> {
         }
     }
 
-    /// Seeks the arbitration.
+    /// Searches for one total order of the updates that explains all reads.
     fn arbitrate(&self, steps: u64) -> Arbitration {
         let record = |index: &u32| self.compiled.ops[*index as usize].record;
         let all: Vec<&Derivations> = self.derivations.iter().collect();
@@ -333,7 +332,7 @@ impl Arbiter<'_> {
         if tries == 0 || self.is_partial {
             return Arbitration::GaveUp("what was read may have come about in too many ways");
         }
-        // Readers are left out as long as the others still form a cycle.
+        // Shrink the set of conflicting reads: drop reads while the remaining ones still allow no order.
         let mut culprits = all;
         let mut chunks = Chunks::forward(culprits.len().div_ceil(2));
         while tries > 0
@@ -348,8 +347,7 @@ impl Arbiter<'_> {
         Arbitration::Violated(culprits.iter().map(|(reader, _)| record(reader)).collect())
     }
 
-    /// The updates in an order that explains these readers; `None` where there is none, or no more
-    /// combination may be tried.
+    /// An order of all updates that explains these reads. `None` if there is none, or if `tries` runs out.
     fn order(&self, readers: &[&Derivations], tries: &mut u32) -> Option<Vec<u32>> {
         let mut choice = vec![0; readers.len()];
         while *tries > 0 {
@@ -374,7 +372,7 @@ impl Arbiter<'_> {
         None
     }
 
-    /// All updates in an order that keeps these pairs; `None` where they form a cycle.
+    /// Sorts the updates so that each pair's first precedes its second; `None` if the pairs form a cycle.
     fn topological_order(&self, mut pairs: Vec<(u32, u32)>) -> Option<Vec<u32>> {
         compact_sort::pairs(&mut pairs);
         pairs.dedup();

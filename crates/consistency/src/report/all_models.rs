@@ -1,7 +1,7 @@
-//! Judging a history by many models, in slices: what a page shows while it goes on and at its end.
+//! Checks a history against many models in turn, a bounded number of steps at a time, so that a user
+//! interface can show progress.
 //!
-//! The history comes as text, so that another thread can be given it. Models are judged one after
-//! the other; each has the whole of the limits.
+//! The input is text, which is easy to pass to a worker. The limits apply to each model separately.
 
 use stdx::conclusion::{Conclusion, INTERRUPTED};
 use stdx::worded;
@@ -20,27 +20,27 @@ use crate::model::{MODELS, Model};
 use crate::transactions::Isolation;
 use crate::verdict::{Limits, Order, Progress, Verdict};
 
-/// The most numbers of an order that are told with a verdict; of the rest their count.
+/// The maximum total length of the orders included in a verdict; further orders are only counted.
 const INDICES_MAX: usize = 20_000;
-/// The most culprits that are told; of the rest their count.
+/// The maximum number of a violation's operations that are described; the rest are only counted.
 const CULPRITS_MAX: usize = 200;
-/// The most characters of an operation that are told.
+/// The maximum length of an operation's description, in characters.
 const TEXT_MAX: usize = 160;
 
-/// A history and the models it is judged by.
+/// A resumable check of one history against a list of models.
 pub struct Judging {
     file: HistoryFile,
-    /// The sentences on what no verdict covers.
+    /// Sentences about the parts of the file that were not checked.
     remarks: Vec<String>,
     limits: Limits,
     models: Vec<Model>,
-    /// True if no models were named.
+    /// True if the caller named no models, so that all are checked.
     has_all: bool,
     question: Option<Question>,
-    /// True if verdicts go by the names of the models although there is a question.
+    /// True if verdicts are reported under each model's id even though the history has nothing to check.
     is_named: bool,
     verdicts: Vec<Verdict>,
-    /// The verdicts on the levels of isolation, by name, once they were asked for.
+    /// The verdict on each isolation level, by name; empty until `levels` is called.
     levels: Vec<(String, Verdict)>,
     /// The anomalies found, by the name of the model or level that they violate.
     anomalies: Vec<(String, AnomalyView)>,
@@ -48,14 +48,17 @@ pub struct Judging {
 }
 
 impl Judging {
-    /// Reads a history. Format and object are guessed where they are absent; `wanted` names models
-    /// with blanks between them, and empty all. `object` may go on with a line for each option of `history`.
-    /// A test with a rule of its own is judged by that alone, as the model `rule`; the option `guarantee` as
-    /// `level`; a history without a result that could be wrong as `idle`. JSON lines without options are
-    /// taken for a run that is still going on: until it has such a result, each model is undecided.
+    /// Parses a history and prepares its checks. The format and object are detected if not given.
+    /// `wanted` lists model ids separated by spaces, or is empty for all. `object` may continue with
+    /// one option per line, such as `total-amount 100`.
+    ///
+    /// Three cases replace the models by a single check: a workload's invariant (id `rule`), the
+    /// isolation level of the option `guarantee` (`level`), and a history with no result to check
+    /// (`idle`). JSON lines without options count as a run in progress, whose models are each undecided
+    /// until it has a result.
     ///
     /// # Errors
-    /// The fault in the options or the text, with its line.
+    /// An invalid option, or a parse error with its line.
     pub fn open(
         text: &str,
         format: Option<&str>,
@@ -80,7 +83,8 @@ impl Judging {
         let is_run = object.is_none() && file.recorded.format == Format::Jsonl;
         let question = Question::of(&file, &options);
         let remarks = if is_run { Vec::new() } else { file.remarks() };
-        // Models that were asked for by name keep their names, whatever the answer; so do those of a run.
+        // Even with nothing to check, report each model separately if the caller named the models or
+        // the run is still in progress.
         let is_named = (is_run || !wanted.is_empty()) && matches!(question, Some(Question::Idle));
         if question.is_some() && !is_named {
             models.truncate(1);
@@ -100,7 +104,7 @@ impl Judging {
         })
     }
 
-    /// The facts of the history.
+    /// The history's format, type and size, and the models to be checked.
     pub fn facts(&self) -> Facts {
         let (format, object) = (self.file.format().0, named(&self.file.recorded).1);
         Facts {
@@ -112,7 +116,7 @@ impl Judging {
         }
     }
 
-    /// Goes on for about `steps` steps, or to the next verdict.
+    /// Continues checking for about `steps` search steps, or until the current model has a verdict.
     pub fn advance(&mut self, steps: u64) -> Standing {
         let model = self.models.get(self.verdicts.len()).copied();
         let mut standing = Standing {
@@ -163,8 +167,8 @@ impl Judging {
         standing
     }
 
-    /// Judges transactions by all levels of isolation at once, each before those that it implies. There are
-    /// none for other histories, nor where there is only one question.
+    /// Checks all isolation levels, strongest first. Empty if the history has no transactions, or if a
+    /// single check replaces the models.
     pub fn levels(&mut self) -> Vec<LevelView> {
         if self.question.is_some() {
             return Vec::new();
@@ -187,7 +191,8 @@ impl Judging {
         views
     }
 
-    /// The conclusion so far. The history holds if all models or levels do, by a verdict or by implication.
+    /// The overall conclusion so far. It is a pass only if all checked models and levels hold, directly
+    /// or by implication.
     pub fn conclusion(&self) -> Conclusion {
         let level = match self.question {
             Some(Question::Level(level)) => Some(level.name()),
@@ -197,7 +202,8 @@ impl Judging {
         let levels = self.levels.iter().map(|(name, verdict)| (&**name, verdict));
         let all = levels.chain(names.zip(&self.verdicts));
         let mut parts: Vec<_> = all.map(|(name, it)| self.file.conclusion(name, it)).collect();
-        // Of all models or levels, the first implies every other one that applies.
+        // If the strongest model or level holds, it implies the others, so their inconclusive results
+        // can be dropped.
         if parts.first().is_some_and(Conclusion::holds) && (self.has_all || !self.levels.is_empty())
         {
             parts.retain(|part| part.holds() || part.is_violated());
@@ -208,7 +214,8 @@ impl Judging {
         Conclusion::of_all(&parts)
     }
 
-    /// A verdict as plain data. One that holds says what was not checked.
+    /// Prepares a verdict for display. Appends the remarks on unchecked input to a pass, and `last` to
+    /// any verdict.
     fn view_with_remarks(&self, verdict: &Verdict, last: Option<&String>) -> VerdictView {
         let mut view = self.view(verdict);
         let remarks = self.remarks.iter().filter(|_| verdict.holds() == Some(true));
@@ -221,14 +228,16 @@ impl Judging {
         view
     }
 
-    /// The last word on a model; a question has had its own.
+    /// Finalises a model's verdict: rejects a vacuous pass, and tries to infer an undecided verdict
+    /// from other models.
     fn final_verdict(&self, model: Model, verdict: Verdict) -> Verdict {
         match verdict.holds() {
             _ if self.question.is_some() => verdict,
             Some(_) => self.file.require_evidence(verdict.into()).verdict,
             None => {
                 let checker = Checker::new(&self.file, self.limits);
-                // As in `Checker::model`, unless the search for a linearization has failed already.
+                // Linearizability implies eventual consistency, so try it, unless that check has
+                // already failed.
                 let may_follow = model == Model::Eventual
                     && checker.without_search(model).is_none()
                     && self.verdict("linearizable").is_none_or(|it| it.holds() == Some(true));
@@ -238,7 +247,8 @@ impl Judging {
         }
     }
 
-    /// The history drawn, with what the verdict of that model says of it where there is one.
+    /// A timeline of the history, marked with the order or the culprits from the verdict on the model
+    /// `word`.
     pub fn picture(&self, word: &str) -> PictureView {
         let model = Model::of_id(word).unwrap_or(Model::Linearizable);
         picture(&self.file.recorded, model, self.verdict(word))
@@ -254,7 +264,8 @@ impl Judging {
     pub fn overview(&self, word: &str) -> Overview {
         let cycle = self.anomaly(word).filter(|it| it.more == 0).map_or(&[][..], |it| &it.circle);
         let culprits = match self.verdict(word) {
-            // Not those that only witness the order of two writes: the strip marks what the cycle shows.
+            // Mark only the transactions on the cycle, not readers that merely revealed the order of
+            // two writes.
             _ if cycle.len() > 1 => cycle.iter().map(|one| one.place).collect(),
             Some(Verdict::Violated(violation)) => violation.culprits.clone(),
             _ => Vec::new(),
@@ -322,7 +333,7 @@ impl Judging {
         }
     }
 
-    /// The first orders, and how many there are behind them.
+    /// Converts as many orders as fit the size limit, and returns the number omitted.
     fn orders(&self, orders: &[Order]) -> (Vec<OrderView>, usize) {
         let (mut described, mut places) = (Vec::new(), 0);
         for order in orders {
@@ -396,7 +407,7 @@ mod tests {
     #[test]
     fn what_a_limit_stops_is_said_to_be_given_up() {
         let limits = Limits { steps: 1, ..Limits::default() };
-        // Written twice, a value does not tell which write was read: that takes a search.
+        // A value that is written twice rules out the fast path, so the check needs search steps.
         let twice = STALE.replace("\"value\":\"2\"", "\"value\":\"1\"");
         let found = judged(&twice, "linearizable", limits, 100);
         assert_eq!(found[0].1.state, "gave-up");
@@ -415,7 +426,7 @@ mod tests {
         let holds = judging.picture("sequential");
         let numbers: Vec<_> = holds.bars.iter().filter_map(|bar| bar.number).collect();
         assert_eq!(numbers, [1, 3, 2]);
-        // The order puts a read before a write that had returned: no point in time fits.
+        // This sequential order contradicts real time, so no linearization points are drawn.
         assert!(holds.bars.iter().all(|bar| bar.point.is_none() && !bar.culprit));
     }
 

@@ -1,4 +1,4 @@
-//! An anomaly of transactions as plain data: its circle, which pages draw.
+//! A serialisable description of a transaction anomaly and its dependency cycle.
 
 use serde::Serialize;
 
@@ -6,47 +6,47 @@ use crate::formats::{Recorded, client_name};
 use crate::history::{label, short};
 use crate::transactions::{Dependency, Finding};
 
-/// The most dependencies of a circle that are told; of the rest their count.
+/// The maximum number of a cycle's dependencies that are listed; the rest are only counted.
 const DEPENDENCIES_MAX: usize = 30;
-/// The most characters of a transaction that are told.
+/// The maximum length of a transaction's description, in characters.
 const TEXT_MAX: usize = 300;
 
-/// An anomaly of transactions.
+/// A transaction anomaly, prepared for display.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct AnomalyView {
-    /// Its name, such as `G-single`.
+    /// The anomaly's name, such as `G-single`.
     pub name: String,
-    /// The narrower name that it has, too.
+    /// A more specific name for the anomaly, such as `write skew`, if it has one.
     pub also: Option<&'static str>,
-    /// The levels of isolation that it excludes.
+    /// The names of the isolation levels that the anomaly violates.
     pub excludes: Vec<String>,
-    /// The circle: each transaction depends on the one before, and the first on the last. Empty where it
-    /// takes none.
+    /// The dependency cycle: each transaction must precede the next, and the last the first. Empty if
+    /// the anomaly is not a cycle.
     pub circle: Vec<DependencyView>,
-    /// The number of further dependencies before the last.
+    /// The number of dependencies omitted from a long cycle, just before its last entry.
     pub more: usize,
 }
 
-/// A transaction of a circle, and why the next one comes after it.
+/// A transaction on a dependency cycle, and the reason why it must precede the next one.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct DependencyView {
-    /// Its place in the history.
+    /// The transaction's index in the history.
     pub place: u32,
     /// The client's name.
     pub client: String,
-    /// The transaction and its answer.
+    /// A description of the transaction's steps and results.
     pub text: String,
-    /// The line on which it is called.
+    /// The line of the file on which the transaction is called.
     pub line: u32,
-    /// Why the next one comes after it, and the first after the last.
+    /// The reason why this transaction must precede the next one in the cycle.
     pub why: String,
-    /// The kind of that dependency.
+    /// The kind of the dependency that leads to the next transaction, such as `anti-dependency`.
     pub kind: &'static str,
 }
 
-/// An anomaly that breaks a level of isolation, for pages to draw.
+/// Prepares an anomaly for display, with the client names and line numbers of its file.
 pub fn anomaly(recorded: &Recorded, finding: &Finding) -> AnomalyView {
     let described = |dependency: &Dependency| {
         let record = &recorded.history.records[dependency.from as usize];
@@ -60,7 +60,7 @@ pub fn anomaly(recorded: &Recorded, finding: &Finding) -> AnomalyView {
         }
     };
     let more = finding.circle.len().saturating_sub(DEPENDENCIES_MAX);
-    // The last one closes the circle, however long it is.
+    // When a long cycle is truncated, leave room for its last dependency, which closes the cycle.
     let first =
         finding.circle.iter().take(finding.circle.len().min(DEPENDENCIES_MAX).saturating_sub(1));
     AnomalyView {

@@ -1,9 +1,9 @@
-//! The dependency cycle of an anomaly as markup, for the page and for `history --html`: a card for each
-//! transaction, and a labelled arrow to the next. It has classes and no styles; `cycle.css` lays it out.
+//! Draws a dependency cycle in HTML: a card for each transaction, and a labelled arrow to the next. The
+//! host's `cycle.css` supplies the styles.
 //!
-//! The cards stand in two columns, down the right one and up the left one. Of an odd number, the first stands
-//! on top between them. The markup follows the cycle, so it also reads as one column. Of a long cycle
-//! the middle is folded into one card, so that the whole is seen at once.
+//! The cards run down the right column and up the left one; with an odd number, the first is centred on
+//! top. The markup follows the cycle, so it also reads as a single column. The middle of a long cycle
+//! is collapsed into one card.
 
 use std::fmt::Write;
 
@@ -18,25 +18,26 @@ use crate::history::{Answer, Command, Record, Step, Text, short};
 use crate::transactions::Kind;
 use crate::transactions::finding::names_key;
 
-/// The most cards of a cycle; so many fit on a phone.
+/// The maximum number of transaction cards in a drawn cycle, chosen to fit a phone's screen.
 const CARDS_MAX: usize = 10;
-/// Of a longer cycle, so many transactions before the fold have cards. So has the last.
+/// The number of transactions drawn in full before the collapsed middle of a long cycle.
 const BEFORE_FOLD: usize = 6;
-/// The most operations on a card.
+/// The maximum number of reads and writes shown on a transaction's card.
 const ROWS_MAX: usize = 4;
-/// The most characters of a key or a value.
+/// Keys and values are shortened to this many characters.
 const VALUE_MAX: usize = 24;
-/// The number of colours that keys take in turn.
+/// The size of the colour palette for keys; further keys reuse the colours.
 const COLOURS: usize = 5;
 
-/// A drawn cycle.
+/// A dependency cycle, rendered as HTML.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct CycleView {
-    /// The markup; empty if the anomaly has no cycle.
+    /// The HTML; empty if the anomaly has no cycle.
     pub markup: String,
-    /// Its texts that can be translated. Each fills an element with the attribute `data-say`.
+    /// The translatable strings in the markup. Each is the content of an element with the attribute
+    /// `data-say`.
     pub texts: Vec<String>,
 }
 
@@ -46,7 +47,7 @@ struct Access<'a> {
     /// The operation without its key, such as `append 3`.
     text: String,
     written: Option<String>,
-    /// True if what is written stays beside later writes.
+    /// True for an append to a list, as opposed to a read or an overwrite.
     appends: bool,
     /// The items of a list that was read.
     items: Vec<String>,
@@ -104,7 +105,7 @@ struct Drawing<'a> {
 }
 
 impl AnomalyView {
-    /// Draws the cycle. `line` names a line of the file.
+    /// Renders the anomaly's dependency cycle as HTML. `line` formats a line number of the file as a label.
     pub fn cycle(&self, recorded: &Recorded, line: &dyn Fn(u32) -> String) -> CycleView {
         if self.circle.len() < 2 {
             return CycleView::default();
@@ -126,7 +127,8 @@ impl AnomalyView {
         let size = if count < 4 { " small" } else { "" };
         drawing.put(&format!("<div class=\"cycle\"><div class=\"ring {shape}{size}\">"));
         drawing.name(self);
-        // Of an even number, the first card stands at the top of the right column.
+        // With an even number of cards, the first one starts the right column; with an odd number it is
+        // centred above both.
         for (at, card) in cards.iter().enumerate() {
             let is_last = at + 1 == count;
             if at == on_top || at == first_up {
@@ -163,7 +165,8 @@ impl Drawing<'_> {
         self.view.markup += markup;
     }
 
-    /// An element with a text that can be translated; `tag` may go on with attributes.
+    /// Writes an HTML element with translatable text. `tag` is the element's name, optionally followed
+    /// by attributes.
     fn say(&mut self, tag: &str, text: String) {
         let name = tag.split(' ').next().unwrap_or(tag);
         let _ = write!(self.view.markup, "<{tag} data-say>{}</{name}> ", escaped(&text));
@@ -174,7 +177,7 @@ impl Drawing<'_> {
         accesses(&self.recorded.history.records[one.place as usize])
     }
 
-    /// The class that gives a key its colour.
+    /// The CSS class that gives a key its colour; empty for a key outside the cycle.
     fn colour(&self, key: &str) -> String {
         let mut before: Vec<&str> = Vec::new();
         for other in self.keys.iter().flatten() {
@@ -198,12 +201,14 @@ impl Drawing<'_> {
         self.put("</p>");
     }
 
-    /// A transaction with the operations at which its arrows end and begin; with all, if these have no keys.
+    /// Draws one transaction, with the reads and writes that cause its two dependencies. If neither
+    /// dependency has a key, all are shown.
     fn card(&mut self, anomaly: &AnomalyView, index: usize, line: &dyn Fn(u32) -> String) {
         let one = &anomaly.circle[index];
         let before = (index + self.keys.len() - 1) % self.keys.len();
         let (coming, going) = (self.keys[before].as_deref(), self.keys[index].as_deref());
-        // An arrow begins at a write, unless it is an anti-dependency, and ends at one, unless it is read.
+        // A dependency joins two writes, except that a read dependency ends at a read and an
+        // anti-dependency starts at one.
         let ends_at_write = anomaly.circle[before].kind != Kind::Read.name();
         let begins_at_write = one.kind != Kind::Anti.name();
         let (reached, left) = (self.ends(anomaly, before).1, self.ends(anomaly, index).0);
@@ -237,7 +242,8 @@ impl Drawing<'_> {
         self.put("</div>");
     }
 
-    /// The folded transactions: their lines, with the sign of each dependency between them.
+    /// Draws the collapsed middle of a long cycle as one card, with only line numbers and kinds of
+    /// dependency.
     fn fold(&mut self, anomaly: &AnomalyView, line: &dyn Fn(u32) -> String) {
         let folded = &anomaly.circle[BEFORE_FOLD..anomaly.circle.len() - 1];
         self.put("<div class=\"card fold\"><p>");
@@ -257,7 +263,7 @@ impl Drawing<'_> {
         self.put(if anomaly.more > 0 { "…</p></div>" } else { "</p></div>" });
     }
 
-    /// The values of its key that an arrow's two transactions wrote, and that it joins.
+    /// The values that the source and the target transaction of a dependency wrote to its key.
     fn ends(&self, anomaly: &AnomalyView, index: usize) -> (Option<String>, Option<String>) {
         let of_key = |place: usize| {
             let mut all = self.accesses(&anomaly.circle[place % anomaly.circle.len()]);
@@ -266,7 +272,8 @@ impl Drawing<'_> {
         };
         let (own, next) = (of_key(index), of_key(index + 1));
         let last = |all: &[Access<'_>]| all.iter().rev().find_map(|it| it.written.clone());
-        // An arrow ends at the next version: of appends the first that was not read, of writes the last.
+        // The arrow points to the next version: the target's first append that the source did not read,
+        // or else the target's last write.
         let is_unread =
             |item: &String| own.iter().any(|it| it.written.is_none() && !it.items.contains(item));
         let is_anti = kind_of(&anomaly.circle[index]) == Kind::Anti;
@@ -275,7 +282,8 @@ impl Drawing<'_> {
         (last(&own), following.or_else(|| last(&next)))
     }
 
-    /// The rest of an arrow's opening tag, and its labels.
+    /// Completes the opening tag of a dependency's arrow, which the caller began, and writes the
+    /// arrow's labels.
     fn arrow(&mut self, anomaly: &AnomalyView, index: usize) {
         let (one, key) = (&anomaly.circle[index], self.keys[index].clone());
         let (kind, (from, to)) = (kind_of(one), self.ends(anomaly, index));
@@ -302,7 +310,8 @@ mod tests {
     use crate::Limits;
     use crate::report::Judging;
 
-    /// Each client reads its own key, and appends to that of the one before.
+    /// A history with a cycle of `count` anti-dependencies: each client reads its own key and appends
+    /// to the previous client's.
     fn ring(count: u32) -> Judging {
         let mut events = Vec::new();
         for (kind, found) in [("invoke", "nil"), ("ok", "[]")] {

@@ -1,8 +1,7 @@
-//! The layout of a picture of a history: time is warped so that every label fits.
+//! Lays out a history as a timeline, stretching time so that every label fits.
 //!
-//! Events keep their order, and an operation is as wide as its label at least. A linearization point
-//! stands between the call and the return of its operation, in the order of the witness, as early
-//! as that allows; points that fall between the same two events share the room.
+//! Events keep their order. Each linearization point is drawn as early within its operation as the
+//! order allows; points between the same two events are spaced evenly.
 
 use std::collections::BTreeMap;
 
@@ -10,45 +9,45 @@ use stdx::compact_sort;
 
 use crate::history::Record;
 
-/// Between two events, in pixels.
+/// The minimum distance between two events on the timeline, in pixels.
 const GAP: u32 = 7;
-/// An open operation fades out over so much, behind its label.
+/// The extra width in pixels over which the bar of an operation that never returned fades out.
 const FADE: u32 = 46;
 
-/// One operation in the picture.
+/// The horizontal bar that represents one operation on the timeline.
 pub struct Bar {
-    /// Its place in the history.
+    /// The operation's index in the history.
     pub record: usize,
-    /// The lane of its client.
+    /// The row of the operation's client, counted from the top.
     pub lane: usize,
-    /// The left end.
+    /// The x coordinate of the bar's left end, in pixels.
     pub from: u32,
-    /// The right end.
+    /// The x coordinate of the bar's right end, in pixels.
     pub to: u32,
-    /// The moment at which it takes effect, if it does, in tenths of pixels.
+    /// The x coordinate of the operation's linearization point, if it has one, in tenths of a pixel.
     pub point: Option<u32>,
 }
 
-/// A picture's geometry.
+/// The geometry of a history's timeline.
 pub struct Layout {
-    /// The operations, by their calls.
+    /// One bar for each operation shown.
     pub bars: Vec<Bar>,
-    /// The clients, from the top.
+    /// The client of each row, from the top.
     pub lanes: Vec<u32>,
-    /// The width.
+    /// The timeline's total width, in pixels.
     pub width: u32,
 }
 
-/// Lays out the operations at `shown`; `width` says how wide a label is, `order` in which order the
-/// operations take effect, empty where that is not known.
+/// Lays out the records with the indices `shown`. `width` gives the width of a record's label. `order`
+/// is the linearization, or empty if none is known.
 pub fn layout(
     records: &[Record],
     shown: &[usize],
     width: impl Fn(usize) -> u32,
     order: &[u32],
 ) -> Layout {
-    // Clients in the order in which they come, so that those who come for others who are gone make
-    // steps downwards.
+    // Assign rows in order of each client's first call, so that a replacement for a crashed client
+    // appears further down.
     let mut by_call = shown.to_vec();
     compact_sort::by_number(&mut by_call, |index| records[*index].call);
     let (mut lanes, mut clients) = (Vec::new(), BTreeMap::new());
@@ -59,7 +58,7 @@ pub fn layout(
             lanes.len() - 1
         });
     }
-    // A call and a return are two events; the second of a pair is the return.
+    // Each event is (time, is a return, index of the bar).
     let mut events: Vec<(u64, bool, usize)> = Vec::new();
     for (bar, index) in shown.iter().enumerate() {
         events.push((records[*index].call, false, bar));
@@ -94,8 +93,7 @@ pub fn layout(
     Layout { bars, lanes, width }
 }
 
-/// Puts the points of an order between calls and returns; an order that real time contradicts has
-/// none.
+/// Gives each bar in `order` its linearization point. Sets none if the order contradicts real time.
 fn points(
     bars: &mut [Bar],
     records: &[Record],
@@ -105,7 +103,8 @@ fn points(
 ) {
     let mut by_record: Vec<usize> = (0..bars.len()).collect();
     compact_sort::by_number(&mut by_record, |bar| bars[*bar].record as u64);
-    // After which event each operation takes effect: the latest call so far.
+    // Each entry is (event, bar): the bar's point goes just after that event, the latest call so far in
+    // the order.
     let mut after: Vec<(usize, usize)> = Vec::new();
     let mut latest = 0;
     for record in order {
@@ -113,7 +112,7 @@ fn points(
         let Ok(found) = found else { continue };
         let bar = by_record[found];
         let record = &records[*record as usize];
-        // The last event of that moment.
+        // Count the events up to this call, including any others at the same time.
         let called = events.partition_point(|(moment, ..)| *moment <= record.call);
         latest = latest.max(called.saturating_sub(1));
         if record.returned.is_some_and(|returned| returned <= events[latest].0) {
@@ -128,7 +127,7 @@ fn points(
             bars[*bar].point = Some(from + (to - from) * part / parts);
         }
     }
-    // An open operation reaches to the moment at which it takes effect.
+    // Extend the bar of an operation that never returned so that it covers its linearization point.
     for bar in bars {
         if let (Some(point), None) = (bar.point, records[bar.record].returned) {
             bar.to = bar.to.max(point / 10 + GAP);
@@ -171,7 +170,8 @@ mod tests {
         for bar in &found.bars {
             assert!((bar.from * 10..bar.to * 10).contains(&bar.point.unwrap()));
         }
-        // An order that puts the last one first does not respect real time.
+        // An order that puts the last operation first contradicts real time, so it gets no
+        // linearization points.
         let found = layout(&records, &[0, 1, 2, 3], |_| 30, &[3, 0, 1, 2]);
         assert!(found.bars.iter().all(|bar| bar.point.is_none()));
     }

@@ -1,23 +1,22 @@
-//! A picture of a history as markup, for the page and for `history --html`: a column with the clients' names,
-//! and an SVG with a lane for each client and a bar for each operation.
+//! Renders a history's timeline: a column of client names, and an SVG with a row for each client and a
+//! bar for each operation.
 //!
-//! The markup has classes and no styles, so that it takes its host's theme and passes a Content Security
-//! Policy.
+//! The markup has classes and no inline styles, so that it follows its host's theme and passes a
+//! Content Security Policy.
 
 use std::fmt::Write;
 
 use super::picture::{DrawnBar, PictureView};
 
-/// The height of a lane, of a bar, and of the margin above the first lane, in pixels. The hosts' style sheets
-/// align the clients' names with them.
+/// The height of one client's row, in pixels. The style sheets that position the client names must match it.
 const LANE: u32 = 28;
 const BAR: u32 = 20;
 const EDGE: u32 = 8;
 
 impl PictureView {
-    /// The markup. Operations appear in the order of [`PictureView::bars`], each as a group of the class
-    /// `operation`. `describe` gives the tooltip of each, if it has one. With `is_ordered`, operations
-    /// outside the order are marked as `unplaced`.
+    /// Renders the timeline as HTML and SVG, with one group of class `operation` for each of
+    /// [`PictureView::bars`]. `describe` supplies tooltips. With `is_ordered`, operations missing from
+    /// the linearization get the class `unplaced`.
     pub fn markup(
         &self,
         is_ordered: bool,
@@ -78,7 +77,7 @@ fn operation(html: &mut String, bar: &DrawnBar, height: u32) {
     }
 }
 
-/// Text for HTML content and attributes. Control characters, which XML does not allow, become visible.
+/// Escapes text for HTML content and attributes. Control characters, which XML forbids, become `␣`.
 pub fn escaped(text: &str) -> String {
     let mut html = String::with_capacity(text.len());
     for c in text.chars() {

@@ -1,4 +1,4 @@
-//! A whole history at a glance, however long it is: how its operations ended, and a strip with all of them.
+//! A compact overview of a history of any length: counts of outcomes, and a miniature timeline.
 
 use std::collections::BTreeMap;
 use std::fmt::Write;
@@ -9,31 +9,32 @@ use super::picture::PictureView;
 use crate::formats::{Format, Recorded};
 use crate::history::{Answer, Record};
 
-/// The width of the strip, in cells. Operations within one cell merge.
+/// The horizontal resolution of the miniature timeline. Operations within one cell are drawn together.
 const CELLS: usize = 1000;
-/// The most rows of the strip; further clients share them.
+/// The maximum number of rows in the miniature timeline; further clients share rows.
 const ROWS_MAX: usize = 12;
-/// The least width of a culprit, in cells.
+/// The minimum width in cells of an operation that is part of a violation, so that it stays visible.
 const CULPRIT_CELLS: usize = 4;
-/// The most culprits that have a picture of their own.
+/// A violation's operations get a separate timeline only if there are at most this many.
 const CULPRITS_MAX: usize = 60;
-/// The classes of the strip's paths, from the lowest.
+/// The CSS classes of the miniature timeline's layers, from bottom to top.
 const CLASSES: [&str; 3] = ["unsure", "done", "culprit"];
 
-/// A history at a glance.
+/// The counts of a history's outcomes, and a miniature timeline of all its operations.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct Overview {
     /// The number of operations that returned with a result.
     pub succeeded: u32,
-    /// The number of those that failed.
+    /// The number of operations that failed.
     pub failed: u32,
-    /// The number of those whose outcome nobody knows.
+    /// The number of operations whose outcome is unknown.
     pub unknown: u32,
     /// An SVG with a row for each client and a stroke for each operation, with classes and without styles.
     pub strip: String,
-    /// The markup of a picture of the culprits alone; empty if they are none, many, or all operations.
+    /// The markup of a timeline of only the operations that prove the violation. Empty if there are
+    /// none or too many, or if they are the whole history.
     pub culprits: String,
 }
 
@@ -41,7 +42,7 @@ pub(super) fn overview(recorded: &Recorded, culprits: &[u32]) -> Overview {
     let records = &recorded.history.records;
     let count = |answer: Answer| records.iter().filter(|it| it.answer == answer).count() as u32;
     let (aborted, unknown) = (count(Answer::Aborted), count(Answer::Unknown));
-    // In etcd's logs a comparison that failed is among the failures, and is kept as a record.
+    // etcd's logs report a refused compare-and-set as a failure, so it must not count as a success too.
     let refused = if recorded.format == Format::Etcd { count(Answer::Refused) } else { 0 };
     let few: Vec<usize> = culprits.iter().map(|index| *index as usize).collect();
     let has_own = (1..=CULPRITS_MAX).contains(&few.len()) && few.len() < records.len();
@@ -66,7 +67,7 @@ fn strip(records: &[Record], culprits: &[usize]) -> String {
     let rows = clients.len().clamp(1, ROWS_MAX);
     let span = u128::from(last.saturating_sub(first).max(1));
     let cell = |time: u64| (u128::from(time - first) * (CELLS as u128 - 1) / span) as usize;
-    // A row ends with a cell that stays empty, and so ends every stroke.
+    // Pad each row, so that a widened mark at the last cell stays within its row.
     let width = CELLS + CULPRIT_CELLS;
     let mut filled = vec![false; CLASSES.len() * rows * width];
     let mut fill = |class: usize, record: &Record, least: usize| {

@@ -1,4 +1,4 @@
-//! The content of a picture of a history: the operations, their places and labels.
+//! Selects, labels and positions the operations for a history's timeline.
 
 use serde::ser::SerializeMap;
 use serde::{Serialize, Serializer};
@@ -10,7 +10,7 @@ use crate::history::{LABEL_MAX, label, label_width, short};
 use crate::model::Model;
 use crate::verdict::{Order, Verdict};
 
-/// The most operations that are drawn.
+/// The maximum number of operations drawn on a timeline.
 pub const DRAWN_MAX: usize = 1_500;
 
 /// The operations that a picture leaves out.
@@ -18,78 +18,78 @@ pub const DRAWN_MAX: usize = 1_500;
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(tag = "kind", rename_all = "kebab-case")]
 pub enum Left {
-    /// None.
+    /// No operation is left out.
     Nothing,
-    /// Those on other keys than this one.
+    /// Only the operations on this key are drawn.
     OtherKeys(
         #[serde(serialize_with = "keyed")]
         #[cfg_attr(test, ts(type = "{ key: string }"))]
         String,
     ),
-    /// Those before this number, from 1, and those behind the last that is drawn.
+    /// The history is too long, so only one stretch of it is drawn.
     Far {
-        /// The number of the first that is drawn.
+        /// The position of the first operation of the drawn stretch, starting at 1.
         from: usize,
-        /// The number of all operations.
+        /// The total number of operations, drawn or not.
         of: usize,
     },
 }
 
-/// A text has no place for the tag beside it, a map has.
+/// Serialises a string as `{"key": …}`, because serde can add an enum's tag to a map but not to a string.
 fn keyed<S: Serializer>(key: &str, serializer: S) -> Result<S::Ok, S::Error> {
     let mut map = serializer.serialize_map(Some(1))?;
     map.serialize_entry("key", key)?;
     map.end()
 }
 
-/// A picture as plain data; lengths are in pixels.
+/// A history's timeline as serialisable data. Lengths are in pixels.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct PictureView {
-    /// The clients, from the top.
+    /// The client name of each row, from the top.
     pub lanes: Vec<String>,
-    /// The width.
+    /// The timeline's total width, in pixels.
     pub width: u32,
-    /// The operations.
+    /// One bar for each operation drawn.
     pub bars: Vec<DrawnBar>,
     /// The operations that are not drawn.
     pub left: Left,
 }
 
-/// One operation in a picture.
+/// The labelled bar that represents one operation on the timeline.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct DrawnBar {
-    /// Its place in the history.
+    /// The operation's index in the history.
     pub place: u32,
-    /// The lane of its client, from the top.
+    /// The row of the operation's client, counted from the top.
     pub lane: usize,
-    /// The left end.
+    /// The x coordinate of the bar's left end, in pixels.
     pub from: u32,
-    /// The right end.
+    /// The x coordinate of the bar's right end, in pixels.
     pub to: u32,
-    /// The moment at which it takes effect, if it does and real time allows it, in tenths of pixels.
+    /// The x coordinate of the operation's linearization point, if it has one, in tenths of a pixel.
     pub point: Option<u32>,
-    /// Its number in the order, from 1.
+    /// The operation's position in the order that the checker found, starting at 1.
     pub number: Option<u32>,
-    /// The text that fits on it.
+    /// The operation's description, shortened to fit on the bar.
     pub label: String,
-    /// The operation and its answer.
+    /// A longer description of the operation and its result.
     pub text: String,
-    /// The line on which it is called.
+    /// The line of the file on which the operation is called.
     pub line: u32,
-    /// True if it never returned.
+    /// True if the operation never returned.
     pub open: bool,
-    /// True if it is one of those that cannot be ordered.
+    /// True if the operation is among those that prove the violation.
     pub culprit: bool,
 }
 
-/// The operations that are drawn, by their places, and those that are not.
+/// Selects the operations to draw. Returns their indices, and a description of the omitted ones.
 pub fn shown(recorded: &Recorded, model: Model, culprits: &[u32]) -> (Vec<usize>, Left) {
     let records = &recorded.history.records;
     let mut shown: Vec<usize> = (0..records.len()).collect();
     let mut left = Left::Nothing;
-    // Each key is linearizable by itself or not (Herlihy and Wing 1990, theorem 1).
+    // Linearizability is decided per key (Herlihy and Wing 1990), so only the violating key needs drawing.
     let first = culprits.first().map(|place| &records[*place as usize].key);
     if let Some(key) = first.filter(|key| model == Model::Linearizable && !key.is_empty()) {
         let is_alike = |place: &usize| records[*place].key == *key;
@@ -101,7 +101,8 @@ pub fn shown(recorded: &Recorded, model: Model, culprits: &[u32]) -> (Vec<usize>
         }
     }
     if shown.len() > DRAWN_MAX {
-        // Around the last culprit, where it shows, with those from before; or the beginning.
+        // Draw the stretch around the violation's last operation, plus its earlier operations. Without
+        // a violation, draw the start.
         let mut before: Vec<usize> = culprits.iter().map(|place| *place as usize).collect();
         before.retain(|place| shown.binary_search(place).is_ok());
         before.truncate(DRAWN_MAX / 4);
@@ -117,7 +118,7 @@ pub fn shown(recorded: &Recorded, model: Model, culprits: &[u32]) -> (Vec<usize>
     (shown, left)
 }
 
-/// The picture of a verdict on a history: of its order where it has one for all, and its culprits.
+/// A timeline of the history that marks the verdict's culprits, and its order if there is exactly one.
 pub(super) fn picture(recorded: &Recorded, model: Model, verdict: Option<&Verdict>) -> PictureView {
     let (orders, culprits): (&[Order], &[u32]) = match verdict {
         Some(Verdict::Holds(orders)) => (orders, &[]),

@@ -1,4 +1,4 @@
-//! Text in, verdict out, as plain data: what the page is told of a file.
+//! Parses and checks a history in one call, and returns a serialisable summary.
 
 use serde::Serialize;
 
@@ -9,30 +9,30 @@ use crate::formats::{BYTES_MAX, HistoryFile, named};
 use crate::model::Model;
 use crate::verdict::{Limits, Verdict};
 
-/// A file and the verdict on it.
+/// A summary of a history file and of the verdict on one model.
 #[derive(Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct JudgedFile {
-    /// The word of the format it was read in.
+    /// The identifier of the file's format, such as `edn`.
     pub format: &'static str,
-    /// The word of the object it was taken to be about.
+    /// The name of the object type or workload, such as `register`.
     pub object: &'static str,
     /// The number of operations.
     pub operations: u32,
     /// The number of clients.
     pub clients: u32,
-    /// True if the guarantee holds; `None` where that could not be said.
+    /// Whether the model holds; `None` if the check was inconclusive.
     pub holds: Option<bool>,
-    /// Why not, or why that could not be said.
+    /// The explanation of a violation or of an inconclusive check; empty if the model holds.
     pub why: String,
-    /// The lines on which the operations are called that cannot be ordered.
+    /// The line numbers of the operations that together prove a violation.
     pub culprits: Vec<u32>,
 }
 
-/// Reads and judges a history; words that are absent are guessed from the text.
+/// Parses a history and checks the model named `guarantee`. The format and object are detected if not given.
 ///
 /// # Errors
-/// The fault in the text or the options.
+/// The text cannot be parsed, or an option is invalid.
 pub fn judged(
     text: &str,
     format: Option<&str>,

@@ -5,64 +5,65 @@ use serde::Serialize;
 use super::anomaly::AnomalyView;
 use crate::model::{Availability, IMPLICATIONS, MODELS, ModelInfo};
 
-/// The facts of a history.
+/// The format, type and size of a history.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Facts {
-    /// The word of the format it was read in.
+    /// The identifier of the file's format, such as `edn`.
     pub format: &'static str,
-    /// The word of the object it is about.
+    /// The name of the object type or workload, such as `register`.
     pub object: &'static str,
     /// The number of operations.
     pub operations: u32,
     /// The number of clients.
     pub clients: u32,
-    /// The models it is judged by, in this order.
+    /// The ids of the models to be checked, in order.
     pub models: Vec<&'static str>,
 }
 
-/// The progress of judging.
+/// The progress of checking a history against a list of models.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Standing {
     /// The number of models that have a verdict.
     pub judged: u32,
-    /// Of how many.
+    /// The total number of models to check.
     pub of: u32,
-    /// The model of the verdict, or that is being judged.
+    /// The id of the model that is being checked, or that has just got its verdict.
     pub model: Option<&'static str>,
-    /// Its parts that are done.
+    /// The number of the current model's subproblems (keys or sessions) checked so far.
     pub done: u32,
-    /// Its parts in all.
+    /// The total number of the current model's subproblems (keys or sessions).
     pub parts: u32,
-    /// Orders tried in the present part.
+    /// The number of partial orders that the search has tried in the current subproblem.
     pub tried: u64,
-    /// The verdict, where this call came to one.
+    /// The current model's verdict, if its check has just finished.
     pub verdict: Option<VerdictView>,
 }
 
-/// A verdict as plain data.
+/// A verdict, prepared for display.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct VerdictView {
-    /// `holds`, `violated`, `gave-up` or `not-applicable`.
+    /// The outcome: `holds`, `violated`, `gave-up` or `not-applicable`.
     pub state: &'static str,
-    /// Why it does not hold, or why that is not known; where it holds, what was not checked.
+    /// The explanation of a violation or an inconclusive check. For a pass, remarks on input that was
+    /// not checked.
     pub why: String,
-    /// The operations that cannot be ordered, by their calls.
+    /// The operations that together prove the violation, in call order.
     pub culprits: Vec<Told>,
-    /// The number of further culprits.
+    /// The number of operations omitted from `culprits` because the list was too long.
     pub more: usize,
-    /// The operation whose return shows it first, by its place.
+    /// The index of the operation at whose return the violation shows.
     pub at: Option<u32>,
-    /// The orders that explain the answers: one for all, or one for each session. Of what is
-    /// violated the longest that could be made.
+    /// For a pass, the order that explains all results, or one order per session. For a violation, the
+    /// longest legal prefix.
     pub orders: Vec<OrderView>,
-    /// The number of further orders.
+    /// The number of orders omitted from `orders` to limit its size.
     pub more_orders: usize,
-    /// The number of partial orders tried.
+    /// The number of partial orders that the search tried.
     pub tried: u64,
-    /// The anomaly of transactions that it is, where their dependencies show one.
+    /// The transaction anomaly behind the violation, if the dependency graph showed one.
     pub anomaly: Option<AnomalyView>,
 }
 
@@ -71,67 +72,67 @@ pub struct VerdictView {
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct LevelView {
-    /// Its name.
+    /// The isolation level's name, such as `read-committed`.
     pub id: String,
-    /// The names of the other levels that it implies.
+    /// The names of the weaker levels that this level implies.
     pub implies: Vec<String>,
-    /// The verdict, without its orders.
+    /// The verdict on this level, with its list of orders left empty.
     pub verdict: VerdictView,
 }
 
-/// An operation in words.
+/// An operation, prepared for display.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Told {
-    /// Its place in the history.
+    /// The operation's index in the history.
     pub place: u32,
     /// The client's name.
     pub client: String,
-    /// The operation and its answer.
+    /// A description of the operation and its result.
     pub text: String,
-    /// The line on which it is called.
+    /// The line of the file on which the operation is called.
     pub line: u32,
 }
 
-/// An order of operations.
+/// A sequence of operations that explains their results, prepared for display.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct OrderView {
-    /// The client whose view it is, where it is not everybody's.
+    /// The client that sees this order; `None` if the order is common to all.
     pub client: Option<String>,
-    /// The session of that client.
+    /// The number of the client's session that sees this order; 0 if the order is common to all.
     pub session: u32,
-    /// The operations by their places.
+    /// The operations in order, as indices into the history.
     pub places: Vec<u32>,
 }
 
-/// All models and how they hang together.
+/// All consistency models, and the implications between them.
 #[derive(Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Models {
-    /// The models.
+    /// The description of each consistency model.
     pub models: Vec<ModelView>,
-    /// Direct implications between models, by their ids.
+    /// The direct implications, as pairs of model ids: the first implies the second.
     pub implications: Vec<[&'static str; 2]>,
 }
 
-/// A model in words.
+/// A consistency model, prepared for display.
 #[derive(Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct ModelView {
-    /// Its word.
+    /// The model's identifier, such as `read-your-writes`.
     pub id: &'static str,
-    /// Its name.
+    /// The model's display name.
     pub title: &'static str,
-    /// The definition.
+    /// The model's definition, in one sentence.
     pub definition: &'static str,
-    /// The source of the definition.
+    /// The publication that defines the model.
     pub source: &'static str,
-    /// The answers that it allows while the network is cut: `none`, `sticky` or `total`.
+    /// The availability that the model permits during a network partition: `none`, `sticky` or `total`.
     pub availability: &'static str,
 }
 
-/// The map of models.
+/// Describes all consistency models and the implications between them.
 pub fn models() -> Models {
     let view = |info: &ModelInfo| ModelView {
         id: info.id,

@@ -1,18 +1,19 @@
-//! Is there a legal order? The search that every model comes down to: orders of operations that
-//! respect given pairs, or real time, or both, and in which every answer is right.
+//! Decides whether operations have a legal order that respects given constraints, real time, or both.
 //!
-//! Method: depth first over prefixes of an order (Wing and Gong 1993), with a memo of the sets of
-//! placed operations and states that were tried, so that none is tried twice (Lowe 2017). Exact: the
-//! memo compares sets, not hashes. Three cuts that lose no order:
+//! Source: the depth-first search over prefixes of Wing and Gong, "Testing and verifying concurrent
+//! objects" (1993), with the memoisation of Lowe, "Testing for linearizability" (2017). Cost:
+//! exponential time and memory in the worst case. The memo compares whole entries, not hashes, so the
+//! result is exact.
 //!
-//! - An operation that never changes anything and may come next comes next, without alternatives:
-//!   in any order that has it later it can be moved here. So reads cost nothing.
-//! - A value that somebody has yet to read, and nobody has yet to write, is not overwritten.
-//! - What was never seen is one state (see the machine).
+//! Three prunings lose no order:
 //!
-//! With real time, operations stand in a list by their calls, and one may come next if it was called
-//! before the earliest return among those not placed. Without, the list holds those whose
-//! predecessors are all placed.
+//! - A read-only operation whose result matches the state is placed at once, without branching.
+//! - A value is not overwritten if an unplaced read needs it and no unplaced write restores it.
+//! - Values that no read can observe share one state; see `history::specification`.
+//!
+//! Candidates are kept in a linked list. With real time it is sorted by call, and an operation may go
+//! next if it was called before every unplaced operation returned. Otherwise the list holds the
+//! operations whose predecessors are all placed.
 
 use stdx::compact_sort;
 use stdx::stable_hash::scramble;
@@ -21,70 +22,75 @@ use crate::history::compile::{NO_RECORD, Op, PENDING};
 use crate::history::intern::{IndexTable, Slices};
 use crate::history::specification::{Effect, Specification};
 
-/// Up to so many operations a search is quick, and finds the very first violation.
+/// Histories of up to this many operations skip the shortcuts: a full search is quick, and finds the
+/// earliest violation.
 pub(crate) const SHORT_MAX: usize = 64;
 
 const NONE: u32 = u32::MAX;
 
-/// The operations to order.
+/// The input of the search: operations, constraints on their order, and the initial state.
 pub(crate) struct Problem {
     pub ops: Vec<Op>,
-    /// Pairs of operations by their place in `ops`: the first must come before the second.
+    /// Pairs of indices into `ops`; the first operation must precede the second.
     pub before: Vec<(u32, u32)>,
-    /// True if an operation must come before those called after its return.
+    /// True if an operation must precede every operation that is called after it returns.
     pub real_time: bool,
-    /// By operation what it claims; none where nothing is claimed.
+    /// For snapshot isolation, the keys that each operation's transaction writes; empty for other models.
     pub write_sets: Vec<WriteSet>,
-    /// The value of each key at first.
+    /// The initial state of each key.
     pub start: Vec<u32>,
 }
 
-/// Keys that an operation claims until another one ends that, which is possible only where nobody else claims
-/// them.
+/// The keys that a transaction writes under snapshot isolation. It may commit only while no other
+/// writer of these keys is between its snapshot and its commit.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct WriteSet {
     pub keys: Vec<u32>,
-    /// True if it ends what the operation before it began.
+    /// True at the transaction's commit, which releases the keys; false at its snapshot, which claims them.
     pub ends: bool,
 }
 
-/// The state of a search.
+/// The reason why the search returned to its caller.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum SearchStatus {
-    /// Not done.
+    /// The given steps ran out, and the search can be resumed.
     Running,
-    /// There is an order: `Search::placed`.
+    /// A legal order was found; `Search::placed` returns it.
     Order,
-    /// There is none.
+    /// Every possibility was tried, and no legal order exists.
     Exhausted,
-    /// The memory is used up.
+    /// The search exceeded its memory limit.
     OutOfMemory,
-    /// Not done, and `Search::patience` orders were tried without progress in time.
+    /// The search tried `Search::patience` prefixes without getting further in the history. It can be
+    /// resumed.
     Stuck,
 }
 
 struct Frame {
     op: u32,
     state: u32,
-    /// The earliest return among the operations before this one in the list.
+    /// The earliest return time among the candidates skipped before this operation, restored on
+    /// backtracking.
     limit: u64,
-    /// True if it came without alternatives.
+    /// True if the operation was a read placed without branching, so backtracking has no alternative to
+    /// try here.
     forced: bool,
 }
 
-/// A search that can be interrupted.
+/// A resumable backtracking search for a legal order of operations.
 pub(crate) struct Search {
     ops: Vec<Op>,
     real_time: bool,
     successors: Vec<Vec<u32>>,
     unplaced_predecessors: Vec<u32>,
     write_sets: Vec<WriteSet>,
-    /// The number that claim each key.
+    /// For each key, the number of transactions that write it and are between their snapshot and their
+    /// commit.
     claimed: Vec<u32>,
     next: Vec<u32>,
     previous: Vec<u32>,
-    /// The place of each operation in the bit set: the open ones first, since they may stay away for
-    /// ever, then the others by their calls, so that the ones and zeros at the ends can be cut off.
+    /// Each operation's position in the `placed` bit set. Pending operations come first, then the
+    /// others by call time, so that the set has long runs of ones and zeros which the memo can trim.
     bit: Vec<u32>,
     placed: Vec<u64>,
     open_words: usize,
@@ -94,18 +100,18 @@ pub(crate) struct Search {
     frames: Vec<Frame>,
     cursor: u32,
     limit: u64,
-    /// True if the operations without effect were placed since the last placing.
+    /// True if all currently possible read-only operations have been added to the order.
     has_placed_read_only: bool,
     memo: Memo,
     value_counts: ValueCounts,
     longest: Vec<u32>,
-    /// The number of frames at the beginning that are as in `longest`.
+    /// The length of the common prefix of the current order and `longest`.
     shared: usize,
-    /// With real time, the first return that no order so far has explained.
+    /// The earliest return time that no legal prefix has got past so far. Used only with real-time order.
     pub frontier: u64,
-    /// The number of orders that had been tried when it was reached.
+    /// The number of prefixes tried when `frontier` last advanced.
     tried_at_frontier: u64,
-    /// The number of orders without progress after which the search reports [`SearchStatus::Stuck`].
+    /// After trying this many prefixes without progress, the search reports [`SearchStatus::Stuck`].
     pub patience: u64,
 }
 
@@ -158,7 +164,7 @@ impl Search {
             tried_at_frontier: 0,
             patience: u64::MAX,
         };
-        // The list is a ring through one more place than there are operations.
+        // The candidate list is circular and doubly linked, with a sentinel at index `count`.
         search.next[count] = count as u32;
         search.previous[count] = count as u32;
         for op in 0..count as u32 {
@@ -217,7 +223,7 @@ impl Search {
         self.required_left -= u32::from(self.ops[op as usize].required);
     }
 
-    /// Takes the last operation back.
+    /// Removes the last operation from the current order, and restores the state before it.
     fn pop_op(&mut self) -> Option<Frame> {
         if self.frames.len() > self.longest.len() {
             self.longest.truncate(self.shared);
@@ -249,7 +255,8 @@ impl Search {
         self.hash ^= scramble(u64::from(bit) + 1);
     }
 
-    /// The state after an operation that may come next.
+    /// The state after placing `op` next; `None` if its predecessors, its result or a write conflict
+    /// forbid that.
     #[inline]
     fn state_after(&self, op: u32, spec: &mut Specification) -> Option<u32> {
         if self.unplaced_predecessors[op as usize] != 0 {
@@ -265,7 +272,8 @@ impl Search {
         Some(state)
     }
 
-    /// Counts what an operation claims, or the other way round, by `u32::MAX`, which is one less.
+    /// Updates the number of active writers of each key that `op` writes. `by` is 1 to apply the
+    /// operation, or `u32::MAX` (a wrapping -1) to undo it.
     fn claim(&mut self, op: u32, by: u32) {
         if let Some(claim) = self.write_sets.get(op as usize) {
             let by = if claim.ends { by.wrapping_neg() } else { by };
@@ -276,7 +284,7 @@ impl Search {
         }
     }
 
-    /// Goes on for about `steps` steps; takes away what it used.
+    /// Continues the search, and subtracts its work from `steps`. `memory` is the limit in bytes.
     pub fn advance(
         &mut self,
         spec: &mut Specification,
@@ -297,7 +305,7 @@ impl Search {
                 }
                 self.has_placed_read_only = true;
                 self.restart();
-                // The set alone is what must not be tried twice, so it is noted when closed.
+                // Backtrack if this set of placed operations was already explored with the same state.
                 if !self.memo.insert(self.hash, self.state, &self.placed, self.open_words) {
                     if !self.backtrack() {
                         return SearchStatus::Exhausted;
@@ -318,7 +326,7 @@ impl Search {
         SearchStatus::Running
     }
 
-    /// Places every operation that may come next and never changes anything.
+    /// Adds to the order every read-only operation that may go next and whose result matches the state.
     fn place_read_only(&mut self, spec: &mut Specification, steps: &mut u64) {
         loop {
             self.restart();
@@ -331,7 +339,8 @@ impl Search {
                 if is_free && self.state_after(op, spec) == Some(self.state) {
                     self.push_op(op, self.state, true);
                     any = true;
-                    // Operations that have just become possible are linked behind.
+                    // Placing the last candidate may have appended newly enabled operations to the
+                    // list, so continue with them.
                     self.cursor = if next == self.head() {
                         self.next[self.previous[op as usize] as usize]
                     } else {
@@ -347,7 +356,8 @@ impl Search {
         }
     }
 
-    /// Goes past an operation of the list.
+    /// Moves the cursor past a candidate without placing it. With real time, its return then limits the
+    /// later candidates.
     fn skip(&mut self, op: u32) {
         if self.real_time {
             self.limit = self.limit.min(self.ops[op as usize].returned);
@@ -355,7 +365,7 @@ impl Search {
         self.cursor = self.next[op as usize];
     }
 
-    /// Places the next operation that leads to something new.
+    /// Places the next candidate that is legal in the current state; false if none is left.
     fn branch(&mut self, spec: &mut Specification, steps: &mut u64) -> bool {
         while self.cursor != self.head() && self.ops[self.cursor as usize].call <= self.limit {
             let op = self.cursor;
@@ -372,7 +382,8 @@ impl Search {
         false
     }
 
-    /// Takes operations back up to the last that had alternatives, and goes past it.
+    /// Undoes operations back to the latest choice point, and moves on to its next candidate; false if
+    /// there is no choice point.
     fn backtrack(&mut self) -> bool {
         while let Some(frame) = self.pop_op() {
             if !frame.forced {
@@ -385,39 +396,39 @@ impl Search {
         false
     }
 
-    /// The records of the order that was found.
+    /// The record indices of the current order, which is complete once the search has succeeded.
     pub fn placed(&self) -> Vec<u32> {
         self.records(self.frames.iter().map(|frame| frame.op))
     }
 
-    /// Records without what only keeps others apart.
+    /// Maps operations to their record indices, and drops synthetic barrier operations.
     fn records(&self, ops: impl Iterator<Item = u32>) -> Vec<u32> {
         ops.map(|op| self.ops[op as usize].record).filter(|record| *record != NO_RECORD).collect()
     }
 
-    /// The records of the longest order that was tried.
+    /// The record indices of the longest legal prefix that the search has backtracked from.
     pub fn longest(&self) -> Vec<u32> {
         self.records(self.longest.iter().copied())
     }
 
-    /// The number of orders tried.
+    /// The number of distinct prefixes that the search has explored.
     pub fn tried(&self) -> u64 {
         self.memo.table.len() as u64
     }
 }
 
-/// The values of each key that are still to be read and to be written, to see that one would be
-/// overwritten too early.
+/// Counts the unplaced reads and writes of each value, so that the search never overwrites a value that
+/// a read still needs.
 struct ValueCounts {
-    /// For each key the place of its first value in the counts; `NONE` where values can come about
-    /// in other ways than by being written.
+    /// For each key, its offset in `readers` and `writers`; `NONE` for keys that are not counted, such
+    /// as those with appends.
     base: Vec<u32>,
     readers: Vec<u32>,
     writers: Vec<u32>,
     values: u32,
 }
 
-/// More keys times values are not counted.
+/// Reads and writes per value are not counted if keys × values exceeds this table size.
 const VALUE_COUNTS_MAX: u64 = 1 << 20;
 
 impl ValueCounts {
@@ -479,7 +490,7 @@ impl ValueCounts {
         self.count(op, 1);
     }
 
-    /// True if nobody has to read what this operation overwrites, who could not read it otherwise.
+    /// False if `op` overwrites a value that an unplaced read needs and no unplaced write can restore.
     fn allows(&mut self, op: &Op, state: u32, after: u32, spec: &Specification) -> bool {
         if self.readers.is_empty() || state == after {
             return true;
@@ -499,7 +510,7 @@ impl ValueCounts {
     }
 }
 
-/// The sets of placed operations, each with its state, that were tried.
+/// The visited search nodes, each a set of placed operations with the resulting state.
 struct Memo {
     entries: Slices<u64>,
     table: IndexTable,
@@ -510,8 +521,8 @@ impl Memo {
         Memo { entries: Slices::new(), table: IndexTable::new() }
     }
 
-    /// Notes one; whether it is new. Of the words after the open ones, those full of ones at the
-    /// beginning and of zeros at the end are only counted.
+    /// Records a search node, and returns true if it is new. To save memory, the bit set of completed
+    /// operations is stored without its leading all-one and trailing all-zero words.
     fn insert(&mut self, hash: u64, state: u32, placed: &[u64], open_words: usize) -> bool {
         let (open, rest) = placed.split_at(open_words);
         let full = rest.iter().take_while(|word| **word == u64::MAX).count();

@@ -2,20 +2,20 @@
 
 use crate::history::compile::Compiled;
 
-/// The answer of a method without a search.
+/// The result of a specialised algorithm that is tried before the backtracking search.
 pub(crate) enum FastPath {
-    /// The records in an order.
+    /// A legal order exists; these are its record indices.
     Order(Vec<u32>),
-    /// There is no order.
+    /// No legal order of the operations exists.
     Impossible,
-    /// It needs the general search.
+    /// The algorithm does not apply to this history, so the backtracking search must decide.
     NeedsSearch,
 }
 
-/// The moment of an operation, and a number that counts where moments are the same.
+/// A linearization point: a time, and a tie-breaker among equal times.
 pub(crate) type Point = (u64, u64);
 
-/// The records of operations by their moments: the least first.
+/// Sorts operations by their linearization points, and returns their record indices as the legal order.
 pub(crate) fn order_by_point(compiled: &Compiled, mut moments: Vec<(Point, u32)>) -> FastPath {
     moments.sort_unstable();
     let record = |(_, index): &(Point, u32)| compiled.ops[*index as usize].record;

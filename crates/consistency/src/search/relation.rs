@@ -1,7 +1,9 @@
-//! Relations between operations: sessions, reads-from, their closure, and what follows
-//! from them where each value was written once.
+//! Ordering constraints between operations: session order, reads-from, and the constraints that these imply.
 //!
-//! A pair is only ever asked of a first operation that is certainly there.
+//! Source: `saturate` applies the bad patterns of Bouajjani, Enea, Guerraoui and Hamza, "On verifying
+//! causal consistency" (2017). Cost: each of its rounds takes cubic time, so long histories skip it.
+//!
+//! The first operation of a constraint must be one that certainly took effect.
 
 use std::collections::BTreeMap;
 
@@ -11,18 +13,18 @@ use stdx::scc::Components;
 use crate::history::compile::{Op, PENDING};
 use crate::history::specification::{Effect, Outcome, Specification};
 
-/// More writers of what was found are not listed: it costs the square.
+/// The maximum number of (read, possible writer) pairs to list, since their number can be quadratic.
 pub(crate) const SOURCES_MAX: usize = 1 << 20;
 
-/// Pairs of places in a list of operations.
+/// Ordering constraints, as (earlier, later) indices into a list of operations.
 pub(crate) type Pairs = Vec<(u32, u32)>;
 
-/// Each operation after the last of its session that had returned.
+/// Orders each operation after the previous completed operation of its session.
 pub(crate) fn session_order(ops: &[Op]) -> Pairs {
     chains(ops, |_| true)
 }
 
-/// Each operation of which `is_member` says so after the last such one of its session that had returned.
+/// The session order among only the operations that satisfy `is_member`.
 pub(crate) fn chains(ops: &[Op], is_member: impl Fn(&Op) -> bool) -> Pairs {
     let mut last: BTreeMap<u32, u32> = BTreeMap::new();
     let mut pairs = Vec::new();
@@ -36,8 +38,7 @@ pub(crate) fn chains(ops: &[Op], is_member: impl Fn(&Op) -> bool) -> Pairs {
     pairs
 }
 
-/// Operations in an order that respects pairs; those that have to come before themselves, and what comes
-/// after them, are missing.
+/// Sorts the operations `0..count` topologically. Operations on a cycle, or ordered after one, are omitted.
 pub(crate) fn topological_order(count: usize, pairs: &[(u32, u32)]) -> Vec<u32> {
     let (after, mut in_degrees) = adjacency(count, pairs);
     let mut order: Vec<u32> =
@@ -55,13 +56,15 @@ pub(crate) fn topological_order(count: usize, pairs: &[(u32, u32)]) -> Vec<u32> 
     order
 }
 
-/// Operations that all have to come before themselves, each because of the others.
+/// The operations of one strongly connected component that contains a cycle; `None` if the constraints
+/// are acyclic.
 pub(crate) fn find_cycle(count: usize, pairs: &[(u32, u32)]) -> Option<Vec<u32>> {
     let mut is_sorted = vec![false; count];
     topological_order(count, pairs).iter().for_each(|op| is_sorted[*op as usize] = true);
     let reversed: Pairs = pairs.iter().map(|(first, second)| (*second, *first)).collect();
     let (after, before) = (adjacency(count, pairs).0, adjacency(count, &reversed).0);
-    // Whatever is left comes after something that is left, which leads into a circle.
+    // Every operation that the topological sort omitted has an omitted predecessor, so walking
+    // backwards reaches a cycle.
     let mut op = (0..count as u32).find(|op| !is_sorted[*op as usize])?;
     let mut is_passed = vec![false; count];
     while !std::mem::replace(&mut is_passed[op as usize], true) {
@@ -72,7 +75,7 @@ pub(crate) fn find_cycle(count: usize, pairs: &[(u32, u32)]) -> Option<Vec<u32>>
     Some((0..count as u32).filter(|other| components.joins(op, *other)).collect())
 }
 
-/// The operations that come directly after each.
+/// The direct successors of each operation, in compressed sparse row form.
 struct Adjacency {
     ends: Vec<u32>,
     all: Vec<u32>,
@@ -84,7 +87,7 @@ impl Adjacency {
     }
 }
 
-/// Those that follow each operation, and how many each follows.
+/// The successor lists and the in-degree of each operation.
 fn adjacency(count: usize, pairs: &[(u32, u32)]) -> (Adjacency, Vec<u32>) {
     let (mut ends, mut in_degrees) = (vec![0; count + 1], vec![0; count]);
     for (first, second) in pairs {
@@ -101,22 +104,23 @@ fn adjacency(count: usize, pairs: &[(u32, u32)]) -> (Adjacency, Vec<u32>) {
     (Adjacency { ends, all }, in_degrees)
 }
 
-/// Something that an operation found, and who may have written it.
+/// A value or item that an operation read, with the operations that may have written it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct ReadSource {
     pub reader: u32,
-    /// Of values: the key. Items are added beside each other and overwrite nothing.
+    /// The key, if a register value was read; `None` for an item of a collection, which later writes do
+    /// not overwrite.
     pub key: Option<u32>,
-    /// True if it is one of several values that were found side by side.
+    /// True if the read returned this value as one of several concurrent values.
     pub is_sibling: bool,
-    /// `None` where it may have been there from the beginning.
+    /// The indices of the possible writers; an entry of `None` stands for the initial state.
     pub writers: Vec<Option<u32>>,
 }
 
-/// The writers of what each operation found, itself excepted.
+/// The possible writers of every value read, except for reads of an operation's own writes.
 ///
 /// # Errors
-/// Says why that cannot be told.
+/// The results do not identify their writers, or there are too many candidates.
 pub(crate) fn sources(
     ops: &[Op],
     spec: &Specification,
@@ -127,7 +131,7 @@ pub(crate) fn sources(
     const TOO_MANY_WRITERS: &str =
         "each answer may have seen too many writes, so causes are not known";
 
-    // By key, kind and number of what is written.
+    // Maps (key, is a collection item, value id) to the operations that wrote that value.
     let mut writers: BTreeMap<(u32, bool, u32), Vec<Option<u32>>> = BTreeMap::new();
     for (index, op) in (0..).zip(ops) {
         for step in &op.steps {
@@ -195,7 +199,7 @@ pub(crate) fn sources(
     Ok(sources)
 }
 
-/// A relation as a set of predecessors for each operation.
+/// A binary relation on operations, stored as a bit set of predecessors for each operation.
 #[derive(Clone, Debug)]
 pub(crate) struct Relation {
     words: usize,
@@ -212,7 +216,7 @@ impl Relation {
         relation
     }
 
-    /// Adds a pair; whether it was not there.
+    /// Orders `first` before `second`, and returns true if the pair is new.
     fn add(&mut self, first: u32, second: u32) -> bool {
         let word = &mut self.rows[second as usize * self.words + first as usize / 64];
         let bit = 1 << (first % 64);
@@ -225,7 +229,7 @@ impl Relation {
         self.rows[second as usize * self.words + first as usize / 64] & (1 << (first % 64)) != 0
     }
 
-    /// Adds what follows by going from pair to pair (Warshall 1962).
+    /// Computes the transitive closure by Warshall's algorithm.
     pub fn close(&mut self) {
         let words = self.words;
         let mut row = vec![0; words];
@@ -239,14 +243,14 @@ impl Relation {
         }
     }
 
-    /// The number of operations before an operation.
+    /// The number of predecessors of an operation.
     fn size(&self, op: u32) -> u32 {
         let row = &self.rows[op as usize * self.words..][..self.words];
         row.iter().map(|word| word.count_ones()).sum()
     }
 
-    /// The pairs among these operations, renumbered by their order in `kept`, without those that
-    /// follow from others; an operation before itself stays so.
+    /// The pairs among the `kept` operations that transitivity does not imply, as indices into `kept`.
+    /// An operation on a cycle is paired with itself.
     pub fn transitive_reduction(&self, kept: &[u32]) -> Pairs {
         let mut order: Vec<(u32, u32)> =
             (0..).zip(kept).map(|(index, op)| (self.size(*op), index)).collect();
@@ -273,17 +277,16 @@ impl Relation {
     }
 }
 
-/// More operations than this are not saturated: it costs the third power.
+/// Implied constraints are derived only for up to this many operations, because the cost is cubic.
 pub(crate) const SATURATE_MAX: usize = 1024;
 
-/// The time that closing and saturating a relation of so many operations takes, in steps of a search.
+/// The estimated cost of deriving the implied constraints among `count` operations, in search steps.
 pub(crate) fn cost(count: usize) -> u64 {
     if count > SATURATE_MAX { 0 } else { (count * count / 4) as u64 }
 }
 
-/// Adds to pairs what follows where only one operation can have written what was read: the reader
-/// comes after it, and another writer of that key comes before it or after the reader (the bad
-/// patterns of Bouajjani et al. 2017, as a fixed point).
+/// Adds implied constraints until a fixed point. If a read has only one possible writer, it follows
+/// that writer, and no other write to the key lies between them.
 pub(crate) fn saturate(ops: &[Op], spec: &Specification, start: &[u32], pairs: Pairs) -> Pairs {
     if ops.len() > SATURATE_MAX {
         return pairs;
@@ -312,13 +315,13 @@ pub(crate) fn saturate(ops: &[Op], spec: &Specification, start: &[u32], pairs: P
         {
             relation.add(writer, source.reader);
         }
-        // A value that nobody wrote is read in no order.
+        // A read of a never-written value is impossible, which a self-loop expresses.
         if source.writers.is_empty() && certain(source.reader) {
             relation.add(source.reader, source.reader);
         }
     }
     relation.close();
-    // Of values side by side none was written after another that its writer had met.
+    // A read that returns several concurrent values must precede any write known to supersede one of them.
     for source in sources.iter().filter(|source| source.is_sibling) {
         let ([Some(writer)], Some(key)) = (&source.writers[..], source.key) else { continue };
         let reader = source.reader;

@@ -2,49 +2,49 @@
 
 use crate::history::Text;
 
-/// An anomaly (Adya 1999; Kingsbury and Alvaro 2020).
+/// A kind of isolation anomaly, as named by Adya (1999) and by Kingsbury and Alvaro (2020).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Anomaly {
-    /// Transactions overwrite each other in a circle.
+    /// Write cycle: transactions overwrite each other's writes in a cycle.
     G0,
     /// A write of an aborted transaction was read.
     G1a,
-    /// A value that its own transaction overwrote was read.
+    /// Intermediate read: a transaction read a value that was not its writer's final write to the key.
     G1b,
-    /// Transactions saw what the others wrote, in a circle.
+    /// Circular information flow: a cycle of write and read dependencies.
     G1c,
-    /// A circle with one anti-dependency.
+    /// A dependency cycle with exactly one anti-dependency.
     GSingle,
-    /// A circle whose anti-dependencies do not follow each other.
+    /// A dependency cycle with several anti-dependencies, no two of them adjacent.
     GNonadjacent,
-    /// Any other circle.
+    /// A dependency cycle with two adjacent anti-dependencies.
     G2Item,
-    /// Of two that read a version and wrote the next, one did not see the other.
+    /// A transaction read a key and then wrote it, missing another transaction's write in between.
     LostUpdate,
-    /// Two transactions each read what the other then wrote.
+    /// Two transactions each read a key that the other wrote, and neither saw the other's write.
     WriteSkew,
     /// Two writes that two readers saw in different orders.
     LongFork,
-    /// Of what a transaction wrote, a part was read.
+    /// A reader saw some of a transaction's writes but missed others.
     FracturedRead,
-    /// A transaction's write was seen, and then not.
+    /// A reader saw one write of a transaction, and in a later read missed a write of the same transaction.
     Vanishing,
-    /// A transaction did not find what it had written itself.
+    /// A transaction's read contradicts its own earlier write.
     Internal,
     /// A value that nobody wrote was read.
     GarbageRead,
-    /// A transaction read what it wrote only later.
+    /// A transaction read a value that it wrote itself only later.
     FutureRead,
-    /// An item is twice in a list to which it was appended once.
+    /// A list contains an item twice, although the item was appended only once.
     DuplicateElements,
-    /// Two lists of one key of which none is the beginning of the other.
+    /// Two reads of a list disagree on its order: neither is a prefix of the other.
     IncompatibleOrder,
-    /// A write on top of an aborted transaction's write committed.
+    /// A committed write built on a write of an aborted transaction.
     DirtyUpdate,
 }
 
 impl Anomaly {
-    /// Its name.
+    /// The anomaly's name in the literature, such as `G-single`.
     pub fn name(self) -> &'static str {
         match self {
             Anomaly::G0 => "G0",
@@ -69,14 +69,14 @@ impl Anomaly {
     }
 }
 
-/// Something that no order of versions can explain.
+/// An anomaly that shows without a dependency cycle, such as a read of an aborted write.
 #[derive(Clone)]
 pub(super) struct NonCycleAnomaly {
     pub anomaly: Anomaly,
     pub key: u32,
-    /// The transactions that it takes: the writer first and the reader last, where it has both.
+    /// The transactions involved, with the writer first and the reader last.
     pub by: Vec<u32>,
-    /// The value that shows it; empty for nil, and where no single value does.
+    /// The offending value; empty if it is nil, or if no single value is at fault.
     pub value: Text,
 }
 

@@ -1,9 +1,12 @@
-//! Atomic visibility, which takes no search (Biswas and Enea, "On the complexity of checking transactional
-//! consistency", 2019).
+//! Decides read atomic and monotonic atomic view when the version order is unknown.
 //!
-//! A reader to which a transaction is visible reads no version older than the writes of that one. So each
-//! such read orders two writers, and the level holds if these orders leave no circle. Visible is what the
-//! reader read from; under read atomic also what came before it in its session, or in real time.
+//! Source: Biswas and Enea, "On the complexity of checking transactional consistency" (2019). Cost:
+//! polynomial; it adds up to one edge per pair of reads in a transaction, and then looks for a cycle.
+//!
+//! If a transaction is visible to a reader, the reader sees no version older than that transaction's
+//! writes. Each such read therefore orders two writers, and the level holds if these constraints form
+//! no cycle. A transaction is visible if the reader read from it or, in the strong variants of read
+//! atomic, follows it in its session or in real time.
 
 use stdx::compact_sort::{self, pair};
 
@@ -16,11 +19,12 @@ use super::isolation::{Base, Isolation, Reach};
 use super::level_check::{Judged, Transactions};
 use super::unknown_order::view_of;
 
-/// A read, and a writer of its key that is visible to the reader by a dependency of this kind.
+/// A read, a transaction whose write to that key the reader must see, and the kind of dependency that
+/// makes it visible.
 type VisibleWrite<'a> = (&'a Read, u32, Kind);
 
 impl Transactions<'_> {
-    /// Judges monotonic atomic view or read atomic, where the known dependencies have no circle.
+    /// Checks monotonic atomic view or read atomic, given that the known dependencies have no cycle.
     pub(super) fn atomic(&self, Isolation { base, reach }: Isolation) -> Judged {
         let mut visible_writes = self.read_from(base);
         if base == Base::ReadAtomic && reach > Reach::Nothing {
@@ -55,18 +59,18 @@ impl Transactions<'_> {
         finding.culprits.extend(cycle.iter().map(|hop| transactions[hop.from as usize].record));
         compact_sort::numbers(&mut finding.culprits);
         finding.culprits.dedup();
-        // The circle may pass through several readers, which this level allows.
+        // The cycle may involve several read-only transactions, which update serializability allows.
         finding.excludes.retain(|level| level.base != Base::UpdateSerializable);
         Judged::Broken(Box::new(finding))
     }
 
-    /// True if a read found what was there before all writes.
+    /// True if a read returned the key's initial state.
     fn is_initial(&self, read: &Read) -> bool {
         read.writer == NO_TRANSACTION
             && (read.version == 0 || !self.observed.keys[read.key as usize].is_list)
     }
 
-    /// The finding that not all of these readers can have seen what was visible to them.
+    /// Builds the finding for reads that missed writes which should have been visible to them.
     fn missed(&self, base: Base, visible_writes: &[VisibleWrite<'_>], assumed: Reach) -> Finding {
         let by: Vec<u32> =
             visible_writes.iter().flat_map(|(read, visible, _)| [*visible, read.by]).collect();
@@ -89,7 +93,8 @@ impl Transactions<'_> {
         if visible_writes.len() > 1 { finding.in_every_order() } else { finding }
     }
 
-    /// The writers that are visible to a reader because it read from them.
+    /// For each read, the writers of its key that must be visible because the same transaction read one
+    /// of their writes.
     fn read_from(&self, base: Base) -> Vec<VisibleWrite<'_>> {
         let mut visible_writes = Vec::new();
         for reads in self.observed.reads.chunk_by(|one, other| one.by == other.by) {
@@ -106,15 +111,15 @@ impl Transactions<'_> {
         visible_writes
     }
 
-    /// Adds the latest writers that came before each reader, in its session or in real time. The order of
-    /// the level puts all earlier ones before those.
+    /// For each read, adds the latest writers of its key that precede it in session order or real time.
+    /// Older writers follow by transitivity.
     fn add_earlier<'a>(&'a self, kind: Kind, visible_writes: &mut Vec<VisibleWrite<'a>>) {
         let all = &self.observed.transactions;
         let group = |key: u32, by: u32| {
             let one = &all[by as usize];
             (key, if kind == Kind::Session { pair(one.client, one.session) } else { 0 })
         };
-        // The moment from which a transaction is before those that are called.
+        // The time after which newly called transactions count as later than transaction `by`.
         let end = |by: u32| {
             let one = &all[by as usize];
             one.returned.map(|returned| if kind == Kind::Session { one.call } else { returned })

@@ -1,4 +1,8 @@
-//! Circles in the graph of dependencies: the shortest of a kind, and whether there is one.
+//! Finds short cycles of a given kind in the dependency graph.
+//!
+//! Source: as in Elle (Kingsbury and Alvaro 2020), breadth-first searches within strongly connected
+//! components. Cost: one linear search per starting edge, so quadratic in the worst case, within a step
+//! limit.
 
 use stdx::compact_sort;
 use stdx::scc::Components;
@@ -16,21 +20,22 @@ pub(super) struct Hop {
 
 const NONE: u32 = u32::MAX;
 
-/// A search from one place after the other.
+/// Scratch space that successive breadth-first searches reuse.
 struct Bfs {
-    /// The number of the present search.
+    /// The serial number of the current search, which avoids clearing `seen` between searches.
     number: u32,
-    /// By node, the last search that came there.
+    /// For each node, the serial number of the last search that visited it.
     seen: Vec<u32>,
-    /// By node, where that search came from, and by which edge.
+    /// For each visited node, its parent in the search tree and the index of the parent's edge to it.
     parents: Vec<(u32, u32)>,
 }
 
 impl Graph {
-    /// The shortest circle that was found which begins with an edge of `first` and goes on along the view. It
-    /// stops looking for a shorter one when the steps are used up, but not before it has found one, or tried
-    /// from everywhere. `around` has all circles that are sought. If it is of another view, there may be
-    /// none, and the search ends with the steps.
+    /// Finds a short cycle that starts with an edge of a kind in `first` and continues within `view`.
+    ///
+    /// The search stays inside the components of `around`. When `steps` run out, it returns the
+    /// shortest cycle so far. If `around` has the same kinds of edge as `view`, it continues until it
+    /// has found one.
     pub fn shortest_cycle(
         &self,
         first: Kinds,
@@ -82,7 +87,8 @@ impl Graph {
         best
     }
 
-    /// A shortest circle through one transaction, which may be left out of the view.
+    /// A shortest cycle through the transaction `from`, even if the view otherwise excludes that
+    /// transaction.
     pub fn cycle_through(&self, from: u32, view: View) -> Option<Vec<Hop>> {
         let count = self.nodes(view) as usize;
         let mut walk =
@@ -105,7 +111,8 @@ impl Graph {
         best
     }
 
-    /// The hops of a walk that began with this edge.
+    /// Reconstructs a cycle from the search's parent links, starting with the edge `first` and skipping
+    /// auxiliary vertices.
     fn trace_back(&self, walk: &Bfs, view: View, first: &Edge, start: u32, end: u32) -> Vec<Hop> {
         let mut edges = Vec::new();
         let mut at = end;
@@ -129,7 +136,8 @@ impl Graph {
         hops
     }
 
-    /// Goes from a node to a transaction in fewer than so many hops; the node where it arrives.
+    /// Searches breadth-first from `start` to the transaction `goal`, in fewer than `length` hops.
+    /// Returns the node reached.
     #[expect(clippy::too_many_arguments, reason = "a search is all of these")]
     fn walk(
         &self,
@@ -151,7 +159,8 @@ impl Graph {
             while let Some(node) = layer.get(at).copied() {
                 at += 1;
                 let vertex = Self::vertex(view, node);
-                // After an anti-dependency no other may follow, so the circle must close at a snapshot.
+                // A split view forbids adjacent anti-dependencies. So a cycle that starts with one must
+                // not end at a commit node, which is reached by another.
                 if vertex == goal && !(is_anti && view.is_split && node % 2 == 1) {
                     return Some(node);
                 }
@@ -163,7 +172,7 @@ impl Graph {
                     }
                     walk.seen[to as usize] = number;
                     walk.parents[to as usize] = (node, by);
-                    // Points are no transactions, and cost nothing.
+                    // Auxiliary vertices do not add to a cycle's length, so they stay in the current layer.
                     if edge.to < self.transactions { next.push(to) } else { layer.push(to) }
                 }
             }
@@ -174,9 +183,8 @@ impl Graph {
         None
     }
 
-    /// The first transaction that can be left by an edge of `first` and reached again along a view,
-    /// which has no circle of its own; `Err` where the steps are used up. Sixty-four are tried at a
-    /// time.
+    /// Finds a candidate on a cycle that leaves it by an edge of a kind in `first` and returns within
+    /// the acyclic `view`. Tests 64 candidates per pass with bit masks. `Err` if `steps` run out.
     pub fn first_on_cycle(
         &self,
         first: Kinds,

@@ -1,4 +1,4 @@
-//! The anomalies of transactions by the names that the literature has for them, and what each excludes.
+//! Classifies a dependency cycle or other anomaly, and explains it in words.
 
 use stdx::{Phrase, Say, phrase, worded};
 
@@ -10,61 +10,64 @@ use super::isolation::{Base, Isolation, Reach};
 use crate::history::label::client_phrase;
 use crate::history::{History, short};
 
-/// The most characters of a value in a sentence.
+/// Values in explanations are shortened to this many characters.
 const VALUE_MAX: usize = 60;
 
-/// An anomaly that breaks a level of isolation.
+/// An occurrence of an anomaly in a history, with the transactions involved and an explanation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Finding {
-    /// The anomaly by its place in the graph of dependencies.
+    /// The general class of the anomaly, such as G2-item.
     pub anomaly: Anomaly,
-    /// The narrower name that it has, too.
+    /// A more specific class, such as write skew, if one applies.
     pub also: Option<Anomaly>,
-    /// The name, with `-process` or `-realtime` where it takes the order of sessions or real time.
+    /// The anomaly's name, with the suffix `-process` or `-realtime` if it depends on session order or
+    /// real time.
     pub name: String,
-    /// The circle: each transaction depends on the one before, and the first on the last.
+    /// The edges of the dependency cycle, in order; empty if the anomaly is not a cycle.
     pub circle: Vec<Dependency>,
-    /// The operations that it takes, in the order of their calls.
+    /// The record indices of the transactions involved, in call order.
     pub culprits: Vec<u32>,
-    /// Why, in one sentence.
+    /// A sentence that explains the anomaly.
     pub explanation: String,
-    /// The levels of isolation that it excludes.
+    /// The isolation levels that the anomaly violates.
     pub excludes: Vec<Isolation>,
 }
 
-/// A dependency between two operations of a history, by their places.
+/// An edge of the dependency graph: one transaction must precede another.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Dependency {
-    /// The one that comes first.
+    /// The record index of the transaction that must come first.
     pub from: u32,
-    /// The one that comes after it.
+    /// The record index of the transaction that must come second.
     pub to: u32,
-    /// The kind.
+    /// The kind of dependency, such as write-read or real time.
     pub kind: Kind,
-    /// Why, in words.
+    /// The reason for the dependency, in English.
     pub why: String,
 }
 
 impl Dependency {
-    /// True if it comes from reading or writing this key.
+    /// True if the dependency arises from reading or writing this key.
     pub fn is_about(&self, key: &str) -> bool {
         names_key(&self.why, key)
     }
 }
 
-/// A key in a sentence. A bare number would be taken for a value or a client.
+/// Formats a key for a sentence. A numeric key gets the prefix "key", so that it is not mistaken for a
+/// value or a client.
 fn key_words(key: &str) -> Phrase {
     let is_number = key.parse::<i64>().is_ok();
     if is_number { phrase!("key {0}", key) } else { Phrase::Plain(key.to_owned()) }
 }
 
-/// True if the reason for a dependency is about this key. [`Dependency`] is released without a field for it.
+/// True if a dependency's explanation mentions this key. The text is searched because adding a key
+/// field would break the public [`Dependency`] struct.
 pub(crate) fn names_key(why: &str, key: &str) -> bool {
     let key = key_words(key).english();
     [" read ", " wrote "].iter().any(|verb| why.contains(&[verb, &*key, " "].concat()))
 }
 
-/// The name of a circle.
+/// Classifies a cycle by its kinds of edge, and says whether it relies on session order or real time.
 pub(super) fn name(cycle: &[Hop]) -> (Anomaly, Reach) {
     let has = |kind: Kind| cycle.iter().any(|hop| hop.kind == kind);
     let anti: Vec<bool> = cycle.iter().map(|hop| hop.kind == Kind::Anti).collect();
@@ -84,7 +87,7 @@ pub(super) fn name(cycle: &[Hop]) -> (Anomaly, Reach) {
     (anomaly, reach)
 }
 
-/// The narrower name of a circle, where it has one.
+/// The more specific anomaly that a short cycle matches, such as lost update or write skew.
 fn also(cycle: &[Hop]) -> Option<Anomaly> {
     use Kind::{Anti, Read, Write};
     let kinds: Vec<Kind> = cycle.iter().map(|hop| hop.kind).collect();
@@ -99,7 +102,8 @@ fn also(cycle: &[Hop]) -> Option<Anomaly> {
     }
 }
 
-/// The finding that a circle, or something wrong, is. `assumed` is the order that was needed to infer it.
+/// Builds the finding for `cycle`, or for `non_cycle` if the cycle is empty. `assumed` says whether
+/// session order or real time was used to infer it.
 pub(super) fn to_finding(
     history: &History,
     observed: &Observations,
@@ -107,7 +111,8 @@ pub(super) fn to_finding(
     cycle: &[Hop],
     assumed: Reach,
 ) -> Finding {
-    // A dirty update shows only in a read of the aborted write.
+    // A dirty update is detected through a read of the aborted write, so it is reported as a case of
+    // G1a (aborted read).
     let dirty = Some(non_cycle.anomaly).filter(|anomaly| *anomaly == Anomaly::DirtyUpdate);
     let (anomaly, reach) = match cycle {
         [] if dirty.is_some() => (Anomaly::G1a, Reach::Nothing),
@@ -123,7 +128,8 @@ pub(super) fn to_finding(
         let (from, to, key) = (who(hop.from), who(hop.to), key(hop.key));
         let (reader, writer) =
             (&observed.transactions[hop.from as usize], &observed.transactions[hop.to as usize]);
-        // A stale read comes before the write in the order of versions, but not in time.
+        // If the write returned before the read began, say that the read missed it, not that the read
+        // came first.
         let is_stale = writer.returned.is_some_and(|returned| returned < reader.call);
         let why = match hop.kind {
             Kind::Anti if is_stale && reader.client == writer.client => {
@@ -148,7 +154,7 @@ pub(super) fn to_finding(
     let dependencies: Vec<Dependency> = cycle.iter().map(describe).collect();
     for hop in cycle {
         by.extend([hop.from, hop.to]);
-        // The order of two writes is what a third saw.
+        // Include the transaction that read the list, because its read proves the order of the two appends.
         let about = &observed.keys[hop.key as usize];
         if hop.kind == Kind::Write && about.is_list {
             by.push(about.reader);
@@ -175,7 +181,7 @@ pub(super) fn to_finding(
     let readers =
         cycle.iter().filter(|hop| !observed.transactions[hop.from as usize].writes).count();
     let mut excludes = Isolation::excluded(anomaly, reach, readers);
-    // One transaction missed a write of another that it had read from, or that came before it.
+    // A transaction that misses a write of its direct predecessor also violates read atomic.
     if anomaly == Anomaly::GSingle
         && cycle.len() == 2
         && cycle.iter().all(|hop| hop.kind != Kind::Write)
@@ -193,7 +199,7 @@ pub(super) fn to_finding(
     }
 }
 
-/// Why something is wrong without a circle. `who` names the client of a transaction.
+/// Explains an anomaly that has no dependency cycle. `who` names the client of a transaction.
 fn describe_non_cycle(
     observed: &Observations,
     non_cycle: &NonCycleAnomaly,

@@ -1,37 +1,41 @@
-//! The dependency graph of transactions (Adya, "Weak consistency", 1999) and the circles in it.
+//! The dependency graph of transactions.
 //!
-//! Beside transactions the graph has points that stand for many edges: one for each return, so that real time
-//! takes as many edges as there are transactions, and rows of writers that come after a read, whichever of
-//! them is the next. An edge that leaves a point goes on with the edge that led there.
+//! Source: the direct serialization graph of Adya, "Weak consistency" (1999). Cost: O(n log n) time and
+//! linear space in the size of the history.
+//!
+//! *Auxiliary vertices* keep the number of edges linear. A chain with one vertex per return represents
+//! real time, and similar chains represent sessions and "all writers of this key". A path through
+//! auxiliary vertices counts as one edge, of the kind by which it entered them.
 
 use stdx::compact_sort::{self, pair};
 use stdx::scc::Components;
 
 use super::inference::{NO_TRANSACTION, Observations};
 
-/// The kind of an edge.
+/// The kind of a dependency from one transaction to another.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 #[repr(u8)]
 pub enum Kind {
-    /// The second overwrites, or appends behind, what the first wrote.
+    /// Write-write: the second transaction overwrote, or appended after, a write of the first.
     Write,
-    /// The second reads what the first wrote.
+    /// Write-read: the second transaction read a write of the first.
     Read,
-    /// The first reads a version before the one that the second wrote.
+    /// Read-write: the first transaction read a version older than the one that the second wrote.
     Anti,
-    /// The second comes after the first in its session.
+    /// The second transaction follows the first in the same session.
     Session,
-    /// The second was called after the first had returned.
+    /// The second transaction was called after the first had returned.
     Time,
-    /// It goes on from a point.
+    /// An internal edge that leaves an auxiliary vertex of the graph, and continues the dependency that
+    /// entered it.
     Through,
 }
 
-/// Some kinds of edges.
+/// A bit set of dependency kinds.
 pub(super) type Kinds = u32;
 
 impl Kind {
-    /// Its abbreviation on an edge, such as `rw`.
+    /// The abbreviation that labels such an edge in pictures, such as `rw`.
     pub fn sign(self) -> &'static str {
         match self {
             Kind::Write => "ww",
@@ -42,7 +46,7 @@ impl Kind {
         }
     }
 
-    /// Its name.
+    /// The English name of this kind of dependency.
     pub fn name(self) -> &'static str {
         match self {
             Kind::Write => "write dependency",
@@ -66,16 +70,17 @@ pub(super) struct Edge {
     pub key: u32,
 }
 
-/// A way to look at the graph.
+/// A filter that selects the part of the dependency graph in which an isolation level forbids cycles.
 #[derive(Clone, Copy)]
 pub(super) struct View {
-    /// The kinds of edges that are there.
+    /// The kinds of edge that the view includes.
     pub kinds: Kinds,
-    /// True if no two anti-dependencies follow each other. Each transaction is two nodes then, its
-    /// snapshot and its commit: an anti-dependency leads from a snapshot to a commit, any other edge
-    /// from a commit to a snapshot (Cerone and Gotsman, "Analysing snapshot isolation", 2016).
+    /// True to exclude paths with two adjacent anti-dependencies, as snapshot isolation allows such
+    /// cycles (Cerone and Gotsman, "Analysing snapshot isolation", 2016). Each transaction is then
+    /// split into a snapshot node and a commit node. Anti-dependencies lead from a snapshot to a
+    /// commit, and other edges to a snapshot.
     pub is_split: bool,
-    /// True if transactions that only read are left out, but for one.
+    /// True if the view excludes all read-only transactions except `kept_reader`.
     pub is_writers_only: bool,
     pub kept_reader: u32,
 }
@@ -93,12 +98,12 @@ impl View {
 
 pub(super) struct Graph {
     edges: Vec<Edge>,
-    /// By node the place of its first edge.
+    /// For each vertex, the index of its first outgoing edge in `edges`.
     starts: Vec<u32>,
     pub transactions: u32,
-    /// By transaction, whether it writes.
+    /// For each transaction, whether it writes any key.
     writes: Vec<bool>,
-    /// True if each session's order is one of real time, too.
+    /// True if within each session every transaction returned before the next was called.
     pub sessions_follow_time: bool,
 }
 
@@ -126,9 +131,9 @@ impl Graph {
         }
     }
 
-    /// Adds the dependencies that versions show.
+    /// Adds the write-write, write-read and read-write edges that follow from the known version order.
     fn add_dependencies(&mut self, observed: &Observations, nodes: &mut u32) {
-        // The rows of writers behind the last version that was read, by key.
+        // For each key, the first auxiliary vertex that leads to all its writers of unknown order.
         let mut rows = vec![NO_TRANSACTION; observed.keys.len()];
         for (number, key) in (0..).zip(&observed.keys) {
             for both in key.order.windows(2) {
@@ -141,7 +146,7 @@ impl Graph {
                 rows[number as usize] = self.add_fan_out(&key.others, nodes);
             }
         }
-        // Of registers who wrote over what was read, by key and value.
+        // For each register version (key and value), the transactions that read it and then overwrote it.
         let mut over: Vec<(u64, u32)> = Vec::new();
         for read in &observed.reads {
             let key = &observed.keys[read.key as usize];
@@ -177,7 +182,8 @@ impl Graph {
                 (_, []) => {}
                 (_, [only]) => self.add(read.by, *only, Kind::Anti, number),
                 (Err(_), _) => self.add(read.by, row, Kind::Anti, number),
-                // All but itself: those before it and those behind it.
+                // The reader is one of the key's writers, so link it to the writers listed before and
+                // after it, but not to itself.
                 (Ok(at), others) => {
                     let (at, count) = (at as u32, others.len() as u32);
                     if at > 0 {
@@ -191,8 +197,8 @@ impl Graph {
         }
     }
 
-    /// Points from each of which all of a row from some place on can be reached, and as many for all
-    /// up to one.
+    /// Adds two chains of auxiliary vertices, so that a single edge can reach any suffix or any prefix
+    /// of `all`. Returns the first new vertex.
     fn add_fan_out(&mut self, all: &[u32], nodes: &mut u32) -> u32 {
         let (first, count) = (*nodes, all.len() as u32);
         *nodes += count * 2;
@@ -208,7 +214,8 @@ impl Graph {
         first
     }
 
-    /// Adds the order of sessions. It leads through points, so that a view can leave transactions out.
+    /// Adds session-order edges. They pass through auxiliary vertices, so the order survives when a
+    /// view excludes a transaction in between.
     fn add_session_order(&mut self, observed: &Observations, nodes: &mut u32) {
         let all = &observed.transactions;
         let mut order: Vec<u32> =
@@ -238,7 +245,7 @@ impl Graph {
         }
     }
 
-    /// Adds real time.
+    /// Adds real-time edges, through a chain with one auxiliary vertex per return.
     fn add_real_time(&mut self, observed: &Observations, nodes: &mut u32) {
         let counted = || (0..).zip(&observed.transactions).filter(|(_, one)| one.is_committed);
         let mut returns: Vec<(u64, u32)> =
@@ -260,7 +267,7 @@ impl Graph {
         }
     }
 
-    /// Puts the edges into the order of the nodes that they leave.
+    /// Sorts the edges by source vertex with a counting sort, and records where each vertex's edges start.
     fn index(&mut self, nodes: u32) {
         let mut starts = vec![0_u32; nodes as usize + 2];
         for edge in &self.edges {
@@ -279,13 +286,13 @@ impl Graph {
         (self.edges, self.starts) = (sorted, starts);
     }
 
-    /// This graph with more write dependencies: from, to and key.
+    /// A copy of the graph with additional write-write edges, given as (from, to, key).
     pub fn with(&self, more: &[(u32, u32, u32)]) -> Graph {
         let edges = more.iter().map(|&(from, to, key)| Edge { from, to, kind: Kind::Write, key });
         self.with_edges(&edges.collect::<Vec<_>>())
     }
 
-    /// This graph with more edges.
+    /// A copy of the graph with additional edges.
     pub fn with_edges(&self, more: &[Edge]) -> Graph {
         let mut graph = Graph {
             edges: self.edges.clone(),
@@ -312,14 +319,14 @@ impl Graph {
         &self.edges[range.start as usize..range.end as usize]
     }
 
-    /// True if a view does not have a transaction.
+    /// True if the view excludes the transaction `one` because it is read-only.
     pub fn is_left_out(&self, view: View, one: u32) -> bool {
         view.is_writers_only
             && self.writes.get(one as usize) == Some(&false)
             && one != view.kept_reader
     }
 
-    /// The target of an edge from a node of a view.
+    /// The node reached by following `edge` from `node`; `None` if the view excludes that edge.
     pub fn step(&self, view: View, node: u32, edge: &Edge) -> Option<u32> {
         if view.kinds & edge.kind.bit() == 0 || self.is_left_out(view, edge.to) {
             return None;
@@ -336,19 +343,20 @@ impl Graph {
         }
     }
 
-    /// The nodes that a node leads to. A snapshot leads to its commit.
+    /// The successors of a node in a view. A transaction's snapshot node also leads to its commit node.
     pub fn targets(&self, view: View, node: u32) -> impl Iterator<Item = u32> {
         let commit = (view.is_split && node.is_multiple_of(2)).then_some(node + 1);
         let edges = self.leaving(Self::vertex(view, node)).iter();
         edges.filter_map(move |edge| self.step(view, node, edge)).chain(commit)
     }
 
-    /// The transaction or point of a node.
+    /// The graph vertex behind a view's node. A split view has two nodes per vertex: a snapshot and a
+    /// commit.
     pub fn vertex(view: View, node: u32) -> u32 {
         if view.is_split { node / 2 } else { node }
     }
 
-    /// The strongly connected components (Tarjan 1972).
+    /// The strongly connected components of the part of the graph that `view` selects.
     pub fn components(&self, view: View) -> Components {
         let edges = |node: u32| {
             let vertex = Self::vertex(view, node);

@@ -1,10 +1,11 @@
-//! The observations in a history of transactions: who committed, which version of a key each read found, and
-//! in which order versions came about.
+//! Infers which transactions committed, which version each read saw, and the order of each key's versions.
 //!
-//! Method: Kingsbury and Alvaro, "Elle: inferring isolation anomalies from experimental observations" (2020).
-//! A list that was read tells the whole order of the items in it, so that the longest one of a key tells the
-//! order of its versions; appends that nobody read come behind it. Of a register, what a transaction wrote
-//! comes after what it had read there. Both need each item or value of a key to be written once.
+//! Source: Kingsbury and Alvaro, "Elle: inferring isolation anomalies from experimental observations"
+//! (2020). Cost: O(n log n) in the size of the history, and quadratic in the length of a transaction.
+//!
+//! The longest list read from a key gives the order of its appends, and unread appends come after
+//! those. For a register, a transaction's write follows the version that it read. Both rules need each
+//! value to be written only once per key.
 
 use stdx::compact_sort::{self, pair};
 
@@ -12,65 +13,67 @@ use super::anomaly::{Anomaly, NonCycleAnomaly};
 use crate::history::intern::Texts;
 use crate::history::{Answer, Command, History, Record, Step, Text};
 
-/// In the place of a transaction: the beginning, or an aborted one.
+/// A placeholder for a missing transaction index, such as the writer of an initial value.
 pub(super) const NO_TRANSACTION: u32 = u32::MAX;
 
-/// More steps in one transaction are not looked at: each is compared with those before.
+/// The maximum number of steps in a transaction, because analysing one takes quadratic time.
 const STEPS_MAX: usize = 1_000;
 
 const TWICE: &str =
     "a value of one key was written more than once, so it is not known whose was read";
 
-/// A transaction, by its call.
+/// A transaction's client, times and outcome. Transactions are numbered in call order.
 pub(super) struct Transaction {
     pub record: u32,
     pub client: u32,
     pub session: u32,
     pub call: u64,
     pub returned: Option<u64>,
-    /// True if it took effect: it committed, or somebody read what it wrote.
+    /// True if the transaction took effect: it was acknowledged, or it never returned but one of its
+    /// writes was read.
     pub is_committed: bool,
     pub writes: bool,
 }
 
-/// The versions of a key.
+/// A key, with the inferred order of its versions.
 #[derive(Default)]
 pub(super) struct Key {
     pub name: Text,
     pub is_list: bool,
-    /// Of a list the items in their order.
+    /// The items of the longest list that was read from this key.
     items: Vec<u32>,
-    /// Of a list who appended each of them.
+    /// The transaction that appended each item of the longest list read.
     pub order: Vec<u32>,
-    /// The reader of the longest list.
+    /// The transaction that read the longest list from this key.
     pub reader: u32,
-    /// Of a list who appended what nobody read; of a register all who write it.
+    /// The writers whose order is unknown: for a list, those whose appends were never read; for a
+    /// register, all.
     pub others: Vec<u32>,
 }
 
-/// A read of what others had written.
+/// A transaction's read of a version that it did not write itself.
 #[derive(Clone, Copy)]
 pub(super) struct Read {
     pub by: u32,
     pub key: u32,
-    /// Of a list its length, of a register the value.
+    /// The version read: a list's length without the reader's own appends, or the id of a register's value.
     pub version: u32,
-    /// The writer of that version.
+    /// The transaction that wrote the version read; `NO_TRANSACTION` for the initial state.
     pub writer: u32,
-    /// True if the reader writes the key next.
+    /// True if this is the transaction's last read of the key before it first writes the key.
     pub precedes_write: bool,
 }
 
-/// The last write of a transaction to a key.
+/// One write or append by a transaction.
 struct Write {
-    /// Key and item, or value.
+    /// The ids of the key and of the written value, packed into one integer.
     key_value: u64,
     by: u32,
-    /// The number of writes of its transaction to the key before it.
+    /// The number of earlier writes to the same key in the same transaction.
     earlier: u32,
-    /// True if its transaction writes the key no more.
+    /// True if this is the transaction's final write to the key.
     is_last: bool,
-    /// The place in the list, from 1; 0 where nobody read it.
+    /// The appended item's position in its list, starting at 1; 0 if it was never read.
     position: u32,
 }
 
@@ -78,17 +81,18 @@ pub(super) struct Observations {
     pub transactions: Vec<Transaction>,
     pub keys: Vec<Key>,
     pub reads: Vec<Read>,
-    /// An anomaly that no order of versions can explain.
+    /// The anomalies found without a cycle search, at most one of each kind.
     pub non_cycle: Vec<NonCycleAnomaly>,
     writes: Vec<Write>,
     initial: Vec<u32>,
-    /// By transaction and key the place of the last item.
+    /// For each packed (transaction, key) pair, the list position of the transaction's final write,
+    /// sorted by pair.
     lasts: Vec<(u64, u32)>,
 }
 
-/// Keys and texts by their numbers.
+/// The interners for keys and values.
 struct Names {
-    /// Of registers and of lists.
+    /// Separate interners for register keys (index 0) and list keys (index 1).
     keys: [Texts; 2],
     texts: Texts,
 }
@@ -99,7 +103,7 @@ impl Names {
     }
 }
 
-/// The steps of a transaction; `None` for anything else.
+/// The steps of a transaction; `None` if the record is not a transaction or has too many steps.
 fn steps(record: &Record) -> Option<&[Step]> {
     match &record.command {
         Command::Transaction(steps) if steps.len() <= STEPS_MAX => Some(steps),
@@ -108,10 +112,10 @@ fn steps(record: &Record) -> Option<&[Step]> {
 }
 
 impl Observations {
-    /// Reads a history.
+    /// Infers writers and version orders from a history.
     ///
     /// # Errors
-    /// Says why it cannot be read in this way.
+    /// The history has unsupported operations, or a read does not identify its writer.
     pub fn new(history: &History) -> Result<Self, &'static str> {
         if !history.contents.is_empty() {
             return Err("who appended what was there at the beginning is not known");
@@ -185,7 +189,7 @@ impl Observations {
         number
     }
 
-    /// Notes what the last transaction writes.
+    /// Records the writes of the most recently added transaction.
     fn note_writes(&mut self, steps: &[Step], names: &mut Names) -> Result<(), &'static str> {
         let by = self.transactions.len() as u32 - 1;
         let first = self.writes.len();
@@ -221,7 +225,7 @@ impl Observations {
         Ok(())
     }
 
-    /// Notes the first anomaly of each kind, with the value that shows it.
+    /// Records an anomaly, unless one of the same kind is already recorded.
     fn report(&mut self, anomaly: Anomaly, key: u32, by: &[u32], value: &str) {
         if !self.non_cycle.iter().any(|non_cycle| non_cycle.anomaly == anomaly) {
             self.non_cycle.push(NonCycleAnomaly {
@@ -231,7 +235,7 @@ impl Observations {
         }
     }
 
-    /// Notes what a transaction found.
+    /// Records the reads of transaction `by`, and checks them against its own earlier writes.
     fn note_reads(
         &mut self,
         by: u32,
@@ -304,8 +308,8 @@ impl Observations {
         Ok(())
     }
 
-    /// Notes a list that was read. All of it tells the order of versions, also the reader's own items behind
-    /// the first `version`.
+    /// Records a read of a list, and extends the key's known order of items. The items after the first
+    /// `version` are the reader's own appends.
     fn note_list(&mut self, by: u32, key: u32, items: &[Text], version: u32, names: &mut Names) {
         let known = &mut self.keys[key as usize];
         let is_same = |(number, item): (&u32, &Text)| names.texts.text(*number) == item;
@@ -322,8 +326,8 @@ impl Observations {
         self.reads.push(Read { by, key, version, writer: NO_TRANSACTION, precedes_write: false });
     }
 
-    /// Checks the items of a list that has no place in the order of versions. They may show a more specific
-    /// anomaly. The first `version` of them are not the reader's own.
+    /// Looks for a more specific anomaly, such as a duplicate or aborted item, in a list that
+    /// contradicts the known order. The first `version` items should come from other transactions.
     fn check_stray(&mut self, by: u32, key: u32, items: &[Text], version: u32, names: &mut Names) {
         let mut found = Vec::new();
         for (position, item) in (0..).zip(items) {
@@ -351,7 +355,8 @@ impl Observations {
         }
     }
 
-    /// The write of this; `Err` where there are several.
+    /// The index of the write of this packed (key, value) pair, if any; `Err` if the pair was written
+    /// more than once.
     fn write(&self, key_value: u64) -> Result<Option<usize>, &'static str> {
         let from = self.writes.partition_point(|write| write.key_value < key_value);
         let is_it =
@@ -363,9 +368,10 @@ impl Observations {
         }
     }
 
-    /// Finds who appended the items that were read.
+    /// Finds the transaction that appended each item that was read, and records any anomalies among the
+    /// items.
     fn order_lists(&mut self, texts: &Texts) -> Result<(), &'static str> {
-        // By transaction, how many of its items stand in the present list.
+        // For each transaction, how many of its appends have appeared so far in the current list.
         let mut found = vec![0_u32; self.transactions.len()];
         for key in 0..self.keys.len() as u32 {
             let items = std::mem::take(&mut self.keys[key as usize].items);
@@ -383,7 +389,8 @@ impl Observations {
                     self.report(Anomaly::DuplicateElements, key, &[by, reader], value);
                 }
                 self.writes[at].position = position;
-                // The appends of one transaction come whole and in their order.
+                // A transaction's appends must appear in the list in their original order, with none
+                // skipped.
                 if self.writes[at].earlier != found[by as usize] {
                     self.report(Anomaly::IncompatibleOrder, key, &[by, reader], value);
                 }
@@ -409,19 +416,21 @@ impl Observations {
         Ok(())
     }
 
-    /// Lets a transaction that was read count if it was left open; whether it does.
+    /// Marks a transaction that never returned as committed, because its write was read. Returns false
+    /// if the transaction aborted.
     fn commit_if_pending(&mut self, by: u32) -> bool {
         let transaction = &mut self.transactions[by as usize];
         transaction.is_committed |= transaction.returned.is_none();
         transaction.is_committed
     }
 
-    /// Finds who wrote the version that each read found.
+    /// Finds the transaction that wrote the version which each read returned.
     fn find_writers(&mut self, texts: &Texts) -> Result<(), &'static str> {
         for at in 0..self.reads.len() {
             let Read { by, key, version, precedes_write, .. } = self.reads[at];
             let about = &self.keys[key as usize];
-            // Its own earlier appends are no part of the version.
+            // The version excludes the reader's earlier appends, so any item of its own in there must
+            // be from a later step.
             let mut writers = about.order.iter().take(version as usize);
             if let Some(own) = writers.position(|writer| *writer == by) {
                 self.report(Anomaly::FutureRead, key, &[by], texts.text(about.items[own]));
@@ -457,19 +466,19 @@ impl Observations {
                 self.reads[at].writer = writer;
             }
         }
-        // A value that nobody wrote has no place among the versions, so its reader depends on nobody by it.
+        // Drop the reads of never-written values, which create no dependencies.
         self.reads.retain(|read| read.by != NO_TRANSACTION);
         Ok(())
     }
 
-    /// Notes where the last write of each transaction to each key stands.
+    /// Indexes the list position of each transaction's final write to each key.
     fn note_lasts(&mut self) {
         let last = |write: &Write| (pair(write.by, (write.key_value >> 32) as u32), write.position);
         self.lasts = self.writes.iter().filter(|write| write.is_last).map(last).collect();
         compact_sort::sort(&mut self.lasts);
     }
 
-    /// Notes who wrote what nobody read.
+    /// Collects, for each key, the committed writers whose position in the version order is unknown.
     fn note_others(&mut self) {
         for write in &self.writes {
             let key = &mut self.keys[(write.key_value >> 32) as usize];
@@ -484,13 +493,13 @@ impl Observations {
         }
     }
 
-    /// Each transaction with each key that it writes.
+    /// All (transaction, key) pairs in which the transaction writes the key.
     pub fn written(&self) -> impl Iterator<Item = (u32, u32)> {
         self.lasts.iter().map(|(both, _)| ((both >> 32) as u32, *both as u32))
     }
 
-    /// The place of a transaction's last item in a list, from 1, and 0 where nobody read it or it is no list;
-    /// `None` where it does not write the key.
+    /// The list position, starting at 1, of the last item that transaction `by` appended to `key`. It
+    /// is 0 for an unread item or a register, and `None` if the transaction does not write the key.
     pub fn position(&self, key: u32, by: u32) -> Option<u32> {
         let key_value = pair(by, key);
         let at = self.lasts.binary_search_by(|(other, _)| other.cmp(&key_value)).ok()?;

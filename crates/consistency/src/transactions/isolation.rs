@@ -1,54 +1,59 @@
-//! Levels of isolation by name, and which anomalies each excludes.
+//! The isolation levels, their implications, and the anomalies that each forbids.
 
 use super::anomaly::Anomaly;
 use crate::model::Model;
 
-/// A level of isolation, from the weakest.
+/// An isolation level without session or real-time guarantees, listed roughly from weakest to strongest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Base {
-    /// No G0 (Adya 1999, PL-1).
+    /// Forbids write cycles (G0). This is PL-1 in Adya (1999).
     ReadUncommitted,
-    /// No G0, G1a, G1b or G1c (Adya 1999, PL-2).
+    /// Forbids reads of aborted or intermediate writes, and cycles of write and read dependencies. This
+    /// is PL-2 in Adya (1999).
     ReadCommitted,
-    /// Read committed, and no lost update (Adya 1999, PL-CS, where every read keeps its place).
+    /// Read committed without lost updates. This is PL-CS in Adya (1999), with every read holding a cursor.
     CursorStability,
-    /// Read committed, and whoever has seen a write of a transaction sees all from then on (Bailis 2013).
+    /// Read committed, and once a reader has seen one write of a transaction, its later reads see all
+    /// of them (Bailis et al. 2013).
     MonotonicAtomicView,
-    /// Read committed, and nobody sees a part of what a transaction wrote (Bailis 2014).
+    /// Read committed, and a reader sees all of a transaction's writes or none (Bailis et al. 2014).
     ReadAtomic,
-    /// Read committed, and no G-single (Sovran 2011; Cerone 2015).
+    /// Read committed, and no cycle has exactly one anti-dependency (Sovran et al. 2011; Cerone et al.
+    /// 2015).
     ParallelSnapshotIsolation,
-    /// Read committed, and no G-nonadjacent (Berenson 1995; Cerone and Gotsman 2016).
+    /// Read committed, and every dependency cycle has two adjacent anti-dependencies (Berenson et al.
+    /// 1995; Cerone and Gotsman 2016).
     SnapshotIsolation,
-    /// No circle among those that write, and at most one that reads (Adya 1999, PL-3U).
+    /// Forbids dependency cycles with at most one read-only transaction. This is PL-3U in Adya (1999).
     UpdateSerializable,
-    /// No G1 and no G2-item (Adya 1999, PL-2.99).
+    /// Read committed, and no dependency cycle over individual keys. This is PL-2.99 in Adya (1999).
     RepeatableRead,
-    /// No G1 and no G2 (Adya 1999, PL-3). Histories of reads by key show no difference to repeatable read.
+    /// Read committed, and no dependency cycle at all: PL-3 in Adya (1999). Without predicate reads it
+    /// equals repeatable read.
     Serializable,
 }
 
-/// The order that a level keeps beside that of its dependencies.
+/// The order that an isolation level must respect in addition to data dependencies.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Reach {
-    /// None.
+    /// Only data dependencies order the transactions.
     Nothing,
-    /// That of each session.
+    /// The transactions of each session must keep their order.
     Session,
-    /// Real time.
+    /// A transaction must precede every transaction that is called after it returns.
     Time,
 }
 
-/// A level of isolation with the order that it keeps.
+/// An isolation level, optionally strengthened with session order or real time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Isolation {
-    /// The level.
+    /// The underlying level, such as snapshot isolation.
     pub base: Base,
-    /// The order.
+    /// Whether session order or real time must be respected too.
     pub reach: Reach,
 }
 
-/// The levels by name.
+/// All base isolation levels, with their names.
 pub const BASES: &[(Base, &str)] = &[
     (Base::ReadUncommitted, "read-uncommitted"),
     (Base::ReadCommitted, "read-committed"),
@@ -78,7 +83,7 @@ impl Isolation {
         found.map(|(base, _)| Isolation { base: *base, reach })
     }
 
-    /// Its name.
+    /// The level's full name, such as `strong-session-serializable`.
     pub fn name(self) -> String {
         let name = BASES.iter().find(|(base, _)| *base == self.base).map_or("", |(_, name)| name);
         match self.reach {
@@ -89,7 +94,7 @@ impl Isolation {
         }
     }
 
-    /// The level that a model is for transactions, where it is one.
+    /// The isolation level that is equivalent to a consistency model on transactions, if there is one.
     pub fn of_model(model: Model) -> Option<Isolation> {
         let (base, reach) = match model {
             Model::Linearizable | Model::StrictSerializable => (Base::Serializable, Reach::Time),
@@ -102,7 +107,7 @@ impl Isolation {
         Some(Isolation { base, reach })
     }
 
-    /// All levels, each before those that it implies.
+    /// All isolation levels, strongest first.
     pub(crate) fn all() -> impl Iterator<Item = Isolation> {
         let reaches = |(base, _): &(Base, &str)| {
             [Reach::Time, Reach::Session, Reach::Nothing]
@@ -111,7 +116,8 @@ impl Isolation {
         BASES.iter().rev().flat_map(reaches)
     }
 
-    /// True if whatever satisfies this level satisfies the other, where sessions follow real time.
+    /// True if every history that satisfies this level satisfies `other`, assuming that session order
+    /// agrees with real time.
     pub(crate) fn implies(self, other: Isolation) -> bool {
         self.reach >= other.reach
             && match (self.base, other.base) {
@@ -124,8 +130,8 @@ impl Isolation {
             }
     }
 
-    /// The levels that an anomaly excludes, which takes this order. What is stronger than one of them is
-    /// excluded, too.
+    /// The levels that an anomaly violates. `reach` is the order that it relies on, and `readers`
+    /// counts the read-only transactions on its cycle.
     pub(super) fn excluded(anomaly: Anomaly, reach: Reach, readers: usize) -> Vec<Isolation> {
         let is_out = |base: &Base| anomaly.excludes(*base, readers);
         let out = BASES.iter().map(|(base, _)| *base).filter(is_out);
@@ -134,7 +140,8 @@ impl Isolation {
 }
 
 impl Anomaly {
-    /// True if no history that satisfies a level has it.
+    /// True if the isolation level `base` forbids this anomaly. `readers` is the number of read-only
+    /// transactions on its cycle.
     pub(super) fn excludes(self, base: Base, readers: usize) -> bool {
         use Base::{
             CursorStability, MonotonicAtomicView, ReadAtomic, ReadCommitted, ReadUncommitted,

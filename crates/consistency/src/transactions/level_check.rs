@@ -1,8 +1,11 @@
-//! Transactions judged by the graph of their dependencies (Adya 1999; Kingsbury and Alvaro 2020), in
-//! time and memory that grow with the history.
+//! Decides an isolation level by looking for the anomalies and dependency cycles that it forbids.
 //!
-//! A level of isolation is broken by a circle of some kind. Where there is none the level holds if the
-//! order of all versions is known; where it is not, `versions.rs` searches for one that fits.
+//! Source: Adya, "Weak consistency" (1999); Kingsbury and Alvaro, "Elle" (2020). Cost: a few O(n log n)
+//! passes over the graph. Parallel snapshot isolation and update serializability may need quadratic
+//! reachability tests, within a step limit.
+//!
+//! Without a forbidden cycle, the level holds if the order of all versions is known. Otherwise
+//! `unknown_order` looks for a version order that satisfies it.
 
 use std::sync::atomic::AtomicU64;
 use std::sync::atomic::Ordering::Relaxed;
@@ -21,11 +24,11 @@ use crate::history::History;
 use crate::model::Model;
 use crate::verdict::{Order, Verdict, Violation};
 
-/// Steps to look for a shorter circle, or for one of a worse kind.
+/// The step limit for improving a reported cycle, by finding a shorter one or a more severe kind.
 const SHORTER_STEPS: u64 = 5_000_000;
-/// Steps to make sure that there is no circle of a kind that components do not tell.
+/// The step limit for ruling out kinds of cycle that strongly connected components alone cannot detect.
 const REACHABILITY_STEPS: u64 = 2_000_000_000;
-/// The time that the linear work for one level takes, in steps for each transaction.
+/// The estimated cost of the graph passes for one isolation level, in steps per transaction.
 const PASSES_STEPS: u64 = 64;
 
 const NO_ORDER: &str = "what was read shows no order of versions";
@@ -33,29 +36,31 @@ const TOO_MANY: &str = "there are too many dependencies to look for a cycle of t
 const UNORDERED: &str = "the order in which values of a key were written does not show";
 const UNREAD: &str = "nobody read in which order some writes came, and none was found that fits";
 
-/// The result of judging one level.
+/// The result of checking one isolation level.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Judged {
-    /// It holds, because of this order of operations.
+    /// The level holds; these record indices are an order of the transactions that satisfies it.
     Holds(Vec<u32>),
-    /// It does not.
+    /// The level is violated by this anomaly.
     Broken(Box<Finding>),
-    /// The history does not show it, for this reason.
+    /// The level could not be decided, for the given reason.
     Unclear(&'static str),
 }
 
-/// A history of transactions with its dependencies.
+/// A history of transactions with its dependency graph, ready to be checked against isolation levels.
 pub struct Transactions<'a> {
     pub(super) history: &'a History,
     pub(super) observed: Arc<Observations>,
     pub(super) graph: Arc<Graph>,
-    /// The steps left for all levels together, if nobody asked about them.
+    /// The remaining step budget shared by levels that the user did not request; `None` for requested
+    /// checks.
     allowance: Option<AtomicU64>,
-    /// The verdict on each level by itself, once it was asked for.
+    /// A cache of each level's own verdict, before any inference from other levels.
     verdicts: Vec<OnceLock<Judged>>,
 }
 
-/// The verdict on a history of transactions, with what breaks the model; `None` where it takes a search.
+/// Checks a model with the dependency graph, and returns the verdict and any anomaly. `None` if the
+/// graph cannot decide it.
 pub(crate) fn check_by_dependencies(
     history: &History,
     model: Model,
@@ -74,12 +79,13 @@ pub(crate) fn check_by_dependencies(
 }
 
 impl Finding {
-    /// True if it excludes a level, or the same level with a weaker order.
+    /// True if this anomaly violates `level`, or a variant of it with weaker session or real-time
+    /// guarantees.
     pub(crate) fn rules_out(&self, level: Isolation) -> bool {
         self.excludes.iter().any(|out| out.base == level.base && out.reach <= level.reach)
     }
 
-    /// The finding as the violation of a model.
+    /// Converts the anomaly into the general [`Violation`] type.
     pub fn violation(&self, history: &History) -> Violation {
         let ends =
             self.culprits.iter().filter_map(|index| history.records[*index as usize].returned);
@@ -92,7 +98,8 @@ impl Finding {
     }
 }
 
-/// The anomaly that breaks a level: something wrong, or a circle.
+/// The evidence against an isolation level: a dependency cycle or, if that is empty, an anomaly without
+/// a cycle.
 type Counterexample = (NonCycleAnomaly, Vec<Hop>);
 
 fn cycle(cycle: Vec<Hop>) -> Counterexample {
@@ -101,7 +108,7 @@ fn cycle(cycle: Vec<Hop>) -> Counterexample {
 
 pub(super) const ANTI: Kinds = Kind::Anti.bit();
 
-/// The edges that say who comes first: dependencies, and the order that a level keeps.
+/// The kind of edge that session order or real time adds to the data dependencies.
 pub(super) fn order_of(reach: Reach) -> Kinds {
     match reach {
         Reach::Nothing => 0,
@@ -111,10 +118,10 @@ pub(super) fn order_of(reach: Reach) -> Kinds {
 }
 
 impl<'a> Transactions<'a> {
-    /// Reads the dependencies of a history.
+    /// Builds the dependency graph of a history.
     ///
     /// # Errors
-    /// Says why they do not show.
+    /// The dependencies cannot be inferred, for example because a value was written twice.
     pub fn new(history: &'a History) -> Result<Self, &'static str> {
         let observed = Observations::new(history)?;
         let graph = Graph::new(&observed);
@@ -123,7 +130,8 @@ impl<'a> Transactions<'a> {
         Ok(Transactions { history, observed, graph, allowance: None, verdicts })
     }
 
-    /// A copy for levels that nobody asked about. It leaves undecided what takes more steps along edges.
+    /// A copy whose checks share a budget of `steps`, and are undecided once it is spent. Used for
+    /// levels that the user did not request.
     pub(crate) fn with_allowance(&self, steps: u64) -> Self {
         Transactions {
             history: self.history,
@@ -134,7 +142,8 @@ impl<'a> Transactions<'a> {
         }
     }
 
-    /// Runs a search with its usual steps, or with a share of the allowance.
+    /// Runs `search` with the `usual` step limit, capped at a quarter of the remaining shared budget if
+    /// there is one.
     pub(super) fn within<T>(&self, usual: u64, search: impl FnOnce(&mut u64) -> T) -> T {
         let share = self.allowance.as_ref().map_or(usual, |left| usual.min(left.load(Relaxed) / 4));
         let mut steps = share;
@@ -143,7 +152,7 @@ impl<'a> Transactions<'a> {
         found
     }
 
-    /// Pays for a few passes over the graph; false if the allowance is used up.
+    /// Charges the shared step budget for a few passes over the graph; false if too little is left.
     pub(super) fn pay_for_passes(&self) -> bool {
         let cost = PASSES_STEPS * u64::from(self.graph.transactions);
         let pay = |left: &AtomicU64| {
@@ -152,7 +161,8 @@ impl<'a> Transactions<'a> {
         self.allowance.as_ref().is_none_or(pay)
     }
 
-    /// Judges one level. It is undecided only if no verdict on another level decides it.
+    /// Checks one isolation level. If its own check is inconclusive, the verdict is inferred from
+    /// stronger or weaker levels where possible.
     pub fn judge(&self, isolation: Isolation) -> Judged {
         let alone = self.alone(isolation);
         let decides = |level: &Isolation| match self.alone(*level) {
@@ -167,7 +177,8 @@ impl<'a> Transactions<'a> {
         };
         let better = match alone {
             Judged::Unclear(_) => Isolation::all().find(decides),
-            // Write skew and its like are the mildest anomalies; the history may have a worse one, too.
+            // G2-item is the mildest anomaly, so report a violation of snapshot isolation instead if
+            // there is one.
             Judged::Broken(finding) if finding.anomaly == Anomaly::G2Item => {
                 let reach = finding.excludes[0].reach;
                 Some(Isolation { base: Base::SnapshotIsolation, reach }).filter(decides)
@@ -177,8 +188,8 @@ impl<'a> Transactions<'a> {
         better.map_or(alone, |level| self.alone(level)).clone()
     }
 
-    /// What breaks a level beside reads of values that nobody wrote. An excerpt from a longer history has
-    /// such reads, because it lacks the earlier writers.
+    /// An anomaly that remains when reads of never-written values are ignored. An excerpt of a longer
+    /// history has such reads, because it lacks the earlier writers.
     pub(crate) fn beside_garbage(&self, isolation: Isolation) -> Option<Box<Finding>> {
         match self.ignoring_garbage(isolation) {
             Judged::Broken(finding) => Some(finding),
@@ -186,10 +197,10 @@ impl<'a> Transactions<'a> {
         }
     }
 
-    /// The verdict on a level, whatever those on the others are.
+    /// The cached verdict of a level's own check, without inference from other levels.
     fn alone(&self, isolation: Isolation) -> &Judged {
         self.verdicts[isolation.base as usize * 3 + isolation.reach as usize].get_or_init(|| {
-            // Values that nobody wrote are reported first: others may follow from it.
+            // Report a read of a never-written value first, because other anomalies may be its consequences.
             let Some(garbage) = self.non_cycle(Anomaly::GarbageRead) else {
                 return self.ignoring_garbage(isolation);
             };
@@ -216,14 +227,15 @@ impl<'a> Transactions<'a> {
         )))
     }
 
-    /// The verdict on a level by the reads of values that somebody wrote.
+    /// Checks an isolation level, ignoring reads of values that no transaction wrote.
     fn ignoring_garbage(&self, isolation: Isolation) -> Judged {
         use Anomaly::{
             DirtyUpdate, DuplicateElements, FutureRead, G1a, G1b, IncompatibleOrder, Internal,
         };
         let broken = |broken| self.verdict(broken);
         let is_weakest = isolation.base == Base::ReadUncommitted;
-        // The most specific comes first: a list with an item twice or too early is also out of order.
+        // Report the most specific anomaly first: a list with a duplicate item, for example, also has
+        // an incompatible order.
         let kinds =
             [DuplicateElements, DirtyUpdate, G1a, FutureRead, Internal, IncompatibleOrder, G1b];
         match kinds.into_iter().find_map(|anomaly| self.non_cycle(anomaly)) {
@@ -236,7 +248,7 @@ impl<'a> Transactions<'a> {
         if !self.pay_for_passes() {
             return Judged::Unclear("the limit of steps was reached");
         }
-        // Circles of what was read and written come before what takes fewer transactions.
+        // Report cycles that violate even read committed before milder anomalies such as lost updates.
         if isolation.base > Base::ReadCommitted {
             if let Ok(Some(cycle)) =
                 self.forbidden_cycle(&self.graph, Base::ReadCommitted, Reach::Nothing)
@@ -248,13 +260,15 @@ impl<'a> Transactions<'a> {
             }
         }
         for reach in [Reach::Nothing, Reach::Session, Reach::Time] {
-            // Real time does not order a session's operations of one moment.
+            // If a session's transactions overlap in time, real-time order does not imply session
+            // order, so skip the latter.
             let is_other = reach == Reach::Session && !self.graph.sessions_follow_time;
             if reach > isolation.reach || is_other && isolation.reach == Reach::Time {
                 continue;
             }
             match self.forbidden_cycle(&self.graph, isolation.base, reach) {
-                // Of registers the weakest level says nothing about the order of versions.
+                // A register's version order is inferred from reads, which read uncommitted does not
+                // constrain, so this cycle proves nothing.
                 Ok(Some(_)) if is_weakest && !self.is_ordered() => {
                     return Judged::Unclear(UNORDERED);
                 }
@@ -264,7 +278,8 @@ impl<'a> Transactions<'a> {
             }
         }
         if isolation.base == Base::ReadAtomic && isolation.reach > Reach::Nothing {
-            // A read that is fractured whatever the order is named so.
+            // Check plain read atomic first, so that a fractured read is not blamed on session order or
+            // real time.
             let plain = Isolation { reach: Reach::Nothing, ..isolation };
             return match self.ignoring_garbage(plain) {
                 Judged::Holds(_) => self.atomic(isolation),
@@ -277,17 +292,19 @@ impl<'a> Transactions<'a> {
         }
     }
 
-    /// True if the order of all versions that were read is known.
+    /// True if reads reveal the version order: every key is a list, or has at most one writer.
     fn is_ordered(&self) -> bool {
         self.observed.keys.iter().all(|key| key.is_list || key.others.len() < 2)
     }
 
-    /// An anomaly that breaks a level without a circle.
+    /// Finds a lost update or a partly visible transaction that violates the level. These need no
+    /// search for cycles.
     fn find_non_cycle(&self, base: Base) -> Option<NonCycleAnomaly> {
         let is_out = |anomaly: Anomaly| anomaly.excludes(base, 0);
         let non_cycle = |anomaly, key, by: &[u32]| Some(NonCycleAnomaly::new(anomaly, key, by));
         if is_out(Anomaly::LostUpdate) {
-            // Transactions that read a version and write the next.
+            // The transactions that read a version and then wrote its key. Two for the same version are
+            // a lost update.
             let mut precedes_write: Vec<(u64, u32)> = Vec::new();
             for read in self.observed.reads.iter().filter(|read| read.precedes_write) {
                 let key = &self.observed.keys[read.key as usize];
@@ -338,7 +355,8 @@ impl<'a> Transactions<'a> {
         None
     }
 
-    /// A circle that breaks a level, the worst that there is.
+    /// Finds a dependency cycle that the level forbids, preferring the most severe kind. `Err` if the
+    /// step limit is reached.
     pub(super) fn forbidden_cycle(
         &self,
         graph: &Graph,
@@ -350,7 +368,8 @@ impl<'a> Transactions<'a> {
         let reads = View::of(Kind::Write.bit() | Kind::Read.bit() | order);
         let all = View::of(reads.kinds | ANTI);
         let split = View { is_split: true, ..all };
-        // Nobody sees the cycles of levels that were not asked about.
+        // Cycles of levels that the user did not request are never displayed, so spend few steps on
+        // shortening them.
         let mut steps =
             if self.allowance.is_some() { graph.transactions.into() } else { SHORTER_STEPS };
         let mut seek = |first: Kinds, view: View, around: (&Components, View)| {
@@ -376,7 +395,8 @@ impl<'a> Transactions<'a> {
             }
         }
         let inner = graph.components(split);
-        // Of readers it has at most one in a circle, so it looks for its own.
+        // Update serializability allows cycles with several read-only transactions, so it has a
+        // separate search below.
         if inner.has_cycle() && base != Base::UpdateSerializable {
             if let Some(single) = seek(ANTI, reads, (&inner, split)) {
                 return Ok(Some(single));
@@ -388,7 +408,8 @@ impl<'a> Transactions<'a> {
                     |steps: &mut u64| graph.first_on_cycle(ANTI, reads, &candidates, steps);
                 return match self.within(REACHABILITY_STEPS, search) {
                     Ok(None) => Ok(None),
-                    // One was found, so that a search without a limit will find it.
+                    // Such a cycle is now known to exist, so search for its edges without the usual
+                    // step limit.
                     Ok(Some(_)) => {
                         let search = |steps: &mut u64| {
                             graph.shortest_cycle(ANTI, reads, (&inner, split), steps)
@@ -423,7 +444,8 @@ impl<'a> Transactions<'a> {
         }
     }
 
-    /// An order that shows that a level holds, where no circle breaks it.
+    /// An order of the transactions that proves a level, given that no forbidden cycle was found. `Err`
+    /// if the version order is too uncertain.
     fn witness(&self, isolation: Isolation) -> Result<Vec<u32>, &'static str> {
         let order = order_of(isolation.reach);
         let reads = View::of(Kind::Write.bit() | Kind::Read.bit() | order);
@@ -441,7 +463,8 @@ impl<'a> Transactions<'a> {
             return Ok(self.sorted(&around, all));
         }
         if isolation.base == Base::CursorStability {
-            // A transaction that read the last version and appends comes before all others that append.
+            // To avoid a lost update, a transaction that read the longest list and then appended must
+            // precede all other unread appends.
             let mut more = Vec::new();
             for read in self.observed.reads.iter().filter(|read| read.precedes_write) {
                 let key = &self.observed.keys[read.key as usize];
@@ -459,7 +482,8 @@ impl<'a> Transactions<'a> {
             Base::SnapshotIsolation => View { is_split: true, ..all },
             _ => reads,
         };
-        // Writes that nobody read and that a circle holds together have to be put in an order.
+        // Appends that were never read have no known order. If their transactions lie on a cycle, an
+        // order must be chosen and tested.
         let is_free = isolation.base <= Base::ReadAtomic;
         let contested: Vec<(u32, Vec<u32>)> = (0..)
             .zip(&self.observed.keys)
@@ -482,7 +506,8 @@ impl<'a> Transactions<'a> {
             for (key, others) in &contested {
                 let mut others = others.clone();
                 compact_sort::by_number(&mut others, |one| way(*one));
-                // Transactions outside every circle keep their order in the whole graph.
+                // Writers in different strongly connected components keep their topological order, so
+                // that no new cycle joins those components.
                 compact_sort::by_number(&mut others, |one| u64::from(!around.ids()[*one as usize]));
                 more.extend(others.windows(2).map(|both| (both[0], both[1], *key)));
             }
@@ -494,13 +519,13 @@ impl<'a> Transactions<'a> {
         Err(UNREAD)
     }
 
-    /// The operations in the order of a view without circles. One that has a snapshot and a commit is there
-    /// twice if it writes.
+    /// The record indices in a topological order of an acyclic view. In a split view, a writer appears
+    /// twice: at its snapshot and at its commit.
     pub(super) fn sorted(&self, components: &Components, view: View) -> Vec<u32> {
         self.ranked(&|node| !components.ids()[node], view)
     }
 
-    /// Like the above, by the rank of each node.
+    /// The record indices of the committed transactions, sorted by the `rank` of their nodes.
     pub(super) fn ranked(&self, rank: &dyn Fn(usize) -> u32, view: View) -> Vec<u32> {
         let transactions = &self.observed.transactions;
         let mut nodes: Vec<u32> = (0..self.graph.nodes(view))

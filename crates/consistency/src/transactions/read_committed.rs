@@ -1,10 +1,12 @@
-//! Read committed (PL-2 of Adya 1999).
+//! Decides read committed for compiled histories, including those that mix transactions with single
+//! operations.
 //!
-//! Method: a read must find the last write to that key of a committed transaction (not G1a, not
-//! G1b), and no transaction may depend on itself through what was read and, for lists, through the
-//! order in which items stand (not G0, not G1c). That is a cycle in a graph.
-//! A transaction sees its own writes. It needs to know who wrote what was read, so each value of a
-//! key must have been written once.
+//! Source: level PL-2 of Adya, "Weak consistency" (1999). Cost: O(n log n), plus terms quadratic in the
+//! length of a transaction and of a list.
+//!
+//! A read must return the transaction's own write, or the final write of a committed transaction (no
+//! G1a or G1b). Reads and the order of list items must form no dependency cycle (no G0 or G1c). Each
+//! value must be written only once per key, so that reads identify their writers.
 
 use std::collections::BTreeMap;
 
@@ -14,18 +16,17 @@ use crate::history::compile::{Compiled, Op};
 use crate::history::specification::Effect;
 use crate::search::relation;
 
-/// The result: culprits and why, or why nothing can be found.
+/// The result of checking read committed.
 pub(crate) enum ReadCommittedResult {
-    /// It holds, in this order.
+    /// Read committed holds; these record indices are in an order that respects all dependencies.
     Holds(Vec<u32>),
-    /// It does not, because of these records.
+    /// These records violate read committed, for the given reason.
     Violated(Vec<u32>, &'static str),
-    /// It cannot be said.
+    /// The check cannot decide this history, for the given reason.
     Unclear(&'static str),
 }
 
-/// The writer of a value or an item of a key: the transaction, whether it was aborted, and whether this
-/// is its last write to the key.
+/// The transaction that wrote a value, whether it aborted, and whether this was its final write to the key.
 #[derive(Clone, Copy)]
 struct Writer {
     index: u32,
@@ -33,7 +34,7 @@ struct Writer {
     last: bool,
 }
 
-/// By key, whether it is an item, and its number.
+/// Maps (key, is a list item, value id) to the transactions that wrote that value.
 type Writers = BTreeMap<(u32, bool, u32), Vec<Writer>>;
 
 fn written(effect: Effect) -> Option<(bool, u32)> {
@@ -60,11 +61,11 @@ struct Check<'a> {
     compiled: &'a Compiled,
     writers: Writers,
     pairs: Vec<(u32, u32)>,
-    /// For each key the lists that were read, and who read them.
+    /// For each key, the lists that were read, each with the reading transaction.
     lists: BTreeMap<u32, Vec<(Vec<u32>, u32)>>,
 }
 
-/// Judges a history.
+/// Checks whether a history satisfies read committed.
 pub(crate) fn check(compiled: &Compiled) -> ReadCommittedResult {
     let mut check =
         Check { compiled, writers: Writers::new(), pairs: Vec::new(), lists: BTreeMap::new() };
@@ -114,7 +115,8 @@ impl Check<'_> {
                         for (at, item) in others.iter().enumerate() {
                             self.check_read(reader, key, true, *item, at + 1 == others.len())?;
                         }
-                        // Its own items tell the order too, unless somebody else appended the same.
+                        // The reader's own appends also reveal the list's order, unless another
+                        // transaction appended an equal item.
                         let is_own = |item: &u32| self.writers[&(key, true, *item)].len() == 1;
                         let ordered = if mine.iter().all(is_own) { list } else { others };
                         self.lists.entry(key).or_default().push((ordered.to_vec(), reader));
@@ -134,7 +136,8 @@ impl Check<'_> {
         self.list_orders()
     }
 
-    /// A transaction found this; `whole` where it is the newest of what it found there.
+    /// Checks that a value read has a committed writer, and records the dependency. With `whole`, the
+    /// value must also be the writer's final write to the key.
     fn check_read(
         &mut self,
         reader: u32,
@@ -178,8 +181,8 @@ impl Check<'_> {
         Ok(())
     }
 
-    /// The lists that were read of one key must be beginnings of each other; items follow in their
-    /// order, and those that nobody read come last.
+    /// Checks that the lists read from a key are prefixes of each other, and orders their writers
+    /// accordingly. Appends that were never read come last.
     fn list_orders(&mut self) -> Result<(), ReadCommittedResult> {
         for (key, mut lists) in std::mem::take(&mut self.lists) {
             compact_sort::by_number(&mut lists, |(list, _)| list.len() as u64);

@@ -1,10 +1,12 @@
-//! Snapshot isolation (Berenson et al. 1995; generalised by Adya 1999 to any snapshot, also an old
-//! one).
+//! Decides snapshot isolation by reducing it to the search for a legal order. This is the fallback for
+//! histories that the dependency graph cannot decide.
 //!
-//! Method: each transaction that writes is two events, the snapshot and the commit. At the first it
-//! finds what it reads, at the second it writes; between them no other transaction that writes one
-//! of its keys commits. Then the search for one legal order. A transaction that only reads is its
-//! snapshot alone. What a transaction reads of the keys that it writes is the same at both events.
+//! Source: Berenson et al., "A critique of ANSI SQL isolation levels" (1995); as in Adya (1999), a
+//! snapshot may be old. Cost: that of the backtracking search, exponential in the worst case.
+//!
+//! A writing transaction becomes two events: it reads at its snapshot and writes at its commit. No
+//! other writer of its keys may commit in between, so reads of those keys can be checked at the commit.
+//! A read-only transaction is one event.
 
 use stdx::compact_sort;
 
@@ -13,7 +15,8 @@ use crate::history::specification::{KeyEffect, Outcome};
 use crate::search::backtracking::{Problem, WriteSet};
 use crate::search::relation;
 
-/// The problem of snapshots and commits.
+/// Builds the search problem in which each writing transaction is split into a snapshot event and a
+/// commit event.
 pub(crate) fn problem(compiled: &Compiled) -> Problem {
     let mut ops: Vec<Op> = Vec::new();
     let mut before = Vec::new();

@@ -1,5 +1,5 @@
-//! Verdicts on histories whose known dependencies have no forbidden circle, and whose order of versions is
-//! not wholly known.
+//! Decides an isolation level when the known dependencies have no forbidden cycle, but the version
+//! order is partly unknown. The algorithms are in `atomic_visibility` and `version_search`.
 
 use stdx::worded;
 
@@ -12,8 +12,8 @@ use super::version_search::{Chain, Conflict, VersionSearch};
 
 const REACHES: [Reach; 3] = [Reach::Nothing, Reach::Session, Reach::Time];
 
-/// The view that has no circle if a level holds; for parallel snapshot isolation and update serializability,
-/// the view of the next stronger level.
+/// The part of the graph whose acyclicity proves a level. For parallel snapshot isolation and update
+/// serializability, that is sufficient but not necessary.
 pub(super) fn view_of(base: Base, reach: Reach) -> View {
     let anti = if base > Base::ReadAtomic { ANTI } else { 0 };
     let is_split = matches!(base, Base::ParallelSnapshotIsolation | Base::SnapshotIsolation);
@@ -21,7 +21,8 @@ pub(super) fn view_of(base: Base, reach: Reach) -> View {
 }
 
 impl Finding {
-    /// The finding as one of several: its circle rests on an order of versions that is not known.
+    /// Adds to the explanation that the cycle shown assumes one order of the writes, and that every
+    /// other order has a cycle too.
     pub(super) fn in_every_order(mut self) -> Self {
         self.explanation =
             worded!("{0} Every other order of these writes has a cycle too.", self.explanation);
@@ -30,7 +31,7 @@ impl Finding {
 }
 
 impl Transactions<'_> {
-    /// Judges a level over all orders of versions; `None` if that stays open.
+    /// Checks whether any version order satisfies the level; `None` if that cannot be decided.
     pub(super) fn check_unknown_order(
         &self,
         Isolation { base, reach }: Isolation,
@@ -39,7 +40,8 @@ impl Transactions<'_> {
             return Some(self.atomic(Isolation { base, reach }));
         }
         let (chains, mut conflict) = (Chain::all(&self.observed), None);
-        // A stronger order leaves fewer choices, and so is searched faster.
+        // Try the real-time and session variants first: they imply the plain level, and leave fewer
+        // orders to search.
         for stronger in REACHES.into_iter().rev().filter(|other| self.implies(*other, reach)) {
             let view = view_of(base, stronger);
             match self.search(view, &chains) {
@@ -52,7 +54,7 @@ impl Transactions<'_> {
         Some(Judged::Broken(Box::new(finding)))
     }
 
-    /// True if whatever keeps one order keeps the other.
+    /// True if, in this history, respecting the order `one` (real time or sessions) also respects `other`.
     pub(super) fn implies(&self, one: Reach, other: Reach) -> bool {
         one >= other
             && (self.graph.sessions_follow_time || (one, other) != (Reach::Time, Reach::Session))
@@ -72,7 +74,8 @@ impl Transactions<'_> {
         })
     }
 
-    /// The weakest level that the writes of a conflict break, with the circle of their likeliest order.
+    /// Builds the finding for writes that allow no version order. It names the weakest level violated,
+    /// and shows the cycle for the order closest to real time.
     fn explain(&self, conflict: Conflict, asked: Isolation) -> Option<Finding> {
         let chains = conflict.chains();
         let reaches = REACHES.into_iter().filter(|reach| self.implies(asked.reach, *reach));
@@ -95,7 +98,8 @@ impl Transactions<'_> {
             self.forbidden_cycle(&self.graph.with_edges(&edges), base, reach).ok()??;
         let non_cycle = NonCycleAnomaly { by: conflict.transactions, ..non_cycle };
         let mut finding = to_finding(self.history, &self.observed, &non_cycle, &cycle, reach);
-        // Another order may have a milder circle, so only what was proved of all orders is excluded.
+        // Another version order may have a milder cycle, so report only the levels that fail under
+        // every order.
         finding.excludes.retain(|level| level.base == base || level.base >= Base::RepeatableRead);
         Some(finding.in_every_order())
     }

@@ -1,10 +1,14 @@
-//! The search for an order of versions where reads do not show it, as with registers that are written unread.
+//! Decides whether some version order makes the dependency graph acyclic, when reads do not reveal the
+//! order, as with blind writes to registers.
 //!
-//! Writers of a key form *chains*: each read the version of the one before. Of two chains one comes first,
-//! and either choice adds edges to the dependency graph. A level holds exactly if some choice for all pairs
-//! leaves no circle. That is NP-complete, but in recorded histories choices affect only their neighbours in
-//! time. So the search keeps one topological order, at first close to real time, and chooses only for chains
-//! that overlap in it. A circle takes back the latest guess that it rests on, and no unrelated one.
+//! Source: this is the acyclicity of a polygraph, which is NP-complete (Papadimitriou, "The
+//! serializability of concurrent database updates", 1979). Cost: exponential in the worst case, so the
+//! search has a step limit linear in the number of transactions.
+//!
+//! The writers of a key form *chains*, in which each read the previous one's version. Ordering two
+//! chains adds edges to the graph. The search maintains a topological order, initially close to real
+//! time, and guesses only for chains that overlap in it. On a cycle, it reverses the latest guess that
+//! the cycle depends on.
 
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
@@ -14,28 +18,30 @@ use stdx::compact_sort::{self, pair};
 use super::graph::{Edge, Graph, Kind, View};
 use super::inference::{NO_TRANSACTION, Observations};
 
-/// The steps of one search: so many, and so many more for each transaction.
+/// The fixed part of the step limit for one search for a version order.
 const STEPS: u64 = 5_000_000;
+/// The steps added to the search limit for each transaction.
 const STEPS_EACH: u64 = 2_000;
-/// The steps that a choice counts for, which bounds their memory too.
+/// The steps charged for each ordering decision, so that the step limit also bounds memory.
 const CHOICE_STEPS: u64 = 200;
-/// In the place of a choice: the edge is in the graph itself.
+/// A placeholder choice index for an edge that is in the original graph, and was not added by the search.
 const NO_CHOICE: u32 = u32::MAX;
 
-/// Versions of a key that follow each other directly.
+/// Consecutive versions of a key, where each writer read the version of the previous writer.
 #[derive(Clone)]
 pub(super) struct Chain {
     key: u32,
     pub first: u32,
     last: u32,
-    /// The readers of the last version.
+    /// The transactions that read the chain's last version.
     readers: Vec<u32>,
-    /// True if its first writer read the version before all chains.
+    /// True if this chain must precede the key's other chains, because its first writer read the
+    /// version before them all.
     is_initial: bool,
 }
 
 impl Chain {
-    /// The chains of all keys, by key. No two writers may have read the same version.
+    /// The chains of consecutive writers for all keys, sorted by key. The history must have no lost update.
     pub fn all(observed: &Observations) -> Vec<Chain> {
         let mut reads: Vec<_> = observed.reads.iter().collect();
         compact_sort::by_number(&mut reads, |read| pair(read.key, read.writer));
@@ -80,16 +86,16 @@ impl Chain {
     }
 }
 
-/// The proof that every order of versions has a circle.
+/// The proof that every version order leads to a dependency cycle.
 pub(super) struct Conflict {
-    /// Pairs of chains: however these are ordered, there is a circle.
+    /// Pairs of chains of writes that cause a cycle whichever way each pair is ordered.
     pub pairs: Vec<[Chain; 2]>,
-    /// The transactions on those circles.
+    /// The transactions on the cycles that rule out every order.
     pub transactions: Vec<u32>,
 }
 
 impl Conflict {
-    /// Its chains, each once, by key.
+    /// The distinct chains of writes in this conflict, sorted by key.
     pub fn chains(&self) -> Vec<Chain> {
         let mut chains = self.pairs.as_flattened().to_vec();
         compact_sort::by_number(&mut chains, |chain| pair(chain.key, chain.first));
@@ -98,38 +104,39 @@ impl Conflict {
     }
 }
 
-/// One chain before another.
+/// A decision, guessed or forced, to order one chain of writes before another.
 #[derive(Default)]
 struct Choice {
     chains: [u32; 2],
-    /// The guesses that it rests on; a guess rests on itself.
+    /// The indices of the guesses that this decision depends on. A guess lists only itself.
     guesses: Vec<u32>,
     is_withdrawn: bool,
-    /// The circle that ruled out the opposite.
+    /// The cycle that ruled out the opposite order; empty for a guess.
     reason: Cycle,
 }
 
-/// The nodes of a circle, each with the choice that made the edge which leaves it.
+/// The nodes of a cycle, each with the index of the decision that added its outgoing edge.
 type Cycle = Vec<(u32, u32)>;
 
-/// A search in one view of the graph, which has no circle by itself.
+/// The state of the search for a version order that keeps one view of the dependency graph acyclic.
 pub(super) struct VersionSearch<'a> {
     graph: &'a Graph,
     view: View,
     chains: &'a [Chain],
-    /// The nodes in topological order, and the rank of each in it.
+    /// The nodes in the current topological order. `ranks` is the inverse permutation.
     order: Vec<u32>,
     pub ranks: Vec<u32>,
-    /// By node, the targets of chosen edges with their choices.
+    /// For each node, the outgoing edges that the search added, as (target, index of the decision).
     chosen: Vec<Vec<(u32, u32)>>,
     choices: Vec<Choice>,
-    /// By node, the node and choice from which the current walk reached it.
+    /// For each node that the current traversal has reached, its predecessor and the decision that
+    /// added that edge.
     parents: Vec<Option<(u32, u32)>>,
     pub steps: u64,
 }
 
 impl<'a> VersionSearch<'a> {
-    /// Orders the nodes as closely to real time as the graph allows; `None` if the view has a circle.
+    /// Starts from the topological order closest to real time; `None` if the view already has a cycle.
     pub fn new(
         observed: &Observations,
         graph: &'a Graph,
@@ -176,10 +183,11 @@ impl<'a> VersionSearch<'a> {
         })
     }
 
-    /// The rank of each node in an order in which no two chains of a key overlap.
+    /// Finds a topological order in which no two chains of writes to a key overlap, and returns each
+    /// node's rank.
     ///
     /// # Errors
-    /// There is no such order; `None` if the steps ran out first.
+    /// The proof that no such order exists, or `None` if the steps ran out.
     pub fn search(&mut self) -> Result<Vec<u32>, Option<Conflict>> {
         let chains = self.chains;
         let all: Vec<u32> = (0..chains.len() as u32).collect();
@@ -196,7 +204,8 @@ impl<'a> VersionSearch<'a> {
         }
     }
 
-    /// Chooses an order for neighbouring chains of one key that overlap; false if none do.
+    /// Orders each two adjacent chains of writes to one key that overlap in the current order. Returns
+    /// false if none overlap.
     fn separate(&mut self, of_key: &mut Vec<u32>) -> Result<bool, Option<Conflict>> {
         let (chains, before) = (self.chains, self.choices.len());
         self.spend(of_key.len() as u64 * 4)?;
@@ -206,7 +215,7 @@ impl<'a> VersionSearch<'a> {
         };
         compact_sort::by_number(of_key, |chain| start(self, chain));
         for both in of_key.windows(2) {
-            // An earlier choice of this pass may have swapped them.
+            // An earlier decision in this loop may have reordered these two chains since they were sorted.
             let is_sorted = start(self, &both[0]) < start(self, &both[1]);
             let (one, other) = (&chains[both[0] as usize], &chains[both[1] as usize]);
             let is_backward =
@@ -220,7 +229,8 @@ impl<'a> VersionSearch<'a> {
         Ok(self.choices.len() > before)
     }
 
-    /// Adds the edges of a choice, and reverses guesses until there is no circle.
+    /// Adds the edges of an ordering decision, and reverses earlier guesses until the graph is acyclic
+    /// again.
     fn choose(&mut self, choice: Choice) -> Result<(), Option<Conflict>> {
         let mut pending = vec![self.choices.len() as u32];
         self.choices.push(choice);
@@ -251,7 +261,8 @@ impl<'a> VersionSearch<'a> {
         Ok(())
     }
 
-    /// Adds the edges of a choice that still stands, up to the first that would close a circle.
+    /// Adds the edges of a decision, unless it was withdrawn. Stops and returns the cycle if an edge
+    /// would close one.
     fn add_edges(&mut self, choice: u32) -> Option<Cycle> {
         if !is_in_force(&self.choices, choice) {
             return None;
@@ -269,7 +280,8 @@ impl<'a> VersionSearch<'a> {
         None
     }
 
-    /// Moves `to`, and all that it leads to, behind `from`; the circle if it leads to `from` itself.
+    /// Updates the topological order for a new edge, by moving `to` and its descendants after `from`.
+    /// Returns the cycle if `to` reaches `from`.
     fn reorder(&mut self, from: u32, to: u32, choice: u32) -> Option<Cycle> {
         let (low, high) = (self.ranks[to as usize], self.ranks[from as usize]);
         if low > high {
@@ -306,7 +318,8 @@ impl<'a> VersionSearch<'a> {
         (!cycle.is_empty()).then_some(cycle)
     }
 
-    /// Collects all that a circle without guesses rests on.
+    /// Builds the proof of failure from a cycle that depends on no guess, by collecting the forced
+    /// decisions behind it.
     fn conflict(&self, mut open: Cycle) -> Conflict {
         let mut conflict = Conflict { pairs: Vec::new(), transactions: Vec::new() };
         let mut is_seen = vec![false; self.choices.len()];
@@ -335,14 +348,14 @@ impl<'a> VersionSearch<'a> {
         if self.view.is_split { transaction * 2 + u32::from(is_commit) } else { transaction }
     }
 
-    /// The nodes that an edge connects, if the view has its kind.
+    /// The source and target node of an edge in the current view; `None` if the view excludes the edge.
     fn ends(&self, edge: Edge) -> Option<(u32, u32)> {
         let from = self.node(edge.from, edge.kind != Kind::Anti);
         Some((from, self.graph.step(self.view, from, &edge)?))
     }
 }
 
-/// True if no guess that a choice rests on is withdrawn.
+/// True if none of the guesses that a decision depends on has been withdrawn.
 fn is_in_force(choices: &[Choice], choice: u32) -> bool {
     choices[choice as usize].guesses.iter().all(|guess| !choices[*guess as usize].is_withdrawn)
 }

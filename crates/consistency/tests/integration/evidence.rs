@@ -1,4 +1,4 @@
-//! A file passes only on evidence that could have shown a failure, and none of it is dropped without a word.
+//! Tests that a file passes only if it could have shown a violation, and that no input is ignored silently.
 
 use consistency::checker::{Answered, Checker};
 use consistency::formats::{BYTES_MAX, HistoryFile, Reading, Subject};
@@ -8,7 +8,8 @@ use consistency::{Bounds, Limits, Model, Verdict};
 
 const NO_WRITE: &str = "undecided: no result depends on a write";
 
-/// Operations `PROCESS FUNCTION VALUE`, one after the other, as calls and returns in EDN.
+/// Builds a sequential EDN history from `PROCESS FUNCTION VALUE` entries separated by `; `. A suffix
+/// such as `write!fail` sets the return's type.
 fn edn(operations: &str) -> String {
     let events = operations.split("; ").map(|operation| {
         let [process, function, value] = operation.splitn(3, ' ').collect::<Vec<_>>()[..] else {
@@ -24,7 +25,7 @@ fn edn(operations: &str) -> String {
     events.collect()
 }
 
-/// Transactions `PROCESS STEPS`, likewise.
+/// Builds a sequential EDN history of transactions from `PROCESS STEPS` entries separated by `; `.
 fn transactions(all: &str) -> String {
     let all = all.split("; ").map(|one| one.replacen(' ', " txn [", 1) + "]");
     edn(&all.collect::<Vec<_>>().join("; "))
@@ -35,7 +36,8 @@ fn read(text: &str, subject: Option<&Subject>) -> Result<HistoryFile, String> {
     HistoryFile::read(text, &reading, BYTES_MAX).map_err(|error| error.to_string())
 }
 
-/// The verdict on a test, a model or a level, in words; or the error.
+/// Checks `text` against the workload, model or isolation level `name`, and returns the verdict or
+/// parse error as a string.
 fn verdict(text: &str, name: &str) -> String {
     let subject = Subject::of(name);
     let file = match read(text, subject) {
@@ -201,7 +203,7 @@ fn times_order_what_the_file_leaves_concurrent() {
         ["00Z", "05.25Z", "05.1+00:00", "06"].map(|end| format!("\"2024-01-01T00:00:{end}\""));
     says(&timed(dates.each_ref().map(|date| &**date)), "", stale);
     says(&timed(["0", "50", "50", "60"]), "", "holds");
-    // Returns that repeat the time of their call.
+    // Returns that merely repeat their call's timestamp must not order the operations.
     says(&timed(["0", "50", "0", "50"]), "", "holds");
     let short = "{:process 0 :type :ok :value [[:r :x]] :time 9}\n\
                  {:process 0 :type :ok :value [[:w :x 1]] :time 3}";
@@ -318,7 +320,7 @@ fn a_test_is_undecided_if_it_could_not_have_failed() {
     }
 }
 
-/// The state of a model on the page.
+/// The outcome, such as `holds`, that the incremental `Judging` interface reports for a model.
 fn state(text: &str, model: &str) -> &'static str {
     let mut judging = Judging::open(text, None, None, model, Limits::default()).unwrap();
     std::iter::repeat_with(|| judging.advance(1_000)).find_map(|now| now.verdict).unwrap().state
@@ -349,7 +351,8 @@ fn ignored_reads_of_nil_are_no_evidence() {
 
 #[test]
 fn a_model_that_another_verdict_decides_is_not_undecided() {
-    // The answers of locks do not tell their causes, and a value written twice does not tell its writer.
+    // Neither history shows which write each result came from, so the verdict must be inferred from
+    // another model.
     let twice = transactions("0 [:w :x 1]; 1 [:w :x 1]; 2 [:r :x 1]; 0 [:r :x nil]");
     for (text, model, holds) in
         [(edn("0 lock nil; 1 unlock nil"), "causal", false), (twice, "read-committed", true)]
@@ -445,7 +448,8 @@ fn the_most_specific_anomaly_is_named_by_a_true_sentence() {
             "0 [:w :x 1]; 1 [:w :x 2]; 2 [:r :x 1] [:r :x 2]",
             "fractured read: client 2 read two versions of x in one transaction.",
         ),
-        // A value that is written twice leaves no graph, but a weaker model decides the level.
+        // A value written twice prevents a dependency graph, so the violation must be inferred from a
+        // weaker model.
         ("repeatable-read", "0 [:w :x 1]; 1 [:w :x 1]; 2 [:r :x 1] [:r :x nil]", ""),
     ] {
         says(&transactions(all), level, &format!("not: {expected}"));
@@ -510,7 +514,7 @@ fn the_text_of_plume_is_read() {
 
 #[test]
 fn a_long_history_of_snapshots_is_causal_without_a_search() {
-    // In each round two clients see all earlier rounds, but not each other: write skew.
+    // In each round, two concurrent transactions each miss the other's append, which is write skew.
     let mut text = String::new();
     for round in 0..1_000 {
         for kind in ["invoke", "ok"] {

@@ -1,4 +1,4 @@
-//! One history in many forms, the types of its values, and its conclusion.
+//! Tests the CSV and JSON variants of a history, the types of its values, and the overall conclusion.
 
 use consistency::Limits;
 use consistency::formats::read;

@@ -1,4 +1,4 @@
-//! Histories that are long enough for the shortcuts to a violation, and the limits of unrequested work.
+//! Tests the shortcuts that apply only to long histories, and the step limits of unrequested checks.
 
 use std::collections::BTreeSet;
 
@@ -19,7 +19,8 @@ fn apply(state: &Value, command: &Command) -> (Value, Answer) {
     }
 }
 
-/// Operations on one key, which take effect in turn. The one at `fault` runs on an older state.
+/// A random history of one key. It is linearizable, except that operation number `fault` runs on an
+/// outdated state.
 fn history(seed: u64, count: u64, overlap: u64, fault: u64) -> History {
     let mut random = scramble(seed);
     let mut below = |bound: u64| {
@@ -54,7 +55,7 @@ fn history(seed: u64, count: u64, overlap: u64, fault: u64) -> History {
     History { records, ..History::default() }
 }
 
-/// Tries every order, and shares no code with the checker.
+/// A brute-force linearizability check, which shares no code with the checker under test.
 fn is_linearizable(records: &[Record]) -> bool {
     let (mut open, mut seen) = (vec![(0_u128, None)], BTreeSet::new());
     while let Some((placed, state)) = open.pop() {
@@ -144,7 +145,7 @@ fn the_models_that_are_found_to_hold_do_hold_when_requested() {
 fn a_level_that_the_brief_search_misses_is_undecided() {
     let mut missed = 0;
     for seed in 0..12 {
-        // A serial run of transactions, one of which has too late a time.
+        // A serial history in which one transaction's timestamp is shifted later, out of its true order.
         let (mut state, mut text) = (vec!["null".to_owned(); 12], String::new());
         for turn in 0..400 {
             let [from, to] = [0, 1].map(|it| scramble(seed << 20 | turn << 1 | it) as usize % 12);
@@ -168,7 +169,8 @@ fn a_level_that_the_brief_search_misses_is_undecided() {
     assert!(missed > 0);
 }
 
-/// The causal verdict on clients that repeat these rows, so that each read has several possible writers.
+/// Checks causal consistency of `count` operations that cycle through these CSV rows, so that each read
+/// has several possible writers.
 fn causal(rows: &[&str], count: usize, steps: u64) -> Option<bool> {
     let rows = rows.iter().cycle().take(count).enumerate();
     let rows: String = rows.map(|(turn, row)| format!("{turn},{turn},{row}\n")).collect();
@@ -179,7 +181,8 @@ fn causal(rows: &[&str], count: usize, steps: u64) -> Option<bool> {
 
 #[test]
 fn each_choice_of_writers_costs_the_steps_of_its_relation() {
-    // Each client's first read needs a write of the other, so all 3^6 choices have a cycle.
+    // Each client's first read needs a later write of the other, so all 3^6 assignments of writers to
+    // reads have a causal cycle.
     let rows = ["A,read,,1", "B,read,,2", "A,write,2,", "B,write,1,"];
     assert_eq!([20_000, 200_000].map(|steps| causal(&rows, 12, steps)), [None, Some(false)]);
 }

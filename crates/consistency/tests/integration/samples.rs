@@ -1,5 +1,4 @@
-//! Small histories of every kind that people have, each with its verdict and, where it does not hold, the
-//! reason.
+//! Tests the verdict and the explanation on small histories of each supported format and workload.
 
 use consistency::formats::{Format, Reading, Recorded, Subject, read_as};
 use consistency::report::{Judging, VerdictView};
@@ -22,7 +21,7 @@ fn reads(text: &str, subject: &str, reading: Reading<'_>) -> Recorded {
     read_as(text, &Reading { subject, ..reading }).unwrap_or_else(|error| panic!("{error}: {text}"))
 }
 
-/// The fault of a history; `None` where it holds.
+/// The explanation of a history's violation; `None` if the model or the workload's invariant holds.
 fn fault(recorded: &Recorded, model: Model) -> Option<String> {
     let verdict = match recorded.subject.invariant {
         Some(invariant) => invariant.judge(&recorded.history, &Bounds::default()),
@@ -92,14 +91,14 @@ fn a_mutex_is_taken_once() {
     let given = done(4, "release", "nil", "nil");
     holds(&[&*taken, &given, &taken].concat(), "");
     breaks(&given, "mutex", "gave back the lock");
-    // Of a lock whoever has it may take it again, and nobody else can give it back.
+    // Unlike a `mutex`, a `lock` is re-entrant, and only its holder can release it.
     holds(&(taken.clone() + &taken), "lock");
     breaks(&(taken + &given), "lock", "gave back the lock");
 }
 
 #[test]
 fn what_nobody_wrote_is_said_first() {
-    // Values are used again and again, so that much could be blamed.
+    // Values repeat, so many operations could be blamed instead of the one read of a never-written value.
     let mut text = String::new();
     for round in 0..150 {
         let value = (round % 4).to_string();
@@ -201,10 +200,10 @@ fn transactions_need_no_function_and_may_read_nothing() {
     );
     holds(&read("[]"), "");
     holds(&read("[]"), "list-append");
-    // Knossos calls the steps by other names.
+    // Knossos writes `:write` and `:read` where Elle writes `:w` and `:r`.
     let named = done(0, "txn", "[[:write :a 1]]", "[[:write :a 1]]");
     holds(&(named + &done(1, "txn", "[[:read :a nil]]", "[[:read :a 1]]")), "multi-register");
-    // The functions may be called by what they do.
+    // A transaction's function may be `read` or `write` instead of `txn`.
     let written = done(0, "write", "[[:w 8 1]]", "[[:w 8 1]]");
     let text = written + &done(1, "read", "[[:r 8 nil] [:r 9 nil]]", "[[:r 8 1] [:r 9 nil]]");
     holds(&text, "");
@@ -286,7 +285,7 @@ fn ids_are_given_once() {
 fn what_was_added_lasts() {
     let text = done(0, "broadcast", "3", "3") + &done(1, "broadcast", "4", "4");
     holds(&(text.clone() + &done(1, "read", "nil", "[4 3]")), "");
-    // A stale read is right as long as a later one is not.
+    // A read may miss an item, provided that the final read contains it.
     let stale = text + &done(1, "read", "nil", "[4]");
     breaks(&stale, "", "client 1 did not find 3 at the end, which client 0 had added.");
     holds(&(stale.clone() + &done(1, "read", "nil", "[3 4]")), "");
@@ -331,13 +330,13 @@ fn queues_give_their_items_in_order_or_in_any() {
     breaks(&(crossed.clone() + &done(1, "dequeue", "nil", "1")), "unordered-queue", "dequeued 1");
     holds(&(crossed.clone() + &done(1, "dequeue", "nil", "nil")), "unordered-queue");
     breaks(&(text.clone() + &done(1, "dequeue", "nil", "nil")), "unordered-queue", "found no item");
-    // A drain takes all that is there.
+    // A drain must return every item left in the queue.
     holds(&(text.clone() + &done(1, "drain", "nil", "[1 2]")), "");
     breaks(&(text + &done(1, "drain", "nil", "[1]")), "", "found no item");
     holds(&(crossed + &done(1, "drain", "nil", "[]")), "unordered-queue");
 }
 
-/// The verdict that the page gets first, with the word of its model.
+/// The first verdict that the incremental `Judging` interface reports, with the id of its model.
 fn on_the_page(text: &str, options: &str) -> (&'static str, VerdictView) {
     let mut judging = Judging::open(text, None, Some(options), "", Limits::default()).unwrap();
     let mut standings = std::iter::repeat_with(|| judging.advance(1_000));
@@ -364,7 +363,7 @@ fn the_page_judges_tests_with_their_options() {
 
 #[test]
 fn each_anomaly_is_found_under_its_name() {
-    // Transactions one after the other, each by a client of its own; `!` marks one that aborted.
+    // Each case lists sequential transactions by different clients; `!` marks an aborted one.
     for (name, transactions) in [
         ("G0", "[:append 1 1][:append 2 1]; [:append 1 2][:append 2 2]; [:r 1 [1 2]][:r 2 [2 1]]"),
         ("G1a", "![:append 1 1]; [:r 1 [1]]"),

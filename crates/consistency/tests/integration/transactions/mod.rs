@@ -1,12 +1,12 @@
-//! Levels of isolation against their definitions, over every order of versions that a small history
-//! allows, and against the search for an order.
+//! Compares the isolation checker with a brute-force check of the definitions over all version orders,
+//! and with the backtracking search.
 
 mod registers;
 
 use consistency::transactions::{BASES, Base, Isolation, Judged, Reach, Transactions};
 use consistency::{Answer, Command, History, Limits, Model, Object, Record, Step, Text, judge};
 
-/// Numbers that look random and are always the same.
+/// A seeded linear congruential generator.
 struct Rng(u64);
 
 impl Rng {
@@ -23,7 +23,7 @@ fn item(transaction: usize, number: usize) -> Text {
     Text::from(format!("{transaction}{number}"))
 }
 
-/// Transactions that append to two lists and read them, each read at any moment of some order of the items.
+/// Two to four random transactions that append to two lists and read arbitrary prefixes of them.
 fn random_history(seed: u64) -> History {
     let mut rng = Rng(seed.wrapping_mul(0x9E37_79B9_7F4A_7C15));
     let count = 2 + rng.below(3);
@@ -35,7 +35,8 @@ fn random_history(seed: u64) -> History {
             if rng.below(2) == 0 {
                 steps.push(Step::Append(KEYS[key].into(), item(at, number)));
                 let place = rng.below(orders[key].len() + 1);
-                // The appends of one transaction stay in their order, mostly.
+                // Usually the item goes at the end of the list; one in eight goes to a random position,
+                // to provoke anomalies.
                 let place = if rng.below(8) == 0 { place } else { orders[key].len() };
                 orders[key].insert(place, item(at, number));
             } else {
@@ -95,7 +96,7 @@ fn steps(record: &Record) -> &[Step] {
     }
 }
 
-/// All orders of some items.
+/// All permutations of the items.
 fn orders(items: &[(usize, Text)]) -> Vec<Vec<(usize, Text)>> {
     if items.is_empty() {
         return vec![Vec::new()];
@@ -147,7 +148,8 @@ fn after(one: &Relation, other: &Relation) -> Relation {
     both
 }
 
-/// True if these versions, in which an order of items is given for each key, satisfy a level.
+/// True if the committed transactions `all` satisfy the level's definition under the given version
+/// order of each key.
 fn satisfies(
     history: &History,
     all: &[usize],
@@ -157,7 +159,7 @@ fn satisfies(
     let count = history.records.len();
     let nothing = || vec![vec![false; count]; count];
     let (mut ww, mut wr, mut rw, mut time) = (nothing(), nothing(), nothing(), nothing());
-    // Readers, how much of a key each read beside its own items, from whom, and those who had not written it.
+    // Each read is (reader, key, number of other transactions' items seen, writer of the last such item).
     let mut reads: Vec<(usize, usize, usize, Option<usize>)> = Vec::new();
     let mut before_writing: Vec<(usize, usize, usize)> = Vec::new();
     for order in versions {
@@ -187,7 +189,7 @@ fn satisfies(
                 && found.iter().zip(order).all(|(item, (_, other))| item == other);
             let rest = order.get(length..).unwrap_or_default();
             let last = length.checked_sub(1).and_then(|last| order.get(last)).map(|last| last.0);
-            // No part of what a transaction appends is a version.
+            // A read must not end partway through another transaction's appends.
             let is_whole =
                 last.is_none_or(|last| last != *one && rest.iter().all(|(by, _)| *by != last));
             let is_weakest = level.base == Base::ReadUncommitted;
@@ -282,7 +284,8 @@ fn satisfies(
     }
 }
 
-/// True if some order of versions satisfies a level, and some choice of the open transactions that committed.
+/// Brute force: true if the level is satisfied for some version order and some choice of which pending
+/// transactions committed.
 fn is_allowed(history: &History, level: Isolation) -> bool {
     let open: Vec<usize> =
         (0..history.records.len()).filter(|one| history.records[*one].returned.is_none()).collect();
@@ -304,7 +307,7 @@ fn is_allowed(history: &History, level: Isolation) -> bool {
                 })
             });
             let items: Vec<(usize, Text)> = items.collect();
-            // A transaction appends in its order.
+            // Keep only the permutations in which each transaction's appends stay in their original order.
             let keeps = |order: &Vec<(usize, Text)>| {
                 order.iter().enumerate().all(|(at, (by, item))| {
                     order[at..].iter().all(|(other, later)| other != by || later >= item)
@@ -364,7 +367,7 @@ fn levels_are_judged_as_defined() {
     for (_, name) in BASES {
         let count = |found| counts.get(&(*name, found)).copied().unwrap_or(0);
         assert!(count(Some(true)) > 100 && count(Some(false)) > 5, "{counts:#?}");
-        // Reads that contradict each other leave no order of versions to check.
+        // Read uncommitted is often undecided, because contradictory reads leave no version order to check.
         assert!(count(None) < if *name == "read-uncommitted" { 1_500 } else { 50 }, "{counts:#?}");
     }
 }
@@ -383,7 +386,8 @@ fn snapshots_that_follow_sessions_are_causal() {
     assert!(count > 100, "{count}");
 }
 
-/// A history that no graph is made of: it has a transfer of nothing.
+/// Adds a transfer of zero, which the dependency graph does not support, so that the checker must use
+/// the backtracking search.
 fn forcing_search(history: &History) -> History {
     let mut history = history.clone();
     let nothing = Step::Transfer("a".into(), "b".into(), 0);

@@ -1,8 +1,10 @@
-//! Registers, whose order of versions no read shows, against the same definitions as lists.
+//! Compares the isolation checker with the definitions on registers, whose reads do not reveal the
+//! version order.
 
 use super::*;
 
-/// The history as one of lists, given the order of versions: a read finds all values up to its own.
+/// Converts a history of registers into one of lists, given the version order: each read returns all
+/// versions up to the one that it saw.
 pub fn as_lists(history: &History, versions: [&[(usize, Text)]; 2]) -> History {
     let mut history = history.clone();
     for record in &mut history.records {
@@ -36,8 +38,8 @@ fn committed(client: usize, (call, returned): (usize, usize), steps: Vec<Step>) 
     }
 }
 
-/// Transactions of two clients in turn, each overlapping the next. `choose` says which keys each writes, and
-/// which versions it reads before.
+/// Builds `count` overlapping transactions of two alternating clients. `choose(n)` picks one of n
+/// alternatives for each write and read.
 fn chosen(count: usize, choose: &mut dyn FnMut(usize) -> usize) -> History {
     let writes: Vec<[bool; 2]> = (0..count).map(|_| KEYS.map(|_| choose(2) == 1)).collect();
     let records = (0..count).map(|at| {
@@ -56,11 +58,12 @@ fn chosen(count: usize, choose: &mut dyn FnMut(usize) -> usize) -> History {
     History { records: records.collect(), ..History::default() }
 }
 
-/// Compares all levels with their definitions; true if a verdict took the search over orders of versions.
+/// Asserts that the checker agrees with the definition of each level. Returns true if some verdict
+/// needed the search over version orders.
 fn compare(history: &History) -> bool {
     let transactions = Transactions::new(history).unwrap();
     let reaches = [Reach::Nothing, Reach::Session, Reach::Time];
-    // Read uncommitted does not order a write after the version that its transaction read.
+    // Skip read uncommitted, which does not order a write after the version that its transaction read.
     let levels = BASES[1..]
         .iter()
         .flat_map(|(base, _)| reaches.map(|reach| Isolation { base: *base, reach }));
@@ -95,9 +98,11 @@ fn compare(history: &History) -> bool {
     is_searched
 }
 
-/// Compares every history of so many transactions, and counts them.
+/// Compares checker and definitions on every generated history with this many transactions, and returns
+/// the number of histories.
 fn compare_all(transactions: usize) -> usize {
-    // An odometer: each choice with its number of alternatives.
+    // Enumerate all sequences of choices like an odometer; each digit is (current choice, number of
+    // alternatives).
     let (mut choices, mut count) = (Vec::new(), 0);
     loop {
         let mut at = 0;
@@ -129,14 +134,15 @@ mod long {
 #[test]
 fn drawn_histories_are_judged_as_defined() {
     let mut rng = Rng(1);
-    // With fewer reads, fewer histories break by their reads alone.
+    // Omit reads more often, so that fewer histories fail before the search for a version order is needed.
     let mut choose =
         |most: usize| if most > 2 && rng.below(3) == 0 { most - 1 } else { rng.below(most) };
     let searched = (0..500).filter(|number| compare(&chosen(3 + number % 2, &mut choose))).count();
     assert!(searched >= 5, "{searched}");
 }
 
-/// A store with snapshot isolation, whose snapshots are up to `lag` commits old. Ten calls overlap.
+/// A random history of a store with snapshot isolation, whose snapshots are up to `lag` commits old.
+/// About ten transactions overlap.
 fn snapshots(count: usize, lag: usize, seed: u64) -> History {
     let (mut rng, mut history) = (Rng(seed), History::default());
     let mut writers = vec![Vec::new(); 8];
