@@ -67,8 +67,8 @@ impl Op {
         self.outcome != Outcome::Refused && self.steps.iter().any(|step| step.effect.mutates())
     }
 
-    /// True for a completed read-only operation, which the search can place as soon as its result
-    /// matches the state.
+    /// True if the search can place the operation without branching once its result matches the state: a
+    /// completed read or refusal that is not the snapshot of a writing transaction.
     pub fn can_place_eagerly(&self) -> bool {
         self.required && !self.is_snapshot && !self.mutates()
     }

@@ -29,7 +29,7 @@ struct Access<'a> {
     by: usize,
     /// True if the access has a result that depends on the key's state, and so could be wrong.
     is_checked: bool,
-    /// True if the access may have changed the key.
+    /// True if the access may have written to the key. Dequeues and refused operations do not count.
     writes: bool,
     /// True if the access proves that a write happened: it is an acknowledged write, or it read a
     /// written value.

@@ -13,7 +13,7 @@ use crate::history::{Answer, Record};
 const CELLS: usize = 1000;
 /// The maximum number of rows in the miniature timeline; further clients share rows.
 const ROWS_MAX: usize = 12;
-/// The minimum width in cells of an operation that is part of a violation, so that it stays visible.
+/// The minimum width, out of `CELLS`, of a violating operation's stroke in the miniature timeline.
 const CULPRIT_CELLS: usize = 4;
 /// A violation's operations get a separate timeline only if there are at most this many.
 const CULPRITS_MAX: usize = 60;

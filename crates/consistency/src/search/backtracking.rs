@@ -417,8 +417,8 @@ impl Search {
     }
 }
 
-/// Counts the unplaced reads and writes of each value, so that the search never overwrites a value that
-/// a read still needs.
+/// Counts the unplaced reads and writes of each value, so that the search does not overwrite a value that a
+/// read still needs and no remaining write can restore.
 struct ValueCounts {
     /// For each key, its offset in `readers` and `writers`; `NONE` for keys that are not counted, such
     /// as those with appends.

@@ -181,7 +181,8 @@ pub(super) fn to_finding(
     let readers =
         cycle.iter().filter(|hop| !observed.transactions[hop.from as usize].writes).count();
     let mut excludes = Isolation::excluded(anomaly, reach, readers);
-    // A transaction that misses a write of its direct predecessor also violates read atomic.
+    // A transaction that misses a write of its direct predecessor also violates read atomic, unless the
+    // edge from that predecessor is write-write.
     if anomaly == Anomaly::GSingle
         && cycle.len() == 2
         && cycle.iter().all(|hop| hop.kind != Kind::Write)
