@@ -196,7 +196,7 @@ pub(super) fn sentence(
             let rest = Phrase::list(rest);
             phrase!(
                 "no order that client {0} could have seen explains that {1} and {2}.",
-                viewer,
+                client_id(history, viewer),
                 rest,
                 *last
             )

@@ -531,3 +531,15 @@ fn a_long_history_of_snapshots_is_causal_without_a_search() {
     }
     assert_eq!(checker.strongest().unwrap().holding, ["strong-snapshot-isolation"]);
 }
+
+#[test]
+fn an_explanation_names_the_client_whose_view_fails() {
+    let text = r#"
+{"client":"Ann","call":0,"return":3,"do":"transaction","steps":[["read","x",null],["read","y","1"]]}
+{"client":"Bob","call":1,"return":2,"do":"transaction","steps":[["write","x","1"],["write","y","1"]]}"#;
+    let file = consistency::formats::read(text, None, None).unwrap();
+    let verdict =
+        consistency::judge(&file.history, file.object, Model::MonotonicReads, Limits::default());
+    let consistency::Verdict::Violated(violation) = verdict else { panic!("{verdict:?}") };
+    assert!(violation.explanation.contains("client Ann could have seen"), "{violation:?}");
+}
