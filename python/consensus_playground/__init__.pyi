@@ -73,8 +73,8 @@ def budget(
 def fairness(**actions: Literal["none", "weak", "strong"]) -> None:
     """Declares the fairness of actions, by their names without `action_`. The default is weak."""
 
-def settings(**defaults: int) -> Any:
-    """Declares numbers that a scenario can set. `a, b = settings(a=1, b=2)` also defines them for an editor."""
+def settings(**defaults: int | list[str]) -> Any:
+    """Declares numbers or options for scenarios to set. `a, b = settings(a=1, b=2)` defines them for an editor."""
 
 def tolerates(*, crash: int | str = ..., disk_loss: int | str = ..., clock_skew: int | str = ...) -> None:
     """Declares the fault model of a sweep."""

@@ -38,6 +38,18 @@ fn find(text: &str, most: usize) -> Option<&'static str> {
     }
 }
 
+/// A list of words, kept once: the editor reads the same source code again after every keystroke.
+pub(crate) fn words(texts: &[impl AsRef<str>]) -> &'static [&'static str] {
+    static LISTS: Mutex<Vec<&[&str]>> = Mutex::new(Vec::new());
+    let list: Vec<&str> = texts.iter().map(|text| word(text.as_ref())).collect();
+    let mut lists = LISTS.lock().unwrap_or_else(PoisonError::into_inner);
+    let place = lists.iter().position(|known| *known == list).unwrap_or_else(|| {
+        lists.push(list.leak());
+        lists.len() - 1
+    });
+    lists[place]
+}
+
 /// The lists of a sheet that is about to be kept.
 pub struct Lists {
     pub messages: Vec<MessageKind>,

@@ -73,6 +73,8 @@ pub struct Program {
     pub is_randomised: bool,
     /// The numbers that can be set.
     pub settings: Vec<(Arc<str>, i64)>,
+    /// The result of [`Program::setting_options`] for each setting.
+    setting_options: Vec<Vec<Arc<str>>>,
     /// The fields that the text names as role, period, log, badge or cut, or as holding nodes.
     pub shown: Vec<(Arc<str>, Arc<str>)>,
     show_calls: Vec<show::Call>,
@@ -213,6 +215,11 @@ impl Program {
             Some((_, Value::Text(text))) => Some(text),
             _ => None,
         }
+    }
+
+    /// The names among which a setting chooses by index; empty if the setting is a number.
+    pub fn setting_options(&self, place: usize) -> &[Arc<str>] {
+        self.setting_options.get(place).map_or(&[], Vec::as_slice)
     }
 
     /// The place of a setting's value among the constants, which begin with the settings.

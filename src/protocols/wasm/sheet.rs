@@ -146,7 +146,7 @@ fn setting(setting: &wire::Setting) -> Result<Setting, Phrase> {
         }
         wire::SettingRange::Choice(words) if !words.is_empty() => {
             check_names(&setting.name, words.iter().collect())?;
-            (0, SettingRange::Choice(Vec::leak(words.iter().map(|it| word(it)).collect())))
+            (0, SettingRange::Choice(interned::words(words)))
         }
         _ => return Err(phrase!("{0}: expected at least one choice", setting.name)),
     };

@@ -73,8 +73,10 @@ pub fn of(
             .chain(program.design().has_asserts.then_some(ASSERTIONS))
             .chain([NO_FAILURE])
             .collect(),
-        settings: (program.settings.iter())
-            .map(|(name, value)| setting(name, *value, source))
+        settings: (program.settings.iter().enumerate())
+            .map(|(place, (name, value))| {
+                setting(name, *value, program.setting_options(place), source)
+            })
             .collect(),
         operations,
     };
@@ -166,7 +168,7 @@ fn rule(name: &str, source: &str) -> Rule {
     Rule { id: word(name), source: "", text: word(&text), without: word(&without), protects: &[] }
 }
 
-fn setting(name: &str, value: i64, source: &str) -> Setting {
+fn setting(name: &str, value: i64, options: &[std::sync::Arc<str>], source: &str) -> Setting {
     let is_given = |code: &str| is_word_in(name, code) && code.contains('=');
     let words = comment(source, is_given);
     let text = if words.is_empty() { said(name) } else { words };
@@ -175,6 +177,9 @@ fn setting(name: &str, value: i64, source: &str) -> Setting {
         id: word(&id(name)),
         text: word(&text),
         default,
-        range: SettingRange::Number(0, SETTING_MAX),
+        range: match options {
+            [] => SettingRange::Number(0, SETTING_MAX),
+            _ => SettingRange::Choice(interned::words(options)),
+        },
     }
 }

@@ -9,8 +9,10 @@ use crate::parse::{Class, DECLARATIONS, DESIGN_DECLARATIONS, FieldDefault, Line,
 use crate::problem::{Checked, Problems, Spot, problem};
 use crate::resolve::{Known, Signature, resolve};
 use crate::tree::{Builtin, Expression, Function, Name, Place, Statement};
-use crate::value::{Graph, Value};
+use crate::value::{Graph, Object, Value};
 use stdx::worded;
+
+const SETTING_OPTIONS_MAX: usize = 60;
 
 const START: Spot = Spot { line: 1, column: 1 };
 
@@ -109,6 +111,7 @@ impl Program {
             goals: Vec::new(),
             rules: Vec::new(),
             settings: Vec::new(),
+            setting_options: Vec::new(),
             shown: Vec::new(),
             show_calls: Vec::new(),
             functions: Vec::new(),
@@ -250,9 +253,15 @@ impl Program {
     fn compute(&mut self, place: usize, name: &Name) -> Checked<()> {
         let Some(computed) = &self.computed[place] else { return Ok(()) };
         let graph = self.outside(&computed.function)?;
-        let value = graph.roots[0].clone();
+        let mut value = graph.roots[0].clone();
         match (&value, self.settings.get_mut(place)) {
             (Value::Int(number), Some(setting)) => setting.1 = *number,
+            (Value::Object(_), Some(_)) => {
+                let options = setting_options(&graph, name)?;
+                value = Value::Text(Arc::clone(&options[0]));
+                self.setting_options.resize(self.settings.len(), Vec::new());
+                self.setting_options[place] = options;
+            }
             (_, Some(_)) => {
                 return problem(
                     name.spot,
@@ -267,6 +276,42 @@ impl Program {
         self.computed[place] = kept.map(|it| Computed { usual: Some(graph), ..it });
         Ok(())
     }
+}
+
+/// The options of a setting such as `mode = ["fast", "safe"]`. Each must be one word of a scenario.
+fn setting_options(graph: &Graph, setting: &Name) -> Checked<Vec<Arc<str>>> {
+    let items = match &graph.objects[..] {
+        [only] => {
+            if let Object::List(items) = &**only {
+                &items[..]
+            } else {
+                &[]
+            }
+        }
+        _ => &[],
+    };
+    let is_word = |text: &str| {
+        !text.is_empty() && text.bytes().all(|it| it.is_ascii_alphanumeric() || b"-_".contains(&it))
+    };
+    let mut options = Vec::new();
+    for item in items.iter().take(SETTING_OPTIONS_MAX) {
+        if let Value::Text(text) = item
+            && is_word(text)
+            && !options.contains(text)
+        {
+            options.push(Arc::clone(text));
+        }
+    }
+    if options.is_empty() || options.len() < items.len() {
+        let text = worded!(
+            "expected a whole number for the setting “{0}”, or a list of 1 to {1} different names \
+             of letters, digits, “-” and “_”",
+            setting.text,
+            SETTING_OPTIONS_MAX
+        );
+        return problem(setting.spot, text);
+    }
+    Ok(options)
 }
 
 fn places(kind: &[u16], names: usize) -> Vec<u16> {

@@ -64,7 +64,10 @@ impl<O: Observer> Run<'_, O> {
     pub fn constant(&mut self, place: usize, spot: Spot) -> Checked<Value> {
         let program = self.program;
         match (self.surroundings.settings.get(place), &program.computed[place]) {
-            (Some(number), _) if place < program.settings.len() => Ok(Value::Int(*number)),
+            (Some(number), _) if place < program.settings.len() => {
+                let option = program.setting_options(place).get(*number as usize);
+                Ok(option.cloned().map_or(Value::Int(*number), Value::Text))
+            }
             (_, None) => Ok(program.constants[place].1.clone()),
             (_, Some(computed)) => self.computed(place, computed, spot),
         }
