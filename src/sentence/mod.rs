@@ -14,6 +14,7 @@ pub(crate) mod upcoming;
 pub(crate) use handler::choice;
 
 use crate::model::action::ActionKind;
+use crate::model::command::Command;
 use crate::model::ids::{MessageId, RuleSet};
 use crate::protocol::Answer;
 use crate::protocol::wording::{Form, NodeStep, Wording, quoted};
@@ -103,6 +104,8 @@ impl WordedStep<'_> {
                 handler::is_significant(self.transition, step, self.wording.as_ref())
             }
             (_, ActionKind::Wait) => false,
+            // The step that uses the choice tells its effect.
+            (_, kind) if matches!(Command::of(kind), Some(Command::Choice(_))) => false,
             // A crashed or isolated node loses every heartbeat.
             (_, ActionKind::Drop(id)) => {
                 before.message(*id).is_some_and(|it| !it.lost || it.from.node().is_none())
