@@ -9,12 +9,15 @@ use consistency::{Answer, History};
 use crate::model::schedule::{ScheduleStep, StepKind};
 
 /// `from` must precede `to`. Both are indices of records, since a retried transaction keeps its number.
-#[derive(Clone, Copy, PartialEq)]
+#[derive(Clone, Copy)]
 pub(crate) struct Edge<'a> {
     pub from: usize,
     pub to: usize,
     pub kind: Kind,
     pub key: &'a str,
+    /// The index of the earliest read of a wr edge, the latest read of an rw edge, or the earliest
+    /// overwrite of a ww edge.
+    pub step: usize,
 }
 
 #[derive(Default)]
@@ -71,19 +74,29 @@ impl<'a> Dependencies<'a> {
                     graph.has_unknown_source = true;
                     continue;
                 }
-                graph.add(Edge { from: writer.unwrap_or(own), to: own, kind: Kind::Read, key });
+                graph.add(Edge {
+                    from: writer.unwrap_or(own),
+                    to: own,
+                    kind: Kind::Read,
+                    key,
+                    step: at,
+                });
                 (source, Kind::Anti)
             };
-            for to in writes.iter().filter(|it| Some(**it) > version).filter_map(|it| owners[*it]) {
-                graph.add(Edge { from: own, to, kind, key });
+            for later in writes.iter().copied().filter(|it| Some(*it) > version) {
+                let step = if kind == Kind::Write { later } else { at };
+                graph.add(Edge { from: own, to: owners[later].unwrap_or(own), kind, key, step });
             }
         }
         graph
     }
 
     fn add(&mut self, edge: Edge<'a>) {
-        if edge.from != edge.to && !self.edges.contains(&edge) {
-            self.edges.push(edge);
+        let identity = |it: &Edge<'a>| (it.from, it.to, it.kind, it.key);
+        match self.edges.iter_mut().find(|it| identity(it) == identity(&edge)) {
+            Some(known) if edge.kind == Kind::Anti => known.step = edge.step,
+            None if edge.from != edge.to => self.edges.push(edge),
+            _ => {}
         }
     }
 

@@ -36,7 +36,7 @@ pub fn from_world(world: &crate::world::World) -> Result<(History, Object), &'st
     let Some(schedule) = records.is_empty().then(|| world.schedule()).flatten() else {
         return from_run(records, &world.past());
     };
-    let history = super::version_order::history_of(&schedule?.steps);
+    let history = super::version_order::history_of(&super::predicates::as_items(&schedule?.steps));
     if history.records.is_empty() {
         return Err("no client has sent a request");
     }

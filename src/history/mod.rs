@@ -4,6 +4,7 @@
 pub(crate) mod dependencies;
 mod judge;
 mod lazy_judge;
+pub(crate) mod predicates;
 pub mod promise;
 mod schedule;
 mod version_order;

@@ -13,7 +13,7 @@ pub(crate) fn from_schedule(steps: &[ScheduleStep]) -> History {
             history.initial.extend(value.map(|value| (key, value)));
             continue;
         }
-        if step.kind == StepKind::Skip {
+        if matches!(step.kind, StepKind::Skip | StepKind::Statement) {
             continue;
         }
         if history.name(client).is_none() {

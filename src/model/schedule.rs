@@ -16,8 +16,31 @@ pub(crate) struct Schedule {
     pub titles: Vec<String>,
     /// The name of a number that the application cares about, and that number.
     pub gauge: Vec<Cell>,
-    /// The place of the setting that selects an isolation level, and the name of each value.
-    pub levels: Option<(usize, Vec<String>)>,
+    /// The index of the setting that selects an isolation level, and the name of each value.
+    pub levels: Option<(usize, Vec<LevelName>)>,
+    pub tests: Vec<AnomalyTest>,
+}
+
+#[derive(Clone, Debug, Serialize)]
+pub(crate) struct LevelName {
+    /// Such as a database; may be empty.
+    pub family: String,
+    pub name: String,
+}
+
+/// A run that provokes an anomaly.
+#[derive(Clone, Debug)]
+#[cfg_attr(
+    not(any(test, target_arch = "wasm32")),
+    expect(dead_code, reason = "only the page runs these tests")
+)]
+pub(crate) struct AnomalyTest {
+    /// Hermitage's abbreviation, such as `G1a`.
+    pub anomaly: String,
+    /// The index of the setting that selects the transactions, and its value.
+    pub setting: (usize, u32),
+    /// The index of each action of the run.
+    pub actions: Vec<u8>,
 }
 
 #[derive(Clone, Debug)]
@@ -25,9 +48,15 @@ pub(crate) struct ScheduleStep {
     /// From 1; the writes of T0 are the initial values.
     pub transaction: u8,
     pub kind: StepKind,
+    /// The row, or the text of a statement.
     pub key: String,
-    /// What is read or written, the mode of a lock, or the reason for an abort.
+    /// The value read or written (empty for an absent row), the mode of a lock, the awaited transaction,
+    /// the reason for an abort, or the result of a statement.
     pub value: String,
+    /// The transaction whose version a read saw. Without it, the value must identify the version.
+    pub writer: Option<u8>,
+    /// Present for a *miss*, a read of a row that failed a predicate: the values that would have matched.
+    pub matching: Option<Vec<String>>,
 }
 
 /// What a transaction does in a step.
@@ -48,6 +77,9 @@ pub(crate) enum StepKind {
     Abort,
     /// A statement has no effect.
     Skip,
+    /// A statement starts or resumes. The steps up to the next statement belong to it.
+    #[cfg_attr(test, ts(skip))]
+    Statement,
 }
 
 impl StepKind {
@@ -55,7 +87,8 @@ impl StepKind {
         Some(match word {
             "begin" => StepKind::Begin,
             "snapshot" => StepKind::Snapshot,
-            "read" => StepKind::Read,
+            "statement" => StepKind::Statement,
+            "read" | "miss" => StepKind::Read,
             "write" => StepKind::Write,
             "lock" => StepKind::Lock,
             "wait" => StepKind::Wait,

@@ -2545,7 +2545,7 @@ fresh: number,
 };
 
 /**
- * A schedule, ready to be drawn. Columns are places in `steps`, counted from 1.
+ * A schedule, ready to be drawn. A column is a step, or a whole statement of SQL, counted from 1.
  */
 export type VersionsView = { titles: Array<string>, keys: Array<string>, steps: Array<DrawnStep>,
 /**

@@ -36,3 +36,19 @@ test("an embed switches the level by keyboard, in Chinese, before the row of act
   release();
   calm();
 });
+
+test("the table of anomalies opens a cell's run, and the user's run at a level that the figure does not show", async () => {
+  const query = "?lang=en&scenario=written/sql-isolation-repeatable-read&at=6";
+  const { page, calm } = await open(browser, server.address, query, STILL);
+  await button(page, "MySQL repeatable read: lost update", true).waitFor();
+  await button(page, "PostgreSQL repeatable read: T2 aborts", false).waitFor();
+  await button(page, "All levels, anomalies…").click();
+  await button(page, "Textbook serializable SI").click();
+  await button(page, "Textbook serializable SI: T2 aborts", true).waitFor();
+  await button(page, "All levels, anomalies…").press("Enter");
+  await button(page, "MySQL repeatable read, PMP: occurs only if the reader also writes").click();
+  await button(page, "MySQL repeatable read: phantom", true).waitFor();
+  await button(page, "Undo").click();
+  await button(page, "Textbook serializable SI: T2 aborts", true).waitFor();
+  calm();
+});

@@ -117,7 +117,7 @@ const EXPERIMENTS = {
   Databases({ run }) {
     const { levels, level } = run.versions();
     assert.notEqual(levels[level].state, "bad");
-    assert.match(levels.find(({ text }) => text === "snapshot isolation").note, /write skew/);
+    assert.match(levels.find(({ text }) => text === "repeatable read").note, /write skew/);
   },
   "File systems"({ act, play, violated }) {
     act("pause", 2);

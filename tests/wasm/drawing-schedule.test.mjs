@@ -11,7 +11,7 @@ test("every step of a schedule is legible at any width, in both languages", asyn
   let state = 62;
   const below = (bound) => (state = (state * 48271) % 2147483647) % bound;
   const found = [];
-  for (const id of ids.filter((name) => name.startsWith("written/isolation-"))) {
+  for (const id of ids.filter((name) => /^written\/(sql-)?isolation-/.test(name))) {
     const english = openPlayground(id);
     for (const playground of [english, await inChinese(english)])
       for (let step = 0; step <= english.cursor().length; step++) {
@@ -26,7 +26,8 @@ test("every step of a schedule is legible at any width, in both languages", asyn
           [320 + below(1600), 340 + below(400)],
         ]) {
           const drawn = draw(playground, size, { frame });
-          assert.ok(drawn.isComplete);
+          assert.ok(!drawn.isFallback);
+          assert.equal(drawn.isComplete, !textsOf(withRole(drawn.scene, "text")).some((text) => text.startsWith("↑")));
           const mayTruncate = ![LAPTOP, PHONE, ...OTHER_SIZES].includes(size);
           found.push(...faults(drawn, { mayTruncate }).map((fault) => `${id} at ${step}, ${size}: ${fault}`));
         }

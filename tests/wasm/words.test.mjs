@@ -262,6 +262,7 @@ test("every sentence of every scenario is said in Chinese, with nothing left of 
     hear("lanes", playground.lanes(64, 0, 0));
     hear("spaceTime", playground.spaceTime(64, -1, 0));
     hear("versions", playground.versions());
+    if (playground.atEnd()) hear("levelRow", playground.levelRow(4));
     hear("transcript", playground.transcript(0, length));
     for (const words of seen) heard.add(words);
     playground.free();
@@ -296,7 +297,7 @@ test("templates have the same holes on both sides, and nothing stands in a table
   const sources = ["src/", "crates/", "modules/", "www/", "course/", "examples/protocols/"]
     .flatMap((folder) =>
       readdirSync(new URL(folder, root), { recursive: true })
-        .filter((name) => folder === "course/" || /\.(rs|js)$|texts.*\.py$/.test(name))
+        .filter((name) => folder === "course/" || /\.(rs|js|py)$/.test(name))
         .map((name) => String(read(`${folder}${name}`))),
     )
     .map((source) => source.replace(/\\\n\s*/g, "").replaceAll("\\u{b7}", "·"));

@@ -95,6 +95,8 @@ export const FOR_PEOPLE = {
   versions: [
     "titles",
     "keys",
+    "families",
+    "statements.result",
     "steps.text",
     "versions.text",
     "verdict.name",
@@ -102,6 +104,7 @@ export const FOR_PEOPLE = {
     "verdict.why",
     ...["gauge", "levels", "verdict.edges"].flatMap((name) => within(name, CELL)),
   ],
+  levelRow: ["level.family", "level.name", "verdict.name", "cells.title", "cells.outcome"],
   inspect: [...within("now", VIEW), ...within("before", VIEW)],
   label: ["short", "fields.name", "fields.value"],
   last: ["text"],

@@ -19,4 +19,15 @@ export default {
   "versions.interrupted": "interrupted",
   "versions.none": "no anomaly committed",
   "versions.serializable": "serializable",
+  "versions.waitsFor": "waits for {holders}",
+  "versions.takesSnapshot": "takes a snapshot",
+  "versions.allLevels": "All levels,",
+  "versions.allAnomalies": "anomalies…",
+  "versions.table": "Anomalies by isolation level",
+  "versions.thisRun": "This run",
+  "versions.earlier": "↑ {count} more in earlier steps",
+  "versions.back": "Back to the run before",
+  "versions.close": "Close",
+  "versions.legend":
+    "Each cell is a run with the present rules, and opens that run. ✓ prevented · ✗ occurs · R/O prevented only if the reader does not write · ? the run does not finish. A level’s name opens your own run at that level.",
 };

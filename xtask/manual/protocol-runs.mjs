@@ -7,7 +7,7 @@ import { subjectPage } from "./links.mjs";
 
 // Optimising the core would take several times as long as these short runs do.
 setFlagsFromString("--no-wasm-dynamic-tiering --no-wasm-tier-up");
-export const { Playground, addModule } = await import("../../pkg/node.js");
+export const { Playground, addModule, shortenLink } = await import("../../pkg/node.js");
 
 /**
  * @typedef {import("../../src/page/types.js").Sheet} Descriptor

@@ -1,5 +1,6 @@
 // The generated part of each protocol's page: its guarantees, rules, settings and runs.
 import { posix } from "node:path";
+import { anomalyTable } from "./anomalies.mjs";
 import { withGenerated } from "./generated.mjs";
 import { preventedRun, protocols } from "./protocol-runs.mjs";
 
@@ -74,7 +75,10 @@ function pageOf(protocol) {
   const handwritten = withGenerated(protocol.page, "protocols", "");
   const blocks = [...guarantees(protocol), ...rules(protocol), ...settings(protocol)];
   blocks.push(...moreRuns(protocol, handwritten + blocks.join()));
-  return withGenerated(protocol.page, "protocols", blocks.join("\n\n"));
+  const page = withGenerated(protocol.page, "protocols", blocks.join("\n\n"));
+  if (!page.includes("generated: anomalies")) return page;
+  const [head, ...rows] = anomalyTable(protocol.scenarios[0].text);
+  return withGenerated(protocol.page, "anomalies", table(head, rows), page);
 }
 
 /** @returns {Promise<Map<string, string>>} the text of each page, by its path from the root */

@@ -124,6 +124,7 @@ const PARTS: &[Part] = &[
             "judging_picture",
             "judging_pictureMarkup",
             "playground_history",
+            "playground_levelRow",
             "playground_versions",
         ],
     },

@@ -1,22 +1,26 @@
 //! The figure of transactions on a multi-version store, and the same interleaving at each isolation level.
 
+mod anomalies;
 #[cfg(test)]
 mod every_schedule;
+mod levels;
+#[cfg(test)]
+mod sql_tests;
 #[cfg(test)]
 mod tests;
 mod verdict;
 
 use serde::Serialize;
 
-use super::{ANSWER_WORK_MAX, Session, SessionError};
+use super::Session;
 use crate::model::figure::{Cell, CellState};
 use crate::model::schedule::{Schedule, ScheduleStep, StepKind};
-use crate::scenario::Step;
-use crate::timeline::Moment;
-use crate::world::World;
 use verdict::ScheduleVerdict;
 
-/// A schedule, ready to be drawn. Columns are places in `steps`, counted from 1.
+/// The figure shows the levels in groups of this size.
+const LEVELS_SHOWN: usize = 6;
+
+/// A schedule, ready to be drawn. A column is a step, or a whole statement of SQL, counted from 1.
 #[derive(Clone, Debug, Default, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub(crate) struct VersionsView {
@@ -36,6 +40,30 @@ pub(crate) struct VersionsView {
     /// True if the verdict's class adds something to its name. Only the page reads this field.
     #[cfg_attr(test, ts(skip))]
     classified: bool,
+    /// Absent if the schedule has no statements. Only the page reads this field and the following ones.
+    #[cfg_attr(test, ts(skip))]
+    statements: Option<Vec<DrawnStatement>>,
+    /// The family of each of `levels`.
+    #[cfg_attr(test, ts(skip))]
+    families: Vec<String>,
+    /// The setting's value for the first of `levels`.
+    #[cfg_attr(test, ts(skip))]
+    #[serde(rename = "firstLevel")]
+    first_level: usize,
+    /// True if the table of levels shows more than the figure does.
+    #[cfg_attr(test, ts(skip))]
+    #[serde(rename = "hasTable")]
+    has_table: bool,
+}
+
+#[derive(Clone, Debug, Serialize)]
+struct DrawnStatement {
+    transaction: u8,
+    text: String,
+    /// The result, or else the value of the statement's last step.
+    result: String,
+    /// The kind of the last step of a statement without a result, such as a wait or an abort.
+    ending: Option<StepKind>,
 }
 
 #[derive(Clone, Debug, Serialize)]
@@ -49,6 +77,12 @@ pub(crate) struct DrawnStep {
     writer: u8,
     /// True for a read of another version than the newest.
     old: bool,
+    /// Only the page reads this field and the next.
+    #[cfg_attr(test, ts(skip))]
+    column: usize,
+    /// True for a read of a row that fails the statement's predicate.
+    #[cfg_attr(test, ts(skip))]
+    missed: bool,
 }
 
 /// A version or a lock of one row, between two columns.
@@ -69,8 +103,27 @@ pub(crate) struct Stretch {
 impl VersionsView {
     fn of(schedule: &Schedule) -> Self {
         let mut view = VersionsView::default();
-        schedule.steps.iter().for_each(|step| view.add(step));
+        for step in &schedule.steps {
+            match step.kind {
+                StepKind::Statement => view.add_statement(step),
+                _ => view.add(step),
+            }
+        }
         view
+    }
+
+    fn add_statement(&mut self, step: &ScheduleStep) {
+        let statements = self.statements.get_or_insert_default();
+        if step.transaction > 0 {
+            let (text, result) = (step.key.clone(), step.value.clone());
+            statements.push(DrawnStatement {
+                transaction: step.transaction,
+                text,
+                result,
+                ending: None,
+            });
+        }
+        self.columns = statements.len();
     }
 
     fn add(&mut self, step: &ScheduleStep) {
@@ -79,7 +132,13 @@ impl VersionsView {
             self.keys.push(step.key.clone());
         }
         let key = self.keys.iter().position(|known| *known == step.key);
-        let from = self.steps.len() + usize::from(transaction > 0);
+        let is_column = self.statements.is_none() && transaction > 0;
+        let from = self.columns + usize::from(is_column);
+        if let Some([.., statement]) = self.statements.as_deref_mut()
+            && matches!(kind, StepKind::Wait | StepKind::Commit | StepKind::Abort | StepKind::Skip)
+        {
+            (statement.ending, statement.result) = (Some(kind), step.value.clone());
+        }
         let text = step.value.clone();
         let exclusive = kind == StepKind::Lock && text == "X";
         let stretch = |key, state| Stretch {
@@ -99,14 +158,26 @@ impl VersionsView {
             (StepKind::Write, Some(key)) => self.replace(stretch(key, CellState::Open)),
             (StepKind::Lock, Some(key)) => return self.locks.push(stretch(key, CellState::Locked)),
             (StepKind::Read, Some(key)) => {
-                let read = self.versions.iter().rfind(|it| it.key == key && it.text == text);
+                let mut same = self.versions.iter().filter(|it| it.key == key && it.text == text);
+                let read = same.rfind(|it| step.writer.is_none_or(|by| by == it.transaction));
                 (writer, old) = read.map_or((0, false), |it| (it.transaction, it.to.is_some()));
             }
             (StepKind::Commit | StepKind::Abort, _) => self.end(transaction, kind, from),
             _ => {}
         }
         if transaction > 0 {
-            self.steps.push(DrawnStep { transaction, kind, key, text, writer, old });
+            let missed = step.matching.is_some();
+            self.steps.push(DrawnStep {
+                transaction,
+                kind,
+                key,
+                text,
+                writer,
+                old,
+                column: from,
+                missed,
+            });
+            self.columns = from;
         }
     }
 
@@ -151,46 +222,35 @@ impl Session {
         let mut view = VersionsView::of(&schedule);
         let branch = self.timeline.cursor().branch;
         let last = self.timeline.world_at(branch, self.timeline.length(branch)).schedule();
-        view.columns = last.and_then(Result::ok).map_or(0, |it| VersionsView::of(&it).steps.len());
-        view.verdict = ScheduleVerdict::of(&schedule.steps);
-        view.classified = !["", &view.verdict.name].contains(&&*view.verdict.class);
-        if let Some((setting, names)) = schedule.levels {
-            view.level = self.world().config().settings[setting];
-            for (level, name) in (0..).zip(names) {
-                let other =
-                    self.world_with(setting, level).and_then(|world| world.schedule()?.ok());
-                let verdict = other.map(|it| ScheduleVerdict::of(&it.steps)).unwrap_or_default();
-                view.levels.push(Cell { note: verdict.name, ..Cell::new(name, 0, verdict.state) });
+        view.columns = last.and_then(Result::ok).map_or(0, |it| VersionsView::of(&it).columns);
+        let tested = self.tested_anomaly(&schedule);
+        let (verdict, occurs) = ScheduleVerdict::with_test(&schedule.steps, tested);
+        view.classified = !["", &verdict.name].contains(&&*verdict.class);
+        if let Some((setting, names)) = &schedule.levels {
+            let level = self.world().config().settings[*setting] as usize;
+            view.first_level =
+                level.min(names.len().saturating_sub(1)) / LEVELS_SHOWN * LEVELS_SHOWN;
+            view.level = (level - view.first_level) as u32;
+            view.has_table = names.len() > LEVELS_SHOWN || !schedule.tests.is_empty();
+            for (level, name) in (0..).zip(names).skip(view.first_level).take(LEVELS_SHOWN) {
+                let verdict = self.verdict_at(*setting, level, tested);
+                view.levels.push(Cell {
+                    note: verdict.name,
+                    ..Cell::new(name.name.clone(), 0, verdict.state)
+                });
+                view.families.push(name.family.clone());
             }
         }
-        Some(VersionsView { titles: schedule.titles, gauge: schedule.gauge, ..view })
-    }
-
-    /// The world after the same actions with another value of a setting, if they are possible and cheap.
-    fn world_with(&self, setting: usize, value: u32) -> Option<World> {
-        let (scenario, cursor) = (self.timeline.scenario(), self.timeline.cursor());
-        let mut config = scenario.config.clone();
-        config.settings[setting] = value;
-        let mut world = scenario.entry().world(config).ok()?;
-        for index in 0..cursor.index {
-            let action = self.timeline.action(cursor.branch, index);
-            world.apply(action.filter(|_| world.work() < ANSWER_WORK_MAX)?).ok()?;
-        }
-        Some(world)
-    }
-
-    /// The text of the present branch at another level, without the narration, which would be false there.
-    pub(super) fn at_level(&self, level: &str) -> Result<String, SessionError> {
-        let levels = self.world().schedule().and_then(|it| it.ok()?.levels);
-        let (Some((setting, _)), Ok(level)) = (levels, level.parse()) else {
-            return Err(SessionError::request(format!("there is no isolation level “{level}”")));
+        let gauge = match anomalies::title(tested) {
+            Some(title) if schedule.gauge.is_empty() => vec![
+                Cell::new(title.into(), 0, occurs),
+                Cell {
+                    note: levels::outcome(occurs).to_owned(),
+                    ..Cell::new(tested.into(), 0, occurs)
+                },
+            ],
+            _ => schedule.gauge,
         };
-        let Moment { branch, index } = self.timeline.cursor();
-        let mut scenario =
-            self.timeline.export(Moment { branch, index: self.timeline.length(branch) });
-        scenario.steps.retain(|step| !matches!(step, Step::Note(..) | Step::Expect(_)));
-        scenario.config.settings[setting] = level;
-        scenario.open_at = index;
-        Ok(self.text_of(&scenario))
+        Some(VersionsView { titles: schedule.titles, gauge, verdict, ..view })
     }
 }

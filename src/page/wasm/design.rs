@@ -40,6 +40,12 @@ impl Playground {
         plain(&self.session.versions())
     }
 
+    /// One level's row in the table of anomalies; null after the last. It is no part of the package's API.
+    #[wasm_bindgen(js_name = levelRow, skip_typescript)]
+    pub fn level_row(&self, level: u32) -> Result<JsValue, JsValue> {
+        plain(&self.session.level_row(level))
+    }
+
     /// The loop of a liveness counterexample.
     #[wasm_bindgen(unchecked_return_type = "Lasso | null")]
     pub fn lasso(&self) -> Result<JsValue, JsValue> {

@@ -36,7 +36,7 @@ pub const EXAMPLES: &[(&str, &str)] = &[
     ("zab", source!("zab.py")),
     ("pbft-log", source!("pbft_log.py")),
     ("chained-hotstuff", source!("chained_hotstuff.py")),
-    ("isolation", source!("isolation.py")),
+    ("sql-isolation", source!("sql_isolation.py")),
     ("exactly-once", source!("exactly_once.py")),
 ];
 
@@ -54,6 +54,7 @@ pub const UNLISTED: &[(&str, &str)] = &[
     ("pbft", source!("unlisted/pbft.py")),
     ("hotstuff", source!("unlisted/hotstuff.py")),
     ("failover", source!("unlisted/failover.py")),
+    ("isolation", source!("unlisted/isolation.py")),
 ];
 
 /// Designs to start from. Each declares its cluster and budget, and fails without any of its rules.

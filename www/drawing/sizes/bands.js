@@ -94,6 +94,18 @@ export const SCHEDULE = {
   /** Distances along the time axis: the end of a lane's head, a row's name and start, and the first column. */
   horizontal: { headEm: 8, rowNameEm: 2.4, rowStartEm: 4.8, startEm: 9, minPitchEm: 4.1 },
   vertical: { headEm: 3.2, rowNameEm: 2.45, rowStartEm: 3.2, startEm: 4.8, minPitchEm: 1.45 },
+  /** With statements: the width of a row of the store and of the gutter for its locks, and the height of a statement. */
+  statements: {
+    wide: { rowEm: 5.5, minStoreEm: 14, gutter: 24, minPitchEm: 1.5 },
+    narrow: { rowEm: 2.8, minStoreEm: 7, gutter: 10, minPitchEm: 2.3 },
+    maxRows: 5,
+    minColumns: 7,
+    maxGrownColumns: 12,
+  },
+  /** The width of a statement's tag, the height of the names of the levels' families, and the table's button. */
+  tagEm: 2,
+  familyHeight: 16,
+  tableButtonEm: 6.5,
   /** The part of the chart beside the store that one transaction gets. */
   laneShare: 0.27,
   maxLaneEm: 6.5,

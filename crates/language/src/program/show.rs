@@ -21,14 +21,15 @@ const DRAWN: [&str; 20] = [
 const ON_LANES: [&str; 9] =
     ["stamp", "vector", "note", "span", "during", "phase", "quorums", "coins", "main"];
 /// The words for transactions on a multi-version store.
-const OF_VERSIONS: [&str; 5] = ["schedule", "titles", "gauge", "levels", "setting"];
+const OF_VERSIONS: [&str; 6] = ["schedule", "titles", "gauge", "levels", "anomalies", "setting"];
 const ARRANGEMENTS: [&str; 7] = ["circle", "rows", "tiers", "line", "ring", "lanes", "versions"];
 /// A word, and those of which the same call must have one.
-const COMPANIONS: [(&str, &[&str]); 17] = [
+const COMPANIONS: [(&str, &[&str]); 18] = [
     ("titles", &["schedule"]),
     ("gauge", &["schedule"]),
     ("levels", &["setting"]),
-    ("setting", &["levels"]),
+    ("anomalies", &["setting"]),
+    ("setting", &["levels", "anomalies"]),
     ("apart", &["arrange"]),
     ("order", &["arrange"]),
     ("ticks", &["arrange"]),

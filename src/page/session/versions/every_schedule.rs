@@ -5,10 +5,11 @@ use std::collections::BTreeSet;
 use consistency::Model;
 
 use super::tests::{after, start};
-use super::{CellState, ScheduleStep, ScheduleVerdict, StepKind, World};
+use super::{CellState, ScheduleStep, ScheduleVerdict, StepKind};
 use crate::history::judge_run;
 use crate::model::command::Command;
 use crate::model::ids::NodeId;
+use crate::world::World;
 
 const READ_X: u16 = 0;
 const WRITE_X: u16 = 2;

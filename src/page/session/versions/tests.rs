@@ -9,6 +9,7 @@ use crate::model::command::Command;
 use crate::model::ids::NodeId;
 use crate::scenario::presets;
 use crate::scenario::text;
+use crate::world::World;
 
 pub(super) fn start(header: &str) -> World {
     let scenario = text::parse(&format!("protocol written isolation\n{header}\n")).unwrap();
@@ -134,8 +135,9 @@ fn a_malformed_or_empty_schedule_gets_no_verdict() {
     }
 }
 
-/// The verdict on steps such as `w1 x 5`, `r2 x 5`, `c1` and `a2`.
-fn verdict_on(text: &str) -> ScheduleVerdict {
+/// Parses steps such as `w1 x 5`, `r2 x 5`, `c1` and `a2`. A read may add its writer, and then a value that
+/// would have matched.
+pub(super) fn steps_of(text: &str) -> Vec<ScheduleStep> {
     use StepKind::{Abort, Commit, Read, Write};
     let step = |text: &str| {
         let word = |index| text.split(' ').nth(index).unwrap_or_default().to_owned();
@@ -145,9 +147,11 @@ fn verdict_on(text: &str) -> ScheduleVerdict {
             kind,
             key: word(1),
             value: word(2),
+            writer: word(3).parse().ok(),
+            matching: (!word(4).is_empty()).then(|| vec![word(4)]),
         }
     };
-    ScheduleVerdict::of(&text.split(", ").map(step).collect::<Vec<_>>())
+    text.split(", ").map(step).collect()
 }
 
 #[test]
@@ -159,6 +163,6 @@ fn schedules_of_other_stores_are_checked_by_their_order_of_versions() {
         ("r1 x, w2 x 2, w2 y 2, c2, w3 y 3, w3 z 3, c3, w1 z 1, c1", "not serializable"),
         ("w0 x 0, w2 x 0, c2, r1 x 0, w1 x 1, c1", ""),
     ] {
-        assert_eq!(verdict_on(steps).name, name, "{steps}");
+        assert_eq!(ScheduleVerdict::of(&steps_of(steps)).name, name, "{steps}");
     }
 }

@@ -1,33 +1,19 @@
 //! The verdict on a schedule, from its dependency graph and the history checker. The store has no say.
 
-use consistency::transactions::{Anomaly, Base, Isolation, Judged, Kind, Reach, Transactions};
 use consistency::{Answer, History, Limits, Model, Object, Verdict, judge};
 use serde::Serialize;
 use stdx::conclusion::{Conclusion, Findings, LIMIT, NOTHING_CHECKED, Outcome};
 use stdx::worded;
 
-use crate::history::dependencies::{Dependencies, Edge};
+use super::anomalies::{self, CYCLE, Occurrence};
+use crate::history::dependencies::Dependencies;
 use crate::history::from_schedule;
+use crate::history::predicates::as_items;
 use crate::model::figure::{Cell, CellState};
 use crate::model::schedule::{ScheduleStep, StepKind};
 
 /// A figure asks for a verdict at each level in each step.
 const LIMITS: Limits = Limits { steps: 100_000, memory_bytes: 4 << 20 };
-
-const CYCLE: &str = "A cycle: there is no equivalent serial order.";
-
-/// The cycles of two edges, the most serious first: their kinds, whether they must be on one row, the name
-/// that courses use, and Adya's.
-const CYCLES: [([Kind; 2], bool, &str, Anomaly); 8] = [
-    ([Kind::Write, Kind::Write], false, "dirty write", Anomaly::G0),
-    ([Kind::Read, Kind::Write], false, "dirty read", Anomaly::G1c),
-    ([Kind::Read, Kind::Read], false, "dirty read", Anomaly::G1c),
-    ([Kind::Anti, Kind::Write], true, "lost update", Anomaly::GSingle),
-    ([Kind::Anti, Kind::Read], true, "fuzzy read", Anomaly::GSingle),
-    ([Kind::Anti, Kind::Read], false, "read skew", Anomaly::GSingle),
-    ([Kind::Anti, Kind::Write], false, "anomaly", Anomaly::GSingle),
-    ([Kind::Anti, Kind::Anti], false, "write skew", Anomaly::G2Item),
-];
 
 #[derive(Clone, Debug, Default, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
@@ -46,35 +32,63 @@ pub(crate) struct ScheduleVerdict {
 
 impl ScheduleVerdict {
     pub fn of(steps: &[ScheduleStep]) -> Self {
+        Self::with_test(steps, "").0
+    }
+
+    /// The verdict, and whether the tested anomaly occurs: `bad` if so, `settled` if the finished schedule
+    /// is known to lack it, and else `open`. Of several anomalies, the verdict names the tested one.
+    pub fn with_test(steps: &[ScheduleStep], tested: &str) -> (Self, CellState) {
+        let steps = &as_items(steps);
         let history = from_schedule(steps);
         let graph = Dependencies::of(&history, steps);
-        if let Some(verdict) =
-            Self::of_bad_read(&history).or_else(|| Self::of_cycle(&history, &graph))
-        {
-            return verdict;
-        }
+        let mut found = anomalies::find(&history, &graph, steps);
+        let place = found.iter().position(|it| it.is(tested));
         let has_ended =
             history.records.len() > 1 && history.records.iter().all(|it| it.returned.is_some());
-        let conclusion = conclude(&history, &graph, has_ended);
-        let deadlock = (0..=steps.len()).map(|end| waits(&steps[..end])).find(|it| it.len() > 1);
+        let is_named = !found.is_empty();
+        let verdict = if is_named {
+            let Occurrence { name, class, why, edges, .. } = found.swap_remove(place.unwrap_or(0));
+            ScheduleVerdict { name, class, why, state: CellState::Bad, edges }
+        } else {
+            Self::without_named_anomaly(&history, &graph, steps, has_ended)
+        };
+        let is_decided = verdict.state == CellState::Settled
+            || is_named && has_ended && !graph.has_unknown_source;
+        let state = match place {
+            Some(_) => CellState::Bad,
+            None if is_decided && anomalies::title(tested).is_some() => CellState::Settled,
+            None => CellState::Open,
+        };
+        (verdict, state)
+    }
+
+    fn without_named_anomaly(
+        history: &History,
+        graph: &Dependencies<'_>,
+        steps: &[ScheduleStep],
+        has_ended: bool,
+    ) -> Self {
+        let conclusion = conclude(history, graph, has_ended);
+        let first_deadlock = (0..=steps.len()).find_map(|end| deadlock(&steps[..end]));
         let victim = steps.iter().find(|it| it.kind == StepKind::Abort && !it.value.is_empty());
+        let aborted = steps.iter().find(|it| it.kind == StepKind::Abort && has_ended);
+        let averted = aborted.and_then(|_| Self::averted(history.clone(), steps));
         let waiter = steps.iter().find(|it| it.kind == StepKind::Wait);
         let state = match conclusion.outcome() {
             Outcome::Holds => CellState::Settled,
             Outcome::Violated => CellState::Bad,
             _ => CellState::Open,
         };
-        let (name, state) = match (victim, waiter) {
+        let (name, state) = match (victim, aborted.filter(|_| averted.is_some()), waiter) {
             _ if conclusion.is_violated() => ("not serializable".to_owned(), state),
-            _ if waits(steps).len() > 1 => ("deadlock".to_owned(), CellState::Bad),
-            (Some(step), _) => (worded!("T{0} aborts", step.transaction), state),
-            (_, Some(step)) => (worded!("T{0} waits", step.transaction), state),
+            _ if deadlock(steps).is_some() => ("deadlock".to_owned(), CellState::Bad),
+            (Some(step), ..) => (worded!("T{0} aborts", step.transaction), state),
+            (_, Some(step), _) => (worded!("T{0} rolls back", step.transaction), state),
+            (.., Some(step)) => (worded!("T{0} waits", step.transaction), state),
             _ if state == CellState::Settled => ("no anomaly".to_owned(), state),
             _ => (String::new(), state),
         };
-        let averted =
-            victim.filter(|_| has_ended).and_then(|_| Self::averted(history.clone(), steps));
-        let (why, edges) = match (conclusion.is_violated(), deadlock, averted) {
+        let (why, edges) = match (conclusion.is_violated(), first_deadlock, averted) {
             (false, Some(edges), _) => ("Deadlock: each needs the other’s lock.".to_owned(), edges),
             (false, _, Some(edges)) => ("The abort has prevented this cycle.".to_owned(), edges),
             _ => (conclusion.summary().to_owned(), Vec::new()),
@@ -85,39 +99,8 @@ impl ScheduleVerdict {
     /// The cycle that there would be if all transactions had committed.
     fn averted(mut history: History, steps: &[ScheduleStep]) -> Option<Vec<Cell>> {
         history.records.iter_mut().for_each(|record| record.answer = Answer::Done);
-        Some(Self::of_cycle(&history, &Dependencies::of(&history, steps))?.edges)
-    }
-
-    /// A read of a value that is no committed version, and so has no place in the graph.
-    fn of_bad_read(history: &History) -> Option<Self> {
-        let level = Isolation { base: Base::ReadCommitted, reach: Reach::Nothing };
-        let Judged::Broken(finding) = Transactions::new(history).ok()?.judge(level) else {
-            return None;
-        };
-        let name = match finding.anomaly {
-            Anomaly::G0 | Anomaly::G1c => return None,
-            Anomaly::G1a | Anomaly::G1b => "dirty read",
-            other => other.name(),
-        };
-        let (name, class, why) = (name.to_owned(), finding.name, finding.explanation);
-        Some(ScheduleVerdict { name, class, why, state: CellState::Bad, edges: Vec::new() })
-    }
-
-    /// A cycle between two transactions, which the figure can draw.
-    fn of_cycle(history: &History, graph: &Dependencies<'_>) -> Option<Self> {
-        let cell = |edge: &Edge<'_>| {
-            let text = worded!("{0}: {1}", edge.kind.sign(), edge.key);
-            Cell::entry(history.records[edge.from].client.into(), text, 0, CellState::Bad)
-        };
-        let of_kind = |kind| graph.edges.iter().filter(move |edge| edge.kind == kind);
-        CYCLES.iter().find_map(|&([first, second], is_one_row, name, class)| {
-            let edges = of_kind(first).find_map(|out| {
-                let mut back = of_kind(second).filter(|it| (it.to, it.from) == (out.from, out.to));
-                back.find(|it| !is_one_row || it.key == out.key).map(|it| vec![cell(out), cell(it)])
-            })?;
-            let (name, class, why) = (name.to_owned(), class.name().to_owned(), CYCLE.to_owned());
-            Some(ScheduleVerdict { name, class, why, state: CellState::Bad, edges })
-        })
+        let cycles = anomalies::cycles(&history, &Dependencies::of(&history, steps), steps);
+        Some(cycles.into_iter().next()?.edges)
     }
 }
 
@@ -145,6 +128,12 @@ fn conclude(history: &History, graph: &Dependencies<'_>, has_ended: bool) -> Con
                         number(second)
                     )
                 }
+                [first, second, third] => worded!(
+                    "The result is that of T{0}, T{1} and then T{2}.",
+                    number(first),
+                    number(second),
+                    number(third)
+                ),
                 _ => String::new(),
             };
             findings.evidence(graph.accesses, text)
@@ -154,12 +143,15 @@ fn conclude(history: &History, graph: &Dependencies<'_>, has_ended: bool) -> Con
     .conclude()
 }
 
-/// The waits of T1 and T2 that have not ended.
-fn waits(steps: &[ScheduleStep]) -> Vec<Cell> {
-    let last = |transaction| steps.iter().rfind(|it| it.transaction == transaction);
-    let waiting = [1, 2].into_iter().filter_map(last).filter(|it| it.kind == StepKind::Wait);
-    let edge = |it: &ScheduleStep| {
-        Cell::entry(it.transaction.into(), worded!("needs {0}", it.key), 0, CellState::Locked)
+/// The edges of a cycle in the waits-for graph of T1 to T3 at the end of the steps.
+fn deadlock(steps: &[ScheduleStep]) -> Option<Vec<Cell>> {
+    let edge = |from: u8, to: u8| {
+        let own = steps.iter().rev().filter(|it| it.transaction == from);
+        let mut waits = own.take_while(|it| it.kind == StepKind::Wait);
+        // A wait that names no transaction is between T1 and T2.
+        let wait = waits.find(|it| it.value.parse().unwrap_or(3 - from) == to)?;
+        Some(Cell::entry(from.into(), worded!("needs {0}", wait.key), 0, CellState::Locked))
     };
-    waiting.map(edge).collect()
+    let cycles: [&[u8]; 5] = [&[1, 2, 1], &[1, 3, 1], &[2, 3, 2], &[1, 2, 3, 1], &[1, 3, 2, 1]];
+    cycles.iter().find_map(|cycle| cycle.windows(2).map(|it| edge(it[0], it[1])).collect())
 }

@@ -5,17 +5,21 @@ import { SCHEDULE } from "../../sizes/bands.js";
 import { LaneChart } from "../lanes/chart.js";
 
 /**
- * @import { Stretch, VersionsView } from "../../../../src/page/types.js"
+ * @import { DrawnStep, StepKind, Stretch, VersionsView } from "../../../../src/page/types.js"
  * @import { Rect } from "../../geometry.js"
  * @import { Colour, TextStyle } from "../../scene.js"
  * @typedef {Stretch & {exclusive: boolean}} Lock
- * @typedef {Omit<VersionsView, "locks"> & {classified: boolean, locks: Lock[]}} View with the fields that only the page reads
+ * @typedef {DrawnStep & {column: number, missed: boolean}} Step
+ * @typedef {{transaction: number, text: string, result: string, ending: StepKind | null}} Statement
+ * @typedef {Omit<VersionsView, "locks" | "steps"> & {classified: boolean, locks: Lock[], steps: Step[],
+ *   statements: Statement[] | null, families: string[], firstLevel: number, hasTable: boolean}} View with the fields that
+ *   only the page reads
  * @typedef {ReturnType<typeof gridOf>} Grid
  * @typedef {Partial<TextStyle> & {texts: string[]}} Line
  */
 
 /** @type {(transaction: number) => Colour} */
-export const colourOf = (transaction) => (transaction === 1 ? "append" : "vote");
+export const colourOf = (transaction) => /** @type {const} */ (["append", "vote"])[transaction - 1] ?? "client";
 
 /** The fill of a version, and of each read of that version. @type {(writer: number) => Colour} */
 export const fillOf = (writer) => /** @type {const} */ (["t3", "t2", "t4"])[writer] ?? "t5";
@@ -23,21 +27,31 @@ export const fillOf = (writer) => /** @type {const} */ (["t3", "t2", "t4"])[writ
 /** The direction from the store to a transaction's lane. @param {number} transaction */
 export const sideOf = (transaction) => (transaction === 1 ? -1 : 1);
 
+/** The sizes of a schedule with statements. @param {boolean} isNarrow */
+export const statementSizes = (isNarrow) => SCHEDULE.statements[isNarrow ? "narrow" : "wide"];
+
 /** @param {import("../context.js").Context} context @param {Rect} bounds @param {Rect} store */
 export function gridOf(context, bounds, store) {
   const { scene, em, small, isNarrow } = context;
   const { padding, gap } = SCHEDULE;
   const view = /** @type {View} */ (context.data);
-  const sizes = isNarrow ? SCHEDULE.vertical : SCHEDULE.horizontal;
-  const chart = new LaneChart(scene, { bounds, lanes: [], fontSize: small, isVertical: isNarrow });
+  const isVertical = isNarrow || view.statements !== null;
+  const sizes = {
+    gutter: 2 * padding,
+    ...(isVertical ? SCHEDULE.vertical : SCHEDULE.horizontal),
+    ...(view.statements && statementSizes(isNarrow)),
+  };
+  const { minColumns, maxRows } = view.statements ? SCHEDULE.statements : SCHEDULE;
+  const used = (view.statements ?? view.steps).length;
+  const chart = new LaneChart(scene, { bounds, lanes: [], fontSize: small, isVertical });
   const [start, end] = [chart.start + sizes.startEm * em, chart.end - padding];
   const fitting = Math.floor((end - start) / (sizes.minPitchEm * em) - 0.5);
-  const columns = clamp(fitting, 1, Math.max(SCHEDULE.minColumns, view.columns));
-  const hidden = Math.max(0, view.steps.length - columns);
+  const columns = clamp(fitting, 1, Math.max(minColumns, view.columns));
+  const hidden = Math.max(0, used - columns);
   const pitch = (end - start) / (columns + 0.5);
 
-  const rowCount = Math.min(SCHEDULE.maxRows, view.keys.length);
-  const title = isNarrow ? 0 : SCHEDULE.titleHeight - gap;
+  const rowCount = Math.min(maxRows, view.keys.length);
+  const title = isVertical ? 0 : SCHEDULE.titleHeight - gap;
   const rowPitch = (chart.across(store) - title) / Math.max(1, rowCount);
   const laneSpace = chart.v(store) - chart.minV;
   const caption = isNarrow ? 0 : small + padding;
@@ -50,12 +64,15 @@ export function gridOf(context, bounds, store) {
     sizes,
     end,
     pitch,
+    rowPitch,
+    /** The number of columns up to the present step. */
+    used,
     /** The number of early steps that have scrolled out of the figure. */
     hidden,
     /** The thickness of a step, and of a version. */
     pill,
-    bar: isNarrow
-      ? Math.min(SCHEDULE.verticalBarEm * em, rowPitch - 2 * padding)
+    bar: isVertical
+      ? Math.min(SCHEDULE.verticalBarEm * em, rowPitch - sizes.gutter)
       : Math.min(SCHEDULE.barEm * em, rowPitch / 2),
     rows: range(rowCount).map((row) => chart.v(store) + title + (row + 0.5) * rowPitch),
     /** @param {number} column counted from 1 */

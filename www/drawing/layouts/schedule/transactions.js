@@ -28,7 +28,6 @@ export function addTransactions(grid) {
   const steps = grid.view.steps.map((step, index) => ({
     ...step,
     id: `step ${index + 1}`,
-    column: index + 1,
     u: grid.uOf(index + 1),
   }));
   for (const transaction of [1, 2]) {

@@ -1,7 +1,7 @@
 // The verdicts on a schedule: one for each isolation level, and that of the present level in full, with the
 // application's gauge and the dependency cycle.
 
-import { centreOf, curve, inflate, rectAround } from "../../geometry.js";
+import { between, centreOf, curve, distance, inflate, rectAround } from "../../geometry.js";
 import { TEXT } from "../../sizes.js";
 import { SCHEDULE } from "../../sizes/bands.js";
 import { withoutTop } from "../context.js";
@@ -9,7 +9,7 @@ import { addLines, colourOf } from "./grid.js";
 
 /**
  * @import { CellState } from "../../../../src/page/types.js"
- * @import { Rect } from "../../geometry.js"
+ * @import { Point, Rect } from "../../geometry.js"
  * @import { Grid, Line } from "./grid.js"
  */
 
@@ -20,18 +20,41 @@ function signed(text, state, prefix = "") {
   return { texts: [prefix, ""].map((start) => `${start}${sign ?? ""}${text}`), colour: sign ? colour : "soft" };
 }
 
-/** A button for each level, which opens the same interleaving at that level. @param {Grid} grid @param {Rect} area @param {number} rowCount */
-export function addLevels(grid, area, rowCount) {
+/** Puts the button for the table of anomalies at the end of an area, and returns the rest. @param {Grid} grid @param {Rect} area @param {number} top */
+export function addTableButton(grid, area, top) {
+  const { scene, small, t } = grid;
+  if (!grid.view.hasTable || !grid.isInteractive) return area;
+  const [key, w] = ["levels table", SCHEDULE.tableButtonEm * small];
+  const bounds = { ...withoutTop(area, top), x: area.x + area.w - w, w };
+  const texts = [t("versions.allLevels"), t("versions.allAnomalies")];
+  scene.group({ key, role: "button", motion: "none" }, () => {
+    scene.rect(bounds, { fill: "panel", stroke: "ink", radius: SCHEDULE.radius });
+    addLines(
+      grid,
+      bounds,
+      texts.map((text) => ({ texts: [text] })),
+    );
+  });
+  const attributes = { "aria-label": texts.join(" "), "aria-haspopup": "dialog" };
+  scene.controls.push({ key, bounds, target: { type: "level" }, attributes });
+  return { ...area, w: area.w - w - SCHEDULE.padding };
+}
+
+/** A button for each level, which opens the same interleaving at that level. @param {Grid} grid @param {Rect} area @param {number} rowCount @param {number} familyHeight */
+export function addLevels(grid, area, rowCount, familyHeight) {
   const { scene, view, em, small, t } = grid;
   const { padding: gap, radius } = SCHEDULE;
   const perRow = Math.ceil(view.levels.length / rowCount);
   view.levels.forEach(({ text, note, state }, level) => {
     const row = Math.floor(level / perRow);
     const [dx, dy] = [(area.w + gap) / Math.min(perRow, view.levels.length - row * perRow), (area.h + gap) / rowCount];
-    const bounds = { x: area.x + (level % perRow) * dx, y: area.y + row * dy, w: dx - gap, h: dy - gap };
+    const slot = { x: area.x + (level % perRow) * dx, y: area.y + row * dy, w: dx - gap, h: dy - gap };
+    const [bounds, family] = [withoutTop(slot, familyHeight), view.families[level]];
     const [header, size] = [{ ...bounds, h: bounds.h / 2 }, bounds.w > 10 * em ? em : small];
     const [key, isChosen] = [`level ${level}`, level === view.level];
     scene.group({ key, role: "level", motion: "none" }, () => {
+      if (family !== view.families[level - 1])
+        addLines(grid, { ...slot, h: familyHeight }, [{ texts: [family], weight: 700, align: "left" }]);
       scene.rect(bounds, { fill: "panel", stroke: isChosen ? "ink" : "line", lineWidth: isChosen ? 2 : 1, radius });
       if (isChosen) scene.rect(header, { fill: "ink", radius });
       addLines(grid, header, [{ texts: [text], size, colour: isChosen ? "bg" : "soft" }]);
@@ -39,12 +62,17 @@ export function addLevels(grid, area, rowCount) {
       addLines(grid, withoutTop(bounds, header.h), [{ ...result, size, weight: isChosen ? 700 : 400 }]);
     });
     const attributes = {
-      "aria-label": note ? text + t("page.colon") + note : text,
+      "aria-label": `${family} ${text}${note && t("page.colon")}${note}`.trim(),
       "aria-description": t("versions.levels"),
       "aria-pressed": String(isChosen),
     };
     if (grid.isInteractive)
-      scene.controls.push({ key, bounds, target: { type: "level", level, isChosen }, attributes });
+      scene.controls.push({
+        key,
+        bounds,
+        target: { type: "level", level: view.firstLevel + level, isChosen },
+        attributes,
+      });
   });
 }
 
@@ -67,7 +95,9 @@ export function addVerdict(grid, box, isColumn) {
 function resultOf({ view: { verdict, classified }, t }, prefix = "") {
   const anomaly = classified ? `${verdict.name} (${verdict.class})` : verdict.name;
   const other = t(verdict.state === "open" ? "versions.none" : "versions.serializable");
-  return signed(verdict.state === "bad" ? anomaly : other, verdict.state, prefix);
+  if (verdict.state !== "bad") return signed(other, verdict.state, prefix);
+  const line = signed(anomaly, "bad", prefix);
+  return { ...line, texts: [...line.texts, ...signed(verdict.name, "bad").texts] };
 }
 
 /** @param {Grid} grid @param {Rect} box */
@@ -82,10 +112,11 @@ function addFooter(grid, box) {
   }
   const colour = gauge.state === "bad" ? "bad" : "ink";
   const position = { x: box.x + SCHEDULE.gap, y: centreOf(box).y };
+  const size = box.h > 4 * em && box.w > 26 * em ? em + 2 : em;
+  const large = Math.min(0.7 * box.h, (em * box.w) / 4 / grid.measurer.width(gauge.text, { size: em, weight: 700 }));
   const indent =
     2 * SCHEDULE.gap +
-    scene.text(gauge.text, position, { size: 0.7 * box.h, colour, weight: 700, maxWidth: box.w / 4 });
-  const size = box.h > 4 * em && box.w > 26 * em ? em + 2 : em;
+    scene.text(gauge.text, position, { size: Math.max(em, large), colour, weight: 700, maxWidth: box.w / 4 });
   addLines(grid, { ...box, x: box.x + indent, w: box.w - indent }, [
     { ...signed(gauge.note, gauge.state, `${name.text} `), colour, size, align: "left" },
     { ...resultOf(grid), size: size + 2, weight: 700, align: "left" },
@@ -100,7 +131,12 @@ function addColumn(grid, box) {
     const h = Math.min(SCHEDULE.gaugeEm * em, box.h / 3);
     addLines(grid, { ...box, h }, [
       { texts: [name.text], size: em },
-      { texts: [gauge.text], size: 0.38 * h, weight: 700, colour: gauge.state === "bad" ? "bad" : "ink" },
+      {
+        texts: [gauge.text],
+        size: Math.min(0.38 * h, (1.4 * box.w) / gauge.text.length),
+        weight: 700,
+        colour: gauge.state === "bad" ? "bad" : "ink",
+      },
       { ...signed(gauge.note, gauge.state), size: em, weight: 700 },
     ]);
     box = withoutTop(box, h);
@@ -123,7 +159,7 @@ function addColumn(grid, box) {
     reason,
     lines.map((text) => ({ texts: [text], colour: hasCycle ? colour : "ink" })),
   );
-  if (hasCycle) addCycle(grid, { ...rest, h: rest.h - h - SCHEDULE.margin }, colour);
+  if (hasCycle) (edges.length > 2 ? addTriangle : addCycle)(grid, { ...rest, h: rest.h - h - SCHEDULE.margin }, colour);
 }
 
 /** T1 above T2, with a labelled arrow in each direction. @param {Grid} grid @param {Rect} box @param {import("../../scene.js").Colour} stroke */
@@ -135,15 +171,44 @@ function addCycle(grid, box, stroke) {
   const radius = Math.min(maxRadius, box.h / 2 - nodeRadius);
   const edges = view.verdict.edges.toSorted((a, b) => a.at - b.at);
   edges.forEach(({ at: transaction, text }, index) => {
-    /** @type {(dx: number, dy: number) => import("../../geometry.js").Point} */
+    /** @type {(dx: number, dy: number) => Point} */
     const point = (dx, dy) => (index === 0 ? { x: x + dx, y: y + dy } : { x: x - dx, y: y - dy });
     const [from, to] = [-1, 1].map((end) => point(nodeRadius + 2, end * (radius - SCHEDULE.padding)));
     scene.path(curve(from, point(bow * box.w, 0), to), { stroke, lineWidth: 2.5, arrow: true });
-    const pill = rectAround(point(box.w / 4, 0), box.w / 2 - SCHEDULE.padding, SCHEDULE.pillEm * small);
-    scene.rect(pill, { fill: "panel", stroke: "ink", radius: small });
-    addLines(grid, pill, [{ texts: [text] }]);
-    const [node, colour] = [rectAround(point(0, -radius), 2 * nodeRadius), colourOf(transaction)];
-    scene.rect(node, { fill: "panel", stroke: colour, lineWidth: 2, radius: nodeRadius });
-    addLines(grid, node, [{ texts: [`T${transaction}`], weight: 700, colour }]);
+    addEdgeLabel(grid, text, point(box.w / 4, 0), box.w / 2 - SCHEDULE.padding);
+    addNode(grid, transaction, point(0, -radius));
   });
+}
+
+/** A cycle of three transactions, clockwise from the top. @type {typeof addCycle} */
+function addTriangle(grid, box, stroke) {
+  const radius = SCHEDULE.cycle.nodeEm * grid.small;
+  const { x, y, w, h } = inflate({ ...box, h: Math.min(box.h, box.w) }, -radius - SCHEDULE.margin);
+  const corners = [
+    { x: x + w / 2, y },
+    { x: x + w, y: y + h },
+    { x, y: y + h },
+  ];
+  grid.view.verdict.edges.forEach(({ at: transaction, text }, index) => {
+    const [from, to] = [corners[index], corners[(index + 1) % 3]];
+    const inset = (radius + 2) / distance(from, to);
+    grid.scene.path([between(from, to, inset), between(to, from, inset)], { stroke, lineWidth: 2.5, arrow: true });
+    addEdgeLabel(grid, text, between(from, to, 0.5), w / 2 - 2);
+    addNode(grid, transaction, from);
+  });
+}
+
+/** @param {Grid} grid @param {string} text @param {Point} centre @param {number} width */
+function addEdgeLabel(grid, text, centre, width) {
+  const pill = rectAround(centre, width, SCHEDULE.pillEm * grid.small);
+  grid.scene.rect(pill, { fill: "panel", stroke: "ink", radius: grid.small });
+  addLines(grid, pill, [{ texts: [text] }]);
+}
+
+/** @param {Grid} grid @param {number} transaction @param {Point} centre */
+function addNode(grid, transaction, centre) {
+  const [radius, colour] = [SCHEDULE.cycle.nodeEm * grid.small, colourOf(transaction)];
+  const node = rectAround(centre, 2 * radius);
+  grid.scene.rect(node, { fill: "panel", stroke: colour, lineWidth: 2, radius });
+  addLines(grid, node, [{ texts: [`T${transaction}`], weight: 700, colour }]);
 }

@@ -1,0 +1,176 @@
+//! Finds and names the anomalies of a schedule, after Adya (1999) and Bailis et al. (2014).
+
+use consistency::History;
+use consistency::transactions::{Anomaly, Base, Isolation, Judged, Kind, Reach, Transactions};
+use stdx::worded;
+
+use crate::history::dependencies::{Dependencies, Edge};
+use crate::history::predicates::MEMBER_OF;
+use crate::model::figure::{Cell, CellState};
+use crate::model::schedule::{ScheduleStep, StepKind};
+
+pub(super) const CYCLE: &str = "A cycle: there is no equivalent serial order.";
+/// The search for cycles of three edges takes cubic time, so larger graphs go without.
+const TRIANGLE_EDGES_MAX: usize = 200;
+
+/// The anomalies that Hermitage tests.
+const TITLES: [(&str, &str); 10] = [
+    ("G0", "Dirty write"),
+    ("G1a", "Aborted read"),
+    ("G1b", "Intermediate read"),
+    ("G1c", "Circular flow"),
+    ("OTV", "Vanishing transaction"),
+    ("PMP", "Phantom"),
+    ("P4", "Lost update"),
+    ("G-single", "Read skew"),
+    ("G2-item", "Write skew"),
+    ("G2", "Predicate write skew"),
+];
+
+pub(super) fn title(abbreviation: &str) -> Option<&'static str> {
+    Some(TITLES.iter().find(|it| it.0 == abbreviation)?.1)
+}
+
+/// A condition on the two edges of a cycle.
+type Condition = fn([&Edge<'_>; 2], &[ScheduleStep]) -> bool;
+
+/// The cycles of two edges, the most serious first: their kinds, a further condition, the name that courses
+/// use, and Hermitage's abbreviation where that differs from Adya's class.
+const PATTERNS: [([Kind; 2], Condition, &str, &str); 11] = [
+    ([Kind::Write, Kind::Write], |_, _| true, "dirty write", ""),
+    ([Kind::Read, Kind::Write], |_, _| true, "dirty read", ""),
+    ([Kind::Read, Kind::Read], |_, _| true, "dirty read", ""),
+    ([Kind::Anti, Kind::Write], is_lost_update, "lost update", "P4"),
+    (
+        [Kind::Anti, Kind::Read],
+        |[rw, wr], _| rw.key == wr.key && !is_predicate(rw),
+        "fuzzy read",
+        "",
+    ),
+    ([Kind::Anti, Kind::Read], is_phantom, "phantom", "PMP"),
+    ([Kind::Anti, Kind::Read], |_, _| true, "read skew", ""),
+    ([Kind::Anti, Kind::Read], |[rw, wr], _| wr.step < rw.step, "fractured read", "OTV"),
+    ([Kind::Anti, Kind::Write], |_, _| true, "anomaly", ""),
+    ([Kind::Anti, Kind::Anti], |edges, _| !edges.into_iter().any(is_predicate), "write skew", ""),
+    ([Kind::Anti, Kind::Anti], |edges, _| edges.into_iter().any(is_predicate), "write skew", ""),
+];
+
+fn row<'a>(edge: &Edge<'a>) -> &'a str {
+    edge.key.split_once(MEMBER_OF).map_or(edge.key, |(row, _)| row)
+}
+
+fn is_predicate(edge: &Edge<'_>) -> bool {
+    row(edge) != edge.key
+}
+
+fn is_phantom([rw, wr]: [&Edge<'_>; 2], _: &[ScheduleStep]) -> bool {
+    row(rw) == row(wr) && (is_predicate(rw) || is_predicate(wr))
+}
+
+/// A statement such as `SET n = n + 1` loses nothing if it has read the version that it replaces.
+fn is_lost_update([rw, ww]: [&Edge<'_>; 2], steps: &[ScheduleStep]) -> bool {
+    let before = &steps[ww.step - 1];
+    let is_own_read =
+        before.kind == StepKind::Read && before.writer.is_some() && before.key == ww.key;
+    rw.key == ww.key && !is_predicate(rw) && !(is_own_read && rw.step < ww.step - 1)
+}
+
+pub(super) struct Occurrence {
+    pub name: String,
+    /// The name in Adya's terms.
+    pub class: String,
+    abbreviation: &'static str,
+    pub why: String,
+    /// The cycle in order, each edge from the transaction `at`.
+    pub edges: Vec<Cell>,
+}
+
+impl Occurrence {
+    pub fn is(&self, abbreviation: &str) -> bool {
+        !abbreviation.is_empty() && [self.abbreviation, &self.class].contains(&abbreviation)
+    }
+
+    fn of_cycle(
+        history: &History,
+        edges: &[&Edge<'_>],
+        name: &str,
+        abbreviation: &'static str,
+    ) -> Self {
+        let anti = || edges.iter().filter(|it| it.kind == Kind::Anti);
+        let class = match anti().count() {
+            // Adya has no class of their own for these two.
+            _ if matches!(abbreviation, "PMP" | "OTV") => abbreviation,
+            0 if edges.iter().all(|it| it.kind == Kind::Write) => "G0",
+            0 => "G1c",
+            1 => "G-single",
+            _ if anti().any(|it| is_predicate(it)) => "G2",
+            _ => "G2-item",
+        };
+        let cell = |edge: &&Edge<'_>| {
+            let text = worded!("{0}: {1}", edge.kind.sign(), row(edge));
+            Cell::entry(history.records[edge.from].client.into(), text, 0, CellState::Bad)
+        };
+        let edges = edges.iter().map(cell).collect();
+        Occurrence {
+            name: name.into(),
+            class: class.into(),
+            abbreviation,
+            why: CYCLE.into(),
+            edges,
+        }
+    }
+}
+
+/// One occurrence of each kind of anomaly, the most serious first.
+pub(super) fn find(
+    history: &History,
+    graph: &Dependencies<'_>,
+    steps: &[ScheduleStep],
+) -> Vec<Occurrence> {
+    bad_read(history).into_iter().chain(cycles(history, graph, steps)).collect()
+}
+
+/// A read of a value that is no committed version, and so has no place in the graph.
+fn bad_read(history: &History) -> Option<Occurrence> {
+    let level = Isolation { base: Base::ReadCommitted, reach: Reach::Nothing };
+    let Judged::Broken(finding) = Transactions::new(history).ok()?.judge(level) else {
+        return None;
+    };
+    let (name, abbreviation) = match finding.anomaly {
+        Anomaly::G0 | Anomaly::G1c => return None,
+        Anomaly::G1a => ("dirty read", "G1a"),
+        Anomaly::G1b => ("dirty read", "G1b"),
+        other => (other.name(), ""),
+    };
+    let (name, class, why) = (name.to_owned(), finding.name, finding.explanation);
+    Some(Occurrence { name, class, abbreviation, why, edges: Vec::new() })
+}
+
+/// The cycles of two or three transactions, which the figure can draw.
+pub(super) fn cycles(
+    history: &History,
+    graph: &Dependencies<'_>,
+    steps: &[ScheduleStep],
+) -> Vec<Occurrence> {
+    let leaving = |from| graph.edges.iter().filter(move |edge| edge.from == from);
+    let mut found = Vec::new();
+    for ([first, second], holds, name, abbreviation) in PATTERNS {
+        let pair = graph.edges.iter().filter(|it| it.kind == first).find_map(|out| {
+            let back = leaving(out.to).filter(|it| it.to == out.from && it.kind == second);
+            back.map(|it| [out, it]).find(|pair| holds(*pair, steps))
+        });
+        found.extend(pair.map(|it| Occurrence::of_cycle(history, &it, name, abbreviation)));
+    }
+    for first in graph.edges.iter().filter(|_| graph.edges.len() <= TRIANGLE_EDGES_MAX) {
+        for second in leaving(first.to) {
+            for third in leaving(second.to).filter(|it| it.to == first.from) {
+                let cycle =
+                    Occurrence::of_cycle(history, &[first, second, third], "not serializable", "");
+                if !found.iter().any(|known| known.class == cycle.class) {
+                    found.push(cycle);
+                }
+            }
+        }
+    }
+    found
+}

@@ -1,0 +1,171 @@
+//! Runs at other isolation levels: the user's interleaving, and the source's tests for anomalies.
+
+use serde::Serialize;
+
+use super::super::{ANSWER_WORK_MAX, Session, SessionError};
+use super::anomalies;
+use super::verdict::ScheduleVerdict;
+use crate::model::action::{Action, ActionKind};
+use crate::model::command::Command;
+use crate::model::figure::CellState;
+use crate::model::ids::NodeId;
+use crate::model::schedule::{AnomalyTest, LevelName, Schedule};
+use crate::scenario::{Language, Pace, Scenario, Step, text};
+use crate::timeline::Moment;
+use crate::world::Config;
+
+const STORE: NodeId = NodeId(0);
+
+/// One level in the table of anomalies.
+#[derive(Clone, Debug, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct LevelRow {
+    pub level: LevelName,
+    pub is_chosen: bool,
+    /// The verdict on the user's interleaving at this level.
+    pub verdict: ScheduleVerdict,
+    pub cells: Vec<AnomalyCell>,
+}
+
+#[derive(Clone, Debug, Serialize)]
+pub(crate) struct AnomalyCell {
+    pub anomaly: String,
+    pub title: &'static str,
+    pub sign: &'static str,
+    /// The meaning of the sign.
+    pub outcome: &'static str,
+    pub state: CellState,
+    /// The value for [`Session::at_level`] that opens the cell's run.
+    pub run: String,
+}
+
+/// Words the second result of [`ScheduleVerdict::with_test`].
+pub(super) fn outcome(state: CellState) -> &'static str {
+    match state {
+        CellState::Bad => "occurs",
+        CellState::Settled => "does not occur",
+        _ => "no verdict yet",
+    }
+}
+
+fn actions_of(test: &AnomalyTest) -> impl Iterator<Item = ActionKind> {
+    test.actions.iter().map(|index| Command::Action(*index).at(STORE))
+}
+
+impl Session {
+    /// The anomaly that the run's transactions are meant to provoke, or an empty string.
+    pub(super) fn tested_anomaly<'a>(&self, schedule: &'a Schedule) -> &'a str {
+        let Config { settings, disks, .. } = self.world().config();
+        let test = schedule.tests.iter().find(|it| settings[it.setting.0] == it.setting.1);
+        test.filter(|_| disks.is_empty()).map_or("", |it| &it.anomaly)
+    }
+
+    /// The verdict on the run's actions so far, at another level.
+    pub(super) fn verdict_at(&self, setting: usize, level: u32, tested: &str) -> ScheduleVerdict {
+        let Moment { branch, index } = self.timeline.cursor();
+        let mut config = self.timeline.scenario().config.clone();
+        config.settings[setting] = level;
+        let mut actions = (0..index).filter_map(|it| self.timeline.action(branch, it).cloned());
+        self.checked(config, &mut actions, tested).map(|it| it.0).unwrap_or_default()
+    }
+
+    /// Checks another run of the same source, unless an action is impossible or the run is too costly.
+    fn checked(
+        &self,
+        config: Config,
+        actions: &mut dyn Iterator<Item = Action>,
+        tested: &str,
+    ) -> Option<(ScheduleVerdict, CellState)> {
+        let mut world = self.timeline.scenario().entry().world(config).ok()?;
+        for action in actions {
+            world.apply(&action).ok().filter(|_| world.work() < ANSWER_WORK_MAX)?;
+        }
+        Some(ScheduleVerdict::with_test(&world.schedule()?.ok()?.steps, tested))
+    }
+
+    /// A test runs with the present rule switches, but without the scenario's own data.
+    fn test_config(&self, test: &AnomalyTest, setting: usize, level: u32) -> Config {
+        let mut config = Config {
+            rules: self.world().rules_of(STORE),
+            rules_off_at: Default::default(),
+            disks: Default::default(),
+            ..self.timeline.scenario().config.clone()
+        };
+        config.settings[setting] = level;
+        config.settings[test.setting.0] = test.setting.1;
+        config
+    }
+
+    /// Runs every test at one level. In further tests of an anomaly, the reader also writes.
+    pub(crate) fn level_row(&self, level: u32) -> Option<LevelRow> {
+        let schedule = self.world().schedule()?.ok()?;
+        let (setting, names) = schedule.levels.as_ref()?;
+        let name = names.get(level as usize)?.clone();
+        let mut cells: Vec<AnomalyCell> = Vec::new();
+        for (index, test) in schedule.tests.iter().enumerate() {
+            let config = self.test_config(test, *setting, level);
+            let checked =
+                self.checked(config, &mut actions_of(test).map(|it| it.at(0)), &test.anomaly);
+            let state = checked.map_or(CellState::Open, |it| it.1);
+            let earlier = cells.iter_mut().find(|it| it.anomaly == test.anomaly);
+            let (sign, outcome) = match state {
+                CellState::Bad if earlier.is_some() => {
+                    ("R/O", "occurs only if the reader also writes")
+                }
+                CellState::Bad => ("✗", outcome(state)),
+                CellState::Settled => ("✓", outcome(state)),
+                _ => ("?", outcome(state)),
+            };
+            let (anomaly, run) = (test.anomaly.clone(), format!("{level} {index}"));
+            let title = anomalies::title(&anomaly).unwrap_or_default();
+            let cell = AnomalyCell { anomaly, title, sign, outcome, state, run };
+            match earlier {
+                None => cells.push(cell),
+                Some(earlier) if earlier.state == CellState::Settled && state != earlier.state => {
+                    *earlier = cell
+                }
+                Some(_) => {}
+            }
+        }
+        Some(LevelRow {
+            level: name,
+            is_chosen: self.world().config().settings[*setting] == level,
+            verdict: self.verdict_at(*setting, level, self.tested_anomaly(&schedule)),
+            cells,
+        })
+    }
+
+    /// The text of the present branch at another level, without the narration, which would be false there.
+    /// With the index of a test after the level, the text of that test's run.
+    pub(in crate::page::session) fn at_level(&self, value: &str) -> Result<String, SessionError> {
+        self.text_at_level(value)
+            .ok_or_else(|| SessionError::request(format!("there is no isolation level “{value}”")))
+    }
+
+    fn text_at_level(&self, value: &str) -> Option<String> {
+        let Schedule { levels, tests, .. } = self.world().schedule()?.ok()?;
+        let mut words = value.split_whitespace();
+        let (setting, level) = (levels?.0, words.next()?.parse().ok()?);
+        if let Some(index) = words.next() {
+            let test = tests.get(index.parse::<usize>().ok()?)?;
+            return Some(text::print(&Scenario {
+                title: [(Language::En, format!("Hermitage {}", test.anomaly))]
+                    .into_iter()
+                    .collect(),
+                about: Default::default(),
+                config: self.test_config(test, setting, level),
+                pace: Pace::ByHand,
+                open_at: test.actions.len() as u64,
+                steps: actions_of(test).map(Step::Act).collect(),
+                ..self.timeline.scenario().clone()
+            }));
+        }
+        let Moment { branch, index } = self.timeline.cursor();
+        let mut scenario =
+            self.timeline.export(Moment { branch, index: self.timeline.length(branch) });
+        scenario.steps.retain(|step| !matches!(step, Step::Note(..) | Step::Expect(_)));
+        scenario.config.settings[setting] = level;
+        scenario.open_at = index;
+        Some(self.text_of(&scenario))
+    }
+}
