@@ -1,34 +1,10 @@
 // The database tutorial against a real PostgreSQL, which its own commands start in the reader's folder.
 import assert from "node:assert/strict";
-import { once } from "node:events";
-import { existsSync, mkdirSync, readFileSync, readdirSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
-import { createServer } from "node:net";
+import { existsSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { test } from "node:test";
+import { freePort, providePostgres, skip } from "./postgres.mjs";
 import { Reader, tutorial } from "./tutorial.mjs";
-
-const DEBIAN = "/usr/lib/postgresql";
-const programs = (existsSync(DEBIAN) ? readdirSync(DEBIAN) : [])
-  .map((version) => join(DEBIAN, version, "bin"))
-  .findLast((folder) => existsSync(join(folder, "initdb")));
-const skip = !programs && `no PostgreSQL in ${DEBIAN}: install Debian's package postgresql`;
-
-async function freePort() {
-  const server = createServer().listen(0, "127.0.0.1");
-  await once(server, "listening");
-  const { port } = server.address();
-  await once(server.close(), "close");
-  return String(port);
-}
-
-/** Puts PostgreSQL on the reader's PATH. It refuses to run as root. @param {Reader} reader */
-function providePostgres(reader) {
-  const isRoot = process.getuid() === 0;
-  if (isRoot) assert.equal(reader.run("chown nobody .").status, 0);
-  const asUser = isRoot ? "setpriv --reuid nobody --regid nogroup --clear-groups" : "";
-  for (const name of ["initdb", "pg_ctl", "psql"])
-    writeFileSync(join(reader.bin, name), `#!/bin/sh\nexec ${asUser} ${programs}/${name} "$@"\n`, { mode: 0o755 });
-}
 
 /**
  * Runs the commands that install the driver in a folder that is kept, so that only a change of them needs the network.
