@@ -2547,7 +2547,7 @@ export type TradeoffView = {
 };
 
 /**
- * A schedule, ready to be drawn. Columns are places in `steps`, counted from 1.
+ * A schedule, ready to be drawn. A column is a step, or a whole statement of SQL, counted from 1.
  */
 export type VersionsView = { titles: Array<string>, keys: Array<string>, steps: Array<DrawnStep>,
 /**
@@ -2841,52 +2841,53 @@ export type WorkloadView = {
 // Written from the Rust types by their tests; do not edit.
 
 /**
- * An anomaly of transactions.
+ * A transaction anomaly, prepared for display.
  */
 export type AnomalyView = {
     /**
-     * Its name, such as `G-single`.
+     * The anomaly's name, such as `G-single`.
      */
     name: string,
     /**
-     * The narrower name that it has, too.
+     * A more specific name for the anomaly, such as `write skew`, if it has one.
      */
     also: string | null,
     /**
-     * The levels of isolation that it excludes.
+     * The names of the isolation levels that the anomaly violates.
      */
     excludes: Array<string>,
     /**
-     * The circle: each transaction depends on the one before, and the first on the last. Empty where it
-     * takes none.
+     * The dependency cycle: each transaction must precede the next, and the last the first. Empty if
+     * the anomaly is not a cycle.
      */
     circle: Array<DependencyView>,
     /**
-     * The number of further dependencies before the last.
+     * The number of dependencies omitted from a long cycle, just before its last entry.
      */
     more: number,
 };
 
 /**
- * A drawn cycle.
+ * A dependency cycle, rendered as HTML.
  */
 export type CycleView = {
     /**
-     * The markup; empty if the anomaly has no cycle.
+     * The HTML; empty if the anomaly has no cycle.
      */
     markup: string,
     /**
-     * Its texts that can be translated. Each fills an element with the attribute `data-say`.
+     * The translatable strings in the markup. Each is the content of an element with the attribute
+     * `data-say`.
      */
     texts: Array<string>,
 };
 
 /**
- * A transaction of a circle, and why the next one comes after it.
+ * A transaction on a dependency cycle, and the reason why it must precede the next one.
  */
 export type DependencyView = {
     /**
-     * Its place in the history.
+     * The transaction's index in the history.
      */
     place: number,
     /**
@@ -2894,83 +2895,83 @@ export type DependencyView = {
      */
     client: string,
     /**
-     * The transaction and its answer.
+     * A description of the transaction's steps and results.
      */
     text: string,
     /**
-     * The line on which it is called.
+     * The line of the file on which the transaction is called.
      */
     line: number,
     /**
-     * Why the next one comes after it, and the first after the last.
+     * The reason why this transaction must precede the next one in the cycle.
      */
     why: string,
     /**
-     * The kind of that dependency.
+     * The kind of the dependency that leads to the next transaction, such as `anti-dependency`.
      */
     kind: string,
 };
 
 /**
- * One operation in a picture.
+ * The labelled bar that represents one operation on the timeline.
  */
 export type DrawnBar = {
     /**
-     * Its place in the history.
+     * The operation's index in the history.
      */
     place: number,
     /**
-     * The lane of its client, from the top.
+     * The row of the operation's client, counted from the top.
      */
     lane: number,
     /**
-     * The left end.
+     * The x coordinate of the bar's left end, in pixels.
      */
     from: number,
     /**
-     * The right end.
+     * The x coordinate of the bar's right end, in pixels.
      */
     to: number,
     /**
-     * The moment at which it takes effect, if it does and real time allows it, in tenths of pixels.
+     * The x coordinate of the operation's linearization point, if it has one, in tenths of a pixel.
      */
     point: number | null,
     /**
-     * Its number in the order, from 1.
+     * The operation's position in the order that the checker found, starting at 1.
      */
     number: number | null,
     /**
-     * The text that fits on it.
+     * The operation's description, shortened to fit on the bar.
      */
     label: string,
     /**
-     * The operation and its answer.
+     * A longer description of the operation and its result.
      */
     text: string,
     /**
-     * The line on which it is called.
+     * The line of the file on which the operation is called.
      */
     line: number,
     /**
-     * True if it never returned.
+     * True if the operation never returned.
      */
     open: boolean,
     /**
-     * True if it is one of those that cannot be ordered.
+     * True if the operation is among those that prove the violation.
      */
     culprit: boolean,
 };
 
 /**
- * The facts of a history.
+ * The format, type and size of a history.
  */
 export type Facts = {
     /**
-     * The word of the format it was read in.
+     * The identifier of the file's format, such as `edn`.
      */
     format: string,
     /**
-     * The word of the object it is about.
+     * The name of the object type or workload, such as `register`.
      */
     object: string,
     /**
@@ -2982,21 +2983,21 @@ export type Facts = {
      */
     clients: number,
     /**
-     * The models it is judged by, in this order.
+     * The ids of the models to be checked, in order.
      */
     models: Array<string>,
 };
 
 /**
- * A file and the verdict on it.
+ * A summary of a history file and of the verdict on one model.
  */
 export type JudgedFile = {
     /**
-     * The word of the format it was read in.
+     * The identifier of the file's format, such as `edn`.
      */
     format: string,
     /**
-     * The word of the object it was taken to be about.
+     * The name of the object type or workload, such as `register`.
      */
     object: string,
     /**
@@ -3008,15 +3009,15 @@ export type JudgedFile = {
      */
     clients: number,
     /**
-     * True if the guarantee holds; `None` where that could not be said.
+     * Whether the model holds; `None` if the check was inconclusive.
      */
     holds: boolean | null,
     /**
-     * Why not, or why that could not be said.
+     * The explanation of a violation or of an inconclusive check; empty if the model holds.
      */
     why: string,
     /**
-     * The lines on which the operations are called that cannot be ordered.
+     * The line numbers of the operations that together prove a violation.
      */
     culprits: Array<number>,
 };
@@ -3026,11 +3027,11 @@ export type JudgedFile = {
  */
 export type Left = { "kind": "nothing" } | { "kind": "other-keys" } & { key: string } | { "kind": "far",
 /**
- * The number of the first that is drawn.
+ * The position of the first operation of the drawn stretch, starting at 1.
  */
 from: number,
 /**
- * The number of all operations.
+ * The total number of operations, drawn or not.
  */
 of: number,
 };
@@ -3040,79 +3041,79 @@ of: number,
  */
 export type LevelView = {
     /**
-     * Its name.
+     * The isolation level's name, such as `read-committed`.
      */
     id: string,
     /**
-     * The names of the other levels that it implies.
+     * The names of the weaker levels that this level implies.
      */
     implies: Array<string>,
     /**
-     * The verdict, without its orders.
+     * The verdict on this level, with its list of orders left empty.
      */
     verdict: VerdictView,
 };
 
 /**
- * A model in words.
+ * A consistency model, prepared for display.
  */
 export type ModelView = {
     /**
-     * Its word.
+     * The model's identifier, such as `read-your-writes`.
      */
     id: string,
     /**
-     * Its name.
+     * The model's display name.
      */
     title: string,
     /**
-     * The definition.
+     * The model's definition, in one sentence.
      */
     definition: string,
     /**
-     * The source of the definition.
+     * The publication that defines the model.
      */
     source: string,
     /**
-     * The answers that it allows while the network is cut: `none`, `sticky` or `total`.
+     * The availability that the model permits during a network partition: `none`, `sticky` or `total`.
      */
     availability: string,
 };
 
 /**
- * All models and how they hang together.
+ * All consistency models, and the implications between them.
  */
 export type Models = {
     /**
-     * The models.
+     * The description of each consistency model.
      */
     models: Array<ModelView>,
     /**
-     * Direct implications between models, by their ids.
+     * The direct implications, as pairs of model ids: the first implies the second.
      */
     implications: Array<[string, string]>,
 };
 
 /**
- * An order of operations.
+ * A sequence of operations that explains their results, prepared for display.
  */
 export type OrderView = {
     /**
-     * The client whose view it is, where it is not everybody's.
+     * The client that sees this order; `None` if the order is common to all.
      */
     client: string | null,
     /**
-     * The session of that client.
+     * The number of the client's session that sees this order; 0 if the order is common to all.
      */
     session: number,
     /**
-     * The operations by their places.
+     * The operations in order, as indices into the history.
      */
     places: Array<number>,
 };
 
 /**
- * A history at a glance.
+ * The counts of a history's outcomes, and a miniature timeline of all its operations.
  */
 export type Overview = {
     /**
@@ -3120,11 +3121,11 @@ export type Overview = {
      */
     succeeded: number,
     /**
-     * The number of those that failed.
+     * The number of operations that failed.
      */
     failed: number,
     /**
-     * The number of those whose outcome nobody knows.
+     * The number of operations whose outcome is unknown.
      */
     unknown: number,
     /**
@@ -3132,25 +3133,26 @@ export type Overview = {
      */
     strip: string,
     /**
-     * The markup of a picture of the culprits alone; empty if they are none, many, or all operations.
+     * The markup of a timeline of only the operations that prove the violation. Empty if there are
+     * none or too many, or if they are the whole history.
      */
     culprits: string,
 };
 
 /**
- * A picture as plain data; lengths are in pixels.
+ * A history's timeline as serialisable data. Lengths are in pixels.
  */
 export type PictureView = {
     /**
-     * The clients, from the top.
+     * The client name of each row, from the top.
      */
     lanes: Array<string>,
     /**
-     * The width.
+     * The timeline's total width, in pixels.
      */
     width: number,
     /**
-     * The operations.
+     * One bar for each operation drawn.
      */
     bars: Array<DrawnBar>,
     /**
@@ -3160,7 +3162,7 @@ export type PictureView = {
 };
 
 /**
- * The progress of judging.
+ * The progress of checking a history against a list of models.
  */
 export type Standing = {
     /**
@@ -3168,37 +3170,37 @@ export type Standing = {
      */
     judged: number,
     /**
-     * Of how many.
+     * The total number of models to check.
      */
     of: number,
     /**
-     * The model of the verdict, or that is being judged.
+     * The id of the model that is being checked, or that has just got its verdict.
      */
     model: string | null,
     /**
-     * Its parts that are done.
+     * The number of the current model's subproblems (keys or sessions) checked so far.
      */
     done: number,
     /**
-     * Its parts in all.
+     * The total number of the current model's subproblems (keys or sessions).
      */
     parts: number,
     /**
-     * Orders tried in the present part.
+     * The number of partial orders that the search has tried in the current subproblem.
      */
     tried: number,
     /**
-     * The verdict, where this call came to one.
+     * The current model's verdict, if its check has just finished.
      */
     verdict: VerdictView | null,
 };
 
 /**
- * An operation in words.
+ * An operation, prepared for display.
  */
 export type Told = {
     /**
-     * Its place in the history.
+     * The operation's index in the history.
      */
     place: number,
     /**
@@ -3206,54 +3208,55 @@ export type Told = {
      */
     client: string,
     /**
-     * The operation and its answer.
+     * A description of the operation and its result.
      */
     text: string,
     /**
-     * The line on which it is called.
+     * The line of the file on which the operation is called.
      */
     line: number,
 };
 
 /**
- * A verdict as plain data.
+ * A verdict, prepared for display.
  */
 export type VerdictView = {
     /**
-     * `holds`, `violated`, `gave-up` or `not-applicable`.
+     * The outcome: `holds`, `violated`, `gave-up` or `not-applicable`.
      */
     state: string,
     /**
-     * Why it does not hold, or why that is not known; where it holds, what was not checked.
+     * The explanation of a violation or an inconclusive check. For a pass, remarks on input that was
+     * not checked.
      */
     why: string,
     /**
-     * The operations that cannot be ordered, by their calls.
+     * The operations that together prove the violation, in call order.
      */
     culprits: Array<Told>,
     /**
-     * The number of further culprits.
+     * The number of operations omitted from `culprits` because the list was too long.
      */
     more: number,
     /**
-     * The operation whose return shows it first, by its place.
+     * The index of the operation at whose return the violation shows.
      */
     at: number | null,
     /**
-     * The orders that explain the answers: one for all, or one for each session. Of what is
-     * violated the longest that could be made.
+     * For a pass, the order that explains all results, or one order per session. For a violation, the
+     * longest legal prefix.
      */
     orders: Array<OrderView>,
     /**
-     * The number of further orders.
+     * The number of orders omitted from `orders` to limit its size.
      */
     more_orders: number,
     /**
-     * The number of partial orders tried.
+     * The number of partial orders that the search tried.
      */
     tried: number,
     /**
-     * The anomaly of transactions that it is, where their dependencies show one.
+     * The transaction anomaly behind the violation, if the dependency graph showed one.
      */
     anomaly: AnomalyView | null,
 };
@@ -3319,7 +3322,7 @@ export class Explorer {
 }
 
 /**
- * A history that is judged in slices. See [`history_files::Judging`].
+ * A history that is judged in slices. See [`report::Judging`].
  */
 export class Judging {
     private constructor();
@@ -4135,6 +4138,7 @@ export interface InitOutput {
     readonly playground_last: (a: number) => [number, number, number];
     readonly playground_lastSignificant: (a: number, b: number, c: number) => [number, number, number];
     readonly playground_leaderSpans: (a: number, b: number) => [number, number, number];
+    readonly playground_levelRow: (a: number, b: number) => [number, number, number];
     readonly playground_lies: (a: number, b: number) => [number, number, number, number];
     readonly playground_limit: (a: number) => [number, number];
     readonly playground_link: (a: number, b: number) => [number, number, number, number];

@@ -226,7 +226,7 @@ export class Explorer {
 if (Symbol.dispose) Explorer.prototype[Symbol.dispose] = Explorer.prototype.free;
 
 /**
- * A history that is judged in slices. See [`history_files::Judging`].
+ * A history that is judged in slices. See [`report::Judging`].
  */
 export class Judging {
     static __wrap(ptr) {
@@ -1502,6 +1502,23 @@ export class Playground {
         let ret;
         __wbg_call_guard();
         ret = wasm.playground_leaderSpans(this.__wbg_ptr, until);
+        if (ret[2]) {
+            throw takeFromExternrefTable0(ret[1]);
+        }
+        return takeFromExternrefTable0(ret[0]);
+    }
+    /**
+     * One level's row in the table of anomalies; null after the last. It is no part of the package's API.
+     * @param {number} level
+     * @returns {any}
+     */
+    levelRow(level) {
+        if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
+            throw new Error('Invalid stale object from previous Wasm instance');
+        }
+        let ret;
+        __wbg_call_guard();
+        ret = wasm.playground_levelRow(this.__wbg_ptr, level);
         if (ret[2]) {
             throw takeFromExternrefTable0(ret[1]);
         }
@@ -4007,7 +4024,7 @@ function __wbg_get_imports() {
             const ret = BigInt.asUintN(64, arg0);
             return ret;
         },
-        build_db84d94ac030615f9a946de56: function() {
+        build_3d14ac4dbf71eb81190afab38: function() {
             const table = wasm.__wbindgen_externrefs;
             table.set(0, undefined);
             table.set(1024, undefined);

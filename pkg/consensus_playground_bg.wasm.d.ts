@@ -99,6 +99,7 @@ export const playground_lasso: (a: number) => [number, number, number];
 export const playground_last: (a: number) => [number, number, number];
 export const playground_lastSignificant: (a: number, b: number, c: number) => [number, number, number];
 export const playground_leaderSpans: (a: number, b: number) => [number, number, number];
+export const playground_levelRow: (a: number, b: number) => [number, number, number];
 export const playground_lies: (a: number, b: number) => [number, number, number, number];
 export const playground_limit: (a: number) => [number, number];
 export const playground_link: (a: number, b: number) => [number, number, number, number];
