@@ -98,7 +98,7 @@ impl Occurrence {
     ) -> Self {
         let anti = || edges.iter().filter(|it| it.kind == Kind::Anti);
         let class = match anti().count() {
-            // Adya has no class of their own for these two.
+            // PMP and OTV are special cases of G-single, and the table lists them separately.
             _ if matches!(abbreviation, "PMP" | "OTV") => abbreviation,
             0 if edges.iter().all(|it| it.kind == Kind::Write) => "G0",
             0 => "G1c",

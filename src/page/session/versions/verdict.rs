@@ -31,6 +31,7 @@ pub(crate) struct ScheduleVerdict {
 }
 
 impl ScheduleVerdict {
+    #[cfg(test)]
     pub fn of(steps: &[ScheduleStep]) -> Self {
         Self::with_test(steps, "").0
     }
