@@ -4024,7 +4024,7 @@ function __wbg_get_imports() {
             const ret = BigInt.asUintN(64, arg0);
             return ret;
         },
-        build_77b1ee6cd88b4fb0470e8f7c8: function() {
+        build_9aaaa0dbb2679bd85060e499b: function() {
             const table = wasm.__wbindgen_externrefs;
             table.set(0, undefined);
             table.set(1024, undefined);

@@ -289,3 +289,11 @@ fn an_example_is_swept_and_explored_by_its_name() {
             .contains("no serial order")
     );
 }
+
+#[test]
+fn examples_that_share_a_rule_each_have_their_own_counterexample() {
+    for (name, has_sql) in [("isolation", false), ("written", false), ("sql-isolation", true)] {
+        let output = ends(1, &["explore", name, "--counterexample", "abort-pivots"], None);
+        assert_eq!(output.contains("SELECT"), has_sql, "{name}");
+    }
+}

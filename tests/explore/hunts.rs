@@ -132,7 +132,9 @@ fn with_the_rule_the_same_search_finds_nothing() {
 fn the_table_has_every_rule_once() {
     let hunts = hunts().unwrap();
     let distinct: BTreeSet<_> = hunts.iter().map(|hunt| (hunt.protocol, hunt.rule)).collect();
-    assert_eq!(distinct.len(), hunts.len(), "no rule twice");
+    // The first line of a scenario also names its example.
+    let by_source: BTreeSet<_> = hunts.iter().map(|it| (it.text.lines().next(), it.rule)).collect();
+    assert_eq!(by_source.len(), hunts.len(), "no rule twice");
     // Each shipped text has a sheet of its own, and a scenario.
     let shipped =
         presets::all().into_iter().map(|preset| text::parse(preset.text).unwrap().sheet());

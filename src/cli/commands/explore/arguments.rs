@@ -270,7 +270,10 @@ fn known_counterexample(run: &Run, rule: &str) -> Result<Hunt<'static>, Diagnost
     let sheet = run.scenario.sheet();
     // `written` stands for all examples.
     let fits = |hunt: &Hunt<'_>| run.name == sheet.id || hunt.is_about(&run.scenario);
-    if let Some(hunt) = explore::hunt(sheet.id, rule)?.filter(fits) {
+    // Examples may share the name of a rule, and `hunt` returns only the first entry.
+    let namesakes =
+        explore::hunts()?.into_iter().filter(|it| (it.protocol, it.rule) == (sheet.id, rule));
+    if let Some(hunt) = explore::hunt(sheet.id, rule)?.into_iter().chain(namesakes).find(fits) {
         return Ok(hunt);
     }
     options::rule(sheet, rule)?;
