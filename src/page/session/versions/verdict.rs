@@ -90,7 +90,7 @@ impl ScheduleVerdict {
             _ => (String::new(), state),
         };
         let (why, edges) = match (conclusion.is_violated(), first_deadlock, averted) {
-            (false, Some(edges), _) => ("Deadlock: each needs the other’s lock.".to_owned(), edges),
+            (false, Some(edges), _) => ("Deadlock: each needs another’s lock.".to_owned(), edges),
             (false, _, Some(edges)) => ("The abort has prevented this cycle.".to_owned(), edges),
             _ => (conclusion.summary().to_owned(), Vec::new()),
         };
