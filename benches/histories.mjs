@@ -64,7 +64,8 @@ function measure(name) {
   ])) {
     const time = median(all);
     if (name.startsWith("etcd/")) etcd[kind] += time;
-    const note = `${operations.toLocaleString("en")} operations in ${time.toPrecision(3)} ms; ${verdict}`;
+    const rounded = time.toLocaleString("en", { maximumSignificantDigits: 3 });
+    const note = `${operations.toLocaleString("en")} operations in ${rounded} ms; ${verdict}`;
     print(`check ${name}, ${kind}, an operation`, (time * 1e6) / operations, "ns", note);
   }
   if (name.startsWith("etcd/")) etcd.files += 1;

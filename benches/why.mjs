@@ -45,8 +45,10 @@ try {
     const firstMs = performance.now() - began;
     await page.locator("#why[data-state=done]").waitFor();
     const lengths = (await page.locator(".why-runs button").allInnerTexts()).join(", ");
-    print(`first curve, ${run}`, firstMs, "ms", lengths);
-    print(`final curves, ${run}`, performance.now() - began, "ms", "");
+    const [name, rule, seed] = run.split(" ");
+    const title = seed ? `sweep of ${name} without ${rule}` : name;
+    print(`${title}: first curve`, firstMs, "ms", lengths);
+    print(`${title}: final curves`, performance.now() - began, "ms", "");
     await page.close();
   }
 } finally {
