@@ -4024,7 +4024,7 @@ function __wbg_get_imports() {
             const ret = BigInt.asUintN(64, arg0);
             return ret;
         },
-        build_9aaaa0dbb2679bd85060e499b: function() {
+        build_bf997863a4b16a00448736a4f: function() {
             const table = wasm.__wbindgen_externrefs;
             table.set(0, undefined);
             table.set(1024, undefined);
