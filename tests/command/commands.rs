@@ -63,8 +63,10 @@ fn a_link_shows_the_canonical_text_and_runs_alike() {
         let canonical = Blocks::of_text(preset.text).print_with(&text::parse(preset.text).unwrap());
         assert_eq!(ends(0, &["show", link], None), canonical, "{}", preset.id);
         assert_eq!(ends(0, &["show", &link[1..]], None), canonical, "bare");
-        let by_file = ends(0, &["run", &file], None);
-        assert_eq!(ends(0, &["run", "--link", link], None), by_file, "{}", preset.id);
+        // This scenario leaves every action to the user, and an empty run is inconclusive.
+        let status = if preset.id == "written/sql-isolation-your-own" { 3 } else { 0 };
+        let by_file = ends(status, &["run", &file], None);
+        assert_eq!(ends(status, &["run", "--link", link], None), by_file, "{}", preset.id);
     }
 }
 
