@@ -82,12 +82,12 @@ pub fn run(project: &Project, options: &Options) -> Result<()> {
     let machine = machine(project, &format!(", {version}"))?;
     // Everything is built first: a compiler at work would spoil the figures.
     cmd!(shell, "cargo build --release --locked").run()?;
-    cmd!(shell, "cargo bench --no-run --locked").run()?;
+    let core = executable(project, "core")?;
     let actions = executable(project, "actions")?;
 
     let mut figures = Vec::new();
     println!("\n== native ==");
-    collect(cmd!(shell, "cargo bench --locked --bench core"), &mut figures)?;
+    collect(cmd!(shell, "{core} --bench"), &mut figures)?;
     println!("\n== WebAssembly in Node ==");
     collect(cmd!(shell, "node benches/wasm.mjs").env("ACTIONS_BINARY", actions), &mut figures)?;
     println!("\n== the page in Chromium ==");
@@ -162,8 +162,6 @@ fn explore(project: &Project, is_written: bool) -> Result<()> {
 /// The table of a script that takes turns with the program built from a benchmark, and between which
 /// lines it goes, if it is kept.
 fn own_table(project: &Project, bench: &str, script: &str, marker: Option<&str>) -> Result<()> {
-    let shell = &project.shell;
-    cmd!(shell, "cargo bench --no-run --locked --bench {bench}").run()?;
     script_table(project, script, ("ACTIONS_BINARY", executable(project, bench)?), marker)
 }
 
@@ -191,14 +189,15 @@ fn script_table(
     }
 }
 
-/// The program that Cargo built from a benchmark; its name has a hash that only Cargo knows.
+/// Builds a benchmark and returns its program, whose name has a hash that only Cargo knows.
 fn executable(project: &Project, bench: &str) -> Result<PathBuf> {
     let shell = &project.shell;
-    let messages =
-        cmd!(shell, "cargo bench --no-run --locked --bench {bench} --message-format json")
-            .quiet()
-            .ignore_stderr()
-            .read()?;
+    // Dev-dependencies change the library's build, and the files of a cdylib have no hash in their names. In
+    // one folder, this build and that of the release binary would replace each other for every table.
+    let messages = cmd!(shell, "cargo bench --no-run --locked --bench {bench}")
+        .arg("--message-format=json-render-diagnostics")
+        .env("CARGO_TARGET_DIR", project.target.join("benches"))
+        .read()?;
     messages
         .lines()
         .filter_map(|line| serde_json::from_str::<Value>(line).ok())
