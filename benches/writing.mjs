@@ -37,7 +37,7 @@ try {
   );
 
   const link = await page.evaluate(() => /** @type {any} */ (globalThis).consensusPlayground.run.playground.link(true));
-  print("link of an election with its text", link.length, "", "characters; the text has 60 lines");
+  print("link of an election with its text", link.length, "", "characters");
 
   await page.evaluate((index) => /** @type {any} */ (globalThis).consensusPlayground.playback.goTo({ index }), ACTIONS);
   await line.click();
