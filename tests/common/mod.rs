@@ -177,13 +177,26 @@ pub fn check_dead(sim: &World, dead: &mut u32) -> Result<(), TestCaseError> {
             prop_assert_eq!(delivered.timers(node), sim.timers(node), "{}", words);
         }
         prop_assert!(delivered.last().sent.is_empty(), "{} is answered", words);
+        // A checker may update its history variables only at a node's next step, whatever the step is.
+        if let Some(receiver) = delivered.last().touched {
+            take_idle_step(&mut delivered, receiver);
+            take_idle_step(&mut dropped, receiver);
+        }
         prop_assert_eq!(
             delivered.cluster_fingerprint(),
             dropped.cluster_fingerprint(),
             "{}",
             words
         );
-        prop_assert_eq!(delivered.violations().len(), sim.violations().len());
+        prop_assert_eq!(delivered.violations().len(), dropped.violations().len());
     }
     Ok(())
+}
+
+/// Runs the checkers on a node without calling a handler.
+fn take_idle_step(sim: &mut World, node: NodeId) {
+    if sim.check(&ActionKind::HoldDisk(node)).is_ok() {
+        act(sim, ActionKind::HoldDisk(node));
+    }
+    act(sim, ActionKind::SyncDisk(node));
 }

@@ -11,7 +11,7 @@ use proptest::collection::vec;
 use proptest::prelude::*;
 
 use crate::common::subject::{Subject, check_holds, forgets_or_switches, wander};
-use crate::common::{any_action, field};
+use crate::common::{any_action, check_dead, field};
 
 const SUBJECT: Subject = Subject("primary_backup");
 
@@ -190,6 +190,19 @@ proptest! {
             Some(_) => Ok(()),
         })?;
     }
+}
+
+#[test]
+fn the_update_of_a_deposed_asynchronous_primary_is_dead_at_its_successor() {
+    let sim = world(
+        "nodes 3\nclients 1\npace by-hand\nset synchrony asynchronous\n\
+        disk n1 view 1 n2 n3\ndisk n2 view 1 n2 n3\ndisk n3 view 1 n2 n3\n\
+        timeout n2 ping\ntimeout n3 ping\nsettle\ncommand n1 suspect n2\ndeliver n1->n3 View\n\
+        invoke A put x 1 to n2\ndeliver A->n2 Request\ndeliver n2->A Reply\nexpect reply A ok",
+    );
+    let mut dead = 0;
+    check_dead(&sim, &mut dead).unwrap();
+    assert_eq!(dead, 1);
 }
 
 #[test]
