@@ -4,7 +4,7 @@ import { spawnSync } from "node:child_process";
 import { test } from "node:test";
 import { BINARY } from "./files.mjs";
 import { openText } from "./internals.mjs";
-import { STILL, browser, open, server, useBrowser } from "./lib.mjs";
+import { STILL, browser, dragOnto, open, server, useBrowser } from "./lib.mjs";
 
 const TWO = "raft/two-data-centres";
 
@@ -78,7 +78,7 @@ test("the user's run stays reachable after edits of a row's run, until another r
   const button = (name) => page.getByRole("button", { name });
   await press(page, "Ireland fails");
   await headline(page, "2 of 5 nodes left");
-  await page.locator(`[data-endpoint="2"]`).dragTo(button(/^Site Canada: /));
+  await dragOnto(page.locator(`[data-endpoint="2"]`), button(/^Site Canada: /));
   await headline(page, /Ireland fails, and writes/);
   await chooser(page).selectOption("gossip");
   await page

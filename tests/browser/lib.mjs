@@ -312,3 +312,13 @@ export async function drop(page, name, text) {
   await page.dispatchEvent("#stage", "dragover", { dataTransfer: data });
   await page.dispatchEvent("#stage", "drop", { dataTransfer: data });
 }
+
+/** Drags on the stage. Playwright's `dragTo` waits with the button down, which on a busy machine is a long press. */
+export async function dragOnto(source, target) {
+  const { mouse } = source.page();
+  await target.waitFor();
+  await source.hover();
+  const { x, y, width, height } = await target.boundingBox();
+  await Promise.all([mouse.down(), mouse.move(x + width / 2, y + height / 2)]);
+  await mouse.up();
+}

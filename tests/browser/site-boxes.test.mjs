@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { ELEMENT, opened, useHost, visit } from "./host.mjs";
 import { idle } from "./idle.mjs";
 import { openText, seekEnd } from "./internals.mjs";
-import { browser, fromRunMenu, open, server, STILL } from "./lib.mjs";
+import { browser, dragOnto, fromRunMenu, open, server, STILL } from "./lib.mjs";
 
 useHost();
 
@@ -45,8 +45,8 @@ test("a site fails, comes back, is cut off and is reconnected", async () => {
 
 test("a dragged node or client changes its site, a failure stays with its site, and undo goes back", async () => {
   const { page, calm } = await start(`${RUN}fail west\n`);
-  await endpoint(page, 2).dragTo(site(page, "west: up. n4 n5 B"));
-  await endpoint(page, 1000).dragTo(site(page, "west: up. n3 n4 n5 B"));
+  await dragOnto(endpoint(page, 2), site(page, "west: up. n4 n5 B"));
+  await dragOnto(endpoint(page, 1000), site(page, "west: up. n3 n4 n5 B"));
   await site(page, "east: up. n1 n2").waitFor();
   await seekEnd(page);
   await site(page, "west: failed. n3 n4 n5 A B").waitFor();
@@ -97,7 +97,7 @@ test("a run is placed in sites and edited through menus, and its address opens t
 test("an embedded run has the boxes, their buttons and their drags", async () => {
   const { page } = await visit("sites", `<${ELEMENT} scenario="${RUN}"></${ELEMENT}>`, LAPTOP);
   await opened(page);
-  await endpoint(page, 3).dragTo(site(page, "east: up. n1 n2 n3 A"));
+  await dragOnto(endpoint(page, 3), site(page, "east: up. n1 n2 n3 A"));
   await site(page, "west: up. n5 B").waitFor();
   await page.getByRole("button", { name: /^Back to/ }).click();
   await site(page, "west: up. n4 n5 B").waitFor();
