@@ -22,6 +22,7 @@ pub(crate) struct Schedule {
 }
 
 #[derive(Clone, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub(crate) struct LevelName {
     /// Such as a database; may be empty.
     pub family: String,

@@ -89,6 +89,13 @@ fn the_types_of_the_table_of_failures_are_those_of_rust() {
 }
 
 #[test]
+fn the_types_of_the_table_of_anomalies_are_those_of_rust() {
+    let mut types = Declared::default();
+    types.visit::<session::versions::levels::LevelRow>();
+    types.check("src/page/levels.d.ts");
+}
+
+#[test]
 fn the_types_of_sentences_are_those_of_rust() {
     let mut types = Declared::default();
     types.visit::<session::sentence::StepSentence>();

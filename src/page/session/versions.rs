@@ -3,7 +3,7 @@
 mod anomalies;
 #[cfg(test)]
 mod every_schedule;
-mod levels;
+pub(crate) mod levels;
 #[cfg(test)]
 mod sql_tests;
 #[cfg(test)]

@@ -6,10 +6,8 @@ import { changeSetup, formerCount, takeBack } from "../../run/change-setup.js";
 import { closePopover, closing, note, openPanel, popTitle } from "../../ui/popover.js";
 
 /**
- * @import { CellState, ScheduleVerdict } from "../../../src/page/types.js"
+ * @import { AnomalyCell, LevelRow } from "../../../src/page/levels.js"
  * @import { RunPage } from "../../run/run-page.js"
- * @typedef {{anomaly: string, title: string, sign: string, outcome: string, state: CellState, run: string}} Cell
- * @typedef {{level: {family: string, name: string}, isChosen: boolean, verdict: ScheduleVerdict, cells: Cell[]}} LevelRow
  * @typedef {{levelRow(level: number): LevelRow | null}} Rows
  */
 
@@ -73,7 +71,7 @@ function rowOf(page, { level: { family, name }, isChosen, verdict, cells }, inde
     type: "button",
     onclick: closing(() => openLevel(page, run)),
   });
-  const cell = (/** @type {Cell} */ { anomaly, sign, outcome, state, run }) => {
+  const cell = (/** @type {AnomalyCell} */ { anomaly, sign, outcome, state, run }) => {
     const label = `${family} ${name}, ${anomaly}${page.t("page.colon")}${outcome}`;
     return h("td", { data: { state } }, h("button", { ...opens(run), title: label, "aria-label": label }, sign));
   };

@@ -18,6 +18,7 @@ const STORE: NodeId = NodeId(0);
 
 /// One level in the table of anomalies.
 #[derive(Clone, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub(crate) struct LevelRow {
     pub level: LevelName,
@@ -28,6 +29,7 @@ pub(crate) struct LevelRow {
 }
 
 #[derive(Clone, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
 pub(crate) struct AnomalyCell {
     pub anomaly: String,
     pub title: &'static str,
