@@ -164,7 +164,7 @@ def on_start():
         my.errors = [f"“{s.sql}”: expected {s.expected}." for s in parsed if s.expected]
         my.errors += ["Expected at most three scripts."] if len(my.scripts) > 3 else []
         named = [s.key for s in parsed]
-        for key in sorted(set(list(my.rows) + named + ([1, 2, 3, 4] if [] in my.scripts else [])) - {None}):
+        for key in sorted(set(list(my.rows) + named + ([1, 2, 3, 4] if [] in my.scripts else [])) - {None}) or [1]:
             my.versions[key] = []
             install(0, key, my.rows.get(key))
     for t in [t for t in my.outcome if my.outcome[t] == "active"]:
@@ -333,7 +333,8 @@ def lock(t, key, mode):
         # A cycle in the waits-for graph aborts a transaction. Without it they wait for ever.
         while (cycle := deadlock([t], my.waiting)) and rule("detect-deadlocks"):
             victim = min(cycle, key = lambda it: weight(it)) if IS_MYSQL else t
-            abort(t, "deadlock") if victim == t else roll_back(victim, "deadlock")
+            # A wait can close two cycles. The first victim's statement then follows that of t in the schedule.
+            abort(t, "deadlock") if victim == my.schedule[-1][0] else roll_back(victim, "deadlock")
         return False
     # Shared locks are held until the transaction ends. Without it locking gives only read committed.
     if mode == "S" and rule("hold-shared-locks"):
@@ -607,7 +608,7 @@ ABORTS = {
 }
 
 def sentence(event, before):
-    words = [text for it in my.schedule[len(before.schedule):] if (text := described(it[0], it[1], it[2], it[3]))]
+    words = [text for it in my.schedule[len(before.schedule):] if (text := described(it[0], it[1], it[2], it[3], before))]
     if my.errors:
         return {"says": my.errors[0][:-1]}
     if event["kind"] == "start" and len(words) == 3:
@@ -619,12 +620,16 @@ def sentence(event, before):
     t = int(event["kind"][-1])
     return {"says": ("T{} still waits, and queues its statement" if my.sent != before.sent else "T{} has no further statement", t)}
 
-def described(t, kind, key, value):
+def described(t, kind, key, value, before):
     if kind == "statement" and value:
         verbs = {"select": "T{} selects {}", "update": "T{} updates {}", "insert": "T{} inserts {}", "delete": "T{} deletes {}"}
         return (verbs[parse(key).verb], t, value)
-    if kind == "wait" and t in my.waiting and value == my.waiting[t][2][0]:
-        return ("T{} waits for T{}’s gap lock on {}" if (value, key, "G") in my.locks else "T{} waits behind T{} for {}", t, value, label(key))
+    if kind == "wait" and t in my.waiting and key == my.waiting[t][0] and [value] == blockers(t, key, my.waiting[t][1])[:1]:
+        # The holder keeps its gap lock after it has inserted the row, but others then wait for the row.
+        needs_gap = is_gap(key) and (value, key, "G") in my.locks
+        return ("T{} waits for T{}’s gap lock on {}" if needs_gap else "T{} waits behind T{} for {}", t, value, label(key))
+    if kind == "skip" and before.outcome.get(t) == "aborted":
+        return ("T{} skips a statement, as it has been aborted", t)
     if kind == "skip":
-        return ("T{} skips a statement, as it has been aborted" if my.outcome[t] == "aborted" else "T{} skips a statement, as its check has failed", t)
+        return ("T{} skips a statement, as it has not read the rows that it expects", t)
     return (ABORTS[value], t) if kind == "abort" else ("T{} commits", t) if kind == "commit" else None

@@ -119,6 +119,7 @@ test("random schedules keep their level's guarantee, and the serializable levels
         name,
       );
       if (!HERMITAGE[level].includes("✗")) assert.notEqual(verdict.state, "bad", name);
+      if (/two-phase|mysql-serial/.test(level)) assert.doesNotMatch(verdict.why, /prevented/, name);
       if (level === "snapshot-isolation") assert.match(verdict.class, /^(G2.*)?$/, name);
       playground.seek(0, 1 + (seed % playground.cursor().length));
       for (const size of [LAPTOP, PHONE])

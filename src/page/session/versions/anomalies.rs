@@ -10,6 +10,9 @@ use crate::model::figure::{Cell, CellState};
 use crate::model::schedule::{ScheduleStep, StepKind};
 
 pub(super) const CYCLE: &str = "A cycle: there is no equivalent serial order.";
+const MISS_OF_ABORTED: &str = "A statement missed a row because of a write that was rolled back.";
+const MISS_OF_INTERMEDIATE: &str =
+    "A statement missed a row because of a write that its writer later replaced.";
 /// The search for cycles of three edges takes cubic time, so larger graphs go without.
 const TRIANGLE_EDGES_MAX: usize = 200;
 
@@ -139,11 +142,24 @@ fn bad_read(history: &History) -> Option<Occurrence> {
     let (name, abbreviation) = match finding.anomaly {
         Anomaly::G0 | Anomaly::G1c => return None,
         Anomaly::G1a => ("dirty read", "G1a"),
-        Anomaly::G1b => ("dirty read", "G1b"),
+        // The writer may have committed before the read, which is then no dirty read.
+        Anomaly::G1b => ("intermediate read", "G1b"),
+        Anomaly::Internal => ("inconsistent read", ""),
         other => (other.name(), ""),
     };
-    let (name, class, why) = (name.to_owned(), finding.name, finding.explanation);
-    Some(Occurrence { name, class, abbreviation, why, edges: Vec::new() })
+    // The figure shows no derived rows, so an explanation must not name one.
+    let why = match (finding.anomaly, finding.explanation.contains(MEMBER_OF)) {
+        (Anomaly::G1a, true) => MISS_OF_ABORTED.to_owned(),
+        (Anomaly::G1b, true) => MISS_OF_INTERMEDIATE.to_owned(),
+        _ => finding.explanation,
+    };
+    Some(Occurrence {
+        name: name.into(),
+        class: finding.name,
+        abbreviation,
+        why,
+        edges: Vec::new(),
+    })
 }
 
 /// The cycles of two or three transactions, which the figure can draw.

@@ -86,7 +86,7 @@ fn compare(setup: &str, statements: &[u16]) -> (u32, u32) {
         let is_right = if has_cycle || has_aborted_read {
             let mut drawn = verdict.edges.iter().map(|it| (it.at, it.text.clone()));
             verdict.state == CellState::Bad
-                && (drawn.len() == 2 || verdict.name == "dirty read")
+                && (drawn.len() == 2 || matches!(&*verdict.class, "G1a" | "G1b"))
                 && drawn.all(|it| edges.contains(&it))
         } else {
             let is_last = |t| verdict.why.ends_with(&format!("then T{t}."));

@@ -24,6 +24,33 @@ fn a_miss_depends_only_on_writes_that_change_the_match() {
 }
 
 #[test]
+fn an_abort_prevents_only_a_cycle_that_its_transaction_was_part_of() {
+    for (steps, name) in [
+        ("r1 x, r2 y, w1 y 1, w2 x 2, c1, a2", "T2 rolls back"),
+        ("r1 x, r2 y, w1 y 1, w2 x 2, r3 z, a3, c1, a2", "T2 rolls back"),
+        ("w2 x 2, w2 y 2, a2, r1 x, w1 y 1, c1", "no anomaly"),
+        ("w2 x 2, w2 y 2, a2, r1 x, w1 y 1, a1, r3 x, c3", "no anomaly"),
+    ] {
+        let verdict = ScheduleVerdict::of(&steps_of(steps));
+        assert_eq!(verdict.name, name, "{steps}");
+        assert_eq!(verdict.edges.is_empty(), name == "no anomaly", "{steps}");
+    }
+}
+
+#[test]
+fn a_bad_read_is_explained_without_derived_rows() {
+    for (steps, name, why) in [
+        ("w1 x 2, r1 x 1 0, c1", "inconsistent read", "its own transaction"),
+        ("w2 x 2, r1 x 2 2, a2, c1", "dirty read", "read 2 in x"),
+        ("w2 x 2, r1 x 2 2 1, a2, c1", "dirty read", "a write that was rolled back"),
+        ("w2 x 2, w2 x 1, c2, r1 x 2 2 1, c1", "intermediate read", "its writer later replaced"),
+    ] {
+        let verdict = ScheduleVerdict::of(&steps_of(&format!("w0 x 1, {steps}")));
+        assert!(verdict.name == name && verdict.why.contains(why), "{steps}: {verdict:?}");
+    }
+}
+
+#[test]
 fn a_test_passes_only_for_a_known_anomaly_and_a_finished_schedule() {
     for (steps, anomaly, state) in [
         ("r1 x, w2 x 2, c2, w1 x 1, c1", "P4", CellState::Bad),

@@ -14,6 +14,8 @@ use crate::model::schedule::{ScheduleStep, StepKind};
 
 /// A figure asks for a verdict at each level in each step.
 const LIMITS: Limits = Limits { steps: 100_000, memory_bytes: 4 << 20 };
+/// Each abort needs its own dependency graph. Only a store that retries has more aborts.
+const ABORTS_EXAMINED_MAX: usize = 3;
 
 #[derive(Clone, Debug, Default, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
@@ -72,20 +74,21 @@ impl ScheduleVerdict {
         let conclusion = conclude(history, graph, has_ended);
         let first_deadlock = (0..=steps.len()).find_map(|end| deadlock(&steps[..end]));
         let victim = steps.iter().find(|it| it.kind == StepKind::Abort && !it.value.is_empty());
-        let aborted = steps.iter().find(|it| it.kind == StepKind::Abort && has_ended);
-        let averted = aborted.and_then(|_| Self::averted(history.clone(), steps));
+        let (averting, averted) = has_ended.then(|| Self::averted(steps)).flatten().unzip();
         let waiter = steps.iter().find(|it| it.kind == StepKind::Wait);
         let state = match conclusion.outcome() {
             Outcome::Holds => CellState::Settled,
             Outcome::Violated => CellState::Bad,
             _ => CellState::Open,
         };
-        let (name, state) = match (victim, aborted.filter(|_| averted.is_some()), waiter) {
+        let (name, state) = match (averting.or(victim), waiter) {
             _ if conclusion.is_violated() => ("not serializable".to_owned(), state),
             _ if deadlock(steps).is_some() => ("deadlock".to_owned(), CellState::Bad),
-            (Some(step), ..) => (worded!("T{0} aborts", step.transaction), state),
-            (_, Some(step), _) => (worded!("T{0} rolls back", step.transaction), state),
-            (.., Some(step)) => (worded!("T{0} waits", step.transaction), state),
+            (Some(step), _) if step.value.is_empty() => {
+                (worded!("T{0} rolls back", step.transaction), state)
+            }
+            (Some(step), _) => (worded!("T{0} aborts", step.transaction), state),
+            (_, Some(step)) => (worded!("T{0} waits", step.transaction), state),
             _ if state == CellState::Settled => ("no anomaly".to_owned(), state),
             _ => (String::new(), state),
         };
@@ -97,11 +100,20 @@ impl ScheduleVerdict {
         ScheduleVerdict { name, class: String::new(), why, state, edges }
     }
 
-    /// The cycle that there would be if all transactions had committed.
-    fn averted(mut history: History, steps: &[ScheduleStep]) -> Option<Vec<Cell>> {
-        history.records.iter_mut().for_each(|record| record.answer = Answer::Done);
-        let cycles = anomalies::cycles(&history, &Dependencies::of(&history, steps), steps);
-        Some(cycles.into_iter().next()?.edges)
+    /// An abort, and the cycle that its transaction was part of at that moment.
+    /// Later steps do not count: without the abort they might have waited, or read other values.
+    fn averted(steps: &[ScheduleStep]) -> Option<(&ScheduleStep, Vec<Cell>)> {
+        let aborts = steps.iter().enumerate().filter(|(_, it)| it.kind == StepKind::Abort);
+        aborts.take(ABORTS_EXAMINED_MAX).find_map(|(at, abort)| {
+            let steps = &steps[..at];
+            let mut history = from_schedule(steps);
+            for record in history.records.iter_mut().filter(|it| it.returned.is_none()) {
+                record.answer = Answer::Done;
+            }
+            let cycles = anomalies::cycles(&history, &Dependencies::of(&history, steps), steps);
+            let is_own = |edge: &Cell| edge.at == u64::from(abort.transaction);
+            Some((abort, cycles.into_iter().find(|it| it.edges.iter().any(is_own))?.edges))
+        })
     }
 }
 
