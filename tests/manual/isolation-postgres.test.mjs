@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
 import pg from "pg";
 import { freePort, providePostgres, skip } from "./postgres.mjs";
-import { firstDifference, recordSchedule, worded } from "./sql-sessions.mjs";
+import { firstDifference, randomSchedule, recordSchedule, worded } from "./sql-sessions.mjs";
 import { Reader } from "./tutorial.mjs";
 
 const SCHEDULES = Number(process.env.SQL_SCHEDULES ?? 150);
@@ -76,11 +76,24 @@ test("PostgreSQL and its model agree on values, blocking and aborts", { skip }, 
   assert.equal(status, 0, output);
   while (clients.length < 4) clients.push(await connect(port));
 
+  await context.test("a deleted and reinserted key is two rows", async () => {
+    const [remove, insert, all] = ["DELETE FROM t", "INSERT INTO t VALUES (1, 12)", "SELECT * FROM t"];
+    for (const [level, first, second, turns, expected] of [
+      ["read committed", [remove, insert], ["UPDATE t SET value = 5"], "11212", "no rows"],
+      ["repeatable read", [remove], [all, insert, all], "211222", "(1, 10) (1, 12) (2, 20)"],
+    ]) {
+      const scripts = [first, second].map((script) => [...script, "COMMIT"]);
+      const recording = await recordSchedule(serverAt(level, clients), { scripts, pick: (_, at) => turns[at] - 1 });
+      assert.equal(recording.steps.at(-1).results[1].at(-2), expected);
+      assert.equal(firstDifference(`postgresql-${level.replace(" ", "-")}`, recording), null);
+    }
+  });
+
   for (const [level, aborts, wrongModel] of LEVELS) {
     await context.test(level, async (own) => {
       const recordings = [];
       for (let seed = 1; seed <= SCHEDULES; seed++)
-        recordings.push(await recordSchedule(serverAt(level, clients), seed));
+        recordings.push(await recordSchedule(serverAt(level, clients), randomSchedule(seed)));
       const differences = recordings.flatMap(
         (it) => firstDifference(`postgresql-${level.replace(" ", "-")}`, it) ?? [],
       );

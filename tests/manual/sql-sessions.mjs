@@ -20,13 +20,16 @@ export function worded(sql, rows, count) {
   return { COMMIT: "commit", ROLLBACK: "abort" }[sql] ?? ["no rows", "1 row"][count] ?? `${count} rows`;
 }
 
+export function randomSchedule(seed) {
+  const below = randomBelow(7919 * seed);
+  return { scripts: randomScripts(below), pick: (ready) => ready[below(ready.length)] };
+}
+
 /**
- * Runs a seed's schedule on a server, which has `begin()`, `send(session, sql)` and `areBlocked(sessions)`.
+ * Runs a schedule on a server, which has `begin()`, `send(session, sql)` and `areBlocked(sessions)`.
  * Returns the scripts, and for each step its session and the results of all sessions so far.
  */
-export async function recordSchedule(server, seed) {
-  const below = randomBelow(7919 * seed);
-  const scripts = randomScripts(below);
+export async function recordSchedule(server, { scripts, pick }) {
   const [results, steps] = [scripts.map(() => []), []];
   const sessionsWith = (test) => [...results.keys()].filter((session) => test(results[session].at(-1)));
   const pending = () => sessionsWith((last) => last === "wait");
@@ -34,7 +37,7 @@ export async function recordSchedule(server, seed) {
   for (;;) {
     const ready = sessionsWith((last) => last !== "wait" && !ENDINGS.includes(last));
     if (ready.length === 0) return { scripts, steps };
-    const session = ready[below(ready.length)];
+    const session = pick(ready, steps.length);
     const index = results[session].push("wait") - 1;
     void server.send(session, scripts[session][index]).then((result) => (results[session][index] = result));
     while (pending().length > 0 && !(await server.areBlocked(pending())));
