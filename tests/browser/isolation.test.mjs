@@ -52,3 +52,17 @@ test("the table of anomalies opens a cell's run, and the user's run at a level t
   await button(page, "Textbook serializable SI: T2 aborts", true).waitFor();
   calm();
 });
+
+test("on a phone, a toast leaves the actions free", async () => {
+  const query = "?lang=en&scenario=written/sql-isolation-deadlock&at=1";
+  const viewport = { width: 390, height: 844 };
+  const { page, calm } = await open(browser, server.address, query, { ...STILL, viewport });
+  await button(page, "n1: step T1").click();
+  await page.locator(".toast", { hasText: "Branch 2" }).waitFor();
+  // The styles that raise the toast load after the first picture.
+  await page.waitForFunction(() => {
+    const box = (selector) => document.querySelector(selector)?.getBoundingClientRect();
+    return box(".toast")?.bottom <= box(".design-node").top;
+  });
+  calm();
+});

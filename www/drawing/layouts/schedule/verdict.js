@@ -59,6 +59,7 @@ export function addLevels(grid, area, rowCount, familyHeight) {
       if (isChosen) scene.rect(header, { fill: "ink", radius });
       addLines(grid, header, [{ texts: [text], size, colour: isChosen ? "bg" : "soft" }]);
       const result = note ? signed(note, state) : { ...signed("", "open"), texts: [t("versions.pending"), "–"] };
+      if (state === "bad") result.texts = [...result.texts, note];
       addLines(grid, withoutTop(bounds, header.h), [{ ...result, size, weight: isChosen ? 700 : 400 }]);
     });
     const attributes = {
@@ -118,7 +119,12 @@ function addFooter(grid, box) {
     2 * SCHEDULE.gap +
     scene.text(gauge.text, position, { size: Math.max(em, large), colour, weight: 700, maxWidth: box.w / 4 });
   addLines(grid, { ...box, x: box.x + indent, w: box.w - indent }, [
-    { ...signed(gauge.note, gauge.state, `${name.text} `), colour, size, align: "left" },
+    {
+      ...signed(gauge.note, gauge.state, name.text + (gauge.state === "open" ? colon : " ")),
+      colour,
+      size,
+      align: "left",
+    },
     { ...resultOf(grid), size: size + 2, weight: 700, align: "left" },
   ]);
 }
