@@ -4024,7 +4024,7 @@ function __wbg_get_imports() {
             const ret = BigInt.asUintN(64, arg0);
             return ret;
         },
-        build_bf997863a4b16a00448736a4f: function() {
+        build_59377fc00ab97c1d33a7f17ca: function() {
             const table = wasm.__wbindgen_externrefs;
             table.set(0, undefined);
             table.set(1024, undefined);
