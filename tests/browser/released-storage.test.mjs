@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { test } from "node:test";
-import { comparisonReady, state } from "./internals.mjs";
+import { comparisonReady, openText, state } from "./internals.mjs";
 import { browser, open, openGallery, server, showPanel, STILL, unfold, useBrowser } from "./lib.mjs";
 
 useBrowser();
@@ -54,7 +54,7 @@ for (const name of readdirSync(FOLDER)) {
     calm();
   });
 
-  test(`${name}: language, theme, course progress and limits apply @short`, async (context) => {
+  test(`${name}: language, theme, course progress, goals and limits apply @short`, async (context) => {
     const { page, calm } = await openWith(sample, "?lesson=copies", context);
     assert.equal(await page.locator("html").getAttribute("lang"), expected.language);
     assert.equal(await page.locator("html").getAttribute("data-theme"), expected.theme);
@@ -68,6 +68,11 @@ for (const name of readdirSync(FOLDER)) {
     await panel.getByText("Limits of a check").click();
     for (const [label, value] of Object.entries(expected.limits))
       assert.equal(await panel.getByLabel(label).inputValue(), value);
+
+    for (const [file, goal] of Object.entries(expected.goals ?? {})) {
+      await openText(page, readFileSync(file, "utf8"));
+      await page.locator(".goal-title[data-state=earlier]", { hasText: goal }).first().waitFor({ state: "attached" });
+    }
     calm();
   });
 }

@@ -42,6 +42,10 @@ test("the element keeps its attributes' values, events, parts and colours @short
   cases.push(["a text with an error", { scenario: "protocol raft\ncrash n9" }]);
   for (const script of ["", "s1.A-write-140.B-read-300.end", "s1.A-write"])
     cases.push([`consistency=${script}`, { consistency: script }]);
+  const [comparison] = readFileSync("tests/links/c1.txt", "utf8").split("\n");
+  for (const [title, compare] of Object.entries({ NAME: "commit", LINK: comparison, WRONG: "c1.A" }))
+    cases.push([`compare=${title}`, { compare }]);
+  for (const name of ["sites.txt", "moves.txt"]) cases.push([name, { scenario: input(name) }]);
   // The missing file comes first, since a page keeps a module that it has loaded.
   for (const module of ["missing.wasm", "node.wasm"])
     cases.push([`module=${module}`, { scenario: input("module.txt"), module }]);
@@ -134,7 +138,11 @@ test("the frame keeps its commands and messages @short", async () => {
 
 test("a run saved as JSON keeps its fields @short", async () => {
   const facts = [];
-  for (const text of [input("actions.txt"), readFileSync("scenarios/written/four-generals.txt", "utf8")]) {
+  for (const text of [
+    input("actions.txt"),
+    input("sites.txt"),
+    readFileSync("scenarios/written/four-generals.txt", "utf8"),
+  ]) {
     const run = core.Playground.fromText(text);
     run.seek(0, run.cursor().length);
     const { page } = await open(browser, server.address, `#${run.link(true)}`);

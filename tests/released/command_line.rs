@@ -9,7 +9,7 @@ use crate::common::command::lacks_node;
 use crate::released::facts::{self, Facts};
 
 /// Fields whose values are words that programs compare.
-const KEYWORDS: [&str; 9] = [
+const KEYWORDS: [&str; 10] = [
     "anomaly",
     "format",
     "guarantee",
@@ -18,6 +18,7 @@ const KEYWORDS: [&str; 9] = [
     "property",
     "result",
     "search",
+    "verdict",
     "workload",
 ];
 
@@ -89,9 +90,10 @@ fn add_fields(path: &str, value: &Value, facts: &mut Facts) {
 #[test]
 fn released_command_lines_keep_their_exit_codes_and_json_fields() {
     let mut present = Facts::new();
-    let lacks_node = lacks_node("the released commands nodes, test and trace");
+    let lacks_node = lacks_node("the released commands nodes, render, test and trace");
     let is_checked = |line: &String| {
-        !(lacks_node && matches!(line.split(' ').next(), Some("nodes" | "test" | "trace")))
+        !(lacks_node
+            && matches!(line.split(' ').next(), Some("nodes" | "render" | "test" | "trace")))
     };
     for line in command_lines().into_iter().filter(is_checked) {
         let output = run(&line);

@@ -1,5 +1,6 @@
 // A released interface as a list of facts, one a line, in facts/. A later version may add facts and must keep all.
 import assert from "node:assert/strict";
+import { createHash } from "node:crypto";
 import { existsSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { pathToFileURL } from "node:url";
@@ -17,6 +18,10 @@ export function assertKept(name, present) {
   const lost = released.filter((fact) => !kept.has(fact));
   assert.ok(lost.length === 0, `released, and no longer true (docs/stability.md):\n${lost.join("\n")}`);
 }
+
+/** A short text as it is; of a longer one, the beginning and a hash. @param {string} text */
+export const abridged = (text) =>
+  text.length <= 60 ? text : `${text.slice(0, 40)}… ${createHash("sha256").update(text).digest("hex").slice(0, 12)}`;
 
 /** The path and type of every value in `value`, and the value itself of the fields named in `keywords`. */
 export function fieldsOf(path, value, keywords = []) {

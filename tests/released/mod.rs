@@ -2,7 +2,7 @@
 //! at their old paths, and one program that does what people use the library for.
 
 mod command_line;
-mod facts;
+pub mod facts;
 mod frozen;
 mod new_types;
 mod protocol;

@@ -1,15 +1,18 @@
 //! Share links: whatever was put in comes out, and nothing else ever does.
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use consensus_playground::scenario::blocks::Blocks;
 use consensus_playground::scenario::link::{
-    Link, LinkError, Recorded, decode, encode, from_query, to_query,
+    Link, LinkError, Recorded, decode, encode, encode_with_blocks, from_query, to_query,
 };
 use consensus_playground::scenario::{Language, Scenario, Step, bounds, presets, text};
 use consensus_playground::timeline::{BranchId, Moment, Timeline};
 use proptest::prelude::*;
+
+use crate::released::facts::is_freezing;
 
 #[path = "../links/scenarios.rs"]
 mod scenarios;
@@ -339,40 +342,43 @@ fn links_of_the_past_are_kept_for_ever() {
 const CORRECTED: &[(&str, &str)] =
     &[("raft/log-lost-in-a-restart", "a crash took the whole log, not only what was not synced")];
 
-/// The runs of the shipped scenarios, as links that were made once, in a file for each version. A change
-/// of a protocol that makes one of them diverge breaks links that people have.
-/// `UPDATE_GOLDENS=1 cargo test --test integration links::` adds new scenarios to the present version's file,
-/// and changes no link.
+/// Adds to the present version's file each link of a built-in run that none of `files` has.
+fn record_links(folder: &Path, files: &[PathBuf]) {
+    let kept: String = files.iter().map(|file| std::fs::read_to_string(file).unwrap()).collect();
+    let present = folder.join(concat!(env!("CARGO_PKG_VERSION"), ".txt"));
+    let mut lines = std::fs::read_to_string(&present).unwrap_or_default();
+    for preset in presets::all() {
+        let scenario = text::parse(preset.text).unwrap();
+        let timeline = Timeline::open(scenario.clone()).unwrap();
+        let branch = BranchId(0);
+        let end = Moment { branch, index: timeline.length(branch) };
+        let link = Link { scenario, recorded: Some(timeline.record(end)) };
+        let link = encode_with_blocks(&link, &Blocks::of_text(preset.text));
+        if !kept.contains(&link) {
+            lines += &format!("{}\t{link}\n", preset.id);
+        }
+    }
+    if !lines.is_empty() {
+        std::fs::write(present, lines).unwrap();
+    }
+}
+
+/// A change that makes one of these runs diverge breaks links that people have.
 #[test]
 fn runs_of_every_version_still_replay() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/links/runs");
-    let present = folder.join(concat!(env!("CARGO_PKG_VERSION"), ".txt"));
-    if std::env::var_os("UPDATE_GOLDENS").is_some() {
-        let kept = std::fs::read_to_string(&present).unwrap_or_default();
-        let is_kept = |id: &str| kept.lines().any(|line| line.split('\t').next() == Some(id));
-        let lines: Vec<String> = presets::all()
-            .into_iter()
-            .filter(|preset| !is_kept(preset.id))
-            .map(|preset| {
-                let scenario = text::parse(preset.text).unwrap();
-                let timeline = Timeline::open(scenario.clone()).unwrap();
-                let branch = BranchId(0);
-                let end = Moment { branch, index: timeline.length(branch) };
-                let link = Link { scenario, recorded: Some(timeline.record(end)) };
-                format!("{}\t{}\n", preset.id, encode(&link))
-            })
-            .collect();
-        std::fs::write(&present, kept + &lines.concat()).unwrap();
+    let files = || -> Vec<PathBuf> {
+        let paths = std::fs::read_dir(&folder).unwrap().map(|entry| entry.unwrap().path());
+        paths.filter(|path| path.extension().is_some_and(|extension| extension == "txt")).collect()
+    };
+    if is_freezing() {
+        record_links(&folder, &files());
     }
-    assert!(present.is_file(), "the present version has no file: see tests/links/runs/README.md");
-    for entry in std::fs::read_dir(&folder).unwrap() {
-        let path = entry.unwrap().path();
-        if path.extension().is_none_or(|extension| extension != "txt") {
-            continue;
-        }
+    assert!(files().len() >= 5, "a release has lost its file");
+    for path in files() {
         let version = path.file_stem().unwrap().to_string_lossy().into_owned();
         let lines = std::fs::read_to_string(&path).unwrap();
-        assert!(lines.lines().count() >= 18, "{version} has its links");
+        assert!(!lines.is_empty(), "{version} has its links");
         for line in lines.lines() {
             let (name, link) = line.split_once('\t').unwrap();
             let Link { scenario, recorded } = decode(link).unwrap();

@@ -4,9 +4,10 @@ import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import * as core from "../../pkg/node.js";
-import { assertKept, exportsOf, fieldsOf } from "../released/facts.mjs";
+import { abridged, assertKept, exportsOf, fieldsOf } from "../released/facts.mjs";
 
 const input = (name) => readFileSync(`tests/released/inputs/${name}`, "utf8");
+const linesOf = (name) => readFileSync(`tests/links/${name}`, "utf8").trim().split("\n");
 
 test("the package that npm installs from the repository keeps its exports", async () => {
   assertKept("npm-repository", await exportsOf("."));
@@ -27,9 +28,10 @@ test("answers keep their fields", () => {
   const plain = `about atEnd bounds branches checks clients cursor cuts divergence expectations fingerprint formulas
     hunts last messages meters metrics missed next nextMs nodes note notes program query quiz rules searchOptions
     searchText sheet snapshotCut text caveats checkPlan doubt knownCounterexamples limit mermaid mermaidNotes
-    notableRulesOff setup upcoming`;
+    notableRulesOff setup upcoming invariantsConclusion`;
   for (const text of [
     input("actions.txt"),
+    input("sites.txt"),
     "protocol quorum\nworkload register\nrun 600",
     "protocol written\nrun 400",
   ]) {
@@ -67,7 +69,7 @@ test("answers keep their fields", () => {
     "budget operations=1,crashes=1,timers=1",
   );
   while (search.advance(1000) === "running");
-  ask(search, [["view"], ["story"], ["isRandomised"], ["caveats"], ["report"], ["grade", false]]);
+  ask(search, [["view"], ["story"], ["isRandomised"], ["caveats"], ["report"], ["grade", false], ["conclusion"]]);
 
   const design = `protocol written\npace manual\nprogram\n${input("design.py")}`;
   ask(core.Playground.fromText(design), [["design"]]);
@@ -83,7 +85,12 @@ test("answers keep their fields", () => {
 
   const history = core.Judging.fromText(input("stale.jsonl"), null, null, "linearizable sequential", 1e6, 1e8);
   ask(history, [["facts"], ["advance", 1e6], ["advance", 1e6], ["picture", "linearizable"]]);
-  ask(history, [["levels"], ["overview", "linearizable"]]);
+  ask(history, [["levels"], ["overview", "linearizable"], ["conclusion"]]);
+  note("taskConclusion()", core.taskConclusion([search.conclusion(true), undefined]));
+  note("fileKind()", core.fileKind("design.py", Buffer.from(input("design.py"))));
+  note("routeOf()", core.routeOf("link.txt", violated.link(true)));
+  note("repairedAddress()", core.repairedAddress("?scenario=raft/figure-8)."));
+  note("shortenLink()", core.shortenLink(violated.link(true)));
 
   note("judgeHistory()", core.judgeHistory(input("stale.jsonl")));
   note("consistencyModels()", core.consistencyModels());
@@ -118,7 +125,7 @@ test("figure() keeps its fields, and each subject its arrangement and kinds of p
 });
 
 test("links #s1. keep their scripts, and the answers that the clients get", () => {
-  const links = readFileSync("tests/links/s1.txt", "utf8").trim().split("\n");
+  const links = linesOf("s1.txt");
   const facts = links.flatMap((link) => {
     const { script, panels } = core.bandsOf(link, "");
     assert.equal(`#${script}`, link);
@@ -128,6 +135,41 @@ test("links #s1. keep their scripts, and the answers that the clients get", () =
     });
   });
   assertKept("s1-links", facts);
+});
+
+test("links #c1. keep their protocols and faults, and the times at which the clients get answers", () => {
+  const facts = linesOf("c1.txt").flatMap((link, line) => {
+    const { faults, panels } = core.comparisonOf(link, "");
+    const sides = panels.map(({ subject, settings, rules, operations }) => [
+      subject,
+      ...settings.filter(({ isDefault }) => !isDefault).map(({ id, value }) => `${id}=${value}`),
+      ...rules.filter(({ isOn }) => !isOn).map(({ id }) => `without ${id}`),
+      ...operations.map(({ answeredMs }) => answeredMs ?? "never"),
+    ]);
+    const spans = faults.map(({ kind, subjects, fromMs, toMs }) => [kind, ...subjects, `${fromMs}..${toMs}`]);
+    return [...sides, ...spans].map((words) => `line ${line + 1}: ${words.join(" ")}`);
+  });
+  assertKept("c1-links", facts);
+});
+
+test("links, also short ones, keep their step, notes, sites, moves, goals and source code", () => {
+  const facts = linesOf("runs/0.3.0-samples.txt").flatMap((line) => {
+    const [name, link] = line.split("\t");
+    const run = core.Playground.fromLink(link);
+    const [scenario] = run.text().split(/^program$/m);
+    const parts = {
+      step: [run.cursor().index, run.fingerprint()],
+      notes: scenario.match(/^note.*/gm),
+      sites: scenario.match(/^(site|rtt) .*/gm),
+      blocks: scenario.match(/^(move |challenge |setback | ).*/gm),
+      source: run.program()?.match(/.+/g),
+    };
+    run.free();
+    return Object.entries(parts).flatMap(([part, lines]) =>
+      lines ? `${name} ${part}: ${abridged(lines.join())}` : [],
+    );
+  });
+  assertKept("link-contents", facts);
 });
 
 test("the course keeps the names that addresses and stored progress have", () => {

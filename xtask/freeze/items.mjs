@@ -54,7 +54,9 @@ export class Items {
         const use = member.inner.use;
         if (!use) return [[member.name, { crate, item: member }]];
         const target = this.definition(crate, use.id);
-        if (!use.is_glob) return [[use.name, target]];
+        // Beside a re-exported function, rustdoc also lists a private module of the same name.
+        const isPrivateModule = target?.item.inner.module && target.item.visibility !== "public";
+        if (!use.is_glob) return isPrivateModule ? [] : [[use.name, target]];
         if (!target?.item.inner.module) throw new Error(`${crate.name}: cannot expand ${use.source}::*`);
         return this.#members(target);
       });

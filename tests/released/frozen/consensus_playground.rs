@@ -3,27 +3,36 @@
 mod paths {
     const _: () = { use consensus_playground::action::{ACTION_FORMS, Action, ActionCode, ActionForm, ActionKind, Input, Inputs}; };
     const _: () = { use consensus_playground::api::protocol::{APPEND, Added, Answer, CAS, Card, ClientId, Cluster, CommandKind, Context, DELETE, DEQUEUE, ENQUEUE, Endpoint, Execution, FaultKind, Field, Formula, GET, Invariant, LOCK, LOG_CELLS_MAX, LogCell, LogView, MessageKind, MessageLabel, Meter, Model, NODES_MAX, NodeId, NodeSet, NodeView, OPERATION_KINDS, Operation, OperationKind, Outcome, Owner, PROPOSE, PUT, Phrase, Protocol, Quorum, Remembered, Renaming, Reply, Request, Rule, RuleId, RuleSet, STAMP, Say, Setting, SettingRange, Shape, Sheet, Symmetry, TRANSFER, Tally, Text, TimerId, TimerKind, Tolerance, Tone, UNLOCK, WholeLog}; };
-    const _: () = { use consensus_playground::api::{Caveat, Counterexample, Error, ErrorKind, HandlerReport, PropertyReport, Run, Search, SearchEnd, SearchReport, SearchResult, SweepResult, Verdict, Violation, check_history, protocol}; };
+    const _: () = { use consensus_playground::api::{Caveat, Conclusion, Counterexample, Error, ErrorKind, HandlerReport, Outcome, PropertyReport, Reason, Run, Search, SearchEnd, SearchReport, SearchResult, SweepResult, Verdict, Violation, check_history, history_conclusion, protocol}; };
     const _: () = { use consensus_playground::budget::{Budget, MOST, Surprise}; };
+    const _: () = { use consensus_playground::check::{QuickTest, REPRODUCED, RUN_LIMIT, Replay, sample_run}; };
+    const _: () = { use consensus_playground::consistency::checker::{Answered, Checker, Judge, Strongest, decide, judge}; };
+    const _: () = { use consensus_playground::consistency::formats::{BYTES_MAX, FORMATS, FileError, Format, HistoryFile, OPERATIONS_MAX, RUN_FILES, Reading, Recorded, SUBJECTS, Subject, client_name, history_in, is_table, named, read, read_as, write}; };
+    const _: () = { use consensus_playground::consistency::history::{Answer, Cells, Command, Contents, Deed, History, LABEL_MAX, OBJECTS, Object, Record, Step, Text, Told, Value, label, label_width, perform, short}; };
     const _: () = { use consensus_playground::consistency::history_files::{AnomalyView, Answered, BYTES_MAX, Bar, Checker, CycleView, DRAWN_MAX, DependencyView, DrawnBar, FORMATS, Facts, FileError, Format, HistoryFile, JudgedFile, Judging, LABEL_MAX, Layout, Left, LevelView, ModelView, Models, OPERATIONS_MAX, OrderView, Overview, PictureView, RUN_FILES, Reading, Recorded, SUBJECTS, Standing, Strongest, Subject, Told, VerdictView, anomaly, client_name, escaped, history_in, judged, label, label_width, layout, models, named, read, read_as, short, shown, write}; };
+    const _: () = { use consensus_playground::consistency::report::{AnomalyView, Bar, CycleView, DRAWN_MAX, DependencyView, DrawnBar, Facts, JudgedFile, Judging, Layout, Left, LevelView, ModelView, Models, OrderView, Overview, PictureView, Standing, Told, VerdictView, anomaly, escaped, judged, layout, models, shown}; };
     const _: () = { use consensus_playground::consistency::transactions::{Anomaly, BASES, Base, Dependency, Finding, Isolation, Judged, Kind, Reach, Transactions}; };
-    const _: () = { use consensus_playground::consistency::{Answer, Availability, Bounds, Cells, Command, Contents, Deed, History, IMPLICATIONS, Invariant, Judge, Limits, MODELS, Model, ModelInfo, OBJECTS, Object, Order, Progress, Record, Step, TYPES, Text, Told, Value, Verdict, Violation, can_judge, decide, from_run, history_files, judge, judge_run, perform, set_judge, transactions}; };
-    const _: () = { use consensus_playground::course::assignment::{Assignment, Grade, Refusal, Requirement, difference, grade, grade_handout, grade_with_doubt, is_task, outline, read, review, search}; };
+    const _: () = { use consensus_playground::consistency::{Answer, Availability, Bounds, Cells, Command, Contents, Deed, History, IMPLICATIONS, Invariant, Judge, Limits, MODELS, Model, ModelInfo, OBJECTS, Object, Order, Progress, Record, Step, TYPES, Text, Told, Value, Verdict, Violation, can_judge, checker, decide, formats, from_run, history, history_files, judge, judge_run, perform, report, set_judge, transactions}; };
+    const _: () = { use consensus_playground::course::assignment::{Assignment, Grade, Refusal, Requirement, conclusion, difference, grade, grade_handout, grade_with_doubt, handout_conclusion, is_task, outline, read, review, search}; };
     const _: () = { use consensus_playground::course::bounds::{CHAPTER_BYTES_MAX, CHOICES_MAX, ITEMS_MAX, STEPS_MAX}; };
     const _: () = { use consensus_playground::course::shipped::{chapters, folder}; };
-    const _: () = { use consensus_playground::course::{Challenge, Chapter, Choice, Complaint, Exercise, Item, Lesson, Question, Quiz, QuizKind, Step, StepReason, Task, Words, assignment, bounds, hint_request, parse, quiz, reached, reasons, shipped, verify}; };
-    const _: () = { use consensus_playground::experiments::actions::{played_for}; };
+    const _: () = { use consensus_playground::course::{Challenge, Chapter, Choice, Complaint, Exercise, Item, Lesson, Question, Quiz, QuizKind, Step, StepReason, Task, Words, assignment, bounds, hint_request, parse, quiz, reached, reasons, shipped, validate_blocks, verify, verify_blocks}; };
+    const _: () = { use consensus_playground::experiments::actions::{played_for, sample_run}; };
+    const _: () = { use consensus_playground::experiments::failures::{Cell, Experiment, Latencies, Latency, Measures, Mood, Row, SEEDS, SEEDS_MAX, Spread, Table}; };
     const _: () = { use consensus_playground::experiments::partition_cost::{Tradeoff, tradeoff}; };
     const _: () = { use consensus_playground::experiments::survey::{ReadsAfter, Survey, survey}; };
-    const _: () = { use consensus_playground::experiments::sweep::{Sweep, SweepRun, sweep_seed, sweep_seed_of}; };
-    const _: () = { use consensus_playground::experiments::{actions, partition_cost, survey, sweep}; };
+    const _: () = { use consensus_playground::experiments::sweep::{Sweep, SweepRun, conclusion, rules_off, sweep_seed, sweep_seed_of}; };
+    const _: () = { use consensus_playground::experiments::{actions, failures, partition_cost, survey, sweep}; };
     const _: () = { use consensus_playground::explore::spec::{Model, ModelSpace, Packed, PaxosModel, TwoPhaseCommitModel}; };
-    const _: () = { use consensus_playground::explore::{ANSWERED, After, Breadth, Budget, CONVERGED, Caption, Counts, Evidence, Exploration, ExplorationView, Finding, FoundRun, Goal, HandlerReport, Hints, Hunt, Limits, Move, OFFERS_MAX, PRUNED, Plan, Progress, Properties, PropertyReport, Pruned, Reductions, Request, Search, SearchOptions, SearchReport, Situation, Space, Story, Strategy, Surprise, Threads, UNREPAIRED, Visit, VisitAwake, Visited, WAIT_MS, Way, Worlds, add_second_client, after, begin, goal_of, hunt, hunts, is_endless, minimise, open, options, run_along, run_caveats, run_of, search_caveats, search_report, searchable, spec, tell, tell_with, with_cycles, worlds_after}; };
+    const _: () = { use consensus_playground::explore::{ANSWERED, After, Breadth, Budget, CONVERGED, Caption, Counts, Evidence, Exploration, ExplorationView, Finding, FoundRun, Goal, HandlerReport, Hints, Hunt, Ladder, Limits, Move, OFFERS_MAX, PRUNED, Plan, Progress, Properties, PropertyReport, Pruned, Reductions, Request, Search, SearchFacts, SearchOptions, SearchReport, Situation, Space, Story, Strategy, Surprise, Threads, UNREPAIRED, Visit, VisitAwake, Visited, WAIT_MS, Way, Worlds, add_second_client, after, begin, goal_of, hunt, hunts, is_endless, minimise, open, options, run_along, run_caveats, run_of, search_caveats, search_report, searchable, spec, tell, tell_with, with_cycles, worlds_after}; };
     const _: () = { use consensus_playground::healing::{PROGRESS_MS, repairs, repairs_of_all}; };
     const _: () = { use consensus_playground::history::promise::{judge_promise}; };
     const _: () = { use consensus_playground::history::{Completion, History, OperationRecord, Staleness, can_judge, from_run, from_world, judge_is_ready, judge_run, promise, set_judge, staleness}; };
     const _: () = { use consensus_playground::history_files::{AnomalyView, Answered, BYTES_MAX, Bar, Checker, CycleView, DRAWN_MAX, DependencyView, DrawnBar, FORMATS, Facts, FileError, Format, HistoryFile, JudgedFile, Judging, LABEL_MAX, Layout, Left, LevelView, ModelView, Models, OPERATIONS_MAX, OrderView, Overview, PictureView, RUN_FILES, Reading, Recorded, SUBJECTS, Standing, Strongest, Subject, Told, VerdictView, anomaly, client_name, escaped, history_in, judged, label, label_width, layout, models, named, read, read_as, short, shown, write}; };
     const _: () = { use consensus_playground::ids::{CLIENTS_MAX, ClientId, Endpoint, MessageId, NODES_MAX, NodeId, NodeSet, OperationId, RuleId, RuleSet, TimerId}; };
+    const _: () = { use consensus_playground::input::embed::{ATTRIBUTES, comparison_address, mistakes, scenario_address}; };
+    const _: () = { use consensus_playground::input::find::{Claim, Found, claims}; };
+    const _: () = { use consensus_playground::input::{are_ours, blocks_in, check_address, embed, find, protocol, run_in}; };
     const _: () = { use consensus_playground::lazy_modules::{Missing, NO_JUDGE, ask_for_judge, is_loaded, set_loaded, take_missing}; };
     const _: () = { use consensus_playground::loaded::{Missing, NO_JUDGE, ask_for_judge, is_loaded, judge_is_ready, set_loaded, take_missing}; };
     const _: () = { use consensus_playground::mix::{Purpose, StableHasher, draw, draw_between, hash_of, hash_reading, scramble}; };
@@ -69,43 +78,45 @@ mod paths {
     const _: () = { use consensus_playground::protocols::{Entry, REGISTRY, WRITTEN, abd, bank, find, gossip, multi_paxos, paxos, paxos_commit, primary_backup, quorum, raft, shared_memory, store, three_phase_commit, total_order, two_phase_commit, wasm, written}; };
     const _: () = { use consensus_playground::qr::{modules}; };
     const _: () = { use consensus_playground::renaming::{Renaming, Symmetry}; };
+    const _: () = { use consensus_playground::scenario::blocks::{Blocks}; };
     const _: () = { use consensus_playground::scenario::bounds::{ACTIONS_MAX, LINK_CHARS_MAX, STEPS_MAX, STEP_ACTIONS_MAX, TEXT_BYTES_MAX, WORDS_BYTES_MAX}; };
     const _: () = { use consensus_playground::scenario::expect::{Expectation, check, leader, status_word}; };
-    const _: () = { use consensus_playground::scenario::link::{Link, LinkError, Recorded, decode, encode, from_query, to_query}; };
+    const _: () = { use consensus_playground::scenario::link::{Link, LinkError, Recorded, decode, encode, encode_with_blocks, from_query, shorten, to_query}; };
     const _: () = { use consensus_playground::scenario::presets::{Preset, all, find, folder}; };
     const _: () = { use consensus_playground::scenario::program::{all_errors, read}; };
     const _: () = { use consensus_playground::scenario::run::{Driver, StepError, matching, selector_of, step, verb_on}; };
     const _: () = { use consensus_playground::scenario::text::{parse, parse_with_lines, print, print_network, print_step}; };
     const _: () = { use consensus_playground::scenario::transcript::{Report, excerpt, play, report, report_with_end}; };
-    const _: () = { use consensus_playground::scenario::{Expectation, Language, MessageVerb, Pace, Scenario, Selector, Step, TextError, Words, bounds, default_config, expect, link, presets, print_network_of, print_workload, program, run, text, transcript, transfer}; };
+    const _: () = { use consensus_playground::scenario::{Expectation, Language, MessageVerb, Pace, Scenario, Selector, Step, TextError, Words, blocks, bounds, default_config, expect, link, presets, print_network_of, print_workload, program, run, text, transcript, transfer}; };
     const _: () = { use consensus_playground::session::{About, ActionRequest, BranchView, CheckState, ClientFrame, CursorView, ExpectationView, Inspection, LabelView, LanguageWords, LastFrame, LastView, MetricsView, MissedView, NextView, NodeFrame, NoteView, OpenFrame, OperationView, PreventionView, ProtocolText, RuleState, Session, SessionError, SettingValue, TextProblem, TimerFrame, TradeoffView, ViolationView, WorkloadView, protocol_text, shipped_text}; };
     const _: () = { use consensus_playground::shared::{Shared}; };
     const _: () = { use consensus_playground::sorted::{Entry, Iter, SortedMap, SortedSet}; };
     const _: () = { use consensus_playground::store::{STORE_OPERATIONS, Sessions, Store}; };
-    const _: () = { use consensus_playground::sweep::{Sweep, SweepRun, sweep_seed, sweep_seed_of}; };
+    const _: () = { use consensus_playground::sweep::{Sweep, SweepRun, conclusion, rules_off, sweep_seed, sweep_seed_of}; };
     const _: () = { use consensus_playground::timeline::{BRANCHES_MAX, Branch, BranchId, EventRecord, ExpectationResult, Moment, Note, OpenError, Prevention, Timeline}; };
     const _: () = { use consensus_playground::tradeoff::{Tradeoff, tradeoff}; };
     const _: () = { use consensus_playground::view::{Field, Formula, LOG_CELLS_MAX, LogCell, LogView, MessageLabel, Meter, NodeView, Quorum, Shape, WholeLog, larger_than_cluster}; };
     const _: () = { use consensus_playground::why::picture::{Column, Picture, Target, draw, svg}; };
     const _: () = { use consensus_playground::why::report::{Distance, Escape, Event, Events, Jump, Message, MissingRule, Report, RunReport, Share}; };
-    const _: () = { use consensus_playground::why::{Analysis, Escape, Events, FUTURES_MAX, Options, Report, RunReport, STEPS_MAX, picture, report, violated_property}; };
+    const _: () = { use consensus_playground::why::{Analysis, Escape, Events, FUTURES_MAX, Options, Remedy, Report, RunReport, STEPS_MAX, picture, report, violated_property}; };
     const _: () = { use consensus_playground::workload::{WORKLOADS, Workload, carried, find}; };
     const _: () = { use consensus_playground::world::bounds::{ACTION_WORK_MAX, CLOCK_MS_MAX, MESSAGES_MAX, OPERATIONS_MAX, RATE_PERMILLE_MAX, RECEIVER_MESSAGES_MAX, RUN_VALUES_MAX, RUN_WORK_MAX, SPAN_MS_MAX}; };
     const _: () = { use consensus_playground::world::repair::{PROGRESS_MS, repairs, repairs_of_all}; };
     const _: () = { use consensus_playground::world::workload::{WORKLOADS, Workload, carried, find}; };
     const _: () = { use consensus_playground::world::{ArmedTimer, Client, ClientConditions, ClientInfo, Clock, ClockConditions, Config, Coverage, LastAction, LinkConditions, MessageInfo, OpenOperation, REPLY_KIND, REQUEST_KIND, Refusal, Schedule, SetupError, Status, TimerInfo, Violation, WorkloadConditions, World, bounds, kind_name, kind_of_name, repair, workload}; };
-    const _: () = { use consensus_playground::{action, api, budget, consistency, course, experiments, explore, healing, history, history_files, ids, lazy_modules, loaded, mix, model, operation, page, past, protocol, protocols, qr, renaming, scenario, session, shared, sorted, store, sweep, timeline, tradeoff, view, why, workload, world}; };
+    const _: () = { use consensus_playground::{action, api, budget, check, consistency, course, experiments, explore, healing, history, history_files, ids, input, lazy_modules, loaded, mix, model, operation, page, past, protocol, protocols, qr, renaming, scenario, session, shared, sorted, store, sweep, timeline, tradeoff, view, why, workload, world}; };
 }
 
 mod in_api {
     use crate::released::frozen::has_type;
-    use consensus_playground::api::{Counterexample, Error, ErrorKind, Run, Search, SearchEnd, SearchResult, SweepResult, Verdict, Violation, check_history};
+    use consensus_playground::api::{Counterexample, Error, ErrorKind, Run, Search, SearchEnd, SearchResult, SweepResult, Verdict, Violation, check_history, history_conclusion};
     use consensus_playground::explore::{SearchReport};
     use consensus_playground::model::caveat::{Caveat};
     use consensus_playground::model::view::{NodeView};
     use consensus_playground::protocol::{Protocol};
     use std::fmt::{Debug, Display};
     use std::panic::{RefUnwindSafe, UnwindSafe};
+    use stdx::conclusion::{Conclusion};
     fn Counterexample_shape(value: &Counterexample) { let Counterexample { .. } = value; }
     fn Counterexample_traits(value: Counterexample) -> impl Clone + Debug + Send + Sync + Unpin { value }
     fn Counterexample_reason<'this>(a0: &'this Counterexample) -> &'this str { <Counterexample>::reason(a0) }
@@ -140,6 +151,7 @@ mod in_api {
     fn Run_now_ms(a0: &Run) -> u64 { <Run>::now_ms(a0) }
     fn Run_node(a0: &Run, a1: &str) -> Option<NodeView> { <Run>::node(a0, a1) }
     fn Run_violations(a0: &Run) -> Vec<Violation> { <Run>::violations(a0) }
+    fn Run_conclusion(a0: &Run) -> Conclusion { <Run>::conclusion(a0) }
     fn Run_warnings<'this>(a0: &'this Run) -> &'this [String] { <Run>::warnings(a0) }
     fn Run_text(a0: &Run) -> String { <Run>::text(a0) }
     fn Run_transcript(a0: &Run) -> String { <Run>::transcript(a0) }
@@ -163,6 +175,7 @@ mod in_api {
     fn SearchResult_traits(value: SearchResult) -> impl Clone + Debug + Send + Sync + Unpin { value }
     fn SearchResult_end(a0: &SearchResult) -> SearchEnd { <SearchResult>::end(a0) }
     fn SearchResult_holds(a0: &SearchResult) -> bool { <SearchResult>::holds(a0) }
+    fn SearchResult_conclusion<'this>(a0: &'this SearchResult) -> &'this Conclusion { <SearchResult>::conclusion(a0) }
     fn SearchResult_report<'this>(a0: &'this SearchResult) -> &'this SearchReport { <SearchResult>::report(a0) }
     fn SearchResult_caveats<'this>(a0: &'this SearchResult) -> &'this [Caveat] { <SearchResult>::caveats(a0) }
     fn SearchResult_counterexample<'this>(a0: &'this SearchResult) -> Option<&'this Counterexample> { <SearchResult>::counterexample(a0) }
@@ -172,6 +185,7 @@ mod in_api {
     fn SearchResult_undecided_histories(a0: &SearchResult) -> u64 { <SearchResult>::undecided_histories(a0) }
     fn SweepResult_shape(value: &SweepResult) { let SweepResult { failures, actions, answered, checked_histories, undecided_histories, caveats, .. } = value; has_type::<Vec<(u64, Counterexample)>>(failures); has_type::<u64>(actions); has_type::<u64>(answered); has_type::<u64>(checked_histories); has_type::<u64>(undecided_histories); has_type::<Vec<Caveat>>(caveats); }
     fn SweepResult_traits(value: SweepResult) -> impl Clone + Debug + Default + Send + Sync + Unpin { value }
+    fn SweepResult_conclusion(a0: &SweepResult) -> Conclusion { <SweepResult>::conclusion(a0) }
     fn Verdict_shape(value: &Verdict) { match value {
         Verdict::Holds => {}
         Verdict::Violated { reason, lines, .. } => { has_type::<String>(reason); has_type::<Vec<u32>>(lines); }
@@ -182,12 +196,36 @@ mod in_api {
     fn Violation_shape(value: &Violation) { let Violation { invariant, reason, action, .. } = value; has_type::<String>(invariant); has_type::<String>(reason); has_type::<u64>(action); }
     fn Violation_traits(value: Violation) -> impl Clone + Debug + Eq + PartialEq + RefUnwindSafe + Send + Sync + Unpin + UnwindSafe { value }
     fn check_history_call(a0: &str, a1: &str) -> Result<Verdict, Error> { check_history(a0, a1) }
+    fn history_conclusion_call(a0: &str, a1: &str) -> Result<Conclusion, Error> { history_conclusion(a0, a1) }
+}
+
+mod in_check {
+    use crate::released::frozen::has_type;
+    use consensus_playground::check::{QuickTest, REPRODUCED, RUN_LIMIT, Replay};
+    use consensus_playground::scenario::link::{Recorded};
+    use consensus_playground::scenario::transcript::{Report};
+    use consensus_playground::scenario::{Scenario};
+    use std::panic::{RefUnwindSafe, UnwindSafe};
+    use stdx::conclusion::{Conclusion};
+    fn QuickTest_shape(value: &QuickTest) { let QuickTest { conclusion, notes, .. } = value; has_type::<Conclusion>(conclusion); has_type::<Vec<String>>(notes); }
+    fn QuickTest_traits(value: QuickTest) -> impl RefUnwindSafe + Send + Sync + Unpin + UnwindSafe { value }
+    fn QuickTest_of(a0: &Scenario, a1: bool, a2: &dyn Fn() -> Option<String>) -> QuickTest { <QuickTest>::of(a0, a1, a2) }
+    const fn REPRODUCED_type() { has_type::<&str>(const { &REPRODUCED }); }
+    const fn RUN_LIMIT_type() { has_type::<&str>(const { &RUN_LIMIT }); }
+    fn Replay_shape<'a>(value: &Replay<'a>) { let Replay { .. } = value; }
+    fn Replay_traits<'a>(value: Replay<'a>) -> impl Send + Unpin { value }
+    fn Replay_of<'a>(a0: &'a Scenario, a1: Option<&Recorded>) -> Replay<'a> { <Replay<'a>>::of(a0, a1) }
+    fn Replay_report<'this, 'a>(a0: &'this Replay<'a>) -> &'this Report { <Replay<'a>>::report(a0) }
+    fn Replay_failures<'a>(a0: &Replay<'a>) -> impl Iterator<Item = (Option<usize>, Conclusion)> { <Replay<'a>>::failures(a0) }
+    fn Replay_conclusion<'a>(a0: &Replay<'a>) -> Conclusion { <Replay<'a>>::conclusion(a0) }
+    fn Replay_as_test<'a>(a0: &Replay<'a>) -> Conclusion { <Replay<'a>>::as_test(a0) }
 }
 
 mod in_course {
     use crate::released::frozen::has_type;
-    use consensus_playground::course::{Challenge, Chapter, Choice, Complaint, Exercise, Item, Lesson, Question, Quiz, QuizKind, Step, StepReason, Task, Words, hint_request, parse, quiz, reached, reasons, verify};
+    use consensus_playground::course::{Challenge, Chapter, Choice, Complaint, Exercise, Item, Lesson, Question, Quiz, QuizKind, Step, StepReason, Task, Words, hint_request, parse, quiz, reached, reasons, validate_blocks, verify, verify_blocks};
     use consensus_playground::model::view::{Field};
+    use consensus_playground::scenario::blocks::{Blocks};
     use consensus_playground::scenario::{Scenario, TextError};
     use consensus_playground::timeline::{Timeline};
     use serde::ser::{Serialize};
@@ -235,18 +273,21 @@ mod in_course {
     fn quiz_call(a0: &Timeline) -> Option<Quiz> { quiz(a0) }
     fn reached_call(a0: &Timeline, a1: &str, a2: u64) -> Result<Option<u64>, String> { reached(a0, a1, a2) }
     fn reasons_call(a0: &Scenario, a1: usize, a2: usize) -> Vec<StepReason> { reasons(a0, a1, a2) }
+    fn validate_blocks_call(a0: &Scenario, a1: &Blocks) -> Result<(), TextError> { validate_blocks(a0, a1) }
     fn verify_call(a0: &Chapter) -> Vec<Complaint> { verify(a0) }
+    fn verify_blocks_call(a0: &Scenario, a1: &Blocks) -> Vec<Complaint> { verify_blocks(a0, a1) }
 }
 
 mod in_course_assignment {
     use crate::released::frozen::has_type;
-    use consensus_playground::course::assignment::{Assignment, Grade, Refusal, Requirement, difference, grade, grade_handout, grade_with_doubt, is_task, outline, read, review, search};
+    use consensus_playground::course::assignment::{Assignment, Grade, Refusal, Requirement, conclusion, difference, grade, grade_handout, grade_with_doubt, handout_conclusion, is_task, outline, read, review, search};
     use consensus_playground::course::{Complaint, Words};
     use consensus_playground::explore::{Exploration};
     use consensus_playground::scenario::{TextError};
     use serde::ser::{Serialize};
     use std::fmt::{Debug};
     use std::panic::{RefUnwindSafe, UnwindSafe};
+    use stdx::conclusion::{Conclusion};
     fn Assignment_shape(value: &Assignment) { let Assignment { id, about, checksum, scenario, nodes, is_randomised, budget, requirements, handout } = value; has_type::<Option<String>>(id); has_type::<Words>(about); has_type::<String>(checksum); has_type::<String>(scenario); has_type::<u16>(nodes); has_type::<bool>(is_randomised); has_type::<Vec<(&'static str, u8)>>(budget); has_type::<Vec<Requirement>>(requirements); has_type::<Option<String>>(handout); }
     fn Assignment_traits(value: Assignment) -> impl Clone + Debug + Eq + PartialEq + RefUnwindSafe + Send + Serialize + Sync + Unpin + UnwindSafe { value }
     fn Grade_shape(value: &Grade) { match value {
@@ -267,10 +308,12 @@ mod in_course_assignment {
     fn Requirement_shape(value: &Requirement) { let Requirement { line, is_goal, subject, request } = value; has_type::<u32>(line); has_type::<bool>(is_goal); has_type::<String>(subject); has_type::<Vec<String>>(request); }
     fn Requirement_traits(value: Requirement) -> impl Clone + Debug + Eq + PartialEq + RefUnwindSafe + Send + Serialize + Sync + Unpin + UnwindSafe { value }
     fn Requirement_name(a0: &Requirement) -> String { <Requirement>::name(a0) }
+    fn conclusion_call(a0: &dyn Exploration, a1: bool) -> Conclusion { conclusion(a0, a1) }
     fn difference_call<'a>(a0: &str, a1: &'a str) -> Option<(u32, Option<&'a str>)> { difference(a0, a1) }
     fn grade_call(a0: &Assignment, a1: &Requirement) -> Result<Grade, TextError> { grade(a0, a1) }
     fn grade_handout_call(a0: &Assignment) -> Option<Grade> { grade_handout(a0) }
     fn grade_with_doubt_call(a0: &Assignment, a1: &Requirement) -> Result<(Grade, Option<String>), TextError> { grade_with_doubt(a0, a1) }
+    fn handout_conclusion_call(a0: &Assignment) -> Option<Conclusion> { handout_conclusion(a0) }
     fn is_task_call(a0: &str) -> bool { is_task(a0) }
     fn outline_call(a0: &str) -> Result<String, Refusal> { outline(a0) }
     fn read_call(a0: &str) -> Result<Assignment, TextError> { read(a0) }
@@ -297,9 +340,53 @@ mod in_course_shipped {
 
 mod in_experiments_actions {
     use crate::released::frozen::has_type;
-    use consensus_playground::experiments::actions::{played_for};
+    use consensus_playground::experiments::actions::{played_for, sample_run};
     use consensus_playground::scenario::{Scenario};
     fn played_for_call(a0: Scenario, a1: u32) -> Scenario { played_for(a0, a1) }
+    fn sample_run_call(a0: Scenario) -> Scenario { sample_run(a0) }
+}
+
+mod in_experiments_failures {
+    use crate::released::frozen::has_type;
+    use consensus_playground::experiments::failures::{Cell, Experiment, Latencies, Latency, Measures, Mood, Row, SEEDS, SEEDS_MAX, Spread, Table};
+    use consensus_playground::scenario::{Scenario};
+    use serde::ser::{Serialize};
+    use std::fmt::{Debug};
+    use std::panic::{RefUnwindSafe, UnwindSafe};
+    use stdx::{Phrase};
+    fn Cell_shape(value: &Cell) { let Cell { text, details, mood, .. } = value; has_type::<Phrase>(text); has_type::<Vec<Phrase>>(details); has_type::<Mood>(mood); }
+    fn Cell_traits(value: Cell) -> impl Clone + Debug + RefUnwindSafe + Send + Serialize + Sync + Unpin + UnwindSafe { value }
+    fn Experiment_shape(value: &Experiment) { let Experiment { .. } = value; }
+    fn Experiment_traits(value: Experiment) -> impl Send + Sync + Unpin { value }
+    fn Experiment_new(a0: &Scenario, a1: u32) -> Result<Experiment, Phrase> { <Experiment>::new(a0, a1) }
+    fn Experiment_is_same(a0: &Experiment, a1: &Experiment) -> bool { <Experiment>::is_same(a0, a1) }
+    fn Experiment_seeds_done(a0: &Experiment) -> u32 { <Experiment>::seeds_done(a0) }
+    fn Experiment_is_done(a0: &Experiment) -> bool { <Experiment>::is_done(a0) }
+    fn Experiment_advance(a0: &mut Experiment) -> Result<u64, Phrase> { <Experiment>::advance(a0) }
+    fn Experiment_table(a0: &Experiment) -> Option<Table> { <Experiment>::table(a0) }
+    fn Experiment_scenario(a0: &Experiment, a1: usize, a2: u32, a3: &[&str]) -> Result<Scenario, Phrase> { <Experiment>::scenario(a0, a1, a2, a3) }
+    fn Latencies_shape(value: &Latencies) { let Latencies { heading, sites, .. } = value; has_type::<Phrase>(heading); has_type::<Vec<Latency>>(sites); }
+    fn Latencies_traits(value: Latencies) -> impl Clone + Debug + RefUnwindSafe + Send + Serialize + Sync + Unpin + UnwindSafe { value }
+    fn Latency_shape(value: &Latency) { let Latency { text, total_ms, access_ms, .. } = value; has_type::<Phrase>(text); has_type::<Option<u64>>(total_ms); has_type::<Option<u64>>(access_ms); }
+    fn Latency_traits(value: Latency) -> impl Clone + Debug + RefUnwindSafe + Send + Serialize + Sync + Unpin + UnwindSafe { value }
+    fn Measures_shape(value: &Measures) { let Measures { writing_runs, stalled_runs, paused_runs, unchecked_runs, lost, at_risk, recovery_ms, violated, .. } = value; has_type::<Vec<usize>>(writing_runs); has_type::<usize>(stalled_runs); has_type::<usize>(paused_runs); has_type::<usize>(unchecked_runs); has_type::<usize>(lost); has_type::<usize>(at_risk); has_type::<Option<Spread>>(recovery_ms); has_type::<Option<&'static str>>(violated); }
+    fn Measures_traits(value: Measures) -> impl Clone + Debug + RefUnwindSafe + Send + Serialize + Sync + Unpin + UnwindSafe { value }
+    fn Mood_shape(value: &Mood) { match value {
+        Mood::Plain => {}
+        Mood::Good => {}
+        Mood::Mixed => {}
+        Mood::Bad => {}
+        _ => {}
+    } }
+    fn Mood_traits(value: Mood) -> impl Clone + Copy + Debug + Eq + PartialEq + RefUnwindSafe + Send + Serialize + Sync + Unpin + UnwindSafe { value }
+    fn Row_shape(value: &Row) { let Row { fault, site, name, cells, measures, seed, narration, healthy, latencies, .. } = value; has_type::<&'static str>(fault); has_type::<Option<usize>>(site); has_type::<Phrase>(name); has_type::<Vec<Cell>>(cells); has_type::<Measures>(measures); has_type::<u32>(seed); has_type::<Vec<Phrase>>(narration); has_type::<Latencies>(healthy); has_type::<Latencies>(latencies); }
+    fn Row_traits(value: Row) -> impl Clone + Debug + RefUnwindSafe + Send + Serialize + Sync + Unpin + UnwindSafe { value }
+    const fn SEEDS_type() { has_type::<u32>(const { &SEEDS }); }
+    const fn SEEDS_MAX_type() { has_type::<u32>(const { &SEEDS_MAX }); }
+    fn Spread_shape(value: &Spread) { let Spread { min, median, max, .. } = value; has_type::<u64>(min); has_type::<u64>(median); has_type::<u64>(max); }
+    fn Spread_traits(value: Spread) -> impl Clone + Copy + Debug + RefUnwindSafe + Send + Serialize + Sync + Unpin + UnwindSafe { value }
+    fn Table_shape(value: &Table) { let Table { headings, rows, sites, latencies, remarks, runs, .. } = value; has_type::<Vec<Phrase>>(headings); has_type::<Vec<Row>>(rows); has_type::<Vec<String>>(sites); has_type::<Latencies>(latencies); has_type::<Vec<Phrase>>(remarks); has_type::<u32>(runs); }
+    fn Table_traits(value: Table) -> impl Clone + Debug + RefUnwindSafe + Send + Serialize + Sync + Unpin + UnwindSafe { value }
 }
 
 mod in_experiments_partition_cost {
@@ -329,25 +416,31 @@ mod in_experiments_survey {
 
 mod in_experiments_sweep {
     use crate::released::frozen::has_type;
-    use consensus_playground::experiments::sweep::{Sweep, SweepRun, sweep_seed, sweep_seed_of};
+    use consensus_playground::experiments::sweep::{Sweep, SweepRun, conclusion, rules_off, sweep_seed, sweep_seed_of};
     use consensus_playground::model::caveat::{Caveat};
     use consensus_playground::model::ids::{RuleId};
     use consensus_playground::scenario::{Scenario};
     use std::fmt::{Debug};
+    use stdx::conclusion::{Conclusion};
     fn Sweep_shape<'a>(value: &Sweep<'a>) { let Sweep { .. } = value; }
     fn Sweep_traits<'a>(value: Sweep<'a>) -> impl Send + Sync + Unpin { value }
     fn Sweep_new<'a>(a0: &'a Scenario, a1: &'a [RuleId]) -> Sweep<'a> { <Sweep<'a>>::new(a0, a1) }
+    fn Sweep_keep_nodes<'a>(a0: &mut Sweep<'a>) { <Sweep<'a>>::keep_nodes(a0) }
+    fn Sweep_keep_settings<'a>(a0: &mut Sweep<'a>) { <Sweep<'a>>::keep_settings(a0) }
     fn Sweep_run<'a>(a0: &mut Sweep<'a>, a1: u64) -> Result<SweepRun, String> { <Sweep<'a>>::run(a0, a1) }
     fn Sweep_caveats<'a>(a0: &Sweep<'a>) -> Vec<Caveat> { <Sweep<'a>>::caveats(a0) }
     fn SweepRun_shape(value: &SweepRun) { let SweepRun { seed, actions, answered, failure, scenario, judged, unjudged } = value; has_type::<u64>(seed); has_type::<u64>(actions); has_type::<usize>(answered); has_type::<Option<String>>(failure); has_type::<Option<Scenario>>(scenario); has_type::<u32>(judged); has_type::<Vec<&'static str>>(unjudged); }
     fn SweepRun_traits(value: SweepRun) -> impl Debug + Send + Sync + Unpin { value }
+    fn SweepRun_is_beyond_budget(a0: &SweepRun) -> bool { <SweepRun>::is_beyond_budget(a0) }
+    fn conclusion_call<'a>(a0: impl IntoIterator<Item = (u64, &'a str)>, a1: u64, a2: &[Caveat]) -> Conclusion { conclusion(a0, a1, a2) }
+    fn rules_off_call(a0: &Scenario) -> Vec<RuleId> { rules_off(a0) }
     fn sweep_seed_call(a0: u8, a1: u64, a2: &[RuleId]) -> Result<SweepRun, String> { sweep_seed(a0, a1, a2) }
     fn sweep_seed_of_call(a0: &Scenario, a1: u64, a2: &[RuleId]) -> Result<SweepRun, String> { sweep_seed_of(a0, a1, a2) }
 }
 
 mod in_explore {
     use crate::released::frozen::has_type;
-    use consensus_playground::explore::{ANSWERED, After, Breadth, CONVERGED, Caption, Counts, Evidence, Exploration, ExplorationView, Finding, FoundRun, Goal, HandlerReport, Hints, Hunt, Limits, Move, OFFERS_MAX, PRUNED, Plan, Progress, Properties, PropertyReport, Pruned, Reductions, Request, Search, SearchOptions, SearchReport, Situation, Space, Story, Strategy, Threads, UNREPAIRED, Visit, VisitAwake, Visited, WAIT_MS, Way, Worlds, add_second_client, after, begin, goal_of, hunt, hunts, is_endless, minimise, open, options, run_along, run_caveats, run_of, search_caveats, search_report, searchable, tell, tell_with, with_cycles, worlds_after};
+    use consensus_playground::explore::{ANSWERED, After, Breadth, CONVERGED, Caption, Counts, Evidence, Exploration, ExplorationView, Finding, FoundRun, Goal, HandlerReport, Hints, Hunt, Ladder, Limits, Move, OFFERS_MAX, PRUNED, Plan, Progress, Properties, PropertyReport, Pruned, Reductions, Request, Search, SearchFacts, SearchOptions, SearchReport, Situation, Space, Story, Strategy, Threads, UNREPAIRED, Visit, VisitAwake, Visited, WAIT_MS, Way, Worlds, add_second_client, after, begin, goal_of, hunt, hunts, is_endless, minimise, open, options, run_along, run_caveats, run_of, search_caveats, search_report, searchable, tell, tell_with, with_cycles, worlds_after};
     use consensus_playground::model::action::{Action, ActionKind};
     use consensus_playground::model::budget::{Budget};
     use consensus_playground::model::caveat::{Caveat};
@@ -362,6 +455,7 @@ mod in_explore {
     use std::fmt::{Debug};
     use std::hash::{Hash};
     use std::panic::{RefUnwindSafe, UnwindSafe};
+    use stdx::conclusion::{Conclusion};
     const fn ANSWERED_type() { has_type::<&str>(const { &ANSWERED }); }
     fn After_shape(value: &After) { let After { text, state, same, sent, violated } = value; has_type::<String>(text); has_type::<String>(state); has_type::<bool>(same); has_type::<usize>(sent); has_type::<Vec<&'static str>>(violated); }
     fn After_traits(value: After) -> impl Clone + Debug + RefUnwindSafe + Send + Serialize + Sync + Unpin + UnwindSafe { value }
@@ -442,6 +536,13 @@ mod in_explore {
     fn Hunt_is_about<'a>(a0: &Hunt<'a>, a1: &Scenario) -> bool { <Hunt<'a>>::is_about(a0, a1) }
     fn Hunt_request<'a>(a0: &Hunt<'a>) -> String { <Hunt<'a>>::request(a0) }
     fn Hunt_found<'a>(a0: &Hunt<'a>) -> &'a str { <Hunt<'a>>::found(a0) }
+    fn Ladder_shape(value: &Ladder) { let Ladder { .. } = value; }
+    fn Ladder_traits(value: Ladder) -> impl Clone + Copy + Debug + RefUnwindSafe + Send + Sync + Unpin + UnwindSafe { value }
+    fn Ladder_new(a0: Budget) -> Ladder { <Ladder>::new(a0) }
+    fn Ladder_first(a0: Ladder) -> Budget { <Ladder>::first(a0) }
+    fn Ladder_after(a0: Ladder, a1: Budget) -> Option<Budget> { <Ladder>::after(a0, a1) }
+    fn Ladder_up_to_target(a0: Ladder) -> Vec<Budget> { <Ladder>::up_to_target(a0) }
+    fn Ladder_covers(a0: Budget, a1: Budget) -> bool { <Ladder>::covers(a0, a1) }
     fn Limits_shape(value: &Limits) { let Limits { states, depth } = value; has_type::<u64>(states); has_type::<u32>(depth); }
     fn Limits_traits(value: Limits) -> impl Clone + Copy + Debug + Default + Eq + PartialEq + RefUnwindSafe + Send + Sync + Unpin + UnwindSafe { value }
     fn Move_shape(value: &Move) { match value {
@@ -491,6 +592,7 @@ mod in_explore {
     fn Request_shape(value: &Request) { let Request { plan, way, limits, .. } = value; has_type::<Plan>(plan); has_type::<Way>(way); has_type::<Limits>(limits); }
     fn Request_traits(value: Request) -> impl Clone + Debug + RefUnwindSafe + Send + Sync + Unpin + UnwindSafe { value }
     fn Request_usual(a0: &Scenario) -> Request { <Request>::usual(a0) }
+    fn Request_dropped_budget(a0: &Request, a1: &Scenario) -> Option<Caveat> { <Request>::dropped_budget(a0, a1) }
     fn Request_parse(a0: &Scenario, a1: &str) -> Result<Request, String> { <Request>::parse(a0, a1) }
     fn Request_set(a0: &mut Request, a1: &Scenario, a2: &str, a3: &str) -> Result<(), String> { <Request>::set(a0, a1, a2, a3) }
     struct SearchRequired<T>(T);
@@ -513,6 +615,12 @@ mod in_explore {
         fn run(self: &Self) -> Option<(S::State, Vec<S::Step>)> { unreachable!() }
     }
     fn Search_object<S: Space>(_: &dyn Search<S>) {}
+    fn SearchFacts_shape(value: &SearchFacts) { let SearchFacts { .. } = value; }
+    fn SearchFacts_traits(value: SearchFacts) -> impl RefUnwindSafe + Send + Sync + Unpin + UnwindSafe { value }
+    fn SearchFacts_new(a0: Progress, a1: u64, a2: Option<Finding>, a3: Option<SearchReport>, a4: Vec<Caveat>) -> SearchFacts { <SearchFacts>::new(a0, a1, a2, a3, a4) }
+    fn SearchFacts_of(a0: &dyn Exploration) -> SearchFacts { <SearchFacts>::of(a0) }
+    fn SearchFacts_cut_short(a0: SearchFacts, a1: Option<(&'static str, String)>) -> SearchFacts { <SearchFacts>::cut_short(a0, a1) }
+    fn SearchFacts_conclusion(a0: &SearchFacts) -> Conclusion { <SearchFacts>::conclusion(a0) }
     fn SearchOptions_shape(value: &SearchOptions) { let SearchOptions { budget, offers, timers, wait_ms, seed, states, searches, properties, reductions, unusual } = value; has_type::<Vec<(&'static str, u8)>>(budget); has_type::<Vec<String>>(offers); has_type::<Vec<&'static str>>(timers); has_type::<u32>(wait_ms); has_type::<u64>(seed); has_type::<u64>(states); has_type::<[&'static str; 6]>(searches); has_type::<Vec<&'static str>>(properties); has_type::<&'static [&'static str]>(reductions); has_type::<Vec<&'static str>>(unusual); }
     fn SearchOptions_traits(value: SearchOptions) -> impl Clone + Debug + RefUnwindSafe + Send + Serialize + Sync + Unpin + UnwindSafe { value }
     fn SearchReport_shape(value: &SearchReport) { let SearchReport { properties, assumptions, not_tried, budget, absent_kinds, budget_sentences, handlers, unreached_lines, is_sampled, .. } = value; has_type::<Vec<PropertyReport>>(properties); has_type::<Vec<String>>(assumptions); has_type::<Vec<String>>(not_tried); has_type::<Vec<(&'static str, u8)>>(budget); has_type::<Vec<&'static str>>(absent_kinds); has_type::<Vec<String>>(budget_sentences); has_type::<Vec<HandlerReport>>(handlers); has_type::<Vec<u32>>(unreached_lines); has_type::<bool>(is_sampled); }
@@ -586,6 +694,7 @@ mod in_explore {
     fn Way_traits(value: Way) -> impl Clone + Copy + Debug + Default + Eq + PartialEq + RefUnwindSafe + Send + Sync + Unpin + UnwindSafe { value }
     fn Worlds_shape(value: &Worlds) { let Worlds { .. } = value; }
     fn Worlds_traits(value: Worlds) -> impl Hints + Send + Space<State = Situation, Step = Move> + Sync + Unpin { value }
+    fn Worlds_take_over(a0: &Worlds, a1: &Evidence) { <Worlds>::take_over(a0, a1) }
     fn Worlds_actions(a0: &Worlds, a1: &[Move]) -> Option<Vec<Action>> { <Worlds>::actions(a0, a1) }
     fn Worlds_new(a0: World, a1: Plan) -> Worlds { <Worlds>::new(a0, a1) }
     fn Worlds_origin<'this>(a0: &'this Worlds) -> &'this World { <Worlds>::origin(a0) }
@@ -649,7 +758,8 @@ mod in_history {
     use consensus_playground::model::history::{OperationRecord};
     use consensus_playground::model::initial_data::{Past};
     use consensus_playground::world::{World};
-    use consistency::{History, Model, Object, Verdict};
+    use consistency::history::{History, Object};
+    use consistency::{Model, Verdict};
     use std::fmt::{Debug};
     use std::panic::{RefUnwindSafe, UnwindSafe};
     fn Staleness_shape(value: &Staleness) { let Staleness { reads, stale, behind_most } = value; has_type::<u32>(reads); has_type::<u32>(stale); has_type::<u32>(behind_most); }
@@ -669,6 +779,46 @@ mod in_history_promise {
     use consensus_playground::world::{World};
     use consistency::{Model, Verdict};
     fn judge_promise_call(a0: &World) -> Result<(Model, Verdict), &'static str> { judge_promise(a0) }
+}
+
+mod in_input {
+    use crate::released::frozen::has_type;
+    use consensus_playground::input::{are_ours, blocks_in, check_address, protocol, run_in};
+    use consensus_playground::scenario::blocks::{Blocks};
+    use consensus_playground::scenario::link::{Link};
+    use consensus_playground::scenario::{Scenario};
+    use files::{Kind};
+    fn are_ours_call(a0: &[&str]) -> Vec<bool> { are_ours(a0) }
+    fn blocks_in_call(a0: Kind, a1: &str) -> Blocks { blocks_in(a0, a1) }
+    fn check_address_call(a0: &str) -> Result<Option<Link>, String> { check_address(a0) }
+    fn protocol_call(a0: &str) -> Option<Scenario> { protocol(a0) }
+    fn run_in_call(a0: Kind, a1: &str) -> Result<Link, String> { run_in(a0, a1) }
+}
+
+mod in_input_embed {
+    use crate::released::frozen::has_type;
+    use consensus_playground::input::embed::{ATTRIBUTES, comparison_address, mistakes, scenario_address};
+    const fn ATTRIBUTES_type() { has_type::<&[&str]>(const { &ATTRIBUTES }); }
+    fn comparison_address_call(a0: &str) -> String { comparison_address(a0) }
+    fn mistakes_call(a0: &[(String, String)]) -> Vec<String> { mistakes(a0) }
+    fn scenario_address_call(a0: &str) -> Option<String> { scenario_address(a0) }
+}
+
+mod in_input_find {
+    use crate::released::frozen::has_type;
+    use consensus_playground::input::find::{Claim, Found, claims};
+    use std::fmt::{Debug};
+    use std::panic::{RefUnwindSafe, UnwindSafe};
+    fn Claim_shape(value: &Claim) { match value {
+        Claim::Text { text, is_block } => { has_type::<String>(text); has_type::<bool>(is_block); }
+        Claim::Address(f0) => { has_type::<String>(f0); }
+        Claim::Mistake(f0) => { has_type::<String>(f0); }
+        _ => {}
+    } }
+    fn Claim_traits(value: Claim) -> impl Debug + Eq + PartialEq + RefUnwindSafe + Send + Sync + Unpin + UnwindSafe { value }
+    fn Found_shape(value: &Found) { let Found { line, column, claim, .. } = value; has_type::<usize>(line); has_type::<usize>(column); has_type::<Claim>(claim); }
+    fn Found_traits(value: Found) -> impl RefUnwindSafe + Send + Sync + Unpin + UnwindSafe { value }
+    fn claims_call(a0: &str, a1: &str) -> Vec<Found> { claims(a0, a1) }
 }
 
 mod in_lazy_modules {
@@ -810,6 +960,7 @@ mod in_model_budget {
     fn Budget_with(a0: Budget, a1: Surprise, a2: u8) -> Budget { <Budget>::with(a0, a1, a2) }
     fn Budget_of_numbers(a0: &[u8]) -> Budget { <Budget>::of_numbers(a0) }
     fn Budget_less(a0: Budget, a1: Surprise) -> Option<Budget> { <Budget>::less(a0, a1) }
+    fn Budget_in_words(a0: &Budget) -> String { <Budget>::in_words(a0) }
     fn Budget_parse(a0: &str) -> Result<Budget, String> { <Budget>::parse(a0) }
     const fn MOST_type() { has_type::<u8>(const { &MOST }); }
     fn Surprise_shape(value: &Surprise) { match value {
@@ -876,6 +1027,8 @@ mod in_model_command {
         Command::Choice(f0) => { has_type::<u16>(f0); }
         Command::InitialChoice(f0) => { has_type::<u16>(f0); }
         Command::Loop => {}
+        Command::Fail(f0) => { has_type::<u8>(f0); }
+        Command::Recover(f0) => { has_type::<u8>(f0); }
         _ => {}
     } }
     fn Command_traits(value: Command) -> impl Clone + Copy + Debug + Eq + PartialEq + RefUnwindSafe + Send + Sync + Unpin + UnwindSafe { value }
@@ -1136,7 +1289,7 @@ mod in_page_session {
     use consensus_playground::page::session::{About, ActionRequest, BranchView, CheckState, ClientFrame, CursorView, ExpectationView, Inspection, LabelView, LanguageWords, LastFrame, LastView, MetricsView, MissedView, NextView, NodeFrame, NoteView, OpenFrame, OperationView, PreventionView, ProtocolText, RuleState, Session, SessionError, SettingValue, TextProblem, TimerFrame, TradeoffView, ViolationView, WorkloadView, protocol_text, shipped_text};
     use consensus_playground::protocol::{Name, Sheet};
     use consensus_playground::scenario::link::{LinkError};
-    use consensus_playground::scenario::{Pace, Scenario};
+    use consensus_playground::scenario::{Pace, Scenario, TextError};
     use consensus_playground::timeline::{Timeline};
     use consensus_playground::world::{Refusal, Status};
     use serde::ser::{Serialize};
@@ -1200,6 +1353,9 @@ mod in_page_session {
     fn Session_changed(a0: &Session, a1: &str) -> Result<String, SessionError> { <Session>::changed(a0, a1) }
     fn Session_for_protocol(a0: &Session, a1: &str) -> Result<String, SessionError> { <Session>::for_protocol(a0, a1) }
     fn Session_expectations(a0: &Session) -> Vec<ExpectationView> { <Session>::expectations(a0) }
+    fn Session_text(a0: &Session) -> String { <Session>::text(a0) }
+    fn Session_link(a0: &Session, a1: bool) -> Result<String, SessionError> { <Session>::link(a0, a1) }
+    fn Session_query(a0: &Session) -> Option<String> { <Session>::query(a0) }
     fn Session_from_text(a0: &str) -> Result<Session, SessionError> { <Session>::from_text(a0) }
     fn Session_from_link(a0: &str) -> Result<Session, SessionError> { <Session>::from_link(a0) }
     fn Session_from_query(a0: &str) -> Result<Option<Session>, SessionError> { <Session>::from_query(a0) }
@@ -1214,9 +1370,6 @@ mod in_page_session {
     fn Session_timeline<'this>(a0: &'this Session) -> &'this Timeline { <Session>::timeline(a0) }
     fn Session_timeline_mut<'this>(a0: &'this mut Session) -> &'this mut Timeline { <Session>::timeline_mut(a0) }
     fn Session_divergence<'this>(a0: &'this Session) -> Option<&'this str> { <Session>::divergence(a0) }
-    fn Session_text(a0: &Session) -> String { <Session>::text(a0) }
-    fn Session_link(a0: &Session, a1: bool) -> Result<String, SessionError> { <Session>::link(a0, a1) }
-    fn Session_query(a0: &Session) -> Option<String> { <Session>::query(a0) }
     fn Session_about(a0: &Session) -> About { <Session>::about(a0) }
     fn Session_cursor(a0: &Session) -> CursorView { <Session>::cursor(a0) }
     fn Session_branches(a0: &Session) -> Vec<BranchView> { <Session>::branches(a0) }
@@ -1239,7 +1392,7 @@ mod in_page_session {
     fn Session_describe(a0: &Session, a1: u32, a2: u64) -> String { <Session>::describe(a0, a1, a2) }
     fn Session_transcript(a0: &Session, a1: u64, a2: u64) -> Vec<String> { <Session>::transcript(a0, a1, a2) }
     fn SessionError_shape(value: &SessionError) { let SessionError { kind, code, message, line, column } = value; has_type::<&'static str>(kind); has_type::<String>(code); has_type::<String>(message); has_type::<Option<u32>>(line); has_type::<Option<u32>>(column); }
-    fn SessionError_traits(value: SessionError) -> impl Clone + Debug + Display + Eq + Error + From<LinkError> + From<Refusal> + PartialEq + RefUnwindSafe + Send + Serialize + Sync + Unpin + UnwindSafe { value }
+    fn SessionError_traits(value: SessionError) -> impl Clone + Debug + Display + Eq + Error + From<LinkError> + From<Refusal> + From<TextError> + PartialEq + RefUnwindSafe + Send + Serialize + Sync + Unpin + UnwindSafe { value }
     fn SessionError_text(a0: String) -> SessionError { <SessionError>::text(a0) }
     fn SessionError_request(a0: String) -> SessionError { <SessionError>::request(a0) }
     fn SettingValue_shape(value: &SettingValue) { let SettingValue { id, value } = value; has_type::<&'static str>(id); has_type::<String>(value); }
@@ -1261,7 +1414,6 @@ mod in_page_session {
 mod in_protocol {
     use crate::released::frozen::has_type;
     use consensus_playground::model::card::{Card};
-    use consensus_playground::model::figure::{Figure};
     use consensus_playground::model::ids::{ClientId, NodeId, RuleId, RuleSet, TimerId};
     use consensus_playground::model::initial_data::{Owner, Remembered};
     use consensus_playground::model::lanes::{LaneAdditions};
@@ -1388,9 +1540,11 @@ mod in_protocol {
         fn view(self: &Self, _: &Self::Node) -> NodeView { unreachable!() }
         fn disk_view(self: &Self, _: &Self::Disk) -> NodeView { unreachable!() }
         fn card(self: &Self, _: &Owner<'_>, _: &Self::Disk, _: Option<&Self::Node>) -> Card { unreachable!() }
+        // node_picture has a type without a public path.
         // figure has a type without a public path.
         // lane_additions has a type without a public path.
         // figure_failure has a type without a public path.
+        // wording has a type without a public path.
         fn put_in_words(self: &Self, _: &mut NodeView, _: &Self::Disk, _: Option<&Self::Node>, _: u16) { unreachable!() }
         fn put_fields_in_words(self: &Self, _: &mut [Field], _: &Self::Message, _: u16) { unreachable!() }
         fn is_safety_rule(self: &Self, _: RuleId, _: &[u32]) -> Option<bool> { unreachable!() }
@@ -2492,6 +2646,7 @@ mod in_scenario {
     use consensus_playground::model::action::{ActionKind};
     use consensus_playground::model::budget::{Budget};
     use consensus_playground::model::ids::{Endpoint};
+    use consensus_playground::page::session::{SessionError};
     use consensus_playground::protocol::{Definition, Sheet};
     use consensus_playground::scenario::expect::{Expectation};
     use consensus_playground::scenario::{Language, MessageVerb, Pace, Scenario, Selector, Step, TextError, Words, default_config, print_network_of, print_workload, transfer};
@@ -2530,6 +2685,7 @@ mod in_scenario {
     fn Pace_schedule(a0: Pace) -> Schedule { <Pace>::schedule(a0) }
     fn Scenario_shape(value: &Scenario) { let Scenario { protocol, title, about, config, pace, budget, open_at, steps } = value; has_type::<u8>(protocol); has_type::<Words>(title); has_type::<Words>(about); has_type::<Config>(config); has_type::<Pace>(pace); has_type::<Option<Budget>>(budget); has_type::<u64>(open_at); has_type::<Vec<Step>>(steps); }
     fn Scenario_traits(value: Scenario) -> impl Clone + Debug + Eq + PartialEq + Send + Sync + Unpin { value }
+    fn Scenario_step_text(a0: &Scenario, a1: &Step) -> String { <Scenario>::step_text(a0, a1) }
     fn Scenario_new(a0: u8) -> Scenario { <Scenario>::new(a0) }
     fn Scenario_defined(a0: Definition) -> Scenario { <Scenario>::defined(a0) }
     fn Scenario_sheet(a0: &Scenario) -> &'static Sheet { <Scenario>::sheet(a0) }
@@ -2553,11 +2709,26 @@ mod in_scenario {
     fn TextError_shape(value: &TextError) { let TextError { line, column, message } = value; has_type::<u32>(line); has_type::<u32>(column); has_type::<String>(message); }
     fn TextError_traits(value: TextError) -> impl Clone + Debug + Display + Eq + Error + From<Refusal> + PartialEq + RefUnwindSafe + Send + Sync + Unpin + UnwindSafe { value }
     fn TextError_traits1(value: Refusal) -> impl From<TextError> { value }
+    fn TextError_traits2(value: SessionError) -> impl From<TextError> { value }
     fn Words_alias(value: &Words) { has_type::<SortedMap<Language, String>>(value); }
     fn default_config_call(a0: &Sheet) -> Config { default_config(a0) }
     fn print_network_of_call(a0: &LinkConditions) -> String { print_network_of(a0) }
     fn print_workload_call(a0: &WorkloadConditions) -> String { print_workload(a0) }
     fn transfer_call(a0: &Scenario, a1: u8) -> Result<Scenario, String> { transfer(a0, a1) }
+}
+
+mod in_scenario_blocks {
+    use crate::released::frozen::has_type;
+    use consensus_playground::scenario::blocks::{Blocks};
+    use consensus_playground::scenario::{Scenario};
+    use std::fmt::{Debug};
+    use std::panic::{RefUnwindSafe, UnwindSafe};
+    fn Blocks_shape(value: &Blocks) { let Blocks { .. } = value; }
+    fn Blocks_traits(value: Blocks) -> impl Clone + Debug + Default + Eq + PartialEq + RefUnwindSafe + Send + Sync + Unpin + UnwindSafe { value }
+    fn Blocks_of_text(a0: &str) -> Blocks { <Blocks>::of_text(a0) }
+    fn Blocks_is_empty(a0: &Blocks) -> bool { <Blocks>::is_empty(a0) }
+    fn Blocks_print_with(a0: &Blocks, a1: &Scenario) -> String { <Blocks>::print_with(a0, a1) }
+    fn Blocks_carried_over(a0: &Blocks, a1: &Scenario, a2: &Scenario) -> Blocks { <Blocks>::carried_over(a0, a1, a2) }
 }
 
 mod in_scenario_bounds {
@@ -2601,7 +2772,8 @@ mod in_scenario_expect {
 mod in_scenario_link {
     use crate::released::frozen::has_type;
     use consensus_playground::page::session::{SessionError};
-    use consensus_playground::scenario::link::{Link, LinkError, Recorded, decode, encode, from_query, to_query};
+    use consensus_playground::scenario::blocks::{Blocks};
+    use consensus_playground::scenario::link::{Link, LinkError, Recorded, decode, encode, encode_with_blocks, from_query, shorten, to_query};
     use consensus_playground::scenario::{Scenario};
     use std::error::{Error};
     use std::fmt::{Debug, Display};
@@ -2627,7 +2799,9 @@ mod in_scenario_link {
     fn Recorded_traits(value: Recorded) -> impl Clone + Debug + Eq + PartialEq + RefUnwindSafe + Send + Sync + Unpin + UnwindSafe { value }
     fn decode_call(a0: &str) -> Result<Link, LinkError> { decode(a0) }
     fn encode_call(a0: &Link) -> String { encode(a0) }
+    fn encode_with_blocks_call(a0: &Link, a1: &Blocks) -> String { encode_with_blocks(a0, a1) }
     fn from_query_call(a0: &str) -> Result<Option<Scenario>, LinkError> { from_query(a0) }
+    fn shorten_call(a0: &str) -> Result<String, LinkError> { shorten(a0) }
     fn to_query_call(a0: &Scenario) -> Option<String> { to_query(a0) }
 }
 
@@ -2809,20 +2983,26 @@ mod in_why {
     use consensus_playground::scenario::{Scenario};
     use consensus_playground::timeline::{Timeline};
     use consensus_playground::why::report::{Escape, Events, Report};
-    use consensus_playground::why::{Analysis, FUTURES_MAX, Options, STEPS_MAX, violated_property};
+    use consensus_playground::why::{Analysis, FUTURES_MAX, Options, Remedy, STEPS_MAX, violated_property};
+    use serde::ser::{Serialize};
     use std::fmt::{Debug};
     use std::panic::{RefUnwindSafe, UnwindSafe};
+    use stdx::conclusion::{Conclusion};
     fn Analysis_shape(value: &Analysis) { let Analysis { .. } = value; }
     fn Analysis_traits(value: Analysis) -> impl Send + Unpin { value }
     fn Analysis_new(a0: &Scenario, a1: Option<&str>, a2: Options) -> Result<Analysis, String> { <Analysis>::new(a0, a1, a2) }
     fn Analysis_advance(a0: &mut Analysis, a1: u64) -> bool { <Analysis>::advance(a0, a1) }
+    fn Analysis_conclusion(a0: &Analysis) -> Conclusion { <Analysis>::conclusion(a0) }
     fn Analysis_report(a0: &Analysis) -> Report { <Analysis>::report(a0) }
     fn Analysis_events<'this>(a0: &'this Analysis, a1: usize) -> &'this Events { <Analysis>::events(a0, a1) }
+    fn Analysis_remedy<'this>(a0: &'this Analysis, a1: usize) -> Option<&'this Remedy> { <Analysis>::remedy(a0, a1) }
     fn Analysis_scenario<'this>(a0: &'this Analysis, a1: usize) -> &'this Scenario { <Analysis>::scenario(a0, a1) }
     fn Analysis_escape(a0: &Analysis, a1: usize, a2: u32) -> Option<Escape> { <Analysis>::escape(a0, a1, a2) }
     const fn FUTURES_MAX_type() { has_type::<u32>(const { &FUTURES_MAX }); }
     fn Options_shape(value: &Options) { let Options { futures, seed, .. } = value; has_type::<u32>(futures); has_type::<u32>(seed); }
     fn Options_traits(value: Options) -> impl Clone + Copy + Debug + Default + Eq + PartialEq + RefUnwindSafe + Send + Sync + Unpin + UnwindSafe { value }
+    fn Remedy_shape(value: &Remedy) { let Remedy { rule, text, from, step, outcome, .. } = value; has_type::<String>(rule); has_type::<String>(text); has_type::<u32>(from); has_type::<Option<u32>>(step); has_type::<String>(outcome); }
+    fn Remedy_traits(value: Remedy) -> impl Clone + Debug + Eq + PartialEq + RefUnwindSafe + Send + Serialize + Sync + Unpin + UnwindSafe { value }
     const fn STEPS_MAX_type() { has_type::<u64>(const { &STEPS_MAX }); }
     fn violated_property_call(a0: &Timeline) -> Option<String> { violated_property(a0) }
 }
@@ -2860,8 +3040,11 @@ mod in_why_report {
     fn Escape_traits(value: Escape) -> impl Clone + Debug + Default + Eq + PartialEq + RefUnwindSafe + Send + Serialize + Sync + Unpin + UnwindSafe { value }
     fn Event_shape(value: &Event) { let Event { lane, text, label, is_fault, is_stopped, is_cause, .. } = value; has_type::<Option<usize>>(lane); has_type::<String>(text); has_type::<String>(label); has_type::<bool>(is_fault); has_type::<bool>(is_stopped); has_type::<bool>(is_cause); }
     fn Event_traits(value: Event) -> impl Clone + Debug + Default + Eq + PartialEq + RefUnwindSafe + Send + Serialize + Sync + Unpin + UnwindSafe { value }
+    fn Event_is_choice(a0: &Event) -> bool { <Event>::is_choice(a0) }
+    fn Event_changes<'this>(a0: &'this Event) -> &'this [String] { <Event>::changes(a0) }
     fn Events_shape(value: &Events) { let Events { lanes, nodes, steps, messages, .. } = value; has_type::<Vec<String>>(lanes); has_type::<usize>(nodes); has_type::<Vec<Event>>(steps); has_type::<Vec<Message>>(messages); }
     fn Events_traits(value: Events) -> impl Clone + Debug + Default + Eq + PartialEq + RefUnwindSafe + Send + Serialize + Sync + Unpin + UnwindSafe { value }
+    fn Events_role<'this>(a0: &'this Events, a1: usize) -> Option<&'this str> { <Events>::role(a0, a1) }
     fn Jump_shape(value: &Jump) { let Jump { step, before, after, text, .. } = value; has_type::<u32>(step); has_type::<u32>(before); has_type::<u32>(after); has_type::<String>(text); }
     fn Jump_traits(value: Jump) -> impl Clone + Debug + Default + Eq + PartialEq + RefUnwindSafe + Send + Serialize + Sync + Unpin + UnwindSafe { value }
     fn Message_shape(value: &Message) { let Message { from, to, sent, ended, is_lost, text, period, .. } = value; has_type::<usize>(from); has_type::<usize>(to); has_type::<u32>(sent); has_type::<Option<u32>>(ended); has_type::<bool>(is_lost); has_type::<String>(text); has_type::<u64>(period); }
@@ -2872,6 +3055,7 @@ mod in_why_report {
     fn Report_traits(value: Report) -> impl Clone + Debug + Default + Eq + PartialEq + RefUnwindSafe + Send + Serialize + Sync + Unpin + UnwindSafe { value }
     fn RunReport_shape(value: &RunReport) { let RunReport { is_reduced, length, reason, summary, sample, fault_model, curve, jumps, suspect, no_escape_from, is_rare, distances, search_model, missing_rules, .. } = value; has_type::<bool>(is_reduced); has_type::<u32>(length); has_type::<String>(reason); has_type::<String>(summary); has_type::<String>(sample); has_type::<String>(fault_model); has_type::<Vec<Share>>(curve); has_type::<Vec<Jump>>(jumps); has_type::<u32>(suspect); has_type::<Option<u32>>(no_escape_from); has_type::<bool>(is_rare); has_type::<Vec<Distance>>(distances); has_type::<String>(search_model); has_type::<Vec<MissingRule>>(missing_rules); }
     fn RunReport_traits(value: RunReport) -> impl Clone + Debug + Default + Eq + PartialEq + RefUnwindSafe + Send + Serialize + Sync + Unpin + UnwindSafe { value }
+    fn RunReport_turning_step(a0: &RunReport) -> Option<u32> { <RunReport>::turning_step(a0) }
     fn Share_shape(value: &Share) { let Share { step, futures, failed, .. } = value; has_type::<u32>(step); has_type::<u32>(futures); has_type::<u32>(failed); }
     fn Share_traits(value: Share) -> impl Clone + Copy + Debug + Default + Eq + PartialEq + RefUnwindSafe + Send + Serialize + Sync + Unpin + UnwindSafe { value }
     fn Share_percent(a0: Share) -> u32 { <Share>::percent(a0) }
@@ -2926,6 +3110,7 @@ mod in_world {
     fn Config_shape(value: &Config) { let Config { nodes, clients, seed, network, links, client, workload, clocks, rules, rules_off_at, settings, disks, definition } = value; has_type::<u16>(nodes); has_type::<u8>(clients); has_type::<u64>(seed); has_type::<LinkConditions>(network); has_type::<SortedMap<(NodeId, NodeId), LinkConditions>>(links); has_type::<ClientConditions>(client); has_type::<Option<WorkloadConditions>>(workload); has_type::<SortedMap<NodeId, ClockConditions>>(clocks); has_type::<RuleSet>(rules); has_type::<SortedMap<NodeId, RuleSet>>(rules_off_at); has_type::<Vec<u32>>(settings); has_type::<SortedMap<NodeId, String>>(disks); has_type::<Option<Definition>>(definition); }
     fn Config_traits(value: Config) -> impl Clone + Debug + Eq + PartialEq + Send + Sync + Unpin { value }
     fn Config_has_only_invariants(a0: &Config) -> bool { <Config>::has_only_invariants(a0) }
+    fn Config_ignored_directives(a0: &Config) -> Option<Caveat> { <Config>::ignored_directives(a0) }
     fn Config_source_caveats(a0: &Config) -> Vec<Caveat> { <Config>::source_caveats(a0) }
     fn Config_design<'this>(a0: &'this Config) -> Option<&'this Design> { <Config>::design(a0) }
     fn Config_is_design(a0: &Config) -> bool { <Config>::is_design(a0) }

@@ -153,9 +153,11 @@ declare namespace released {
   export type Standing = { judged: number, of: number, model: string | null, done: number, parts: number, tried: number, verdict: VerdictView | null, };
   export type Told = { place: number, client: string, text: string, line: number, };
   export type VerdictView = { state: string, why: string, culprits: Array<Told>, more: number, at: number | null, orders: Array<OrderView>, more_orders: number, tried: number, anomaly: AnomalyView | null, };
-  export class Explorer { free(): void; [Symbol.dispose](): void; advance(states: number): string; caveats(): Caveat[]; doubt(is_goal: boolean): string | undefined; static fromText(text: string, request: string): Explorer; grade(is_goal: boolean): "met" | "failed" | "undecided"; isRandomised(): boolean; report(): SearchReport | null; story(language?: string | null, title?: string | null, note?: string | null): Story | null; view(): ExplorationView; }
-  export class Judging { free(): void; [Symbol.dispose](): void; advance(steps: number): Standing; cycle(model: string): CycleView; facts(): Facts; static fromText(text: string, format: string | null | undefined, object: string | null | undefined, models: string, steps: number, memory_bytes: number): Judging; levels(): LevelView[]; overview(model: string): Overview; pictureMarkup(model: string): string; picture(model: string): PictureView; }
-  export class Playground { free(): void; [Symbol.dispose](): void; about(): About; act(action: {type: string, [name: string]: unknown}): void; after(word: string, about: number, timer: number, operation?: string | null): After; atEnd(): boolean; static beginLink(link: string): Playground; beginRewriting(source: string): Playground; static beginText(text: string): Playground; bounds(): string[]; branchLike(text: string, from: number): void; branches(): BranchView[]; can(action: {type: string, [name: string]: unknown}): SessionError | null; caveats(): Caveat[]; changed(line: string): string; checkPlan(): SearchPlan; checkStart(off: string): string; checks(): CheckState[]; choose(node: number, outcome: number, is_initial: boolean): void; clients(): ClientFrame[]; code(fields: string): CodeView; cursor(): CursorView; cuts(): number[][]; describe(branch: number, index: number): string; static described(text: string, fields: string): string; design(): DesignView; diagram(branch: number, from: number, to: number): Int32Array; divergence(): string | undefined; doubt(): string | undefined; edit(node: number, text: string, caret?: number | null): void; expectations(work?: number | null): ExpectationView[]; figureFailure(from: number, to: number): TextProblem | null; figure(): Figure; fingerprint(): string; forComparison(id: string): string; forProtocol(id: string): string; formulas(): Formula[]; forward(): boolean; static fromLink(link: string): Playground; static fromQuery(query: string): Playground | undefined; static fromText(text: string): Playground; history(): string; hunts(): Hunt[]; inspect(node: number, in_words?: boolean | null): Inspection | null; jsonActions(from: number): object[]; json(link?: string | null): object; knownCounterexamples(): KnownCounterexample[]; label(id: number, in_words?: boolean | null): LabelView | null; lanes(most: number, first: number, known: number): Lanes; lasso(): Lasso | null; last(): LastView; leaderSpans(until: number): LeaderSpans; lies(node: number): string | undefined; limit(): string | undefined; link(whole: boolean): string; mermaidNotes(): string[]; mermaid(notes?: string | null): string; messages(): Int32Array; meters(): Meter[]; metrics(): MetricsView; missed(): MissedView[]; newRun(fields: string): string; nextMs(): number | undefined; next(): NextView | null; nodes(): NodeFrame[]; notableRulesOff(): number; note(): NoteView | null; notes(): NoteView[]; openChoice(fields: string): OpenChoice | null; operations(branch: number): OperationView[]; playUntil(ms: number): number; preventions(invariant: string): PreventionView[]; program(): string | undefined; static qrModules(text: string): Uint8Array | undefined; query(): string | undefined; quiz(): Quiz | null; reached(goals: string, from: number): number | null; replayWith(rule: string, from: number): void; replay(): number; rewrite(before: Playground): number; rewritten(source: string): Playground; rules(): RuleState[]; runUntil(ms: number): number; searchForm(from_start: boolean): SearchForm; searchOptions(): SearchOptions; searchPlan(fields: string, is_known: boolean, workers: number): SearchPlan; searchStart(rule?: string | null): string; searchText(): string; seek(branch: number, index: number): void; setInterventions(moments: Uint32Array | number[]): void; setNote(branch: number, index: number, en: string, zh: string): void; setNow(ms: number): void; setPace(word: string): void; setTitle(en: string, zh: string): void; setup(): Setup; sheet(): Sheet; snapshotCut(): Uint32Array; statuses(branch: number, index: number): Uint8Array; stop(): void; text(): string; tradeoff(cut: number): TradeoffView; transcript(from: number, to: number): string[]; upcoming(): string; versions(): VersionsView | null; withSetup(field: string, value: string): string; }
+  export type Conclusion = { verdict: "holds" | "violated" | "inconclusive"; summary: string; checked: number; reasons: { kind: string; text: string }[]; };
+  export class Explorer { free(): void; [Symbol.dispose](): void; advance(states: number): string; caveats(): Caveat[]; conclusion(is_goal?: boolean | null): Conclusion; doubt(is_goal: boolean): string | undefined; static fromText(text: string, request: string): Explorer; grade(is_goal: boolean): "met" | "failed" | "undecided"; isRandomised(): boolean; report(): SearchReport | null; story(language?: string | null, title?: string | null, note?: string | null): Story | null; view(): ExplorationView; }
+  export class Judging { free(): void; [Symbol.dispose](): void; advance(steps: number): Standing; conclusion(): Conclusion; cycle(model: string): CycleView; facts(): Facts; static fromText(text: string, format: string | null | undefined, object: string | null | undefined, models: string, steps: number, memory_bytes: number): Judging; levels(): LevelView[]; overview(model: string): Overview; pictureMarkup(model: string): string; picture(model: string): PictureView; }
+  export class Playground { free(): void; [Symbol.dispose](): void; about(): About; act(action: {type: string, [name: string]: unknown}): void; after(word: string, about: number, timer: number, operation?: string | null): After; atEnd(): boolean; static beginLink(link: string): Playground; beginRewriting(source: string): Playground; static beginText(text: string): Playground; bounds(): string[]; branchLike(text: string, from: number): void; branches(): BranchView[]; can(action: {type: string, [name: string]: unknown}): SessionError | null; caveats(): Caveat[]; changed(line: string): string; checkPlan(): SearchPlan; checkStart(off: string): string; checks(): CheckState[]; choose(node: number, outcome: number, is_initial: boolean): void; clients(): ClientFrame[]; code(fields: string): CodeView; cursor(): CursorView; cuts(): number[][]; describe(branch: number, index: number): string; static described(text: string, fields: string): string; design(): DesignView; diagram(branch: number, from: number, to: number): Int32Array; divergence(): string | undefined; doubt(): string | undefined; edit(node: number, text: string, caret?: number | null): void; expectations(work?: number | null): ExpectationView[]; figureFailure(from: number, to: number): TextProblem | null; figure(): Figure; fingerprint(): string; forComparison(id: string): string; forProtocol(id: string): string; formulas(): Formula[]; forward(): boolean; static fromLink(link: string): Playground; static fromQuery(query: string): Playground | undefined; static fromText(text: string): Playground; history(): string; hunts(): Hunt[]; inspect(node: number, in_words?: boolean | null): Inspection | null; invariantsConclusion(): Conclusion; jsonActions(from: number): object[]; json(link?: string | null): object; knownCounterexamples(): KnownCounterexample[]; label(id: number, in_words?: boolean | null): LabelView | null; lanes(most: number, first: number, known: number): Lanes; lasso(): Lasso | null; last(): LastView; leaderSpans(until: number): LeaderSpans; lies(node: number): string | undefined; limit(): string | undefined; link(whole: boolean): string; mermaidNotes(): string[]; mermaid(notes?: string | null): string; messages(): Int32Array; meters(): Meter[]; metrics(): MetricsView; missed(): MissedView[]; newRun(fields: string): string; nextMs(): number | undefined; next(): NextView | null; nodes(): NodeFrame[]; notableRulesOff(): number; note(): NoteView | null; notes(): NoteView[]; openChoice(fields: string): OpenChoice | null; operations(branch: number): OperationView[]; playUntil(ms: number): number; preventions(invariant: string): PreventionView[]; program(): string | undefined; static qrModules(text: string): Uint8Array | undefined; query(): string | undefined; quiz(): Quiz | null; reached(goals: string, from: number): number | null; replayWith(rule: string, from: number): void; replay(): number; rewrite(before: Playground): number; rewritten(source: string): Playground; rules(): RuleState[]; runUntil(ms: number): number; searchForm(from_start: boolean): SearchForm; searchOptions(): SearchOptions; searchPlan(fields: string, is_known: boolean, workers: number): SearchPlan; searchStart(rule?: string | null): string; searchText(): string; seek(branch: number, index: number): void; setInterventions(moments: Uint32Array | number[]): void; setNote(branch: number, index: number, en: string, zh: string): void; setNow(ms: number): void; setPace(word: string): void; setTitle(en: string, zh: string): void; setup(): Setup; sheet(): Sheet; snapshotCut(): Uint32Array; statuses(branch: number, index: number): Uint8Array; stop(): void; text(): string; tradeoff(cut: number): TradeoffView; transcript(from: number, to: number): string[]; upcoming(): string; versions(): VersionsView | null; withSetup(field: string, value: string): string; }
+  export function addFrozen(name: string, content: string[]): void;
   export function addModule(file: Uint8Array | number[]): string;
   export function assignmentOf(source: string): Assignment;
   export function bandsOf(script: string, edit: string): Bands;
@@ -164,6 +166,7 @@ declare namespace released {
   export function consistencyModels(): Models;
   export function coreExports(): WebAssembly.ModuleImports;
   export function courseChapter(text: string): Chapter;
+  export function fileKind(name: string, head: Uint8Array | number[]): string;
   export function hintRequest(start: string, solution: string, goals: string): string;
   export function historyIn(paths: string): HistoryFiles | null;
   export function judgeHistory(text: string, format?: string | null, object?: string | null, guarantee?: string | null): JudgedFile;
@@ -175,10 +178,15 @@ declare namespace released {
   export function protocolProblems(source: string): TextProblem[];
   export function protocolText(source: string): ProtocolText;
   export function reasonsOf(start: string, found: string, count: number): StepReason[];
+  export function repairedAddress(address: string): string;
   export function requirementRequest(source: string, index: number): string;
+  export function routeOf(name: string, text: string): string[];
   export function shippedText(name: string): string;
+  export function shortenLink(link: string): string;
+  export function sitesLoaded(): void;
   export function start(): void;
   export function surveyOf(scenario: string, seeds: number): Survey;
+  export function taskConclusion(parts: (Conclusion | undefined)[]): Conclusion;
   export function transcriptOf(text: string): string;
   export function whyAnswer(fields: string, text: string): any;
   export function wordingOf(english: string): string[];
@@ -343,12 +351,14 @@ export type Checks = [
   Keeps<released.Standing, present.Standing>,
   Keeps<released.Told, present.Told>,
   Keeps<released.VerdictView, present.VerdictView>,
+  Keeps<released.Conclusion, present.Conclusion>,
   Keeps<released.Explorer, present.Explorer>,
   Keeps<Statics<typeof released.Explorer>, typeof present.Explorer>,
   Keeps<released.Judging, present.Judging>,
   Keeps<Statics<typeof released.Judging>, typeof present.Judging>,
   Keeps<released.Playground, present.Playground>,
   Keeps<Statics<typeof released.Playground>, typeof present.Playground>,
+  Keeps<typeof released.addFrozen, typeof present.addFrozen>,
   Keeps<typeof released.addModule, typeof present.addModule>,
   Keeps<typeof released.assignmentOf, typeof present.assignmentOf>,
   Keeps<typeof released.bandsOf, typeof present.bandsOf>,
@@ -357,6 +367,7 @@ export type Checks = [
   Keeps<typeof released.consistencyModels, typeof present.consistencyModels>,
   Keeps<typeof released.coreExports, typeof present.coreExports>,
   Keeps<typeof released.courseChapter, typeof present.courseChapter>,
+  Keeps<typeof released.fileKind, typeof present.fileKind>,
   Keeps<typeof released.hintRequest, typeof present.hintRequest>,
   Keeps<typeof released.historyIn, typeof present.historyIn>,
   Keeps<typeof released.judgeHistory, typeof present.judgeHistory>,
@@ -368,10 +379,15 @@ export type Checks = [
   Keeps<typeof released.protocolProblems, typeof present.protocolProblems>,
   Keeps<typeof released.protocolText, typeof present.protocolText>,
   Keeps<typeof released.reasonsOf, typeof present.reasonsOf>,
+  Keeps<typeof released.repairedAddress, typeof present.repairedAddress>,
   Keeps<typeof released.requirementRequest, typeof present.requirementRequest>,
+  Keeps<typeof released.routeOf, typeof present.routeOf>,
   Keeps<typeof released.shippedText, typeof present.shippedText>,
+  Keeps<typeof released.shortenLink, typeof present.shortenLink>,
+  Keeps<typeof released.sitesLoaded, typeof present.sitesLoaded>,
   Keeps<typeof released.start, typeof present.start>,
   Keeps<typeof released.surveyOf, typeof present.surveyOf>,
+  Keeps<typeof released.taskConclusion, typeof present.taskConclusion>,
   Keeps<typeof released.transcriptOf, typeof present.transcriptOf>,
   Keeps<typeof released.whyAnswer, typeof present.whyAnswer>,
   Keeps<typeof released.wordingOf, typeof present.wordingOf>,

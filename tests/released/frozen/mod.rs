@@ -12,6 +12,8 @@ mod consensus_playground;
 #[rustfmt::skip]
 mod consistency;
 #[rustfmt::skip]
+mod files;
+#[rustfmt::skip]
 mod guest;
 #[rustfmt::skip]
 mod language;

@@ -1,7 +1,7 @@
 //! The released items of `programs`. Written by xtask/freeze/rust.mjs; do not edit.
 
 mod paths {
-    const _: () = { use programs::command::{Audience, Console, ENDS, Ending, NodesArguments, TEST_ENDS, TestArguments, TraceArguments, nodes, test, trace}; };
+    const _: () = { use programs::command::{Audience, Completion, Console, ENDS, Ending, NodesArguments, Plan, TEST_ENDS, TestArguments, TraceArguments, nodes, recorded_conclusion, test, trace}; };
     const _: () = { use programs::host::{Asked, Deed, Fault, Order, Report, Stop, live, run}; };
     const _: () = { use programs::message::{Body, LINE_BYTES_MAX, Message, Name, shortened}; };
     const _: () = { use programs::services::{SERVICES, Services}; };
@@ -15,7 +15,8 @@ mod paths {
 mod in_command {
     use crate::released::frozen::has_type;
     use clap::{Args, FromArgMatches};
-    use programs::command::{Audience, Console, ENDS, Ending, NodesArguments, TEST_ENDS, TestArguments, TraceArguments, nodes, test, trace};
+    use files::{Diagnostic, Input};
+    use programs::command::{Audience, Completion, Console, ENDS, Ending, NodesArguments, Plan, TEST_ENDS, TestArguments, TraceArguments, nodes, recorded_conclusion, test, trace};
     use programs::host::{Asked};
     use programs::settings::{Settings, Topology};
     use programs::workload::{Workload};
@@ -24,8 +25,11 @@ mod in_command {
     use std::panic::{RefUnwindSafe, UnwindSafe};
     use std::path::{PathBuf};
     use std::sync::mpsc::{Receiver};
+    use stdx::conclusion::{Conclusion};
     fn Audience_shape<'a>(value: &Audience<'a>) { let Audience { orders, show } = value; has_type::<&'a Receiver<Asked>>(orders); has_type::<&'a mut dyn FnMut(String)>(show); }
     fn Audience_traits<'a>(value: Audience<'a>) -> impl Unpin { value }
+    fn Completion_shape(value: &Completion) { let Completion { conclusion, write_errors, .. } = value; has_type::<Conclusion>(conclusion); has_type::<Vec<Diagnostic>>(write_errors); }
+    fn Completion_traits(value: Completion) -> impl Debug + RefUnwindSafe + Send + Sync + Unpin + UnwindSafe { value }
     fn Console_shape<'a>(value: &Console<'a>) { let Console { say, progress, is_stopped, audience } = value; has_type::<&'a mut dyn FnMut(&str)>(say); has_type::<&'a mut dyn FnMut(&str)>(progress); has_type::<&'a dyn Fn() -> bool>(is_stopped); has_type::<Option<Audience<'a>>>(audience); }
     fn Console_traits<'a>(value: Console<'a>) -> impl Unpin { value }
     const fn ENDS_type() { has_type::<&str>(const { &ENDS }); }
@@ -40,12 +44,20 @@ mod in_command {
     fn NodesArguments_traits(value: NodesArguments) -> impl Args + Clone + Debug + FromArgMatches + RefUnwindSafe + Send + Sync + Unpin + UnwindSafe { value }
     fn NodesArguments_is_live(a0: &NodesArguments, a1: bool) -> bool { <NodesArguments>::is_live(a0, a1) }
     fn NodesArguments_settings(a0: &NodesArguments) -> Result<Settings, String> { <NodesArguments>::settings(a0) }
+    fn NodesArguments_plan(a0: &NodesArguments) -> Result<Plan, Diagnostic> { <NodesArguments>::plan(a0) }
+    fn Plan_shape(value: &Plan) { let Plan { .. } = value; }
+    fn Plan_traits(value: Plan) -> impl RefUnwindSafe + Send + Sync + Unpin + UnwindSafe { value }
+    fn Plan_verbose(a0: Plan, a1: bool) -> Plan { <Plan>::verbose(a0, a1) }
+    fn Plan_run(a0: Plan, a1: &mut Console<'_>) -> Result<Completion, Diagnostic> { <Plan>::run(a0, a1) }
     const fn TEST_ENDS_type() { has_type::<&str>(const { &TEST_ENDS }); }
     fn TestArguments_shape(value: &TestArguments) { let TestArguments { .. } = value; }
     fn TestArguments_traits(value: TestArguments) -> impl Args + Clone + Debug + FromArgMatches + RefUnwindSafe + Send + Sync + Unpin + UnwindSafe { value }
+    fn TestArguments_plan(a0: &TestArguments) -> Result<Plan, Diagnostic> { <TestArguments>::plan(a0) }
     fn TraceArguments_shape(value: &TraceArguments) { let TraceArguments { file, expression, json, mermaid, from, to } = value; has_type::<PathBuf>(file); has_type::<Option<String>>(expression); has_type::<bool>(json); has_type::<bool>(mermaid); has_type::<f64>(from); has_type::<f64>(to); }
     fn TraceArguments_traits(value: TraceArguments) -> impl Args + Clone + Debug + FromArgMatches + RefUnwindSafe + Send + Sync + Unpin + UnwindSafe { value }
+    fn TraceArguments_print(a0: &TraceArguments, a1: &mut dyn FnMut(&str)) -> Result<Conclusion, Diagnostic> { <TraceArguments>::print(a0, a1) }
     fn nodes_call(a0: &NodesArguments, a1: &mut Console<'_>) -> Result<Ending, String> { nodes(a0, a1) }
+    fn recorded_conclusion_call(a0: Input) -> Result<Conclusion, Diagnostic> { recorded_conclusion(a0) }
     fn test_call(a0: &TestArguments, a1: &mut Console<'_>) -> Result<Ending, String> { test(a0, a1) }
     fn trace_call(a0: &TraceArguments, a1: &mut dyn FnMut(&str)) -> Result<Ending, String> { trace(a0, a1) }
 }

@@ -3,16 +3,19 @@
 mod paths {
     const _: () = { use stdx::added::{Added}; };
     const _: () = { use stdx::compact_sort::{by, by_number, numbers, pair, pairs, sort}; };
+    const _: () = { use stdx::conclusion::{Conclusion, Findings, INTERRUPTED, LIMIT, NOTHING_CHECKED, Outcome, Reason}; };
+    const _: () = { use stdx::delta_debugging::{Chunks}; };
     const _: () = { use stdx::fingerprint_table::{FingerprintTable}; };
     const _: () = { use stdx::mermaid::{Diagram}; };
     const _: () = { use stdx::meter::{Meter, add, left}; };
     const _: () = { use stdx::one_line::{shown}; };
+    const _: () = { use stdx::scc::{Components}; };
     const _: () = { use stdx::separator::{joined, slice, split_once}; };
     const _: () = { use stdx::sorted_map::{Entry, Iter, SortedMap, SortedSet}; };
     const _: () = { use stdx::stable_hash::{Purpose, StableHasher, draw, draw_between, hash_of, hash_reading, scramble}; };
-    const _: () = { use stdx::text_file::{decode, plain}; };
-    const _: () = { use stdx::wording::{filled, holes, listed, of, printed, record}; };
-    const _: () = { use stdx::{Phrase, Say, added, compact_sort, fingerprint_table, mermaid, meter, one_line, phrase, separator, sorted_map, stable_hash, text_file, worded, wording}; };
+    const _: () = { use stdx::text_file::{decode, decode_lossy, plain}; };
+    const _: () = { use stdx::wording::{counted, filled, holes, listed, of, printed, record}; };
+    const _: () = { use stdx::{Phrase, Say, added, compact_sort, conclusion, delta_debugging, fingerprint_table, mermaid, meter, one_line, phrase, scc, separator, sorted_map, stable_hash, text_file, worded, wording}; };
 }
 
 mod in_root {
@@ -74,6 +77,66 @@ mod in_compact_sort {
     fn sort_call(a0: &mut [(u64, u32)]) { sort(a0) }
 }
 
+mod in_conclusion {
+    use crate::released::frozen::has_type;
+    use serde::de::{Deserialize};
+    use serde::ser::{Serialize};
+    use std::fmt::{Debug, Display};
+    use std::panic::{RefUnwindSafe, UnwindSafe};
+    use stdx::conclusion::{Conclusion, Findings, INTERRUPTED, LIMIT, NOTHING_CHECKED, Outcome, Reason};
+    fn Conclusion_shape(value: &Conclusion) { let Conclusion { .. } = value; }
+    fn Conclusion_traits(value: Conclusion) -> impl Clone + Debug + Display + Eq + PartialEq + RefUnwindSafe + Send + Serialize + Sync + Unpin + UnwindSafe { value }
+    fn Conclusion_traits1<'de>(value: Conclusion) -> impl Deserialize<'de> { value }
+    fn Conclusion_violated(a0: &str, a1: impl Into<String>) -> Conclusion { <Conclusion>::violated(a0, a1) }
+    fn Conclusion_inconclusive(a0: &str, a1: impl Into<String>) -> Conclusion { <Conclusion>::inconclusive(a0, a1) }
+    fn Conclusion_of_all<'a>(a0: impl IntoIterator<Item = &'a Conclusion>) -> Conclusion { <Conclusion>::of_all(a0) }
+    fn Conclusion_with_summary(a0: Conclusion, a1: impl Into<String>) -> Conclusion { <Conclusion>::with_summary(a0, a1) }
+    fn Conclusion_outcome(a0: &Conclusion) -> Outcome { <Conclusion>::outcome(a0) }
+    fn Conclusion_holds(a0: &Conclusion) -> bool { <Conclusion>::holds(a0) }
+    fn Conclusion_is_violated(a0: &Conclusion) -> bool { <Conclusion>::is_violated(a0) }
+    fn Conclusion_summary<'this>(a0: &'this Conclusion) -> &'this str { <Conclusion>::summary(a0) }
+    fn Conclusion_reasons<'this>(a0: &'this Conclusion) -> &'this [Reason] { <Conclusion>::reasons(a0) }
+    fn Findings_shape(value: &Findings) { let Findings { .. } = value; }
+    fn Findings_traits(value: Findings) -> impl Clone + Debug + Default + RefUnwindSafe + Send + Sync + Unpin + UnwindSafe { value }
+    fn Findings_evidence<'this>(a0: &'this mut Findings, a1: u64, a2: impl Into<String>) -> &'this mut Findings { <Findings>::evidence(a0, a1, a2) }
+    fn Findings_gap<'this>(a0: &'this mut Findings, a1: &str, a2: impl Into<String>) -> &'this mut Findings { <Findings>::gap(a0, a1, a2) }
+    fn Findings_violation<'this>(a0: &'this mut Findings, a1: &str, a2: impl Into<String>) -> &'this mut Findings { <Findings>::violation(a0, a1, a2) }
+    fn Findings_include<'this>(a0: &'this mut Findings, a1: &Conclusion) -> &'this mut Findings { <Findings>::include(a0, a1) }
+    fn Findings_conclude(a0: &Findings) -> Conclusion { <Findings>::conclude(a0) }
+    const fn INTERRUPTED_type() { has_type::<&str>(const { &INTERRUPTED }); }
+    const fn LIMIT_type() { has_type::<&str>(const { &LIMIT }); }
+    const fn NOTHING_CHECKED_type() { has_type::<&str>(const { &NOTHING_CHECKED }); }
+    fn Outcome_shape(value: &Outcome) { match value {
+        Outcome::Holds => {}
+        Outcome::Violated => {}
+        Outcome::Inconclusive => {}
+        _ => {}
+    } }
+    fn Outcome_traits(value: Outcome) -> impl Clone + Copy + Debug + Eq + PartialEq + RefUnwindSafe + Send + Serialize + Sync + Unpin + UnwindSafe { value }
+    fn Outcome_traits1<'de>(value: Outcome) -> impl Deserialize<'de> { value }
+    fn Outcome_word(a0: Outcome) -> &'static str { <Outcome>::word(a0) }
+    fn Reason_shape(value: &Reason) { let Reason { kind, text, .. } = value; has_type::<String>(kind); has_type::<String>(text); }
+    fn Reason_traits(value: Reason) -> impl Clone + Debug + Eq + PartialEq + RefUnwindSafe + Send + Serialize + Sync + Unpin + UnwindSafe { value }
+    fn Reason_traits1<'de>(value: Reason) -> impl Deserialize<'de> { value }
+}
+
+mod in_delta_debugging {
+    use crate::released::frozen::has_type;
+    use std::fmt::{Debug};
+    use std::ops::{Range};
+    use std::panic::{RefUnwindSafe, UnwindSafe};
+    use stdx::delta_debugging::{Chunks};
+    fn Chunks_shape(value: &Chunks) { let Chunks { .. } = value; }
+    fn Chunks_traits(value: Chunks) -> impl Clone + Debug + RefUnwindSafe + Send + Sync + Unpin + UnwindSafe { value }
+    fn Chunks_forward(a0: usize) -> Chunks { <Chunks>::forward(a0) }
+    fn Chunks_backward(a0: usize) -> Chunks { <Chunks>::backward(a0) }
+    fn Chunks_size(a0: &Chunks) -> usize { <Chunks>::size(a0) }
+    fn Chunks_next(a0: &mut Chunks, a1: usize) -> Option<Range<usize>> { <Chunks>::next(a0, a1) }
+    fn Chunks_next_in_pass(a0: &mut Chunks, a1: usize) -> Option<Range<usize>> { <Chunks>::next_in_pass(a0, a1) }
+    fn Chunks_removed(a0: &mut Chunks) { <Chunks>::removed(a0) }
+    fn Chunks_halve(a0: &mut Chunks, a1: usize) { <Chunks>::halve(a0, a1) }
+}
+
 mod in_fingerprint_table {
     use crate::released::frozen::has_type;
     use std::panic::{RefUnwindSafe, UnwindSafe};
@@ -92,6 +155,8 @@ mod in_fingerprint_table {
     fn FingerprintTable_get_mut<'this, V>(a0: &'this mut FingerprintTable<V>, a1: u64) -> Option<&'this mut V> { <FingerprintTable<V>>::get_mut(a0, a1) }
     fn FingerprintTable_insert<V>(a0: &mut FingerprintTable<V>, a1: u64, a2: V) -> bool { <FingerprintTable<V>>::insert(a0, a1, a2) }
     fn FingerprintTable_get_or_make<'this, V>(a0: &'this mut FingerprintTable<V>, a1: u64, a2: impl FnOnce() -> V) -> &'this V { <FingerprintTable<V>>::get_or_make(a0, a1, a2) }
+    fn FingerprintTable_get_or_make_within<'this, V>(a0: &'this mut FingerprintTable<V>, a1: usize, a2: u64, a3: impl FnOnce() -> V) -> &'this V { <FingerprintTable<V>>::get_or_make_within(a0, a1, a2, a3) }
+    fn FingerprintTable_clear<V>(a0: &mut FingerprintTable<V>) { <FingerprintTable<V>>::clear(a0) }
     fn FingerprintTable_retain<V>(a0: &mut FingerprintTable<V>, a1: impl FnMut(&mut V) -> bool) { <FingerprintTable<V>>::retain(a0, a1) }
 }
 
@@ -125,6 +190,21 @@ mod in_one_line {
     use std::borrow::{Cow};
     use stdx::one_line::{shown};
     fn shown_call(a0: &str) -> Cow<'_, str> { shown(a0) }
+}
+
+mod in_scc {
+    use crate::released::frozen::has_type;
+    use std::ops::{Range};
+    use std::panic::{RefUnwindSafe, UnwindSafe};
+    use stdx::scc::{Components};
+    fn Components_shape(value: &Components) { let Components { .. } = value; }
+    fn Components_traits(value: Components) -> impl RefUnwindSafe + Send + Sync + Unpin + UnwindSafe { value }
+    fn Components_new(a0: usize, a1: impl Fn(u32) -> Range<usize>, a2: impl Fn(u32, usize) -> Option<u32>) -> Components { <Components>::new(a0, a1, a2) }
+    fn Components_ids<'this>(a0: &'this Components) -> &'this [u32] { <Components>::ids(a0) }
+    fn Components_iter<'this>(a0: &'this Components) -> impl Iterator<Item = &'this [u32]> { <Components>::iter(a0) }
+    fn Components_joins(a0: &Components, a1: u32, a2: u32) -> bool { <Components>::joins(a0, a1, a2) }
+    fn Components_has_cycle(a0: &Components) -> bool { <Components>::has_cycle(a0) }
+    fn Components_is_on_cycle(a0: &Components, a1: u32) -> bool { <Components>::is_on_cycle(a0, a1) }
 }
 
 mod in_separator {
@@ -253,15 +333,17 @@ mod in_stable_hash {
 mod in_text_file {
     use crate::released::frozen::has_type;
     use std::borrow::{Cow};
-    use stdx::text_file::{decode, plain};
+    use stdx::text_file::{decode, decode_lossy, plain};
     fn decode_call(a0: Vec<u8>) -> Result<String, u32> { decode(a0) }
+    fn decode_lossy_call(a0: &[u8]) -> Cow<'_, str> { decode_lossy(a0) }
     fn plain_call(a0: &str) -> Cow<'_, str> { plain(a0) }
 }
 
 mod in_wording {
     use crate::released::frozen::has_type;
     use std::fmt::{Display};
-    use stdx::wording::{filled, holes, listed, of, printed, record};
+    use stdx::wording::{counted, filled, holes, listed, of, printed, record};
+    fn counted_call(a0: impl Display, a1: &str) -> String { counted(a0, a1) }
     fn filled_call(a0: &str, a1: Vec<String>) -> String { filled(a0, a1) }
     const fn holes_call(a0: &str) -> usize { holes(a0) }
     fn listed_call(a0: &[String]) -> String { listed(a0) }

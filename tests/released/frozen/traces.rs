@@ -6,7 +6,15 @@ mod paths {
     const _: () = { use traces::picture::{lines, mermaid, verdict}; };
     const _: () = { use traces::readers::{read}; };
     const _: () = { use traces::trace::{EVENTS_MAX, Event, Header, Kind, NOTE, Phrase, Trace, VERSION, line, read, write_line}; };
-    const _: () = { use traces::{mermaid, message, picture, readers, trace}; };
+    const _: () = { use traces::{conclude, mermaid, message, picture, readers, trace}; };
+}
+
+mod in_root {
+    use crate::released::frozen::has_type;
+    use stdx::conclusion::{Conclusion};
+    use traces::trace::{Event};
+    use traces::{conclude};
+    fn conclude_call(a0: &[Event]) -> Conclusion { conclude(a0) }
 }
 
 mod in_message {
@@ -65,6 +73,7 @@ mod in_trace {
     use std::fmt::{Debug, Display};
     use std::io::{BufRead, Write};
     use std::panic::{RefUnwindSafe, UnwindSafe};
+    use stdx::conclusion::{Conclusion};
     use traces::message::{Body, Name};
     use traces::trace::{EVENTS_MAX, Event, Header, Kind, NOTE, Phrase, Trace, VERSION, line, read, write_line};
     const fn EVENTS_MAX_type() { has_type::<usize>(const { &EVENTS_MAX }); }
@@ -117,6 +126,7 @@ mod in_trace {
     fn Phrase_traits1<'de>(value: Phrase) -> impl Deserialize<'de> { value }
     fn Trace_shape(value: &Trace) { let Trace { header, events } = value; has_type::<Header>(header); has_type::<Vec<Event>>(events); }
     fn Trace_traits(value: Trace) -> impl Clone + Debug + PartialEq + RefUnwindSafe + Send + Sync + Unpin + UnwindSafe { value }
+    fn Trace_conclusion(a0: &Trace) -> Conclusion { <Trace>::conclusion(a0) }
     fn Trace_verdict<'this>(a0: &'this Trace) -> Option<&'this Event> { <Trace>::verdict(a0) }
     fn Trace_lines(a0: &Trace) -> impl Iterator<Item = String> { <Trace>::lines(a0) }
     const fn VERSION_type() { has_type::<u32>(const { &VERSION }); }
