@@ -12,8 +12,10 @@ export interface RunState {
   playing: boolean;
   protocol: string;
   title: string;
-  /** The sentence below the picture. */
+  /** The sentence below the picture, in the reader's language. */
   words: string;
+  /** The last action in one line, such as `crash n1`, translated likewise; empty at step 0. Since 0.4.0. */
+  action?: string;
   /** The invariants that are violated. */
   violated: string[];
   /** Whether the reader goes on in a run of their own. */

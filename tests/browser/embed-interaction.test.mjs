@@ -37,6 +37,7 @@ test("a click on a node opens its menu, under a strict policy and on another ori
   );
   await opened(page);
   const run = page.locator(ELEMENT);
+  await idle(page);
   const before = await stateOf(page);
   assert.equal(before.taken, false);
   // A reader who only watches fetches nothing for it.
@@ -58,7 +59,7 @@ test("a click on a node opens its menu, under a strict policy and on another ori
   await closed(run);
   const taken = await stateOf(page);
   assert.deepEqual([taken.taken, taken.index, taken.length], [true, 21, 21]);
-  assert.equal(taken.words, "crash n1");
+  assert.equal(taken.action, "crash n1");
   await page.locator(".sentence", { hasText: /^n1 crashes/ }).waitFor();
   assert.match((await names(run))[0], /Node n1, crashed/);
   // The recorded run is gone on with, differently: n1 answers nobody.
@@ -116,7 +117,7 @@ test("a message that flies is stopped by a click, and dropped; a cut is healed b
   assert.equal(await run.locator(".menu-row").count(), 4);
   await row(run, "Drop").click();
   await idle(page);
-  assert.match((await stateOf(page)).words, /^drop n4->n\d AppendEntries/);
+  assert.match((await stateOf(page)).action, /^drop n4->n\d AppendEntries/);
   // From node to node the direction is cut.
   const [from, to] = [await node(run, 1).boundingBox(), await node(run, 2).boundingBox()];
   const middle = (box) => [box.x + box.width / 2, box.y + box.height / 2];
@@ -125,7 +126,7 @@ test("a message that flies is stopped by a click, and dropped; a cut is healed b
   await page.mouse.move(...middle(to), { steps: 5 });
   await page.mouse.up();
   await idle(page);
-  assert.match((await stateOf(page)).words, /n2.*n3/);
+  assert.match((await stateOf(page)).action, /n2.*n3/);
   assert.equal(await run.locator(".pop").count(), 0, "no menu at the end of a drag");
   calm();
   await page.close();
@@ -192,13 +193,14 @@ test("in a sandboxed frame, in Chinese and dark; its messages tell of it and bri
   const frame = page.frameLocator("#frame");
   await frame.locator(".title").filter({ hasText: "领导者选举" }).waitFor();
   await frameOpened(page);
+  await idle(page);
   const before = (await ask(page, { command: "state" })).state;
   await node(frame, 2).click();
   await row(frame, "崩溃").click();
   await closed(frame);
   const { state } = await ask(page, { command: "state" });
   assert.deepEqual([state.taken, state.index], [true, 21]);
-  assert.match(state.words, /n3.*崩溃/);
+  assert.match(state.action, /n3.*崩溃/);
   assert.equal((await ask(page, { command: "back" })).ok, true);
   await frame.getByRole("button", { name: "回到所示的运行" }).waitFor({ state: "hidden" });
   assert.deepEqual((await ask(page, { command: "state" })).state, before);
@@ -219,6 +221,7 @@ test("where it is only to be watched, no click does anything and nothing is fetc
     );
     await opened(page);
     const run = page.locator(ELEMENT);
+    await idle(page);
     const before = await stateOf(page);
     const { x, y, width, height } = await run.locator(".stage-area").boundingBox();
     for (const part of [0.1, 0.3, 0.5, 0.7, 0.9]) await page.mouse.click(x + width * part, y + height * part);

@@ -114,6 +114,7 @@ test("a callout that does not fit joins the caption, and the state is the same a
   const { page } = await visit("omitted", body);
   await settled(page, 2);
   await page.locator(ELEMENT).first().getByText("Why n5 can win").waitFor();
+  await idle(page);
   assert.deepEqual(await stateOf(page, 0), await stateOf(page, 1));
   await page.close();
 });

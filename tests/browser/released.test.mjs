@@ -3,8 +3,9 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import * as core from "../../pkg/node.js";
-import { assertKept, fieldsOf } from "../released/facts.mjs";
-import { ask, ELEMENT, framed, frameOpened, SCENARIO, useHost, visit } from "./host.mjs";
+import { abridged, assertKept, fieldsOf } from "../released/facts.mjs";
+import { ask, ELEMENT, framed, frameOpened, opened, SCENARIO, stateOf, useHost, visit } from "./host.mjs";
+import { idle } from "./idle.mjs";
 import { slowSlices } from "./lag.mjs";
 import { browser, open, server, showPanel, unfold } from "./lib.mjs";
 
@@ -94,6 +95,37 @@ test("the element keeps its attributes' values, events, parts and colours @short
   );
   assertKept("embed-element", [...seen.facts, ...seen.events.flatMap(([type, detail]) => fieldsOf(type, detail))]);
   await page.close();
+});
+
+test("the state keeps its values, and its words are the caption in the reader's language @short", async () => {
+  const text = input("narrated.txt");
+  const run = core.Playground.fromText(text);
+  const noted = run.notes().map(({ index }) => index);
+  const facts = [];
+  for (const lang of ["en", "zh"]) {
+    const { page } = await visit(
+      "released-state",
+      `<${ELEMENT} lang="${lang}" scenario="${linkOf(text)}"></${ELEMENT}>`,
+    );
+    await opened(page);
+    for (const index of [0, 12, noted[1], 40, run.cursor().length]) {
+      const atOnce = await page.locator(ELEMENT).evaluate((element, to) => (element.seek(to), element.state), index);
+      await idle(page);
+      const { words, action, ...others } = await stateOf(page);
+      run.seek(0, index);
+      if (lang === "en") assert.equal(action, run.last().text);
+      for (const found of [atOnce.words, words]) {
+        assert.match(found, lang === "zh" ? /\p{Script=Han}.*。/u : /^\P{Script=Han}+\.$/u);
+      }
+      const caption = await page.locator("[part~=sentence]").textContent();
+      assert.ok(caption.includes(words), `step ${index} shows “${caption}”, not “${words}”`);
+      // Only an author's words are fixed.
+      const values = Object.entries(noted.includes(index) ? { words, ...others } : others);
+      facts.push(...values.map(([name, value]) => `${lang} at ${index}: ${name} = ${abridged(JSON.stringify(value))}`));
+    }
+    await page.close();
+  }
+  assertKept("embed-state", facts);
 });
 
 test("a seek beyond the recorded steps answers with the new position, also on a slow machine @short", async () => {

@@ -31,7 +31,7 @@ test("a client is asked in a pasted frame, by the button and by Enter", async ()
     await form.waitFor({ state: "detached" });
     const { state } = await ask(page, { command: "state" });
     assert.ok(state.index > index);
-    assert.match(state.words, new RegExp(`put .* ${value}`));
+    assert.match(state.action, new RegExp(`put .* ${value}`));
     await client.click();
     await frame.getByRole("button", { name: "Give up" }).click();
   }

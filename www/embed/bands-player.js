@@ -156,6 +156,7 @@ export class BandsPlayer {
         .headline()
         .map(({ text }) => text)
         .join(""),
+      action: "",
       violated: [],
       taken: page.figure.script !== this.#shown,
     };

@@ -3,7 +3,6 @@
 
 import { prefersReducedMotion } from "../lib/theme.js";
 import { nodeName } from "../run/names.js";
-import { authorText } from "../run/notes.js";
 import { isCoreError, isLost, lostKeys } from "../core/errors.js";
 import { isOutdated, reload } from "../lib/build.js";
 import { fill, h, icon } from "../lib/dom.js";
@@ -25,8 +24,8 @@ import { fillBehindPoster, posterOf } from "./poster.js";
 
 /** @typedef {import("./attributes.js").EmbedOptions} EmbedOptions */
 /** @typedef {{index: number, length: number, ms: number, playing: boolean, protocol: string, title: string,
- *   words: string, violated: string[], taken: boolean}} State where a run stands; `taken` once the reader has made it
- *   their own */
+ *   words: string, action: string, violated: string[], taken: boolean}} State where a run stands; `taken` once the
+ *   reader has made it their own */
 
 /** From these sizes down some of what is beside the picture is left out. */
 const NARROW = 520;
@@ -278,7 +277,9 @@ export class Player {
       playing: app.playback.playing,
       protocol: app.run.about.protocol,
       title: app.words(app.run.about.title) || app.run.sheet.title,
-      words: app.said?.text ?? (authorText(app.run, app) || app.run.frame.last.text),
+      // The caption is empty while the code of the sentences is being fetched.
+      words: (app.said ?? app.caption.read()).text || app.words(app.run.note) || app.run.frame.last.text,
+      action: app.run.frame.last.text,
       violated: app.run.frame.checks.flatMap(({ id, violated }) => (violated ? [id] : [])),
       taken: app.taken,
     };
