@@ -1,5 +1,5 @@
-//! The released command line: the lines of `commands.txt` end as they did, and print the JSON fields that
-//! they did.
+//! The released command line: the lines of `commands.txt` end as they did, and print the JSON fields and
+//! results that they did.
 
 use std::process::{Command, Output, Stdio};
 
@@ -20,6 +20,20 @@ const KEYWORDS: [&str; 10] = [
     "search",
     "verdict",
     "workload",
+];
+
+/// The values that a line keeps, as JSON pointers. Wording, times and counts of states may change.
+const VALUES: [&str; 10] = [
+    "/clients",
+    "/conclusion/verdict",
+    "/expectations",
+    "/fingerprint",
+    "/length",
+    "/line",
+    "/operations",
+    "/property",
+    "/shortest",
+    "/verdict",
 ];
 
 /// Released lines that ended with 0 although nothing could have failed, and their right exit codes.
@@ -105,6 +119,11 @@ fn released_command_lines_keep_their_exit_codes_and_json_fields() {
                 let value =
                     serde_json::from_str(printed).unwrap_or_else(|_| panic!("{line}: {printed}"));
                 add_fields(&path, &value, &mut present);
+                // Other lines name built-in runs, which may be edited, or start programs.
+                if line.contains("tests/") || line.contains(" v1.") {
+                    let fact = |at| Some(format!("{line} gives {at} = {}", value.pointer(at)?));
+                    present.extend(VALUES.into_iter().filter_map(fact));
+                }
             }
         }
     }

@@ -5,13 +5,20 @@ import { existsSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { pathToFileURL } from "node:url";
 
+export const IS_FREEZING = process.env.FREEZE === "1";
+
+const fileOf = (name) => new URL(`facts/${name}.txt`, import.meta.url);
+
+/** The released facts of a list. @param {string} name */
+export const recorded = (name) =>
+  existsSync(fileOf(name)) ? readFileSync(fileOf(name), "utf8").split("\n").filter(Boolean) : [];
+
 /** Fails if a released fact is no longer true. With `FREEZE=1` the present ones are added first; none is removed. */
 export function assertKept(name, present) {
-  const file = new URL(`facts/${name}.txt`, import.meta.url);
-  let released = existsSync(file) ? readFileSync(file, "utf8").split("\n").filter(Boolean) : [];
-  if (process.env.FREEZE === "1") {
+  let released = recorded(name);
+  if (IS_FREEZING) {
     released = [...new Set([...released, ...present])].sort();
-    writeFileSync(file, `${released.join("\n")}\n`);
+    writeFileSync(fileOf(name), `${released.join("\n")}\n`);
   }
   assert.ok(released.length > 0, `tests/released/facts/${name}.txt is missing or empty`);
   const kept = new Set(present);
@@ -35,6 +42,26 @@ export function fieldsOf(path, value, keywords = []) {
     fieldsOf(Array.isArray(value) ? `${path}[]` : `${path}.${name}`, part, keywords),
   );
   return [own, ...new Set(parts.flat())];
+}
+
+/**
+ * For each path in `value`, its numbers, booleans and nulls in order. Wording may change, so a string counts only in a
+ * field that `keywords` names. A new field adds a fact and changes none.
+ * @param {string} root
+ * @param {unknown} value
+ * @param {string[]} keywords
+ */
+export function valuesOf(root, value, keywords) {
+  const columns = new Map();
+  const visit = (path, name, part) => {
+    if (Array.isArray(part) || ArrayBuffer.isView(part)) for (const item of part) visit(`${path}[]`, name, item);
+    else if (part instanceof Object)
+      for (const [key, field] of Object.entries(part)) visit(`${path}.${key}`, key, field);
+    else if (typeof part !== "string" || keywords.includes(name))
+      columns.set(path, [...(columns.get(path) ?? []), String(part)]);
+  };
+  visit(root, "", value);
+  return [...columns].map(([path, values]) => `${path} = ${abridged(values.join())}`);
 }
 
 /** The entry points of the npm package in `folder`, the names that they export, and the members of their classes. */
