@@ -39,6 +39,8 @@ pub mod api;
 #[cfg(not(target_arch = "wasm32"))]
 #[doc(hidden)]
 pub mod check;
+#[cfg(not(target_arch = "wasm32"))]
+mod cli;
 #[doc(hidden)]
 pub mod course;
 #[doc(hidden)]
@@ -64,6 +66,8 @@ mod released;
 #[doc(hidden)]
 pub mod scenario;
 mod sentence;
+#[cfg(test)]
+mod testing;
 #[doc(hidden)]
 pub mod timeline;
 #[doc(hidden)]
@@ -71,5 +75,12 @@ pub mod why;
 #[doc(hidden)]
 pub mod world;
 
+// The helpers of `testing` name the crate as integration tests do.
+#[cfg(test)]
+extern crate self as consensus_playground;
+
+#[cfg(not(target_arch = "wasm32"))]
+#[doc(hidden)]
+pub use cli::run_command_line;
 #[doc(hidden)]
 pub use released::*;

@@ -2,17 +2,17 @@
 
 use std::path::Path;
 
-use consensus_playground::check::sample_run;
-use consensus_playground::course::validate_blocks;
-pub use consensus_playground::input::protocol;
-use consensus_playground::input::{blocks_in, run_in};
-use consensus_playground::protocols::written::{DESIGNS, EXAMPLES};
-use consensus_playground::protocols::{self, REGISTRY, wasm};
-use consensus_playground::scenario::blocks::Blocks;
-use consensus_playground::scenario::bounds::TEXT_BYTES_MAX;
-use consensus_playground::scenario::link::{Link, Recorded};
-use consensus_playground::scenario::{Scenario, TextError, presets, program, text};
-use consensus_playground::timeline::{OpenError, Timeline};
+use crate::check::sample_run;
+use crate::course::validate_blocks;
+pub use crate::input::protocol;
+use crate::input::{blocks_in, run_in};
+use crate::protocols::written::{DESIGNS, EXAMPLES};
+use crate::protocols::{self, REGISTRY, wasm};
+use crate::scenario::blocks::Blocks;
+use crate::scenario::bounds::TEXT_BYTES_MAX;
+use crate::scenario::link::{Link, Recorded};
+use crate::scenario::{Scenario, TextError, presets, program, text};
+use crate::timeline::{OpenError, Timeline};
 use files::{Diagnostic, Input, Kind, classify};
 
 use super::{modules, report, suggest};

@@ -2,6 +2,7 @@
 
 mod child;
 mod commands;
+mod embedded;
 mod input;
 mod memory;
 mod modules;
@@ -50,7 +51,7 @@ struct Arguments {
 pub enum Ending {
     /// The command checks nothing.
     Done,
-    /// `main` prints the verdict, and derives the exit status from it.
+    /// `execute` prints the verdict, and derives the exit status from it.
     Concluded(Conclusion),
     /// Another program has printed the result, and ended with this status.
     Delegated(u8),
@@ -78,8 +79,9 @@ fn with_styled_headings(command: clap::Command) -> clap::Command {
     command.after_help(["Examples:", "Exit status:"].into_iter().fold(text, style))
 }
 
-/// Runs the command line.
-pub fn main() -> ExitCode {
+/// Runs the command line of this process. `folders` has the page's files.
+pub fn run_command_line(folders: embedded::Folders) -> ExitCode {
+    embedded::install(folders);
     child::end_with_parent();
     CompleteEnv::with_factory(command).var(completions::VARIABLE).complete();
     let status = execute().unwrap_or_else(|error| usage(&error));

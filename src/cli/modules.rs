@@ -4,9 +4,10 @@ use std::path::PathBuf;
 use std::sync::{Mutex, PoisonError};
 
 use clap::{Arg, ArgAction, ArgMatches, Command, value_parser};
-use consensus_playground::protocols::wasm;
-use consensus_playground::scenario::Scenario;
 use files::{Diagnostic, Input};
+
+use crate::protocols::wasm;
+use crate::scenario::Scenario;
 
 const OPTION: &str = "module";
 

@@ -3,13 +3,13 @@
 use std::path::{Path, PathBuf};
 
 use clap::Args;
-use consensus_playground::model::ids::RuleId;
-use consensus_playground::protocol::Sheet;
-use consensus_playground::scenario::{Scenario, text};
 use files::{Diagnostic, Kind, Output, Outputs};
 
 use super::input::{Argument, Run};
 use super::suggest;
+use crate::model::ids::RuleId;
+use crate::protocol::Sheet;
+use crate::scenario::{Scenario, text};
 
 /// The heading in `--help` of the options that change the cluster.
 pub const HEADING: &str = "Cluster";

@@ -10,12 +10,12 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::thread;
 use std::time::{Duration, Instant};
 
-use consensus_playground::explore::Counts;
 use serde::{Deserialize, Serialize};
 use tokio::runtime::Builder;
 use tokio::signal::ctrl_c;
 
 use crate::cli::memory::{self, MemoryLimit};
+use crate::explore::Counts;
 
 /// The time between two checks for an interruption.
 const SLICE: Duration = Duration::from_millis(50);

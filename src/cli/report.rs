@@ -2,14 +2,14 @@
 
 use annotate_snippets::{AnnotationKind, Group, Level, Renderer, Snippet};
 use clap::builder::styling::Style;
-use consensus_playground::check::{REPRODUCED, RUN_LIMIT};
-use consensus_playground::model::caveat::Caveat;
 use files::{Diagnostic, Position};
 use serde_json::{Value, json};
 use stdx::conclusion::{Conclusion, NOTHING_CHECKED, Outcome};
 use stdx::one_line::shown;
 
 use super::output::{self, BAD, GOOD, NOTE, WARNING, say};
+use crate::check::{REPRODUCED, RUN_LIMIT};
+use crate::model::caveat::Caveat;
 
 /// The exit status for bad input, and for output that could not be written.
 pub const BAD_INPUT: u8 = 2;

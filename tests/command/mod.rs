@@ -19,6 +19,7 @@ mod nodes;
 mod parallel;
 mod python;
 mod readability;
+mod serve;
 mod tasks;
 mod why;
 #[cfg(target_os = "linux")]

@@ -13,7 +13,7 @@ use consensus_playground::world::{Schedule, World};
 use proptest::prelude::*;
 
 use super::tier::{is_all, sample};
-use super::{aimed, check_dead, play};
+use super::worlds::{aimed, check_dead, play};
 
 /// A protocol by its id.
 #[derive(Clone, Copy)]

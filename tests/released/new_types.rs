@@ -44,7 +44,7 @@ fn open_types(source: &str) -> Vec<String> {
 fn add_open_types(folder: &Path, found: &mut Vec<String>) {
     for entry in fs::read_dir(folder).unwrap() {
         let path = entry.unwrap().path();
-        // The command line is no library.
+        // The command line is private.
         if path.is_dir() && !path.ends_with("src/cli") {
             add_open_types(&path, found);
         } else if path.extension().is_some_and(|extension| extension == "rs") {

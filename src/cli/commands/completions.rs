@@ -29,7 +29,7 @@ pub struct CompletionsArguments {
 pub fn execute(
     CompletionsArguments { shell }: &CompletionsArguments,
 ) -> Result<Ending, Diagnostic> {
-    const NAME: &str = env!("CARGO_BIN_NAME");
+    const NAME: &str = env!("CARGO_PKG_NAME");
     let shells = Shells::builtins();
     let completer = shells.completer(shell).ok_or_else(|| format!("{shell} is not supported"))?;
     // A program that was started by its path may not be on the PATH.

@@ -1,10 +1,6 @@
 //! `failures`: the table of what happens when a site fails or is cut off.
 
 use clap::Args;
-use consensus_playground::experiments::failures::{
-    Cell, Experiment, Latencies, Row, SEEDS, SEEDS_MAX, Table,
-};
-use consensus_playground::scenario::link::{self, Link};
 use serde_json::{Value, json};
 use stdx::Phrase;
 
@@ -12,6 +8,8 @@ use crate::cli::modules::replay_command;
 use crate::cli::options::RunOptions;
 use crate::cli::progress::ProgressLine;
 use crate::cli::{Diagnostic, Ending, output, report, say};
+use crate::experiments::failures::{Cell, Experiment, Latencies, Row, SEEDS, SEEDS_MAX, Table};
+use crate::scenario::link::{self, Link};
 
 const AFTER_HELP: &str = "\
 The table is a measurement, not a check: the command succeeds whatever it shows.

@@ -1,13 +1,13 @@
 //! `link`: the share link of a run.
 
 use clap::Args;
-use consensus_playground::scenario::bounds::LINK_CHARS_MAX;
-use consensus_playground::scenario::link::{self, Link};
-use consensus_playground::timeline::{BranchId, Moment};
 use serde_json::json;
 
 use crate::cli::options::RunOptions;
 use crate::cli::{Diagnostic, Ending, output, report, say};
+use crate::scenario::bounds::LINK_CHARS_MAX;
+use crate::scenario::link::{self, Link};
+use crate::timeline::{BranchId, Moment};
 
 const AFTER_HELP: &str = "\
 Examples:

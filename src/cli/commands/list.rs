@@ -1,11 +1,11 @@
 //! `list`: the built-in scenarios.
 
 use clap::Args;
-use consensus_playground::scenario::presets::{self, Preset};
-use consensus_playground::scenario::text;
 use serde_json::json;
 
 use crate::cli::{Diagnostic, Ending, input, output, report, suggest};
+use crate::scenario::presets::{self, Preset};
+use crate::scenario::text;
 
 const AFTER_HELP: &str = "\
 Examples:

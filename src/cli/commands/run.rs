@@ -3,18 +3,18 @@
 use std::path::PathBuf;
 
 use clap::Args;
-use consensus_playground::check::{REPRODUCED, Replay};
-use consensus_playground::history::from_world;
-use consensus_playground::timeline::BranchId;
 use consistency::formats;
 use files::Kind;
 use serde_json::json;
 use stdx::conclusion::Outcome;
 
 use super::check::{TIME_LIMIT, quick_test};
+use crate::check::{REPRODUCED, Replay};
 use crate::cli::input::Run;
 use crate::cli::options::RunOptions;
 use crate::cli::{Diagnostic, Ending, output, report, say};
+use crate::history::from_world;
+use crate::timeline::BranchId;
 
 const AFTER_HELP: &str = "\
 Examples:

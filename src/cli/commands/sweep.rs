@@ -3,9 +3,6 @@
 use std::sync::atomic::Ordering;
 
 use clap::Args;
-use consensus_playground::experiments::sweep::{self, Sweep, SweepRun};
-use consensus_playground::scenario::default_config;
-use consensus_playground::scenario::link::{self, Link};
 use serde_json::json;
 use stdx::conclusion::{Findings, INTERRUPTED};
 use stdx::wording::counted;
@@ -13,6 +10,9 @@ use stdx::wording::counted;
 use crate::cli::options::RunOptions;
 use crate::cli::progress::{ProgressLine, interrupt_flag};
 use crate::cli::{Diagnostic, Ending, modules, output, report, say};
+use crate::experiments::sweep::{self, Sweep, SweepRun};
+use crate::scenario::default_config;
+use crate::scenario::link::{self, Link};
 
 const AFTER_HELP: &str = "\
 Examples:

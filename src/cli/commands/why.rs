@@ -4,11 +4,6 @@ use std::path::PathBuf;
 use std::sync::atomic::Ordering;
 
 use clap::Args;
-use consensus_playground::scenario::link::{self, Link};
-use consensus_playground::scenario::{Scenario, text};
-use consensus_playground::why::{
-    Analysis, Escape, Events, FUTURES_MAX, Options, Remedy, Report, RunReport, picture,
-};
 use files::Kind;
 use serde_json::{Value, json};
 use stdx::conclusion::{Conclusion, INTERRUPTED};
@@ -18,6 +13,11 @@ use crate::cli::modules::replay_command;
 use crate::cli::options::RunOptions;
 use crate::cli::progress::{ProgressLine, interrupt_flag};
 use crate::cli::{Diagnostic, Ending, output, report, say};
+use crate::scenario::link::{self, Link};
+use crate::scenario::{Scenario, text};
+use crate::why::{
+    Analysis, Escape, Events, FUTURES_MAX, Options, Remedy, Report, RunReport, picture,
+};
 
 /// The units of work between two checks for Ctrl-C.
 const SLICE_WORK: u64 = 1_000_000;

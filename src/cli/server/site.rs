@@ -9,23 +9,15 @@ use std::sync::OnceLock;
 
 use flate2::Compression;
 use flate2::write::GzEncoder;
-use include_dir::{Dir, include_dir};
+use include_dir::Dir;
 
-use consensus_playground::course::shipped;
-use consensus_playground::scenario::presets;
-
-static WWW: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/www");
-static WORDS: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/words");
-static PKG: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/pkg");
+use crate::cli::embedded;
+use crate::course::shipped;
+use crate::scenario::presets;
 
 /// The pages. They lie outside www/, where a plain file server has them at the same addresses.
-const PAGES: [(&str, &[u8]); 5] = [
-    ("/index.html", include_bytes!("../../../index.html")),
-    ("/compare.html", include_bytes!("../../../compare.html")),
-    ("/consistency.html", include_bytes!("../../../consistency.html")),
-    ("/programs.html", include_bytes!("../../../programs.html")),
-    ("/embed/index.html", include_bytes!("../../../embed/index.html")),
-];
+pub const PAGES: [&str; 5] =
+    ["/index.html", "/compare.html", "/consistency.html", "/programs.html", "/embed/index.html"];
 
 /// The folders of scripts and styles as the pages name them, each with the way from its page to the
 /// sources, which have the same names.
@@ -101,13 +93,10 @@ impl Site {
 
     fn of(checkout: Option<PathBuf>, scripts: Scripts) -> Site {
         let mut site = Site { built_in: BTreeMap::new(), checkout, scripts };
-        site.add("/", &WWW);
-        site.add("/pkg/", &PKG);
         site.add("/scenarios/", presets::folder());
         site.add("/course/", shipped::folder());
-        site.add("/words/", &WORDS);
-        for (path, content) in PAGES {
-            site.built_in.insert(path.to_owned(), File { content, gzip: OnceLock::new() });
+        for (prefix, folder) in embedded::folders() {
+            site.add(prefix, folder);
         }
         site
     }
@@ -216,7 +205,7 @@ pub fn policy(path: &str) -> String {
 }
 
 fn is_page(path: &str) -> bool {
-    PAGES.iter().any(|(page, _)| *page == path)
+    PAGES.contains(&path)
 }
 
 fn named_checkout() -> Option<PathBuf> {
@@ -407,7 +396,7 @@ mod tests {
     #[test]
     fn only_the_manual_may_have_inline_scripts() {
         assert!(policy("/pkg/manual/").contains("'wasm-unsafe-eval' 'unsafe-inline'"));
-        for (page, _) in PAGES {
+        for page in PAGES {
             assert!(!policy(page).contains("unsafe-inline"), "{page}");
         }
     }

@@ -31,6 +31,7 @@ const SOURCES: &[&str] = &[
     "xtask/optimise.mjs",
     ":!src/cli",
     ":!src/main.rs",
+    ":!src/testing.rs",
     ":!crates/cluster",
     ":!crates/programs",
     ":(exclude,glob)crates/*/tests/**",

@@ -16,7 +16,7 @@ const PACKAGES: [&str; 4] = ["--workspace", "--exclude", "xtask", "--locked"];
 
 /// Unit tests compile each library again, and are too short to repay optimisation.
 const UNIT: [&str; 3] = ["--profile", "dev", "--lib"];
-const INTEGRATION: [&str; 3] = ["--bins", "--test", "*"];
+const INTEGRATION: [&str; 2] = ["--test", "*"];
 
 /// A test binary.
 struct Binary {

@@ -3,10 +3,6 @@
 use std::path::Path;
 use std::time::{Duration, Instant};
 
-use consensus_playground::course::assignment::{self, Assignment, Refusal};
-use consensus_playground::input::check_address;
-use consensus_playground::input::find::{self, Claim};
-use consensus_playground::scenario::{Scenario, text};
 use files::Kind;
 use serde_json::json;
 use stdx::conclusion::{Conclusion, Outcome};
@@ -16,6 +12,10 @@ use super::grading::{EMPTY_GAPS, Graded, Mark, SAMPLED};
 use super::{CheckArguments, TIME_LIMIT, folder, source_of};
 use crate::cli::input::Argument;
 use crate::cli::{Diagnostic, output, report, say};
+use crate::course::assignment::{self, Assignment, Refusal};
+use crate::input::check_address;
+use crate::input::find::{self, Claim};
+use crate::scenario::{Scenario, text};
 
 /// An answer gets so many times the time of the teacher's solution, and at least the second.
 const TIME_FACTOR: u32 = 10;
@@ -166,7 +166,6 @@ fn submissions(file: &Path) -> Vec<Submission> {
         Claim::Address(address) => code_of(&check_address(address)?.ok_or(NO_CODE)?.scenario),
         Claim::Text { text, .. } => code_of(&text::parse(text).map_err(|error| error.to_string())?),
         Claim::Mistake(message) => Err(message.clone()),
-        _ => Err(NO_CODE.to_owned()),
     };
     let mut found: Vec<Submission> =
         claims.iter().map(|found| at(found.line, source_in(&found.claim))).collect();

@@ -1,17 +1,17 @@
 //! Checks the embedded runs and links of a document, and the lessons and challenges of a chapter.
 
-use consensus_playground::check::Replay;
-use consensus_playground::course;
-use consensus_playground::input::check_address;
-use consensus_playground::input::find::{self, Claim, Found};
-use consensus_playground::scenario::blocks::Blocks;
-use consensus_playground::scenario::link::Link;
-use consensus_playground::scenario::{TextError, program, text};
 use files::{Diagnostic, Kind};
 use stdx::conclusion::{Conclusion, NOTHING_CHECKED};
 
 use super::{Checker, task_of};
+use crate::check::Replay;
 use crate::cli::input::Text;
+use crate::course;
+use crate::input::check_address;
+use crate::input::find::{self, Claim, Found};
+use crate::scenario::blocks::Blocks;
+use crate::scenario::link::Link;
+use crate::scenario::{TextError, program, text};
 
 impl Checker<'_> {
     pub(super) fn document(&mut self, document: &Text) {
@@ -53,7 +53,6 @@ impl Checker<'_> {
                     return;
                 }
             },
-            _ => return,
         };
         if let Some(task) = task_of(&scenario) {
             return self.task(&task, Some(first));

@@ -2,9 +2,10 @@
 
 use std::path::{Path, PathBuf};
 
-use consensus_playground::scenario::bounds::TEXT_BYTES_MAX;
 use files::{Diagnostic, Input, Kind, classify};
 use walkdir::{DirEntry, WalkDir};
+
+use crate::scenario::bounds::TEXT_BYTES_MAX;
 
 /// The files below a folder, in the order of their names; any other argument stands for itself.
 pub fn files(argument: &Path) -> Vec<Result<PathBuf, Diagnostic>> {

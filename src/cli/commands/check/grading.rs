@@ -9,14 +9,14 @@ use std::process::Stdio;
 use std::sync::mpsc::{self, RecvTimeoutError};
 use std::time::{Duration, Instant};
 
-use consensus_playground::course::assignment::{self, Refusal};
-use consensus_playground::scenario::TextError;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use stdx::conclusion::{Conclusion, INTERRUPTED, LIMIT, Outcome};
 
 use crate::cli::memory::MemoryLimit;
 use crate::cli::{Diagnostic, Ending, child, say};
+use crate::course::assignment::{self, Refusal};
+use crate::scenario::TextError;
 
 /// The name of the requirement that a teacher's text has beside those of its task.
 pub(super) const EMPTY_GAPS: &str = "with empty gaps";

@@ -10,20 +10,20 @@ use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 
 use clap::{Args, value_parser};
-use consensus_playground::check::{QuickTest, Replay};
-use consensus_playground::course::assignment;
-use consensus_playground::input::check_address;
-use consensus_playground::scenario::blocks::Blocks;
-use consensus_playground::scenario::{Scenario, program};
 use files::Kind;
 use stdx::conclusion::Conclusion;
 
 use self::grading::Graded;
 use self::tally::Tally;
 use super::history;
+use crate::check::{QuickTest, Replay};
 use crate::cli::input::{Argument, Run, Text};
 use crate::cli::options::ClusterOptions;
 use crate::cli::{Diagnostic, Ending, child, output};
+use crate::course::assignment;
+use crate::input::check_address;
+use crate::scenario::blocks::Blocks;
+use crate::scenario::{Scenario, program};
 
 /// The default time for one task or protocol.
 pub const TIME_LIMIT: Duration = Duration::from_secs(60);
@@ -201,7 +201,7 @@ impl Checker<'_> {
         blocks: &Blocks,
         locate: impl Fn(u32, &str) -> Diagnostic,
     ) -> bool {
-        let complaints = consensus_playground::course::verify_blocks(scenario, blocks);
+        let complaints = crate::course::verify_blocks(scenario, blocks);
         if !complaints.is_empty() {
             self.tally.count("run");
         }

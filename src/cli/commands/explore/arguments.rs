@@ -3,14 +3,14 @@
 use std::time::Duration;
 
 use clap::Args;
-use consensus_playground::check::Replay;
-use consensus_playground::explore::{self, Hunt, Limits, Request, Strategy, Way, searchable};
-use consensus_playground::scenario::{Scenario, text};
 
 use super::workers::WorkerArguments;
+use crate::check::Replay;
 use crate::cli::input::Run;
 use crate::cli::options::{self, RunOptions};
 use crate::cli::{Diagnostic, output, report};
+use crate::explore::{self, Hunt, Limits, Request, Strategy, Way, searchable};
+use crate::scenario::{Scenario, text};
 
 const EVENTS: &str = "Events and faults";
 const AIM: &str = "Properties";

@@ -9,17 +9,18 @@ mod workers;
 
 use std::time::Instant;
 
-use consensus_playground::explore::spec::{Model, ModelSpace, PaxosModel, TwoPhaseCommitModel};
-use consensus_playground::explore::{
+use serde_json::{Value, json};
+use stdx::conclusion::{Conclusion, INTERRUPTED, LIMIT};
+use stdx::wording::counted;
+
+use crate::explore::spec::{Model, ModelSpace, PaxosModel, TwoPhaseCommitModel};
+use crate::explore::{
     Budget, Counts, Evidence, Finding, Hints, Limits, Progress, Request, Search, SearchFacts,
     SearchReport, Space, Story, Strategy, Way, Worlds, begin, is_endless, run_caveats, run_of,
     search_caveats, search_report, tell, with_cycles, worlds_after,
 };
-use consensus_playground::model::caveat::Caveat;
-use consensus_playground::scenario::{Scenario, Step, text, transcript};
-use serde_json::{Value, json};
-use stdx::conclusion::{Conclusion, INTERRUPTED, LIMIT};
-use stdx::wording::counted;
+use crate::model::caveat::Caveat;
+use crate::scenario::{Scenario, Step, text, transcript};
 
 pub use self::arguments::ExploreArguments;
 use self::arguments::{Query, query};

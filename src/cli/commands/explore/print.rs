@@ -2,7 +2,6 @@
 
 use std::fmt::Display;
 
-use consensus_playground::explore::{Budget, HandlerReport, PropertyReport, SearchReport};
 use serde_json::Value;
 use stdx::conclusion::Conclusion;
 use stdx::wording::counted;
@@ -10,6 +9,7 @@ use stdx::wording::counted;
 use super::Explored;
 use super::rising::{LARGEST, SATURATED};
 use crate::cli::{memory, modules, output, report, say};
+use crate::explore::{Budget, HandlerReport, PropertyReport, SearchReport};
 
 /// The kinds of caveat that a report restates.
 const IN_REPORT: [&str; 3] = ["cluster", "budget", "handlers"];

@@ -2,13 +2,13 @@
 
 use std::time::{Duration, Instant};
 
-use consensus_playground::explore::{Ladder, Progress};
-use consensus_playground::model::budget::Budget;
 use serde_json::json;
 
 use super::arguments::{ExploreArguments, Query};
 use super::{Explored, search_worlds};
 use crate::cli::Diagnostic;
+use crate::explore::{Ladder, Progress};
+use crate::model::budget::Budget;
 
 /// The end of the searches where a larger budget adds no states.
 pub(super) const SATURATED: &str = "saturated";

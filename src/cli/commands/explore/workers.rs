@@ -3,7 +3,8 @@
 use std::path::PathBuf;
 
 use clap::{Args, value_parser};
-use consensus_playground::explore::{Counts, Evidence, Limits};
+
+use crate::explore::{Counts, Evidence, Limits};
 
 /// The most threads of a process, and the most processes.
 const WORKERS_MAX: i64 = 256;

@@ -8,7 +8,6 @@ mod page;
 mod source;
 mod text;
 
-use consensus_playground::api::history_conclusion;
 use consistency::checker::{Answered, Checker, Strongest};
 use consistency::formats::{BYTES_MAX, is_table};
 use consistency::{Invariant, Model};
@@ -20,6 +19,7 @@ use stdx::wording::counted;
 use self::arguments::Guarantee;
 pub use self::arguments::HistoryArguments;
 use self::source::{Content, Source, Unchecked};
+use crate::api::history_conclusion;
 use crate::cli::output::{self, say};
 use crate::cli::{Ending, child, report};
 

@@ -16,14 +16,12 @@ use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
 use cluster::{End, Layout, Peers};
-use consensus_playground::explore::{
-    Counts, Evidence, Finding, Limits, Progress, Search, Space, run_along,
-};
+use frontier::Frontier;
+use worker::{Report, Shared, Worker};
 
 use super::workers::Task;
 use crate::cli::progress::Interruption;
-use frontier::Frontier;
-use worker::{Report, Shared, Worker};
+use crate::explore::{Counts, Evidence, Finding, Limits, Progress, Search, Space, run_along};
 
 /// The longest wait for news, after which the caller looks at memory and Ctrl-C.
 const POLL: Duration = Duration::from_millis(10);

@@ -1,9 +1,9 @@
 //! The status that each worker sends to all after a round. All add up the same, and so decide alike.
 
-use consensus_playground::explore::{Finding, Pruned};
 use serde::{Deserialize, Serialize};
 
 use crate::cli::progress::Interruption;
+use crate::explore::{Finding, Pruned};
 
 /// The status of one worker, or the sum of all.
 #[derive(Clone, Default, Serialize, Deserialize)]

@@ -2,9 +2,8 @@
 
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
-use consensus_playground::explore::spec::{Model, ModelSpace, Packed};
-
 use super::*;
+use crate::explore::spec::{Model, ModelSpace, Packed};
 
 /// The numbers below 20,000 as a binary tree; expanding this one panics.
 struct Fragile(Packed);

@@ -13,11 +13,11 @@ use std::sync::OnceLock;
 use std::time::{Duration, Instant};
 
 use cluster::Peers;
-use consensus_playground::explore::{Counts, Limits, Progress, Space, Visited};
 
 use super::frontier::{Frontier, Queue};
 use super::status::{Found, Status};
 use crate::cli::progress::Interruption;
+use crate::explore::{Counts, Limits, Progress, Space, Visited};
 
 /// The states of a level, for each worker, at which the level is shared out.
 const SHARE_MIN: usize = 512;

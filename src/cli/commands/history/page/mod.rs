@@ -14,6 +14,7 @@ use consistency::{Model, Order, Verdict};
 use stdx::conclusion::{Conclusion, Outcome};
 
 use super::{Check, Checked, Content, HistoryArguments, text};
+use crate::cli::embedded;
 
 /// The most operations that cannot be ordered and still have a picture of their own.
 const CULPRITS_MAX: usize = 60;
@@ -37,7 +38,7 @@ pub(super) fn page(
     html += &escaped(&title);
     html += "</title>\n<style>\n";
     html += include_str!("style.css");
-    html += include_str!("../../../../../www/features/history/cycle.css");
+    html += embedded::text("/features/history/cycle.css");
     html += "</style>\n<body>\n";
     let _ = writeln!(html, "<h1>{}</h1>", escaped(&title));
     paragraph(&mut html, conclusion, &conclusion.to_string());

@@ -1,0 +1,11 @@
+//! The helpers of tests/common/ that need no binary, for tests of private items.
+
+// The integration tests report a helper that nothing uses.
+#![allow(dead_code)]
+
+#[path = "../tests/common/subject.rs"]
+pub mod subject;
+#[path = "../tests/common/tier.rs"]
+pub mod tier;
+#[path = "../tests/common/worlds.rs"]
+pub mod worlds;
