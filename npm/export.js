@@ -6,6 +6,7 @@ import { lstatSync, mkdirSync, readFileSync, readdirSync, renameSync, rmSync, st
 import { dirname, join, posix, relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import { fail, readArguments } from "./command.js";
+import { isCrateFile } from "./crate-files.js";
 
 const ROOT = fileURLToPath(new URL("../", import.meta.url));
 const USAGE = `Writes the files that a site must host, for the page and for embedded runs.
@@ -45,11 +46,14 @@ export function run(words) {
   }
 }
 
+/** @param {string} path */
+const isHosted = (path) => PLAIN_PATH.test(path) && !UNHOSTED.test(path) && !isCrateFile(path);
+
 /** @returns {Map<string, Buffer>} */
 function hostedFiles() {
   const paths = FOLDERS.flatMap((folder) =>
     readdirSync(join(ROOT, folder), { recursive: true }).map((name) => `${folder}/${name}`.replaceAll("\\", "/")),
-  ).filter((path) => PLAIN_PATH.test(path) && !UNHOSTED.test(path) && statSync(join(ROOT, path)).isFile());
+  ).filter((path) => isHosted(path) && statSync(join(ROOT, path)).isFile());
   const licences = readdirSync(ROOT).filter((name) => name.startsWith("LICENSE-"));
   return new Map([...paths.toSorted(), ...licences, ...PAGES].map((path) => [path, readFileSync(join(ROOT, path))]));
 }

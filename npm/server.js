@@ -4,6 +4,7 @@ import { readFile } from "node:fs/promises";
 import { createServer } from "node:http";
 import { extname } from "node:path";
 import { fail, readArguments } from "./command.js";
+import { isCrateFile } from "./crate-files.js";
 
 const ROOT = new URL("../", import.meta.url);
 const USAGE = `Serves Consensus Playground and its manual on this machine.
@@ -65,7 +66,8 @@ async function answer({ method, url = "/" }, response) {
   if (method !== "GET" && method !== "HEAD")
     return response.writeHead(405, { ...HEADERS, allow: "GET, HEAD" }).end("Only GET and HEAD are answered.\n");
   const path = url.split("?")[0].replace(/\/$/, "/index.html");
-  const content = SERVED.test(path) && (await readFile(new URL(`.${path}`, ROOT)).catch(() => null));
+  const isServed = SERVED.test(path) && !isCrateFile(path.slice(1));
+  const content = isServed && (await readFile(new URL(`.${path}`, ROOT)).catch(() => null));
   if (!content) return response.writeHead(404, HEADERS).end("There is no such file.\n");
   response
     .writeHead(200, { ...HEADERS, "content-type": TYPES[extname(path)] ?? "application/octet-stream" })

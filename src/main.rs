@@ -22,7 +22,9 @@ static FOLDERS: &[(&str, Dir<'_>)] = &[
     // After www/, which has an index.html of its own.
     ("/", Dir::new("", PAGES)),
     ("/words/", include_dir!("$CARGO_MANIFEST_DIR/words")),
-    ("/pkg/", include_dir!("$CARGO_MANIFEST_DIR/pkg")),
+    ("/pkg/", include_dir!("$PKG_FOLDER")),
+    #[cfg(separate_manual)]
+    ("/pkg/manual/", include_dir!("$MANUAL_FOLDER")),
 ];
 
 fn main() -> ExitCode {

@@ -5,6 +5,7 @@ import { existsSync, mkdtempSync, readFileSync, readdirSync, rmSync, statSync } 
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
+import { isCrateFile } from "../../npm/crate-files.js";
 import { pathToFileURL } from "node:url";
 import { SUMMARY, chapters, linksOf, placeOf } from "../../xtask/manual/links.mjs";
 import { root } from "../../xtask/replace.mjs";
@@ -44,7 +45,10 @@ test("pkg/manual is what docs/ builds", (t) => {
   t.after(() => rmSync(fresh, { recursive: true }));
   succeeds(process.execPath, "xtask/manual/build.mjs", fresh, "../../");
   const names = (folder) => filesBelow(folder).map((path) => path.slice(folder.length));
-  assert.deepEqual(names(BOOK), names(fresh));
+  assert.deepEqual(
+    names(BOOK).filter((name) => !isCrateFile(BOOK + name)),
+    names(fresh),
+  );
   const outdated = names(fresh).filter((name) => !readFileSync(fresh + name).equals(readFileSync(BOOK + name)));
   assert.deepEqual(outdated, []);
 });

@@ -26,7 +26,8 @@ function workspace(context) {
     fs.mkdirSync(dirname(join(cwd, path)), { recursive: true });
     fs.writeFileSync(join(cwd, path), text);
   };
-  for (const path of [...HOSTED, "pkg/npm/auto.js", "pkg/node.js"]) write(`package/${path}`, "1");
+  for (const path of [...HOSTED, "pkg/npm/auto.js", "pkg/node.js", "pkg/Cargo.toml", "pkg/manual/lib.rs"])
+    write(`package/${path}`, "1");
   for (const path of ["package.json", "npm"]) fs.cpSync(path, join(cwd, "package", path), { recursive: true });
   const run = (...words) =>
     spawnSync(process.execPath, ["package/npm/cli.js", "export", ...words], { cwd, encoding: "utf8" });

@@ -1,9 +1,10 @@
 // What docs/npm-api.md says of the package, tried in the checkout. tests/packaging/ tries the installed package.
 import assert from "node:assert/strict";
-import { spawnSync } from "node:child_process";
+import { execSync, spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { get } from "node:http";
 import { test } from "node:test";
+import { isCrateFile } from "../../npm/crate-files.js";
 import { startServer } from "../browser/servers.mjs";
 
 const { bin, exports, name, version } = JSON.parse(readFileSync("package.json", "utf8"));
@@ -22,6 +23,13 @@ test("the examples print what the page says", () => {
 test("the page lists every entry point", () => {
   for (const entry of Object.keys(exports))
     assert.ok(PAGE.includes(`\`${name}${entry.slice(1).replace("*", "NAME")}\``), entry);
+});
+
+test("the package has the build and the manual, without the files of their crates", () => {
+  const [{ files }] = Object.values(JSON.parse(execSync("npm pack --dry-run --json", { encoding: "utf8" })));
+  const paths = files.map(({ path }) => path);
+  assert.ok(paths.includes("pkg/node.js") && paths.includes("pkg/manual/index.html"));
+  assert.deepEqual(paths.filter(isCrateFile), []);
 });
 
 test("npx in a clone serves the site and nothing else, and names a busy port", async (context) => {
@@ -43,6 +51,7 @@ test("npx in a clone serves the site and nothing else, and names a busy port", a
     "/.gitignore",
     "/pkg/../Cargo.toml",
     "/pkg/%2e%2e/Cargo.toml",
+    "/pkg/Cargo.toml",
     "/pkg/page",
     "/%",
   ]) {

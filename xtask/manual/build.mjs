@@ -18,7 +18,8 @@ import {
   writeFileSync,
 } from "node:fs";
 import { tmpdir } from "node:os";
-import { dirname, join, posix, resolve } from "node:path";
+import { dirname, join, posix } from "node:path";
+import { isCrateFile } from "../../npm/crate-files.js";
 import { root } from "../replace.mjs";
 import { chineseTerms } from "./chinese-terms.mjs";
 import { SUMMARY, chapters, placeOf, withLinks } from "./links.mjs";
@@ -70,6 +71,9 @@ const chineseSearch = join(book, "theme/chinese-search.js");
 const terms = `window.search.chineseTerms = ${JSON.stringify(chineseTerms())};`;
 writeFileSync(chineseSearch, `\n${terms}\n${readFileSync(chineseSearch, "utf8")}`);
 
+/** @param {string} name below the output folder */
+const isGenerated = (name) => !isCrateFile(`pkg/manual/${name}`);
+
 /** A hash of mdBook's input and output, and of the scripts that run it. */
 function checksum() {
   const hash = createHash("sha256");
@@ -78,7 +82,8 @@ function checksum() {
     const names = readdirSync(folder, { recursive: true }).map((name) => name.replaceAll("\\", "/"));
     for (const name of names.sort()) {
       const path = join(folder, name);
-      if (name !== CHECKSUM && statSync(path).isFile()) hash.update(`\0${name}\0`).update(readFileSync(path));
+      if (name !== CHECKSUM && isGenerated(name) && statSync(path).isFile())
+        hash.update(`\0${name}\0`).update(readFileSync(path));
     }
   }
   return `${hash.digest("hex")}\n`;
@@ -90,13 +95,19 @@ if (flag === "--check") {
   process.exit();
 }
 
-const { status, stderr } = spawnSync(mdbook(), ["build", book, "--dest-dir", resolve(out)], {
+// mdBook empties its destination, and no Cargo command works while pkg/manual/ lacks its manifest.
+const built = join(book, "built");
+const { status, stderr } = spawnSync(mdbook(), ["build", book, "--dest-dir", built], {
   encoding: "utf8",
   env: { ...process.env, MDBOOK_LOG: "warn" },
 });
 // A warning is a fault too: an unclosed tag, for one, hides text.
 if (status !== 0 || stderr) complain(`mdBook: ${stderr}`);
 if (status === 0) {
+  mkdirSync(out, { recursive: true });
+  for (const name of readdirSync(out).filter(isGenerated)) rmSync(join(out, name), { recursive: true });
+  cpSync(built, out, { recursive: true });
+  rmSync(built, { recursive: true });
   // A book has one language, and browsers choose the glyphs of Chinese by this attribute.
   for (const page of pages.filter((name) => name.endsWith(".zh.md")))
     replaceIn(join(out, placeOf(page).replace(/md$/, "html")), "<main>", '<main lang="zh-Hans">');

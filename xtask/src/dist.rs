@@ -11,6 +11,7 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use xshell::cmd;
 
+use crate::pkg::CRATE_FILES;
 use crate::project::Project;
 use crate::{lessons, manual, npm, scenarios, setup};
 
@@ -122,6 +123,7 @@ fn make(
                 || below.starts_with("pkg/manual/")
                 || below.starts_with("pkg/npm/")
                 || below.starts_with("pkg/render/")
+                || below.strip_prefix("pkg/").is_some_and(|name| CRATE_FILES.contains(&name))
                 || below == "pkg/index.html"
                 || below.starts_with("pkg/modules/") && below.ends_with(".wasm")
                 || below.starts_with("scenarios/") && !below.contains('.');

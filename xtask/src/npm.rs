@@ -80,6 +80,6 @@ mod tests {
                 }
             }
         }
-        assert!(embedded >= 5, "{embedded}");
+        assert!(embedded >= 4, "{embedded}");
     }
 }

@@ -214,6 +214,10 @@ const PARTS: &[Part] = &[
     Part { id: "render", exports: &["renderFile", "renderName"] },
 ];
 
+/// The sources that make pkg/ a crate. No build writes them, and no site has them.
+pub const CRATE_FILES: [&str; 5] =
+    ["Cargo.toml", "LICENSE-APACHE", "LICENSE-MIT", "README.md", "lib.rs"];
+
 /// File names, with `/` after a folder, and their bytes.
 pub type Files = BTreeMap<String, Vec<u8>>;
 
@@ -255,7 +259,7 @@ fn is_compiled(name: &str) -> bool {
 fn read(project: &Project) -> Result<Files> {
     let folder = project.root.join("pkg");
     let mut names = names(project, &folder, "");
-    names.retain(|name| !name.starts_with(manual::FOLDER));
+    names.retain(|name| !name.starts_with(manual::FOLDER) && !CRATE_FILES.contains(&name.as_str()));
     let read =
         |name: String| Ok((name.clone(), project.shell.read_binary_file(folder.join(name))?));
     names.into_iter().map(read).collect()

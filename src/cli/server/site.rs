@@ -98,6 +98,7 @@ impl Site {
         for (prefix, folder) in embedded::folders() {
             site.add(prefix, folder);
         }
+        site.built_in.retain(|path, _| !is_crate_file(path));
         site
     }
 
@@ -208,6 +209,14 @@ fn is_page(path: &str) -> bool {
     PAGES.contains(&path)
 }
 
+/// True for the files that make pkg/ and its manual crates, and for those that Cargo adds to a crate.
+fn is_crate_file(path: &str) -> bool {
+    let Some(("/pkg" | "/pkg/manual", name)) = path.rsplit_once('/') else { return false };
+    [".cargo", "Cargo.", "LICENSE-", "README.", "lib.rs"]
+        .iter()
+        .any(|start| name.starts_with(start))
+}
+
 fn named_checkout() -> Option<PathBuf> {
     std::env::var_os(CHECKOUT_VARIABLE).map(PathBuf::from)
 }
@@ -228,7 +237,8 @@ fn file_of(path: &str) -> Option<PathBuf> {
             && name.chars().all(|c| c.is_ascii_alphanumeric() || "._-".contains(c))
     };
     let folder = if is_page(path) || FOLDERS.contains(&names[0]) { "" } else { "www" };
-    names.iter().all(is_plain).then(|| [folder].iter().chain(&names).collect())
+    let is_served = names.iter().all(is_plain) && !is_crate_file(path);
+    is_served.then(|| [folder].iter().chain(&names).collect())
 }
 
 /// True if a formatted script imports from an npm package.
@@ -386,8 +396,9 @@ mod tests {
     fn nothing_else_is() {
         let paths =
             ["/nothing", "/../Cargo.toml", "/pkg/../Cargo.toml", "//etc/passwd", "/pkg", ""];
+        let of_crates = ["/Cargo.toml", "/..\\Cargo.toml", "/pkg/Cargo.toml", "/pkg/manual/lib.rs"];
         for site in [Site::new(), on_disk(Scripts::Sources)] {
-            for path in paths.into_iter().chain(["/Cargo.toml", "/..\\Cargo.toml"]) {
+            for path in paths.into_iter().chain(of_crates) {
                 assert_eq!(site.answer(true, path, true).status, 404, "{path}");
             }
         }

@@ -16,7 +16,7 @@ use stdx::{Phrase, phrase};
 
 /// The name of the built-in module. Its links have no hash, so that they outlive a rebuild.
 pub const BUILT_IN: &str = "raft-rs";
-static BUILT_IN_FILE: &[u8] = include_bytes!("../../../pkg/modules/raft-rs.wasm");
+static BUILT_IN_FILE: &[u8] = include_bytes!(concat!(env!("PKG_FOLDER"), "/modules/raft-rs.wasm"));
 
 /// The latest last.
 static ADDED: Mutex<Vec<Definition>> = Mutex::new(Vec::new());

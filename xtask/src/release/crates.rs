@@ -7,18 +7,23 @@ use xshell::{Shell, cmd};
 
 use crate::project::{Project, text};
 
-/// What crates.io accepts.
-const ARCHIVE_BYTES_MAX: u64 = 10 << 20;
+/// Three quarters of the 10 MiB that crates.io accepts, so that no urgent release has to make room first.
+const ARCHIVE_BYTES_MAX: u64 = (10 << 20) / 4 * 3;
 
 /// Fails if a crate lacks a file that it needs, or is too large.
 pub fn check(project: &Project) -> Result<()> {
+    package(project, &[])
+}
+
+fn package(project: &Project, options: &[&str]) -> Result<()> {
     let shell = &project.shell;
     let crates = published(shell)?;
     // Cargo serves the crates to each other from a registry in the target folder, and caches them by that
     // path and their version. At a path used before, it would verify against the sources of that time.
     let home = shell.create_temp_dir()?;
     let target = home.path().join(UNIX_EPOCH.elapsed()?.as_millis().to_string());
-    let mut command = cmd!(shell, "cargo package --locked --allow-dirty --target-dir {target}");
+    let mut command =
+        cmd!(shell, "cargo package --locked --allow-dirty {options...} --target-dir {target}");
     for package in &crates {
         command = command.args(["--package", text(package, "name")?]);
     }
@@ -28,7 +33,7 @@ pub fn check(project: &Project) -> Result<()> {
         let bytes = target.join("package").join(&archive).metadata()?.len();
         ensure!(
             bytes <= ARCHIVE_BYTES_MAX,
-            "{archive} has {bytes} bytes; crates.io accepts {ARCHIVE_BYTES_MAX}"
+            "{archive} has {bytes} bytes; expected at most {ARCHIVE_BYTES_MAX} (docs/releasing.md)"
         );
     }
     Ok(())
@@ -60,6 +65,13 @@ mod tests {
     fn file(package: &Value, name: &str) -> String {
         let path = Path::new(text(package, "manifest_path").unwrap()).with_file_name(name);
         std::fs::read_to_string(&path).unwrap_or_else(|error| panic!("{}: {error}", path.display()))
+    }
+
+    /// Without the lock files, of some 20 KB, Cargo needs no registry.
+    #[test]
+    fn every_crate_has_a_quarter_of_its_limit_free() {
+        let options = ["--no-verify", "--exclude-lockfile", "--offline", "--quiet"];
+        package(&Project::open().unwrap(), &options).unwrap();
     }
 
     #[test]
