@@ -16,6 +16,8 @@ export const tagged = (/** @type {Json} */ value) =>
 export class Items {
   /** Every public path, as its segments. @type {string[][]} */
   paths = [];
+  /** For each path, the crate of its module and its item. @type {{path: string[], owner: Crate, member?: Definition}[]} */
+  exports = [];
   /** The preferred public path of each item that has one. @type {Map<Json, {crate: Crate, path: string[]}>} */
   homes = new Map();
   /** Ids differ between crates, so items are matched by kind and path of definition. @type {Map<string, Definition>} */
@@ -66,6 +68,7 @@ export class Items {
     for (const [name, member] of this.#members(module)) {
       const path = [...at, name];
       this.paths.push(path);
+      this.exports.push({ path, owner: module.crate, member });
       if (!member) continue;
       const { crate, item } = member;
       if (item.inner.module) {

@@ -1,42 +1,17 @@
-// Writes tests/released/frozen/*.rs from the checked-out sources. Run it once for each release (docs/releasing.md):
+// Writes tests/released/frozen/*.rs and facts/public-internals.txt. Run it once for each release (docs/releasing.md):
 //
 //     node xtask/freeze/rust.mjs
 
-import { execFileSync } from "node:child_process";
-import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 
 import { checks } from "./checks.mjs";
+import { ROOT, documents } from "./documents.mjs";
+import { publicInternals } from "./internals.mjs";
 import { Items } from "./items.mjs";
 import { Imports, Syntax, useLines } from "./syntax.mjs";
 
-const ROOT = fileURLToPath(new URL("../..", import.meta.url));
 const OUT = join(ROOT, "tests/released/frozen");
-
-/** Runs rustdoc on every library of the workspace. Private items tell an open struct from an opaque one. */
-function documents() {
-  const cargo = (/** @type {string[]} */ args, env = {}) =>
-    execFileSync("cargo", args, { cwd: ROOT, env: { ...process.env, ...env }, stdio: ["ignore", "pipe", "inherit"] });
-  const { packages, target_directory } = JSON.parse(String(cargo(["metadata", "--no-deps", "--format-version=1"])));
-  const libraries = packages
-    .filter((/** @type {any} */ { publish }) => publish === null)
-    .flatMap((/** @type {any} */ { name, targets }) =>
-      targets
-        .filter((/** @type {any} */ { kind }) => kind.includes("lib") || kind.includes("rlib"))
-        .map((/** @type {any} */ target) => [name, target.name]),
-    );
-  // In the usual folder, RUSTC_BOOTSTRAP would make the next build start over.
-  const target = join(target_directory, "xtask/freeze");
-  cargo(["doc", "--no-deps", "--lib", ...libraries.map((/** @type {string[]} */ [name]) => `--package=${name}`)], {
-    CARGO_TARGET_DIR: target,
-    // The JSON output is unstable.
-    RUSTC_BOOTSTRAP: "1",
-    RUSTDOCFLAGS: "-Zunstable-options --output-format=json --document-hidden-items --document-private-items -Awarnings",
-  });
-  const read = (/** @type {string} */ name) => JSON.parse(readFileSync(join(target, "doc", `${name}.json`), "utf8"));
-  return new Map(libraries.map((/** @type {string[]} */ [, name]) => [name, read(name)]));
-}
 
 const module = (/** @type {string} */ name, /** @type {string[]} */ lines) =>
   [`mod ${name} {`, ...lines.map((line) => `    ${line}`), "}"].join("\n");
@@ -70,4 +45,5 @@ function source(/** @type {Items} */ items, /** @type {import("./items.mjs").Cra
 const items = new Items(documents());
 mkdirSync(OUT, { recursive: true });
 for (const crate of items.crates) writeFileSync(join(OUT, `${crate.name}.rs`), source(items, crate));
+writeFileSync(join(OUT, "../facts/public-internals.txt"), `${publicInternals(items).join("\n")}\n`);
 console.log(`${items.homes.size} items at ${items.paths.length} paths, in ${OUT}`);
