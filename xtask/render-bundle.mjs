@@ -9,14 +9,14 @@ import { glue, licensed, linksTo, replacing, root, shared } from "./replace.mjs"
 const [gluePath, out, site = ""] = process.argv.slice(2);
 const bundle = await build({
   ...shared,
-  entryPoints: ["xtask/render/render.js"],
+  entryPoints: ["npm/render/render.js"],
   platform: "node",
   format: "esm",
   loader: { ".css": "text" },
   plugins: [
     replacing({
       ...glue(gluePath),
-      "www/lib/files.js": "xtask/render/files.js",
+      "www/lib/files.js": "npm/render/files.js",
       "www/lib/root.js": () => linksTo(site),
     }),
   ],
@@ -24,4 +24,4 @@ const bundle = await build({
 rmSync(out, { recursive: true, force: true });
 mkdirSync(out, { recursive: true });
 for (const [name, text] of licensed(bundle)) writeFileSync(join(out, name), text);
-cpSync(join(root, "xtask/render/main.js"), join(out, "main.js"));
+cpSync(join(root, "npm/render/main.js"), join(out, "main.js"));

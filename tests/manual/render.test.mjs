@@ -9,7 +9,7 @@ import { gzipSync } from "node:zlib";
 import { createCanvas, loadImage } from "@napi-rs/canvas";
 import { Playground } from "../../pkg/node.js";
 import { replayPage } from "../../www/features/share/replay-page.js";
-import { Fonts } from "../../xtask/render/fonts.js";
+import { Fonts } from "../../npm/render/fonts.js";
 import { BINARY } from "../browser/files.mjs";
 
 const NPM = [process.execPath, resolve("npm/cli.js")];

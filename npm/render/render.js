@@ -2,7 +2,7 @@
 
 import "./globals.js";
 import { start } from "../../www/core/engine.js";
-import { fail } from "../../npm/command.js";
+import { fail } from "../command.js";
 import { InputError, located, printable } from "./errors.js";
 import { isBands } from "./figures.js";
 import { draw, formatOf } from "./formats.js";

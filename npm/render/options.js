@@ -3,7 +3,7 @@
 import { extname } from "node:path";
 import { readAttributes } from "../../www/embed/attributes.js";
 import expectations from "../../www/locale/en.embed.js";
-import { readArguments } from "../../npm/command.js";
+import { readArguments } from "../command.js";
 import { InputError } from "./errors.js";
 
 /**
