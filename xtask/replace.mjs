@@ -63,59 +63,33 @@ export function licensed({ outputFiles, metafile }) {
   });
 }
 
-/** What the glue repeats in every method. */
-const GLUE_HELPERS = `
-function checkInstance({ __wbg_inst: instance }) {
-  if (instance !== undefined && instance !== __wbg_instance_id) throw new Error("Invalid stale object from previous Wasm instance");
-}
-function passString(text) {
-  return passStringToWasm0(text, wasm.__wbindgen_malloc, wasm.__wbindgen_realloc);
-}
-function stringOrThrow([address, length, error, hasFailed]) {
-  if (hasFailed) throw takeFromExternrefTable0(error);
-  const text = getStringFromWasm0(address, length);
-  wasm.__wbindgen_free(address, length, 1);
-  return text;
-}
-function valueOrThrow([value, error, hasFailed]) {
-  if (hasFailed) throw takeFromExternrefTable0(error);
-  return takeFromExternrefTable0(value);
-}`;
+/** Each rewrite lets a bundle leave out code that the page never runs. @type {[RegExp, string][]} */
+const GLUE_REWRITES = [
+  // These side effects would keep unused classes.
+  [/^if \(Symbol\.dispose\).*$/gm, ""],
+  [/new FinalizationRegistry/g, "/* @__PURE__ */ new FinalizationRegistry"],
+  // The page always passes a compiled module.
+  [
+    /if \(typeof Response[^]*?\n    \} else \{\n([^]*?)\n    \}\n\n    function expectedResponseType[^]*?\n    \}\n/,
+    "$1\n",
+  ],
+  [/if \(typeof module_or_path === 'string'[^]*?\n    \}\n/, ""],
+  [/if \(Object\.getPrototypeOf\(module_or_path\)[^]*?instead'\)\s*\}/, "({ module_or_path } = module_or_path);"],
+  [/new URL\([^)]*import\.meta\.url\)/g, "null"],
+  // Every browser that has popovers has `encodeInto`.
+  [/^if \(!\('encodeInto' in[^]*?^\}/m, ""],
+];
 
-/**
- * The glue as wasm-bindgen has written it, made so that classes that a part of the page does not use are
- * left out of it, and so are the ways to fetch the module and its address: it is always handed over compiled.
- * Every browser that has popovers has `encodeInto`, so its polyfill goes as well.
- */
-export const glue = (path) => ({
-  "pkg/consensus_playground.js": () =>
-    readFileSync(path, "utf8")
-      .replace(/^if \(Symbol\.dispose\).*$/gm, "")
-      .replace(
-        /if \(typeof Response[^]*?\n    \} else \{\n([^]*?)\n    \}\n\n    function expectedResponseType[^]*?\n    \}\n/,
-        "$1\n",
-      )
-      .replace(/if \(typeof module_or_path === 'string'[^]*?\n    \}\n/, "")
-      .replace(
-        /if \(Object\.getPrototypeOf\(module_or_path\)[^]*?instead'\)\s*\}/,
-        "({ module_or_path } = module_or_path);",
-      )
-      .replace(/^if \(!\('encodeInto' in[^]*?^\}/m, "")
-      .replaceAll(/new URL\([^)]*import\.meta\.url\)/g, "null")
-      .replaceAll("new FinalizationRegistry", "/* @__PURE__ */ new FinalizationRegistry")
-      .replace(/if \(this\.__wbg_inst !== undefined[^]*?\}\n/g, "checkInstance(this);\n")
-      .replace(
-        /if \(ret\[2\]\) \{\s*throw takeFromExternrefTable0\(ret\[1\]\);\s*\}\s*return takeFromExternrefTable0\(ret\[0\]\);/g,
-        "return valueOrThrow(ret);",
-      )
-      .replace(/passStringToWasm0\((\w+), wasm\.__wbindgen_malloc, wasm\.__wbindgen_realloc\)/g, "passString($1)")
-      .replace(
-        /let deferred\d+_0;\s*let deferred\d+_1;\s*try \{((?:(?!deferred)[^])*?ret = wasm\..*)[^]*?__wbindgen_free\(deferred.*\s*\}/g,
-        "$1\nreturn stringOrThrow(ret);",
-      )
-      .replace(/let ret;\s*(__wbg_call_guard\(\);)\s*ret =/g, "$1 const ret =")
-      .replace(/const ret = (wasm\..*);\s*return (\w+OrThrow)\(ret\);/g, "return $2($1);") + GLUE_HELPERS,
-});
+/** @param {string} written by wasm-bindgen */
+export const trimGlue = (written) =>
+  GLUE_REWRITES.reduce((text, [pattern, replacement]) => {
+    if (text.search(pattern) < 0)
+      throw new Error(`wasm-bindgen's glue no longer matches ${pattern}; update GLUE_REWRITES in xtask/replace.mjs`);
+    return text.replace(pattern, replacement);
+  }, written);
+
+/** The replacement for wasm-bindgen's glue. @param {string} path */
+export const glue = (path) => ({ "pkg/consensus_playground.js": () => trimGlue(readFileSync(path, "utf8")) });
 
 /** A module whose function has the text of a style sheet, for a sheet that is made by a script. */
 async function sheetOf(path, name) {

@@ -4,6 +4,7 @@ import { readFileSync, readdirSync } from "node:fs";
 import { test } from "node:test";
 import { coreExports, initSync } from "../../pkg/consensus_playground.js";
 import { withHashedNames } from "../../xtask/hashed-names.mjs";
+import { trimGlue } from "../../xtask/replace.mjs";
 
 const PKG = new URL("../../pkg/", import.meta.url);
 const own = (name) => readFileSync(new URL(name, PKG));
@@ -26,6 +27,12 @@ test("the glue refuses another build's core, and the core each of its modules", 
     link(own(name));
   }
   assert.ok(!("table" in coreExports()), "the released modules import this name");
+});
+
+test("bundling fails if a rewrite of the glue no longer matches", () => {
+  const written = String(own("consensus_playground.js"));
+  assert.doesNotMatch(trimGlue(written), /import\.meta|fetch\(/);
+  assert.throws(() => trimGlue(written.replaceAll("'encodeInto'", '"encodeInto"')), /no longer matches .*encodeInto/);
 });
 
 const FILES = {
