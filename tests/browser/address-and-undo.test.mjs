@@ -114,6 +114,21 @@ for (const [size, options] of Object.entries(SIZES)) {
   });
 }
 
+test("a run stays the user's own if its address changes during a reload", async () => {
+  const { page, calm } = await open(browser, server.address, "?scenario=raft/figure-7&at=5");
+  await act(page, { type: "crash", node: 1 });
+  await page.waitForFunction(() => history.state?.work);
+  // The page itself does this when a short link replaces the long one.
+  await page.evaluate(() =>
+    addEventListener("beforeunload", () => history.replaceState(history.state, "", `?lang=en${location.hash}`)),
+  );
+  await page.reload();
+  await ready(page);
+  assert.equal(await page.evaluate(() => probe.isOwnWork), true);
+  calm();
+  await page.close();
+});
+
 test("a run stands still while something is open, and goes on after it", async () => {
   const { page, calm } = await open(browser, server.address, "?scenario=raft/leader-election", {
     ...SIZES["1280×720"],

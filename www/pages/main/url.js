@@ -90,6 +90,20 @@ function addressOf({ run: { view }, lesson, panels: { why } }, run, onShorter) {
   return location.pathname + (text ? `?${text}` : "") + (hash.length > 1 ? hash : "");
 }
 
+/** Chromium drops the state of a history entry whose address changes while a reload is under way. */
+function keepStateOverReload() {
+  const key = "consensus-playground.state";
+  try {
+    const storage = sessionStorage;
+    const [{ type }] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType("navigation"));
+    if (type === "reload" && !history.state) history.replaceState(JSON.parse(storage[key] ?? null), "");
+    delete storage[key];
+    addEventListener("pagehide", () => (storage[key] = JSON.stringify(history.state)));
+  } catch {
+    // A sandbox has no storage.
+  }
+}
+
 /**
  * Opens the present address, and keeps address and run in step from then on.
  * @param {App} app
@@ -187,5 +201,6 @@ export function followAddress(app, overlays, onError, hasShownGallery) {
   // A link that is pasted into the address bar fires both.
   addEventListener("popstate", navigate);
   addEventListener("hashchange", navigate);
+  keepStateOverReload();
   return navigate();
 }
