@@ -98,6 +98,10 @@ test("a frame prints although it was never seen", async () => {
   const isDrawn = (name) => document.querySelector(name)?.shadowRoot.querySelector("[data-endpoint]");
   await page.frames()[1].waitForFunction(isDrawn, ELEMENT, { polling: 100 });
   await startPrinting(page);
+  assert.ok((await page.frames()[1].locator(".stage-canvas").evaluate(brightnessOf)) > 128, "it is painted unseen");
+  // Printing gives a frame the paper's width. A new viewport reaches a frame in another process only once it is seen.
+  await page.locator("#frame").scrollIntoViewIfNeeded();
+  await page.frames()[1].waitForFunction((width) => innerWidth <= width, A4.width);
   await assertPrinted(page.frames()[1], 1);
   assert.equal(await page.frames()[1].locator("#first").isVisible(), false);
   calm();
