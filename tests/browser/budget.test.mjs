@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { gzipSync } from "node:zlib";
 import { idle } from "./idle.mjs";
-import { ready } from "./internals.mjs";
+import { holdPlayback, playUntil, ready } from "./internals.mjs";
 import { browser, plainPath, server, useBrowser } from "./lib.mjs";
 
 const SCRIPTS_MAX = 68_500;
@@ -24,9 +24,11 @@ async function firstLoad(query) {
   page.on("response", (response) => {
     if (response.url().startsWith("http")) answers.set(response.url(), response);
   });
+  await page.addInitScript(holdPlayback);
   await page.goto(server.address + query);
   await ready(page);
-  // Whatever is fetched soon after the start counts too.
+  // Whatever is fetched soon after the start counts too. The narrator comes later, when the first note was read.
+  await playUntil(page, (playedMs) => playedMs >= 1500);
   await idle(page, { timersUpToMs: 1500 });
   const files = [];
   for (const [url, response] of answers) {

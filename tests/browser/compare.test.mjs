@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { ELEMENT, stateOf, useHost, visit } from "./host.mjs";
+import { idle } from "./idle.mjs";
 import { comparisonReady, ready } from "./internals.mjs";
 import { browser, holdLinkCode, open, server } from "./lib.mjs";
 
@@ -25,6 +26,7 @@ async function choose(page, button, item) {
 }
 
 async function dragBy(page, element, right, down) {
+  await idle(page);
   const { x, y, width, height } = await element.boundingBox();
   await element.hover();
   await page.mouse.down();
@@ -47,10 +49,12 @@ test("faults are dragged in time and between nodes, and the address keeps them @
   await page.getByRole("menuitem", { name: "Lose 50 %" }).click();
   await slider(page, "50 % of messages").waitFor();
   await page.locator("#headline").click();
+  await idle(page);
   const before = await page.locator("#bands").ariaSnapshot();
   assert.match(before, /n2 is down[^]*longest wait/);
   await page.reload();
   await comparisonReady(page);
+  await idle(page);
   assert.equal(await page.locator("#bands").ariaSnapshot(), before);
   await choose(page, "Your own comparison", "What if the coordinator crashes?");
   await page.waitForURL(/\?ready=commit$/);

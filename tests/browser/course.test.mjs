@@ -22,14 +22,10 @@ async function lesson(id, options = STILL, query = "") {
 
 /** Waits for a moment of the run at rest. */
 const at = (page, index) =>
-  page.waitForFunction(
-    (wanted) => {
-      const { frame, playing } = probe;
-      return frame.cursor.index === wanted && !playing;
-    },
-    index,
-    { timeout: 30_000 },
-  );
+  page.waitForFunction((wanted) => {
+    const { frame, playing } = probe;
+    return frame.cursor.index === wanted && !playing;
+  }, index);
 
 /** The names of those in the list that fit. */
 async function listed(page, selector) {

@@ -10,19 +10,18 @@ useBrowser();
 
 const LAPTOP = { viewport: { width: 1280, height: 720 }, reducedMotion: "reduce" };
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true, reducedMotion: "reduce" };
-const PATIENCE = { timeout: 60_000 };
 const ELECTION = "?lang=en&scenario=written/election";
 
 /** The line of the editor that has these words. */
 const line = (page, words) => page.locator(".cm-line", { hasText: words }).first();
-const said = (page, words) => page.locator(".protocol-foot p").filter({ hasText: words }).waitFor(PATIENCE);
+const said = (page, words) => page.locator(".protocol-foot p").filter({ hasText: words }).waitFor();
 const program = (page) => page.evaluate(() => probe.core.program());
 
 /** Opens the editor as a person does. */
 async function edit(page) {
   await page.mouse.move(300, 300);
   await page.getByRole("button", { name: "Edit protocol" }).click();
-  await line(page, "on_start").waitFor(PATIENCE);
+  await line(page, "on_start").waitFor();
 }
 
 /** Goes to the end of a line with the keyboard, and types. */
@@ -36,7 +35,7 @@ async function typeBehind(page, words, text) {
 /** The link in the panel's field, as it is sent to a friend. */
 async function linkOf(page) {
   const field = page.getByRole("textbox", { name: "Link to this run", exact: true });
-  await field.waitFor(PATIENCE);
+  await field.waitFor();
   return field.inputValue();
 }
 
@@ -55,13 +54,14 @@ test("from the landing page to a changed rule, its broken promise and a link, an
   assert.equal(await page.evaluate(() => probe.frame.nodes.length), 3);
 
   await typeBehind(page, "is_free = ", " or True");
+  await idle(page);
   await said(page, "the same things happen");
   await page.getByRole("button", { name: "Break it" }).click();
   const card = page.locator("#card:not([hidden])");
   // Runs in which nothing moves by itself are played by hand.
-  await page.locator("#side[hidden]").waitFor({ state: "attached", ...PATIENCE });
+  await page.locator("#side[hidden]").waitFor({ state: "attached" });
   await page.getByRole("button", { name: "Play", exact: true }).click();
-  await card.waitFor(PATIENCE);
+  await card.waitFor();
   assert.match(await card.innerText(), /No two nodes lead in the same term.*have both won term 1/s);
   assert.match(await card.innerText(), /The protocol ran as written/);
   const broken = await state(page);
@@ -104,10 +104,10 @@ test("on a phone one reads, changes a number, switches a rule off and breaks a p
   await page.getByRole("button", { name: "Close the panel" }).tap();
   await page.getByRole("button", { name: "Edit protocol" }).tap();
   await page.getByRole("button", { name: "Break it" }).tap();
-  await page.locator("#side[hidden]").waitFor({ state: "attached", ...PATIENCE });
+  await page.locator("#side[hidden]").waitFor({ state: "attached" });
   await page.getByRole("button", { name: "Play", exact: true }).tap();
   const card = page.locator("#card:not([hidden])");
-  await card.waitFor(PATIENCE);
+  await card.waitFor();
   assert.match(await card.innerText(), /The rule that was switched off\s+A node votes once a term/);
   await card.getByRole("button", { name: "Share this step" }).tap();
   assert.match(await linkOf(page), /#v1\./);
@@ -130,7 +130,7 @@ test("a mistake is said below its line, the last code that ran stays, and what w
   await keptWorks(page);
   const typed = async () => {
     await scrollToLine(page, "senderr");
-    await page.locator(".cm-wrong").filter({ hasText: "senderr" }).waitFor(PATIENCE);
+    await page.locator(".cm-wrong").filter({ hasText: "senderr" }).waitFor();
   };
   // The address has the name of the work by then.
   await page.waitForFunction(() => history.state?.work);
@@ -239,7 +239,7 @@ test("an invariant that is false from the start stops the run there, with its ca
   const { page, calm } = await open(browser, server.address, ELECTION, { viewport: LAPTOP.viewport });
   const source = 'def on_start():\n    set_timer("t", 5)\ndef timeout_t():\n    pass\ndef always_never(nodes):\n';
   await openText(page, `protocol written\nprogram\n${source}    """Nothing is right."""\n    return False\n`);
-  await page.locator("#card:not([hidden])").getByText("Nothing is right.").first().waitFor(PATIENCE);
+  await page.locator("#card:not([hidden])").getByText("Nothing is right.").first().waitFor();
   await page.locator("#card").getByRole("button", { name: "Change the protocol" }).click();
   await page.getByRole("button", { name: "Run", exact: true }).click();
   await idle(page);
@@ -255,7 +255,7 @@ test("an expectation without evidence is not met, and says why in Chinese", asyn
   await page.keyboard.press("End");
   await page.locator("#rules").click();
   await page.locator("#tab-checks").click();
-  await page.locator(".check-list .bad").getByText("没有哪个操作带有可能出错的结果").waitFor(PATIENCE);
+  await page.locator(".check-list .bad").getByText("没有哪个操作带有可能出错的结果").waitFor();
   calm();
   await page.close();
 });

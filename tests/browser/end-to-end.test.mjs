@@ -3,33 +3,31 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { idle } from "./idle.mjs";
-import { act, pause, seek, state } from "./internals.mjs";
+import { act, pause, playUntil, seek, state } from "./internals.mjs";
 import { browser, open, openInbox, server, showPanel, useBrowser } from "./lib.mjs";
 
 useBrowser();
 
-const moved = (page, from) => page.waitForFunction((index) => probe.frame.cursor.index > index, from);
 const key = async (page, name) => {
   await page.keyboard.press(name);
   return state(page);
 };
 
 test("a newcomer sees an election, drops a message, rewinds, branches and shares @short", async () => {
-  const { page, calm } = await open(browser, server.address);
+  const { page, calm } = await open(browser, server.address, "", { held: true });
 
   // Something moves without a click, and one sentence says what to watch.
   assert.equal((await state(page)).playing, true);
-  await moved(page, 3);
+  await idle(page);
+  await playUntil(page, () => probe.frame.cursor.index > 3);
   assert.match(await page.locator("#sentence").innerText(), /n4/);
 
   // Playing on elects a leader; then the run is stopped with messages in flight.
   await page.evaluate(() => probe.setSpeed(8));
-  await page.waitForFunction(() => probe.frame.nodes.some((node) => node.view.shape === "double"));
-  await page.waitForFunction(() => {
-    const enough = probe.frame.messages.length > 0;
-    if (enough) probe.pause();
-    return enough;
-  });
+  await playUntil(page, () => probe.frame.nodes.some((node) => node.view.shape === "double"));
+  await playUntil(page, () => probe.frame.messages.length > 0);
+  await pause(page);
+  await idle(page);
   const paused = await state(page);
   assert.equal(paused.playing, false);
 

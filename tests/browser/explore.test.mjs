@@ -21,7 +21,7 @@ import {
 useBrowser();
 
 const panel = (page) => page.locator("#panel-explore");
-const result = (page, words) => panel(page).getByRole("heading", { name: words }).waitFor({ timeout: 120_000 });
+const result = (page, words) => panel(page).getByRole("heading", { name: words }).waitFor();
 
 /** The line above the stage, without the words that the card puts before it once its script has come. */
 const reasonShown = async (page) => (await page.locator("#sentence").innerText()).replace(/^Invariant violated: /, "");
@@ -110,6 +110,7 @@ test("a rule is switched off, the run that breaks it is found, played, and linke
   const link = await panel(page).getByRole("textbox", { name: "Link to the run" }).inputValue();
   // It plays by itself, up to where the invariant breaks, and says what it is about.
   await page.waitForFunction((length) => probe.frame.cursor.index === length, lines.length);
+  await idle(page);
   assert.match(await reasonShown(page), /^Both n\d and n\d became leader of term 1\./);
   const title = await runTitle(page).textContent();
   assert.equal(title, "Without the rule “vote once per term”");
@@ -144,14 +145,10 @@ test("figure 8 of Raft, with all that it takes, is found by one button", async (
   );
   const began = Date.now();
   await hunts.getByRole("button", { name: "Find this run and play it" }).click();
-  await page.waitForFunction(() => probe.frame.cursor.length === 18, undefined, {
-    timeout: 120_000,
-  });
+  await page.waitForFunction(() => probe.frame.cursor.length === 18);
   context.diagnostic(`found and playing ${Date.now() - began} ms after the button`);
   assert.equal(await states(page), 52_598, "as many states as the native library looks at");
-  await page.waitForFunction(() => probe.frame.cursor.index === 18, undefined, {
-    timeout: 60_000,
-  });
+  await page.waitForFunction(() => probe.frame.cursor.index === 18);
   const checks = await page.evaluate(() => probe.frame.checks.filter(({ violated }) => violated).map(({ id }) => id));
   assert.ok(checks.includes("leader-completeness"), checks.join());
   // The form shows what was asked, to be changed.
@@ -192,7 +189,7 @@ test("of a rule that no invariant protects it is told, in the page's language, w
   await hunts.getByRole("button", { name: "找到这个运行并播放" }).click();
   await panel(page)
     .getByRole("heading", { name: /^已找到/ })
-    .waitFor({ timeout: 120_000 });
+    .waitFor();
   assert.match(await panel(page).innerText(), /可以发生：n1 last-answer/);
   assert.match(
     await panel(page).locator("#explore-expect").inputValue(),
@@ -209,7 +206,7 @@ test("of a rule that no invariant protects it is told, in the page's language, w
   assert.equal(afterClick, "", "the last result goes at once, before the next scenario is open");
   await panel(page)
     .getByRole("heading", { name: /^已找到/ })
-    .waitFor({ timeout: 120_000 });
+    .waitFor();
   assert.match(await panel(page).innerText(), /存在一切恢复后仍得不到答复的客户端/);
   await panel(page).locator("summary", { hasText: "细节" }).waitFor();
   await panel(page).getByLabel("心跳").uncheck();
@@ -245,10 +242,8 @@ test("a guided search finds a violation that it does not call a shortest one", a
     /Violated: durable committed\.[^]*A run with these events: [^]*a shorter one may exist/,
   );
   await panel(page).getByRole("button", { name: "Play it", exact: true }).click();
-  await page.waitForFunction(
-    () => probe.frame.checks.some(({ id, violated }) => id === "durable-committed" && violated),
-    undefined,
-    { timeout: 60_000 },
+  await page.waitForFunction(() =>
+    probe.frame.checks.some(({ id, violated }) => id === "durable-committed" && violated),
   );
   calm();
   await page.close();
@@ -362,9 +357,7 @@ test("a found run can be had with all that changes in it, and what was counted s
   // Whoever is sent it reads what it shows, and at its end why.
   const link = await panel(page).getByRole("textbox", { name: "Link to the run" }).inputValue();
   const reader = await open(browser, server.address, new URL(link).hash);
-  await reader.page.waitForFunction(() => probe.frame.cursor.index === 3, undefined, {
-    timeout: 60_000,
-  });
+  await reader.page.waitForFunction(() => probe.frame.cursor.index === 3);
   assert.equal(await runTitle(reader.page).textContent(), "A run that violates “durable committed”");
   assert.match(await reasonShown(reader.page), /^“T1 no-op” is committed at index 1, but only 1 of 3 disks hold it\./);
   reader.calm();
@@ -389,16 +382,12 @@ test("from the moment shown on: what was done so far stays before what is found"
   const found = await panel(page).locator(".explore-run li").count();
   // It plays by itself, since the moment that it was searched from was still shown; and it leads back there.
   await page.waitForFunction((length) => probe.frame.cursor.length === length, index + found);
-  await page.waitForFunction((length) => probe.frame.cursor.index === length, index + found, {
-    timeout: 60_000,
-  });
+  await page.waitForFunction((length) => probe.frame.cursor.index === length, index + found);
   await backToWhereItBegan(page, index);
   assert.equal((await state(page)).fingerprint, fingerprint);
   await page.getByRole("button", { name: "Back to my last run" }).first().waitFor();
   await panel(page).getByRole("button", { name: "Play it", exact: true }).click();
-  await page.waitForFunction((length) => probe.frame.cursor.index === length, index + found, {
-    timeout: 60_000,
-  });
+  await page.waitForFunction((length) => probe.frame.cursor.index === length, index + found);
   calm();
   await page.close();
 });
@@ -427,14 +416,10 @@ test("a goal is reached, and one that cannot be read is told", async () => {
   await panel(page).getByRole("button", { name: "Explore", exact: true }).click();
   await result(page, /^Found/);
   assert.match(await panel(page).innerText(), /This can happen: two candidates at once/);
-  await page.waitForFunction(
-    () => {
-      const { index, length } = probe.frame.cursor;
-      return length > 0 && index === length;
-    },
-    undefined,
-    { timeout: 60_000 },
-  );
+  await page.waitForFunction(() => {
+    const { index, length } = probe.frame.cursor;
+    return length > 0 && index === length;
+  });
   assert.match(await page.locator("#sentence").innerText(), /^This can happen: two candidates at once/);
   await panel(page).getByLabel("Look for").selectOption("expect");
   await panel(page).locator("#explore-expect").fill("luck");
@@ -450,14 +435,10 @@ async function searching(page) {
   await budget(page, { operations: 3, timers: 4, crashes: 2 });
   await panel(page).getByRole("button", { name: "Explore", exact: true }).click();
   await result(page, /^Searching/);
-  await page.waitForFunction(
-    () => {
-      const states = document.querySelector('.explore-facts [data-key="states"] dd')?.textContent ?? "0";
-      return Number(states.replace(/\D/g, "")) > 1000;
-    },
-    undefined,
-    { timeout: 60_000 },
-  );
+  await page.waitForFunction(() => {
+    const states = document.querySelector('.explore-facts [data-key="states"] dd')?.textContent ?? "0";
+    return Number(states.replace(/\D/g, "")) > 1000;
+  });
 }
 /** Waits until the browser has ended every worker, which it does in its own time. */
 async function noWorkers(page) {

@@ -17,7 +17,7 @@ const chooser = (page) => page.locator("#failures select");
 const marked = (page) => page.locator("#failures [aria-current=true]");
 
 async function cells(page) {
-  await page.locator("#failures[data-state=done]").waitFor({ timeout: 120_000 });
+  await page.locator("#failures[data-state=done]").waitFor();
   const texts = await page.locator(".failure-rows td > :is(span, small)").allTextContents();
   return texts.map((text) => text.trim());
 }

@@ -280,7 +280,7 @@ test("a long check gives no verdict while it runs, can be stopped, and says whic
   await press(page, "Check again");
   await view.getByRole("button", { name: "Stop" }).waitFor();
   await view.getByLabel("steps").selectOption("1000000");
-  await view.getByRole("button", { name: "linearizability: gave up" }).click({ timeout: 60_000 });
+  await view.getByRole("button", { name: "linearizability: gave up" }).click();
   assert.match(await view.locator(".reason").innerText(), /The limit of (steps|memory) was reached/);
   calm();
   await page.close();

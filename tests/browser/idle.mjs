@@ -1,11 +1,10 @@
 // The one signal that browser tests wait on: the page has nothing left to do. Loads, workers' answers, frames, saves
 // and short timers are counted from outside, so the page carries no code for it and cannot forget to report one.
 import assert from "node:assert/strict";
+import { HANG_MS } from "./time.mjs";
 
 /** Timers up to this length only pace the page's work. Longer ones are delays that a user sees: wait for their effect. */
 const SHORT_TIMER_MS = 250;
-/** Ends a wait that would never end. */
-const TIMEOUT_MS = 60_000;
 
 /** The requests under way of each page, and the addresses of its loaded scripts. */
 const loads = new WeakMap();
@@ -49,9 +48,10 @@ export function until(page, condition, options) {
   return withTimeout(look(), () => `waited in vain for ${condition}`).finally(() => (isOver = true));
 }
 
-function withTimeout(promise, message) {
+/** Fails with a message if a promise hangs. */
+export function withTimeout(promise, message) {
   let timer;
-  const timeout = new Promise((resolve) => (timer = setTimeout(resolve, TIMEOUT_MS)));
+  const timeout = new Promise((resolve) => (timer = setTimeout(resolve, HANG_MS)));
   return Promise.race([promise, timeout.then(async () => assert.fail(await message()))]).finally(() =>
     clearTimeout(timer),
   );

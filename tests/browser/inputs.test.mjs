@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { gzipSync } from "node:zlib";
+import { idle } from "./idle.mjs";
 import { comparisonReady, ready, seek, state } from "./internals.mjs";
 import { browser, drop, open, server, showPanel, unfold, useBrowser } from "./lib.mjs";
 
@@ -58,6 +59,7 @@ test("dropped source code opens in the editor, and the former draft is kept @sho
   await editorHas(page, "action_draft");
   await drop(page, "design.py", DESIGN);
   await editorHas(page, "action_go");
+  await idle(page);
   assert.equal(await page.evaluate(() => probe.frame.nodes.length), 2);
   await page.locator(".toast .edge").last().click();
   await editorHas(page, "action_draft");

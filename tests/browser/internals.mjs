@@ -1,5 +1,6 @@
 // Everything that the browser tests know of the page's internals. Tests prefer what a user sees: roles, labels and
 // text. They come here to reach a moment quickly, or to read what only a canvas shows.
+import { withTimeout } from "./idle.mjs";
 
 /** Runs in every document before its own scripts, and defines the global `probe` for code that tests evaluate there. */
 export function installProbe() {
@@ -120,6 +121,36 @@ export function installProbe() {
     },
   );
 }
+
+/** Runs in the main page before its own scripts. A run then plays as usual, but its time passes only in `playUntil`. */
+export function holdPlayback() {
+  const FRAME_MS = 60;
+  let app, wanted;
+  globalThis.playUntil = (isReached) => new Promise((resolve) => (wanted = { isReached, resolve, playedMs: 0 }));
+  const grantedMs = () => {
+    if (wanted?.isReached(wanted.playedMs)) {
+      wanted.resolve();
+      wanted = undefined;
+    }
+    if (!wanted) return 0;
+    wanted.playedMs += FRAME_MS;
+    return FRAME_MS;
+  };
+  const set = (given) => {
+    const { playback } = (app = given);
+    const tick = playback.tick.bind(playback);
+    playback.tick = (passedMs) => tick(playback.playing ? grantedMs() : passedMs);
+  };
+  Object.defineProperty(globalThis, "consensusPlayground", { get: () => app, set });
+}
+
+/**
+ * Lets a held run play, in frames of equal length, up to the first frame at which a condition holds.
+ * @param {import("playwright-core").Page} page
+ * @param {(playedMs: number) => unknown} isReached runs in the page
+ */
+export const playUntil = (page, isReached) =>
+  withTimeout(page.evaluate(`playUntil(${isReached})`), () => `the run did not reach ${isReached}`);
 
 /** Waits until the main page has opened a run. */
 export const ready = (page) => page.waitForFunction(() => probe.frame).then(() => linkCodeReady(page));

@@ -5,6 +5,8 @@ import { once } from "node:events";
 import { createServer, request } from "node:http";
 
 const LAG_MS = Number(process.env.PLAYGROUND_LAG_MS ?? 0);
+/** Delays each action of a test instead, which shows where a test needs to be faster than the page. */
+export const DRIVER_LAG_MS = Number(process.env.PLAYGROUND_DRIVER_LAG_MS ?? 0);
 
 /** Puts a slow proxy in front of a server. */
 export async function laggingServer(server) {

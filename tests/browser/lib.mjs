@@ -8,8 +8,9 @@ import { createInterface } from "node:readline";
 import { after, before } from "node:test";
 import { BINARY, binaryEnvironment, checkServer } from "./files.mjs";
 import { idle, trackWork, until } from "./idle.mjs";
-import { installProbe, linkCodeReady } from "./internals.mjs";
-import { addLag, laggingServer } from "./lag.mjs";
+import { holdPlayback, installProbe, linkCodeReady } from "./internals.mjs";
+import { DRIVER_LAG_MS, addLag, laggingServer } from "./lag.mjs";
+import { HANG_MS, stretchDeadlines } from "./time.mjs";
 
 // An `import` would first scan megabytes of Playwright for the names of its exports, in every test file.
 /** @type {typeof import("playwright-core")} */
@@ -36,6 +37,7 @@ async function serve() {
 export async function launch() {
   const chromiumBrowser = await chromium.launch({
     executablePath: process.env.CHROMIUM_PATH ?? CHROMIUM.find(existsSync),
+    slowMo: DRIVER_LAG_MS,
     // The headless shell dies of a panic in the module while traps are caught by signals.
     args: [
       "--no-sandbox",
@@ -54,7 +56,9 @@ export async function launch() {
   // `newPage` makes its context by this method too.
   chromiumBrowser.newContext = async (options) => {
     const context = await newContext(options);
+    context.setDefaultTimeout(HANG_MS);
     await context.addInitScript(installProbe);
+    await context.addInitScript(stretchDeadlines);
     await addLag(context);
     await trackWork(context);
     return context;
@@ -110,11 +114,13 @@ function withRun(query) {
 /**
  * Opens a page and keeps a list of complaints: console errors, uncaught errors, failed requests
  * and requests that leave the origin. With `clock` a test can let the page's time pass at once: `page.clock.runFor`.
- * With `landing` an address without a run stays so.
+ * With `landing` an address without a run stays so. With `held` a playing run advances only in `playUntil`.
  */
-export async function open(browser, address, query = "", { clock = false, landing = false, ...options } = {}) {
+export async function open(browser, address, query = "", settings = {}) {
+  const { clock = false, landing = false, held = false, ...options } = settings;
   const page = await browser.newPage({ viewport: { width: 1400, height: 900 }, ...options });
   if (clock) await page.clock.install();
+  if (held) await page.addInitScript(holdPlayback);
   const complaints = [];
   page.on("console", (message) => message.type() === "error" && complaints.push(message.text()));
   page.on("pageerror", (error) => complaints.push(String(error)));
@@ -219,7 +225,7 @@ export const openInbox = async (page, node) => {
 export async function scrollToLine(page, words) {
   const line = page.locator(".cm-line", { hasText: words }).first();
   const scroller = page.locator(".cm-scroller:visible").first();
-  await scroller.waitFor({ timeout: 60_000 });
+  await scroller.waitFor();
   await page.waitForFunction(
     ([box, wanted]) => {
       if (box.textContent.includes(wanted)) return true;

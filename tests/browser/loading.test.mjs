@@ -1,9 +1,10 @@
 // Which files precede the first picture, in how many rounds, and what is shown while others are missing.
 import assert from "node:assert/strict";
-import { once } from "node:events";
+import { EventEmitter, once } from "node:events";
 import { createServer } from "node:http";
 import { test } from "node:test";
 import { ROUTES, watchForPicture } from "./first-picture.mjs";
+import { withTimeout } from "./idle.mjs";
 import { STILL, browser, hold, open, server, showPanel, titled, useBrowser } from "./lib.mjs";
 
 useBrowser();
@@ -32,14 +33,16 @@ async function holdAll(page) {
   const [held, answered] = [new Map(), new Set()];
   // The build's name is requested along with each text.
   const isHeld = (address) => !["", "build.txt"].includes(nameOf(address));
-  await page.route(isHeld, (route) => held.set(nameOf(route.request().url()), route));
+  const requests = new EventEmitter();
+  await page.route(isHeld, (route) => {
+    held.set(nameOf(route.request().url()), route);
+    requests.emit("held");
+  });
   return async (round) => {
     const names = new Set(round.split(" "));
     for (const name of names) {
-      for (let tries = 0; !held.has(name); tries++) {
-        assert.ok(tries < 600, `${name} is not requested in the round of ${round}`);
-        await page.waitForTimeout(50);
-      }
+      while (!held.has(name))
+        await withTimeout(once(requests, "held"), () => `${name} is not requested in the round of ${round}`);
       const script = name.endsWith(".js") ? await (await fetch(held.get(name).request().url())).text() : "";
       for (const [, chunk] of script.matchAll(/(?:from|import)"\.\/([\w.-]+)/g))
         if (!answered.has(unhashed(chunk))) names.add(unhashed(chunk));

@@ -77,7 +77,7 @@ test("the card of the stale read tells its cause, and its search finds the run a
   const card = page.locator("#card");
   await card.getByText(/old response confirms n3\.1 again/).waitFor();
   await press(card, "Find the shortest counterexample");
-  await page.getByRole("heading", { name: /^Found/ }).waitFor({ timeout: 180_000 });
+  await page.getByRole("heading", { name: /^Found/ }).waitFor();
   await page.locator("#name").getByText("With every rule on: stale read").waitFor();
   calm();
   await page.close();

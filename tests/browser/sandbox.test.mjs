@@ -73,7 +73,7 @@ test("the playground that a pasted frame opens works: clients, lessons, verdicts
   await popup
     .locator("#panel-explore")
     .getByRole("heading", { name: /^Found/ })
-    .waitFor({ timeout: 120_000 });
+    .waitFor();
 
   // Only text that a person copies can leave the page.
   await showPanel(popup, "share");

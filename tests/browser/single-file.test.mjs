@@ -80,7 +80,7 @@ test("its workers judge and search", async () => {
   await page
     .locator("#panel-explore")
     .getByRole("heading", { name: /^Found/ })
-    .waitFor({ timeout: 120_000 });
+    .waitFor();
   calm();
   await page.close();
 });

@@ -14,7 +14,6 @@ const SCREENS = {
   laptop: { viewport: { width: 1280, height: 720 } },
   phone: { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true },
 };
-const PATIENCE = { timeout: 60_000 };
 
 async function screenshot(page, name) {
   if (process.env.SCREENSHOTS) await page.screenshot({ path: `${process.env.SCREENSHOTS}/task-${name}.png` });
@@ -23,7 +22,7 @@ async function screenshot(page, name) {
 /** The card that stands beside the stage, and is no wider than the page. */
 async function card(page) {
   const found = page.locator("#card:not([hidden])");
-  await found.waitFor(PATIENCE);
+  await found.waitFor();
   const box = await found.boundingBox();
   const { width, height } = page.viewportSize();
   assert.ok(box.x >= 0 && box.x + box.width <= width && box.y + box.height <= height, "all of it is in sight");
@@ -47,8 +46,8 @@ for (const [screen, options] of Object.entries(SCREENS)) {
     const { page, calm } = await open(browser, server.address, "", { ...options, reducedMotion: "reduce" });
     await page.getByRole("button", { name: "Play", exact: true }).click();
     const line = page.locator(".sentence-words");
-    await line.filter({ hasText: /n4 .*lead/ }).waitFor(PATIENCE);
-    await page.getByRole("button", { name: /^Node n4, leader/ }).waitFor(PATIENCE);
+    await line.filter({ hasText: /n4 .*lead/ }).waitFor();
+    await page.getByRole("button", { name: /^Node n4, leader/ }).waitFor();
     await screenshot(page, `leader-${screen}`);
 
     if (isPhone) {
@@ -80,7 +79,7 @@ for (const [screen, options] of Object.entries(SCREENS)) {
     await screenshot(page, `broken-${screen}`);
     await broken.getByRole("button", { name: "Replay with the rule on" }).click();
     const kept = page.locator("#card.kept");
-    await kept.waitFor(PATIENCE);
+    await kept.waitFor();
     assert.match(await kept.innerText(), /this time the invariant holds/);
     const state = await page.evaluate(() => {
       const { frame } = probe;
@@ -110,18 +109,18 @@ for (const [screen, options] of Object.entries(SCREENS)) {
 
     const leaders = page.getByRole("button", { name: /^Node n\d, leader/ });
     const nameOf = async (place) => /n\d/.exec(await leaders.nth(place).getAttribute("aria-label"))[0];
-    await leaders.waitFor(PATIENCE);
+    await leaders.waitFor();
     const first = await nameOf(0);
     await ask(page, "put", "old", first);
-    await page.getByRole("button", { name: /^Client A: .*put x old.* ok/ }).waitFor(PATIENCE);
+    await page.getByRole("button", { name: /^Client A: .*put x old.* ok/ }).waitFor();
     await fromRunMenu(page, "Cut…");
     await page.locator(".pop-form").getByRole("checkbox", { name: first }).check();
     await page.locator(".pop-form button[type=submit]").click();
-    await leaders.nth(1).waitFor(PATIENCE);
+    await leaders.nth(1).waitFor();
     await screenshot(page, `two-leaders-${screen}`);
     const [second] = [await nameOf(0), await nameOf(1)].filter((name) => name !== first);
     await ask(page, "put", "new", second);
-    await page.getByRole("button", { name: /^Client A: .*put x new.* ok/ }).waitFor(PATIENCE);
+    await page.getByRole("button", { name: /^Client A: .*put x new.* ok/ }).waitFor();
     await ask(page, "get", "", first);
     const broken = await card(page);
     assert.match(await broken.innerText(), /had been acknowledged before the request was sent/);
@@ -176,7 +175,7 @@ for (const [screen, options] of Object.entries(SCREENS)) {
     // This cluster without its script, and with time.
     await openNewRun(page);
     const form = page.locator("dialog.new-run[open]");
-    await form.getByLabel("Start empty").check(PATIENCE);
+    await form.getByLabel("Start empty").check();
     await idle(page);
     assert.match(await form.innerText(), /A majority is 2: 1 may crash/);
     await form.getByLabel("Messages take").selectOption({ label: "10 to 30 ms" });
@@ -185,12 +184,12 @@ for (const [screen, options] of Object.entries(SCREENS)) {
     await form.waitFor({ state: "detached" });
     const play = page.getByRole("button", { name: "Play", exact: true });
     if (await play.isVisible()) await play.click();
-    await page.getByRole("button", { name: /^Node n\d, leader/ }).waitFor(PATIENCE);
+    await page.getByRole("button", { name: /^Node n\d, leader/ }).waitFor();
 
     await fromRunMenu(page, "Request…");
     await page.locator(".pop button[type=submit]").click();
     const client = page.getByRole("button", { name: /^Client A: .*ok/ });
-    await client.waitFor(PATIENCE);
+    await client.waitFor();
     const followers = page.getByRole("button", { name: /^Node n\d, follower/ });
     for (let crashed = 0; crashed < 2; crashed++) {
       await followers.first().click();

@@ -8,9 +8,8 @@ import { browser, open, scrollToLine, server, showPanel, stepForward, useBrowser
 useBrowser();
 
 const LAPTOP = { viewport: { width: 1280, height: 720 }, reducedMotion: "reduce" };
-const PATIENCE = { timeout: 60_000 };
 const press = (page, name) => page.getByRole("button", { name, exact: true }).first().click();
-const shows = (page, selector, hasText) => page.locator(selector, { hasText }).first().waitFor(PATIENCE);
+const shows = (page, selector, hasText) => page.locator(selector, { hasText }).first().waitFor();
 const program = (page) => page.evaluate(() => probe.core.program());
 
 test("a teacher hides a line, a student fails and then passes, and the student's link shows it", async () => {
@@ -22,7 +21,7 @@ test("a teacher hides a line, a student fails and then passes, and the student's
   await shows(teacher.page, ".task-verdict", "Your solution passes.");
   await teacher.page.keyboard.insertText("\n#: reach leader n1");
   await shows(teacher.page, ".task li", "leader n1");
-  const link = await teacher.page.getByRole("textbox", { name: "Link for students" }).inputValue(PATIENCE);
+  const link = await teacher.page.getByRole("textbox", { name: "Link for students" }).inputValue();
   const [checksum] = /Task \w{12}/.exec(await teacher.page.locator(".task").innerText());
 
   const { page, calm } = await open(browser, link, "", LAPTOP);

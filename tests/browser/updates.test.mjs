@@ -120,6 +120,7 @@ test("an open tab says that there is a new version, and reloads with its run, st
   await act(page, { type: "crash", node: 1 });
   await page.keyboard.insertText("(未完 <b>&]\n");
   await keptWorks(page);
+  await idle(page);
   host.build = next;
   await page.locator("#share").click();
   await page.getByText("there is a new version, so reload").waitFor();

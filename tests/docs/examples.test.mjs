@@ -22,7 +22,6 @@ const becomes = async (page, colour) => {
     ([name, wanted]) =>
       getComputedStyle(document.querySelector(name).shadowRoot.querySelector(".frame")).backgroundColor === wanted,
     [ELEMENT, colour],
-    { timeout: 5000 },
   );
 };
 const THREE = ["raft true", "raft true", "raft true"];

@@ -86,7 +86,6 @@ test("Jupyter Notebook: typing in a run leaves the cells alone, and other shortc
   const { address, stop } = await startServer("jupyter-notebook", options, folder, "stderr");
   t.after(stop);
   const page = await browser.newPage({ viewport: { width: 1280, height: 900 }, ...STILL });
-  page.setDefaultTimeout(60_000);
   await serve(page, HOST, SITE);
   await page.goto(`${address}notebooks/run.ipynb?token=${token}`);
   await page.locator(".jp-Toolbar-kernelName", { hasText: "ipykernel" }).waitFor();

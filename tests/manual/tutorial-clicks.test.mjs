@@ -11,7 +11,6 @@ import { readerFor, tutorial } from "./tutorial.mjs";
 useBrowser();
 
 const OPTIONS = { landing: true, permissions: ["clipboard-read", "clipboard-write"] };
-const PATIENCE_MS = 60_000;
 
 /** A reader's tab. */
 class Tab {
@@ -22,7 +21,6 @@ class Tab {
   async open(address) {
     await this.close();
     ({ page: this.page, calm: this.calm } = await open(browser, address, "", OPTIONS));
-    this.page.setDefaultTimeout(PATIENCE_MS);
     // Some buttons are loaded at the first sign of a reader.
     await this.page.mouse.move(300, 300);
   }
