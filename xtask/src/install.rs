@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 use xshell::cmd;
 
 use crate::project::Project;
+use crate::test::REPORTER;
 use crate::{npm, setup};
 
 const SCENARIO: &str = "raft/figure-8";
@@ -19,7 +20,7 @@ pub fn check(project: &Project) -> Result<()> {
 
 /// Tries the package from git beside the packed one: in Node, by npx and in Vite.
 fn by_npm(project: &Project, url: &str) -> Result<()> {
-    cmd!(project.shell, "node --test tests/packaging/npm.test.mjs")
+    cmd!(project.shell, "node --test {REPORTER} tests/packaging/npm.test.mjs")
         .env("PLAYGROUND_REPOSITORY", url)
         .env("PLAYGROUND_PACKAGE", npm::folder(project, None)?)
         .env("CHROMIUM_PATH", setup::chromium(project)?)

@@ -80,6 +80,9 @@ enum Command {
     },
     /// Run the short tier of the tests, or with `--all` both tiers and the linters.
     Test(test::Options),
+    /// One step of `test` or `lint`, with its full output.
+    #[command(hide = true)]
+    TestStep(test::StepOptions),
     /// Check formats, lints and types: rustfmt, oxfmt, tsc, oxlint, Ruff and Clippy.
     Lint,
     /// Write the site that browser tests open, from www/ on disk, and print its folder last.
@@ -143,6 +146,7 @@ fn run(command: Command) -> Result<()> {
                 .run()?)
         }
         Command::Test(options) => test::run(&project, &options),
+        Command::TestStep(options) => test::run_step(&project, options),
         Command::Lint => test::lint(&project),
         Command::TestSite => {
             let pkg = project.target.join("xtask/pkg");

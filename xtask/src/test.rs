@@ -1,23 +1,26 @@
 //! `cargo xtask test` and `cargo xtask lint`: the project's checks, one headline each, stopping at the first
 //! that fails.
 
-mod background;
 mod linters;
 mod native;
 mod node;
+mod outcome;
+mod process;
 mod step;
 mod tier;
 mod timing;
 
-use anyhow::{Context, Result, bail};
+use anyhow::{Result, bail};
 use clap::{Args, ValueEnum};
-use serde_json::Value;
-use std::path::{Path, PathBuf};
+use std::collections::BTreeMap;
+use std::path::Path;
 
 use crate::project::Project;
 use crate::setup;
-use background::Background;
-use step::{Ending, Runner, Step};
+pub use node::REPORTER;
+use outcome::{Counts, Outcome};
+use process::StepProcess;
+use step::{Runner, Settings, Step};
 use tier::Tier;
 use timing::Timing;
 
@@ -42,9 +45,14 @@ pub struct Options {
     /// tests/browser/, which test www/ as it is on disk.
     #[arg(long, value_name = "STEP", num_args = 1..)]
     only: Vec<String>,
-    /// Write the timings to this file, for the run that started this one.
-    #[arg(long, hide = true)]
-    timings: Option<PathBuf>,
+}
+
+/// The arguments of `cargo xtask test-step`.
+#[derive(Args)]
+pub struct StepOptions {
+    step: Step,
+    #[command(flatten)]
+    settings: Settings,
 }
 
 const LINT: &[Step] =
@@ -55,14 +63,6 @@ const PACKAGING: &[Step] = &[Step::Docs, Step::Rebuild, Step::Install, Step::Rel
 /// The steps that run in the background unless they were named. They fill the core that is idle while the
 /// library compiles.
 const BACKGROUND: [Step; 3] = [Step::ClippyWasm, Step::Pkg, Step::Wasm];
-
-/// What became of a step.
-struct Outcome {
-    step: Step,
-    result: Result<Ending>,
-    /// Of the step, then of its parts.
-    timings: Vec<Timing>,
-}
 
 impl Options {
     /// The tier, and the steps to run unless `--only` names others.
@@ -86,41 +86,45 @@ pub fn run(project: &Project, options: &Options) -> Result<()> {
     let (named, files) = read_only(&options.only)?;
     let (tier, usual) = options.plan();
     let steps = if named.is_empty() { &usual } else { &named };
-    let runner = Runner::new(project, tier, files);
-    run_and_report(&runner, steps, named.is_empty(), options.timings.as_deref())
+    run_and_report(project, Settings { tier, has_site: false, files }, steps, named.is_empty())
 }
 
 /// Runs the formatters, linters and type checkers.
 pub fn lint(project: &Project) -> Result<()> {
-    run_and_report(&Runner::new(project, Tier::All, Vec::new()), LINT, true, None)
+    let settings = Settings { tier: Tier::All, has_site: false, files: Vec::new() };
+    run_and_report(project, settings, LINT, true)
+}
+
+/// Runs one step with its full output, which the run that started this process reads.
+pub fn run_step(project: &Project, StepOptions { step, settings }: StepOptions) -> Result<()> {
+    // With huge pages in its allocator, rustc takes about a tenth less processor time.
+    if Path::new("/sys/kernel/mm/transparent_hugepage").exists() {
+        project.shell.set_var("MALLOC_CONF", "thp:always,metadata_thp:always");
+    }
+    let (result, timing) = Timing::of(step.headline(), || Runner { project, settings }.run(step));
+    timing.log();
+    result
 }
 
 fn run_and_report(
-    runner: &Runner<'_>,
+    project: &Project,
+    settings: Settings,
     steps: &[Step],
     uses_background: bool,
-    timings_file: Option<&Path>,
 ) -> Result<()> {
-    // With huge pages in its allocator, rustc takes about a tenth less processor time.
-    if Path::new("/sys/kernel/mm/transparent_hugepage").exists() {
-        runner.project.shell.set_var("MALLOC_CONF", "thp:always,metadata_thp:always");
+    let logs = project.target.join("xtask");
+    println!("The full output of each step goes to {}.", logs.join("STEP.log").display());
+    if settings.tier == Tier::Short {
+        println!("This is the short tier. `--all` adds the large and repeated cases.");
     }
+    let runner = Runner { project, settings };
     let (outcomes, total) = Timing::of("total", || run_steps(runner, steps, uses_background));
     let outcomes = outcomes?;
     print_summary(steps, &outcomes, &total);
-    if runner.tier == Tier::Short {
-        println!(
-            "\nThis was the short tier. `cargo xtask test --all` adds the large and repeated cases."
-        );
-    }
-    if let Some(file) = timings_file {
-        let timings = outcomes.iter().flat_map(|outcome| &outcome.timings).map(Timing::to_json);
-        std::fs::write(file, Value::from_iter(timings).to_string())?;
-    }
-    for Outcome { step, result, .. } in outcomes {
-        if let Err(error) = result {
-            bail!("The step “{}” failed: {error:#}\n\n{}", step.headline(), step.advice());
-        }
+    if let Some(Outcome { step, failure: Some(failure), .. }) = outcomes.last() {
+        let log = logs.join(format!("{}.log", step.name()));
+        let (headline, advice) = (step.headline(), step.advice());
+        bail!("The step “{headline}” failed; its log is {}.\n{advice}\n\n{failure}", log.display());
     }
     Ok(())
 }
@@ -144,29 +148,28 @@ fn read_only(words: &[String]) -> Result<(Vec<Step>, Vec<String>)> {
 }
 
 /// Runs steps up to the first that fails.
-fn run_steps(runner: &Runner<'_>, steps: &[Step], uses_background: bool) -> Result<Vec<Outcome>> {
+fn run_steps(
+    mut runner: Runner<'_>,
+    steps: &[Step],
+    uses_background: bool,
+) -> Result<Vec<Outcome>> {
+    // Asked once: after Cargo has replaced the file, Linux no longer tells its path.
+    let xtask = std::env::current_exe()?;
     let mut outcomes = Vec::new();
-    let mut started: Vec<(Step, Background)> = Vec::new();
+    let mut started = BTreeMap::new();
     for step in BACKGROUND.into_iter().filter(|step| uses_background && steps.contains(step)) {
         // Here, so that two processes never install at once.
         setup::npm_packages(runner.project)?;
-        started.push((step, Background::start(runner.project, &step.name(), runner.tier)?));
+        started.insert(step, StepProcess::start(&runner, &xtask, step)?);
     }
     for &step in steps {
-        println!("\n== {} ==", step.headline());
-        let (result, timings) = match started.iter().position(|(other, _)| *other == step) {
-            Some(place) => started.remove(place).1.wait()?,
-            None => {
-                let mut timings = Vec::new();
-                let (result, whole) =
-                    Timing::of(step.headline(), || runner.run(step, &mut timings));
-                timings.insert(0, whole);
-                (result, timings)
-            }
-        };
-        println!("-- {}: {}", step.headline(), timings.first().context("a step has no timing")?);
-        let has_failed = result.is_err();
-        outcomes.push(Outcome { step, result, timings });
+        println!("== {} ==", step.headline());
+        let start = || StepProcess::start(&runner, &xtask, step);
+        let outcome = started.remove(&step).map_or_else(start, Ok)?.wait()?;
+        // The short tier neither writes nor reads the site.
+        runner.settings.has_site |= step == Step::Manual && runner.settings.tier != Tier::Short;
+        let has_failed = outcome.failure.is_some();
+        outcomes.push(outcome);
         if has_failed {
             break;
         }
@@ -176,28 +179,24 @@ fn run_steps(runner: &Runner<'_>, steps: &[Step], uses_background: bool) -> Resu
 
 fn print_summary(steps: &[Step], outcomes: &[Outcome], total: &Timing) {
     println!("\nSummary");
-    for Outcome { result, timings, .. } in outcomes {
-        let verdict = match result {
-            Ok(Ending::Passed) => "passed",
-            Ok(Ending::Skipped(_)) => "SKIPPED",
-            Err(_) => "FAILED",
-        };
-        for (place, timing) in timings.iter().enumerate() {
-            match place {
-                0 => println!("  {:<42}{verdict:<7}{timing}", timing.name),
-                _ => println!("    {:<47}{timing}", timing.name),
-            }
+    for outcome in outcomes {
+        let headline = outcome.step.headline();
+        let (whole, parts): (Vec<_>, Vec<_>) =
+            outcome.timings.iter().partition(|timing| timing.name == headline);
+        let whole = whole.first().map(ToString::to_string).unwrap_or_default();
+        println!("  {headline:<42}{:<7}{whole}  ({})", outcome.verdict(), outcome.counts);
+        for timing in parts {
+            println!("    {:<47}{timing}", timing.name);
         }
     }
     for step in &steps[outcomes.len()..] {
         println!("  {:<42}not run", step.headline());
     }
     println!("  {:<49}{total}", total.name);
-    for outcome in outcomes {
-        if let Ok(Ending::Skipped(explanation)) = &outcome.result {
-            println!("\n{explanation}");
-        }
+    for skip in outcomes.iter().flat_map(|outcome| &outcome.skips) {
+        println!("{skip}");
     }
+    println!("\n{}", outcomes.iter().map(|outcome| outcome.counts).sum::<Counts>());
 }
 
 #[cfg(test)]

@@ -1,12 +1,12 @@
 //! The Rust tests. Each test binary is run from here, so that each is timed.
 
-use anyhow::{Context, Result, ensure};
+use anyhow::{Result, ensure};
 use serde_json::Value;
 use std::path::{Path, PathBuf};
 use xshell::cmd;
 
 use super::tier::Tier;
-use super::timing::Timing;
+use super::timing::part;
 use crate::project::Project;
 use crate::setup;
 
@@ -26,8 +26,8 @@ struct Binary {
     folder: PathBuf,
 }
 
-/// Builds and runs the tests, and adds the time of each part to `timings`.
-pub fn run(project: &Project, tier: Tier, timings: &mut Vec<Timing>) -> Result<()> {
+/// Builds and runs the tests.
+pub fn run(project: &Project, tier: Tier) -> Result<()> {
     let shell = &project.shell;
     // Checked here, because plain `cargo test` skips the tests whose programs are missing.
     setup::node(project)?;
@@ -39,16 +39,16 @@ pub fn run(project: &Project, tier: Tier, timings: &mut Vec<Timing>) -> Result<(
     ];
     for (name, selection) in builds {
         let name = format!("building {name}");
-        for Binary { name, path, folder } in timed(timings, &name, || build(project, &selection))? {
+        for Binary { name, path, folder } in part(&name, || build(project, &selection))? {
             let _there = shell.push_dir(&folder);
             let command =
                 cmd!(shell, "{path}").args(tier.harness_arguments()).envs([tier.variable()]);
-            timed(timings, &name, || Ok(command.env("CARGO_MANIFEST_DIR", &folder).run()?))?;
+            part(&name, || Ok(command.env("CARGO_MANIFEST_DIR", &folder).run()?))?;
         }
     }
     if tier != Tier::Long {
         let command = cmd!(shell, "cargo test {PACKAGES...} --doc");
-        timed(timings, "documentation tests", || Ok(command.run()?))?;
+        part("documentation tests", || Ok(command.run()?))?;
     }
     Ok(())
 }
@@ -57,12 +57,6 @@ pub fn run(project: &Project, tier: Tier, timings: &mut Vec<Timing>) -> Result<(
 /// its dependencies.
 pub fn build_binary(project: &Project) -> Result<()> {
     Ok(cmd!(project.shell, "cargo test {PACKAGES...} --test integration --no-run").run()?)
-}
-
-fn timed<T>(timings: &mut Vec<Timing>, name: &str, work: impl FnOnce() -> Result<T>) -> Result<T> {
-    let (result, timing) = Timing::of(name, work);
-    timings.push(timing);
-    result.with_context(|| format!("{name} failed"))
 }
 
 fn build(project: &Project, selection: &[&str]) -> Result<Vec<Binary>> {

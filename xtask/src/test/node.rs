@@ -10,6 +10,9 @@ use crate::project::Project;
 /// the test, a tag can be found without running the file, which would start a browser.
 const SHORT_TAG: &str = "@short";
 
+/// Makes `node --test` report in the format of Rust's tests.
+pub const REPORTER: &str = "--test-reporter=./xtask/test-reporter.mjs";
+
 /// The tests of a folder, listed here because Node's own search in a folder changed between its versions.
 pub fn test_files(project: &Project, folder: &str) -> Result<Vec<PathBuf>> {
     let mut files =

@@ -1,14 +1,13 @@
 //! The steps of a test run, and what each does.
 
 use anyhow::{Result, ensure};
-use clap::ValueEnum;
-use std::cell::OnceCell;
+use clap::{Args, ValueEnum};
 use std::path::{Path, PathBuf};
 use xshell::{Cmd, cmd};
 
-use super::node::{self, test_files};
+use super::node::{self, REPORTER, test_files};
+use super::outcome::{Counts, SKIPPED};
 use super::tier::Tier;
-use super::timing::Timing;
 use super::{linters, native};
 use crate::project::Project;
 use crate::{dist, install, npm, pkg, release, setup};
@@ -76,70 +75,82 @@ impl Step {
         }
     }
 
+    /// False for a step that is one check, such as a linter.
+    pub fn has_tests(self) -> bool {
+        use Step::{Browser, Docs, Install, Manual, Native, Wasm};
+        matches!(self, Native | Manual | Browser | Wasm | Docs | Install)
+    }
+
     /// The advice for a failed step, as a sentence.
     pub fn advice(self) -> &'static str {
         match self {
             Step::Fmt => "Run `cargo fmt --all` and `npx oxfmt`.",
-            Step::Clippy | Step::ClippyWasm => "Mend what clippy names above.",
+            Step::Clippy | Step::ClippyWasm => "Mend what clippy names below.",
             Step::Oxlint => "See “Linters” in docs/building.md.",
             Step::Ruff => {
                 "See “Linters” in docs/building.md; `target/xtask/ruff-*/bin/ruff format FILE` formats."
             }
-            Step::Native => "Mend the test named above; docs/building.md says how to run it alone.",
+            Step::Native => "Mend the test named below; docs/building.md says how to run it alone.",
             Step::Pkg | Step::Rebuild => {
                 "Run `cargo xtask build` (with `--page` if no Rust has changed) and commit pkg/."
             }
-            Step::Types => "Mend the types named above; www/jsconfig.json says what is checked.",
+            Step::Types => "Mend the types named below; www/jsconfig.json says what is checked.",
             Step::Wasm => {
-                "Mend the test named above; `PLAYGROUND_ALL=1 node --test FILE` runs its file alone."
+                "Mend the test named below; `PLAYGROUND_ALL=1 node --test FILE` runs its file alone."
             }
             Step::Browser => {
                 "`cargo xtask test --only browser NAME` runs one file of tests/browser/."
             }
-            Step::Release => "Mend what is named above; docs/releasing.md says what is checked.",
+            Step::Release => "Mend what is named below; docs/releasing.md says what is checked.",
             Step::Install => {
-                "Mend what the command above complains of: what is installed is what Cargo.toml and \
+                "Mend what the command below complains of: what is installed is what Cargo.toml and \
                  package.json say, from the files that git would add."
             }
             Step::Manual => {
                 "After a change to a document, run `cargo xtask manual` and commit pkg/."
             }
             Step::Docs => {
-                "Mend what is named above; `cargo xtask test --only docs` runs this step alone."
+                "Mend what is named below; `cargo xtask test --only docs` runs this step alone."
             }
         }
     }
 }
 
-/// The end of a step that did not fail.
-#[derive(Debug)]
-pub enum Ending {
-    /// All its tests ran.
-    Passed,
-    /// With the tests that did not run, and the remedy.
-    Skipped(String),
+/// The options that a run passes to the process of each step.
+#[derive(Args)]
+pub struct Settings {
+    /// The tests to run.
+    #[arg(long, ignore_case = true)]
+    pub tier: Tier,
+    /// An earlier step of this run has written the site.
+    #[arg(long)]
+    pub has_site: bool,
+    /// The names of browser tests; none means all.
+    #[arg(long = "file")]
+    pub files: Vec<String>,
 }
 
-/// Runs steps, and keeps what several of them need.
+impl Settings {
+    /// As a command line.
+    pub fn arguments(&self) -> Vec<String> {
+        let mut arguments = vec![format!("--tier={:?}", self.tier)];
+        arguments.extend(self.has_site.then(|| "--has-site".to_owned()));
+        arguments.extend(self.files.iter().map(|file| format!("--file={file}")));
+        arguments
+    }
+}
+
+/// Runs steps.
 pub struct Runner<'a> {
     /// The checkout under test.
     pub project: &'a Project,
-    /// The tests to run.
-    pub tier: Tier,
-    /// The browser tests that were named.
-    files: Vec<String>,
-    binary: OnceCell<PathBuf>,
-    site: OnceCell<PathBuf>,
+    /// The options of the run.
+    pub settings: Settings,
 }
 
-impl<'a> Runner<'a> {
-    /// `files` are names of browser tests; none means all.
-    pub fn new(project: &'a Project, tier: Tier, files: Vec<String>) -> Self {
-        Runner { project, tier, files, binary: OnceCell::new(), site: OnceCell::new() }
-    }
-
-    /// Runs a step, and adds the times of its parts to `timings`.
-    pub fn run(&self, step: Step, timings: &mut Vec<Timing>) -> Result<Ending> {
+impl Runner<'_> {
+    /// Runs a step in this process.
+    pub fn run(&self, step: Step) -> Result<()> {
         let project = self.project;
         let shell = &project.shell;
         match step {
@@ -154,7 +165,7 @@ impl<'a> Runner<'a> {
                     .run()?;
             }
             Step::ClippyWasm => pkg::lint(project)?,
-            Step::Native => native::run(project, self.tier, timings)?,
+            Step::Native => native::run(project, self.settings.tier)?,
             Step::Pkg => pkg::freshness::check(project)?,
             Step::Rebuild => pkg::freshness::check_rebuild(project)?,
             Step::Types => {
@@ -167,16 +178,19 @@ impl<'a> Runner<'a> {
                 let files = test_files(project, "tests/wasm")?;
                 // Drawing makes much short-lived garbage. These sizes cannot be set after the start.
                 let heap = ["--min-semi-space-size=64", "--max-semi-space-size=64"];
-                cmd!(shell, "node {heap...} --import ./tests/v8-flags.mjs --test {files...}")
-                    .envs([self.tier.variable()])
+                cmd!(shell, "node {heap...} --import ./tests/v8-flags.mjs --test {REPORTER}")
+                    .args(files)
+                    .envs([self.settings.tier.variable()])
                     .run()?;
             }
             Step::Oxlint => linters::oxlint(project)?,
             Step::Ruff => linters::ruff(project)?,
-            Step::Browser if self.tier == Tier::Short => {
+            Step::Browser if self.settings.tier == Tier::Short => {
                 match setup::find_or_fetch_chromium(project)? {
                     Some(chromium) => self.browser(&chromium)?,
-                    None => return skip_browser(project, std::env::var("CI").ok().as_deref()),
+                    None => {
+                        print!("{}", skip_browser(project, std::env::var("CI").ok().as_deref())?)
+                    }
                 }
             }
             Step::Browser => self.browser(&setup::chromium(project)?)?,
@@ -185,7 +199,7 @@ impl<'a> Runner<'a> {
             Step::Manual => self.manual()?,
             Step::Docs => self.docs()?,
         }
-        Ok(Ending::Passed)
+        Ok(())
     }
 
     fn browser(&self, chromium: &Path) -> Result<()> {
@@ -194,12 +208,12 @@ impl<'a> Runner<'a> {
         // A test waits for much of its time, so there are two more than there are cores.
         let cores = std::thread::available_parallelism().map_or(2, usize::from);
         let concurrency = format!("--test-concurrency={}", cores.min(4) + 2);
-        let command =
-            cmd!(project.shell, "node --test {concurrency}").env("CHROMIUM_PATH", chromium);
-        if self.files.is_empty() {
+        let command = cmd!(project.shell, "node --test {REPORTER} {concurrency}")
+            .env("CHROMIUM_PATH", chromium);
+        if self.settings.files.is_empty() {
             return self.test_shipped_files(command, "tests/browser");
         }
-        let files = self.files.iter().map(|name| format!("tests/browser/{name}.test.mjs"));
+        let files = self.settings.files.iter().map(|name| format!("tests/browser/{name}.test.mjs"));
         for file in files.clone() {
             ensure!(project.shell.path_exists(&file), "there is no {file}");
         }
@@ -217,8 +231,8 @@ impl<'a> Runner<'a> {
     fn manual(&self) -> Result<()> {
         let project = self.project;
         setup::npm_packages(project)?;
-        let mut command = cmd!(project.shell, "node --test --test-concurrency=3");
-        if self.tier != Tier::Short {
+        let mut command = cmd!(project.shell, "node --test {REPORTER} --test-concurrency=3");
+        if self.settings.tier != Tier::Short {
             command = command.env("CHROMIUM_PATH", setup::chromium(project)?);
         }
         self.test_shipped_files(command, "tests/manual")
@@ -227,11 +241,11 @@ impl<'a> Runner<'a> {
     /// Completes a command `node --test`, and runs it on the binary and pkg/ as they ship.
     fn test_shipped_files(&self, command: Cmd<'_>, folder: &str) -> Result<()> {
         let mut command = command
-            .args(node::selection(self.project, folder, self.tier)?)
+            .args(node::selection(self.project, folder, self.settings.tier)?)
             .env("PLAYGROUND_SHIPPED", "1")
             .env("PLAYGROUND_BINARY", self.binary()?);
         // The site needs mdBook, which can take minutes to install.
-        if self.tier != Tier::Short {
+        if self.settings.tier != Tier::Short {
             command = command.env("PLAYGROUND_DIST", self.site()?);
         }
         Ok(command.run()?)
@@ -246,7 +260,7 @@ impl<'a> Runner<'a> {
         let home = project.target.join("docs");
         let package = npm::folder(project, Some(dist::TEST_ADDRESS))?;
         cmd!(shell, "node xtask/examples.mjs {home} {package}").run()?;
-        cmd!(shell, "node --test {files...}")
+        cmd!(shell, "node --test {REPORTER} {files...}")
             .env("PLAYGROUND_DIST", self.site()?)
             .env("PLAYGROUND_EXAMPLES", home.join("examples"))
             .env("CHROMIUM_PATH", chromium)
@@ -254,57 +268,49 @@ impl<'a> Runner<'a> {
         Ok(())
     }
 
-    /// A copy of the playground's binary, built once for all steps.
-    fn binary(&self) -> Result<&Path> {
-        once(&self.binary, || {
-            native::build_binary(self.project)?;
-            let copy = self.project.binary("xtask");
-            self.project.shell.create_dir(self.project.target.join("xtask"))?;
-            self.project.shell.copy_file(self.project.binary("debug"), &copy)?;
-            Ok(copy)
-        })
+    /// A copy of the playground's binary, which no other build replaces.
+    fn binary(&self) -> Result<PathBuf> {
+        native::build_binary(self.project)?;
+        let copy = self.project.binary("xtask");
+        self.project.shell.copy_file(self.project.binary("debug"), &copy)?;
+        Ok(copy)
     }
 
-    /// The site made of pkg/, written once for all steps.
-    fn site(&self) -> Result<&Path> {
-        once(&self.site, || {
+    /// The site made of pkg/.
+    fn site(&self) -> Result<PathBuf> {
+        if !self.settings.has_site {
             dist::write_for_tests(self.project, &self.project.root.join("pkg"))?;
-            Ok(dist::test_folder(self.project))
-        })
+        }
+        Ok(dist::test_folder(self.project))
     }
 }
 
-fn once(cell: &OnceCell<PathBuf>, make: impl FnOnce() -> Result<PathBuf>) -> Result<&Path> {
-    if let Some(path) = cell.get() {
-        return Ok(path);
+/// The log of the short tier's browser step on a machine without a browser. `ci` is the variable `CI`.
+fn skip_browser(project: &Project, ci: Option<&str>) -> Result<String> {
+    let reason = setup::NO_CHROMIUM.replace('\n', " ");
+    ensure!(!matches!(ci, Some("true" | "1")), "{reason}\nWith CI=true, this is a failure.");
+    let tests = node::short_tests(project, "tests/browser")?;
+    let mut log = String::new();
+    for (file, title) in &tests {
+        log += &format!("{SKIPPED}{}: {title}\n", file.display());
     }
-    let path = make()?;
-    Ok(cell.get_or_init(|| path))
-}
-
-/// Ends the short tier's browser step on a machine without a browser. `ci` is the value of the variable `CI`.
-fn skip_browser(project: &Project, ci: Option<&str>) -> Result<Ending> {
-    let mut explanation = "These tests were skipped:\n".to_owned();
-    for (file, title) in node::short_tests(project, "tests/browser")? {
-        explanation += &format!("  {}: {title}\n", file.display());
-    }
-    explanation += setup::NO_CHROMIUM;
-    ensure!(
-        !matches!(ci, Some("true" | "1")),
-        "{explanation}\nWith CI=true, this skip is a failure."
-    );
-    Ok(Ending::Skipped(explanation))
+    let counts = Counts { skipped: tests.len(), ..Counts::default() };
+    Ok(format!("{log}{SKIPPED}{reason}\n{}\n", counts.result_line()))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::test::outcome::Outcome;
 
     #[test]
     fn a_missing_browser_is_an_explained_skip_and_fails_in_ci() {
         let project = Project::open().unwrap();
         for ci in [None, Some("false")] {
-            let Ok(Ending::Skipped(text)) = skip_browser(&project, ci) else { panic!("{ci:?}") };
+            let outcome = Outcome::read(Step::Browser, true, &skip_browser(&project, ci).unwrap());
+            assert_eq!(outcome.verdict(), "SKIPPED");
+            assert!(outcome.counts.skipped > 20);
+            let text = outcome.skips.concat();
             assert!(
                 text.contains("end-to-end.test.mjs: a newcomer") && text.contains("CHROMIUM_PATH")
             );

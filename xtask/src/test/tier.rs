@@ -1,7 +1,7 @@
 //! The tiers of tests. Each test chooses its own where it is defined: see docs/building.md.
 
 /// The tests to run.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, clap::ValueEnum)]
 pub enum Tier {
     /// No large test, and a sample of repeated cases.
     Short,

@@ -1,8 +1,32 @@
 //! How long the steps of a test run take.
 
+use anyhow::{Context, Result};
 use serde_json::{Value, json};
 use std::fmt;
 use std::time::Instant;
+
+/// The prefixes of the lines in a step's log that begin a part, and that record a timing.
+const BEGUN: &str = "xtask begins: ";
+const TIMED: &str = "xtask timing: ";
+
+/// Runs a part of a step, and logs its beginning and its timing.
+pub fn part<T>(name: &str, work: impl FnOnce() -> Result<T>) -> Result<T> {
+    println!("\n{BEGUN}{name}");
+    let (result, timing) = Timing::of(name, work);
+    timing.log();
+    result.with_context(|| format!("{name} failed"))
+}
+
+/// The names of the parts that a log has begun.
+pub fn begun(log: &str) -> impl Iterator<Item = &str> {
+    log.split_inclusive('\n').filter_map(|line| line.strip_prefix(BEGUN)?.strip_suffix('\n'))
+}
+
+/// The output of the last part in a log.
+pub fn last_part(log: &str) -> impl Iterator<Item = &str> {
+    let lines = log[log.rfind(BEGUN).unwrap_or(0)..].lines();
+    lines.filter(|line| !line.starts_with(BEGUN) && !line.starts_with(TIMED))
+}
 
 /// The duration of a step or of a part of one, in seconds.
 pub struct Timing {
@@ -22,13 +46,14 @@ impl Timing {
         (result, Timing { name: name.to_owned(), wall: start.elapsed().as_secs_f64(), processor })
     }
 
-    /// For the process that started this one.
-    pub fn to_json(&self) -> Value {
-        json!([self.name, self.wall, self.processor])
+    /// Prints a line for the process that started this one.
+    pub fn log(&self) {
+        println!("\n{TIMED}{}", json!([self.name, self.wall, self.processor]));
     }
 
-    /// Reads what `to_json` wrote.
-    pub fn from_json(value: &Value) -> Option<Timing> {
+    /// Reads a line that `log` printed.
+    pub fn read(line: &str) -> Option<Timing> {
+        let value: Value = serde_json::from_str(line.strip_prefix(TIMED)?).ok()?;
         let name = value[0].as_str()?.to_owned();
         Some(Timing { name, wall: value[1].as_f64()?, processor: value[2].as_f64() })
     }

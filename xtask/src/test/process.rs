@@ -1,55 +1,59 @@
-//! Steps that run in a second process, on the processor time that the others leave.
+//! A step in its own process, so that the output of all its commands goes to one log.
 
-use anyhow::{Context, Result, anyhow};
-use serde_json::Value;
+use anyhow::{Context, Result};
 use std::fs::{self, File};
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
+use std::time::Duration;
 
-use super::step::Ending;
-use super::tier::Tier;
-use super::timing::Timing;
-use crate::project::Project;
+use super::outcome::Outcome;
+use super::step::{Runner, Step};
+use super::timing;
 
-/// A running `cargo xtask test --only STEP`.
-pub struct Background {
+const PROGRESS_INTERVAL: Duration = Duration::from_millis(200);
+
+/// A running `cargo xtask test-step`.
+pub struct StepProcess {
+    step: Step,
     process: Child,
     /// A file, since a pipe that nobody reads would stop the process.
     log: PathBuf,
-    timings: PathBuf,
 }
 
-impl Background {
-    /// Starts the step of this name, at the lowest priority.
-    pub fn start(project: &Project, step: &str, tier: Tier) -> Result<Self> {
-        let folder = project.shell.create_dir(project.target.join("xtask"))?;
-        let [log, timings] = ["log", "json"].map(|ending| folder.join(format!("{step}.{ending}")));
-        project.shell.remove_path(&timings)?;
+impl StepProcess {
+    /// Starts a step at normal priority: at a lower one it would starve on a busy machine.
+    pub fn start(runner: &Runner<'_>, xtask: &Path, step: Step) -> Result<Self> {
+        let folder = runner.project.shell.create_dir(runner.project.target.join("xtask"))?;
+        let log = folder.join(format!("{}.log", step.name()));
         let file = File::create(&log)?;
-        let xtask = std::env::current_exe()?;
-        let mut command = Command::new(if cfg!(unix) { "nice".as_ref() } else { xtask.as_path() });
-        if cfg!(unix) {
-            command.args(["-n", "19"]).arg(&xtask);
-        }
-        command.args(["test", "--only", step, "--timings"]).arg(&timings);
-        command.args((tier == Tier::Short).then_some("--quick"));
+        let mut command = Command::new(xtask);
+        command.args(["test-step", &step.name()]).args(runner.settings.arguments());
+        // The log is parsed.
+        command.env("CARGO_TERM_COLOR", "never");
         command.stdin(Stdio::null()).stdout(file.try_clone()?).stderr(file);
         let process = command.spawn().context("xtask could not start itself")?;
-        Ok(Background { process, log, timings })
+        Ok(StepProcess { step, process, log })
     }
 
-    /// Waits for the step. Its output is the error if it failed; its timings are as it measured them.
-    pub fn wait(mut self) -> Result<(Result<Ending>, Vec<Timing>)> {
-        let has_passed = self.process.wait()?.success();
-        let log = String::from_utf8_lossy(&fs::read(&self.log)?).into_owned();
-        let timings = fs::read(&self.timings).with_context(|| log.clone())?;
-        let timings: Vec<Value> = serde_json::from_slice(&timings)?;
-        let result = if has_passed { Ok(Ending::Passed) } else { Err(anyhow!(log)) };
-        Ok((result, timings.iter().filter_map(Timing::from_json).collect()))
+    /// Waits for the step, and prints the name of each part as it begins.
+    pub fn wait(mut self) -> Result<Outcome> {
+        let mut printed = 0;
+        loop {
+            let status = self.process.try_wait()?;
+            let text = String::from_utf8_lossy(&fs::read(&self.log)?).into_owned();
+            for part in timing::begun(&text).skip(printed) {
+                println!("   {part}");
+                printed += 1;
+            }
+            if let Some(status) = status {
+                return Ok(Outcome::read(self.step, status.success(), &text));
+            }
+            std::thread::sleep(PROGRESS_INTERVAL);
+        }
     }
 }
 
-impl Drop for Background {
+impl Drop for StepProcess {
     fn drop(&mut self) {
         if matches!(self.process.try_wait(), Ok(None)) {
             stop_tree(&mut self.process);
@@ -91,7 +95,7 @@ mod tests {
             return eprintln!("skipped: there is no ps");
         }
         let mut step = Command::new("sh");
-        step.args(["-c", "(sleep 20 & echo started; wait; echo survived) & wait"])
+        step.args(["-c", "(sleep 300 & echo started; wait; echo survived) & wait"])
             .stdout(Stdio::piped());
         let mut step = step.spawn().unwrap();
         let mut output = BufReader::new(step.stdout.take().unwrap());
