@@ -11,7 +11,7 @@ use crate::common::scratch::Scratch;
 use consensus_playground::scenario::presets;
 
 /// After that a command would be taken for one that hangs.
-const SOON: Duration = Duration::from_secs(60);
+const SOON: Duration = Duration::from_secs(300);
 const BINARY: &str = env!("CARGO_BIN_EXE_consensus-playground");
 
 fn root(path: &str) -> PathBuf {

@@ -122,8 +122,13 @@ fn an_endless_search_does_not_keep_the_next_answer_from_its_verdict() {
         "endless.py",
         answered(&format!("{RIGHT}\n    broadcast(Rumour())")).as_bytes(),
     );
-    let arguments = ["check", "--task", teacher.path(), "--time-limit", "1", endless.path(), "-"];
-    let told = ends(1, &arguments, Some(&answered("my.told = 1")));
+    let options = ["check", "--task", teacher.path(), "--time-limit", "1"];
+    let arguments = [&options[..], &[endless.path(), endless.path(), "-"]].concat();
+    // This answer fails without a search, which a busy machine might not finish in a second.
+    let changed = answered(RIGHT).replace("<= 1", "<= 2");
+    let begun = std::time::Instant::now();
+    let told = ends(1, &arguments, Some(&changed));
+    assert!(begun.elapsed().as_secs() >= 2, "each answer has its own time");
     assert!(told.contains("inconclusive: the limit of 1 s was reached"), "{told}");
-    assert!(told.ends_with("2 answers: 0 passed, 1 failed, 1 inconclusive.\n"), "{told}");
+    assert!(told.ends_with("3 answers: 0 passed, 1 failed, 2 inconclusive.\n"), "{told}");
 }

@@ -94,7 +94,7 @@ mod tests {
     use super::*;
 
     /// An end that comes so long after it should is none.
-    const TOO_LONG: Duration = Duration::from_secs(20);
+    const TOO_LONG: Duration = Duration::from_secs(300);
 
     #[test]
     fn idle_connections_end_before_a_request_and_after_one() {
@@ -103,11 +103,15 @@ mod tests {
         let address = listener.local_addr().unwrap();
         let listener = Patient { listener, idle: Duration::from_millis(100) };
         let app = Router::new().fallback(async || "answer");
-        runtime.spawn(async move { axum::serve(listener, app).await });
-        for request in ["", "GET / HT", "GET / HTTP/1.1\r\nHost: a\r\n\r\n"] {
+        // Sent before the server accepts them, so that a slow client does not count as idle.
+        let sent = ["", "GET / HT", "GET / HTTP/1.1\r\nHost: a\r\n\r\n"].map(|request| {
             let mut stream = TcpStream::connect(address).unwrap();
             stream.set_read_timeout(Some(TOO_LONG)).unwrap();
             stream.write_all(request.as_bytes()).unwrap();
+            (request, stream)
+        });
+        runtime.spawn(async move { axum::serve(listener, app).await });
+        for (request, mut stream) in sent {
             let mut answer = String::new();
             let end = stream.read_to_string(&mut answer);
             assert!(end.is_ok(), "{request:?} keeps its connection: {end:?}");

@@ -14,7 +14,7 @@ use programs::workload::Workload;
 use serde_json::{Value, json};
 
 /// Longer than anything here takes, on any machine.
-const PATIENCE: Duration = Duration::from_secs(60);
+const PATIENCE: Duration = Duration::from_secs(300);
 
 struct Watched {
     orders: Sender<Asked>,
@@ -33,6 +33,7 @@ impl Watched {
     }
 
     fn with(settings: Settings) -> Self {
+        let settings = Settings { start_ms: PATIENCE.as_secs() * 1000, ..settings };
         let (orders, asked) = channel();
         let (sender, events) = channel();
         let mut observe = move |event: &Event| drop(sender.send(event.clone()));

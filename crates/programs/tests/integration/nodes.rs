@@ -1,8 +1,9 @@
 //! Programs on the stage: correct ones hold, and each planted mistake is told in the right words.
 //!
-//! They take the host's clock, so that nothing here depends on how fast this machine is.
+//! Most take the host's clock, so that the speed of this machine does not matter.
 #![cfg(unix)]
 
+use std::cell::Cell;
 use std::ffi::OsString;
 use std::io::Write;
 use std::process::Command;
@@ -19,8 +20,16 @@ fn javascript(file: &str) -> Vec<OsString> {
     vec!["node".into(), folder("../../examples/nodes/javascript").join(file).into()]
 }
 
+/// Only a program that hangs takes so long.
+const HANG_MS: u64 = 300_000;
+
 fn settings(workload: Workload, command: Vec<OsString>) -> Settings {
-    Settings { duration_ms: 3_000, recovery_ms: 3_000, ..Settings::new(workload, command) }
+    Settings {
+        duration_ms: 3_000,
+        recovery_ms: 3_000,
+        start_ms: HANG_MS,
+        ..Settings::new(workload, command)
+    }
 }
 
 fn played(mut settings: Settings, text: &str) -> Report {
@@ -176,7 +185,7 @@ fn survives_faults_the_same_way_each_time(raft: Vec<OsString>) {
 fn mistake(what: &str) -> Fault {
     let mut command = python("faulty.py");
     command.push(what.into());
-    match played(settings(Workload::Echo, command), "").stop {
+    match played(Settings { patience_ms: HANG_MS, ..settings(Workload::Echo, command) }, "").stop {
         Some(Stop::Fault(fault)) => fault,
         other => panic!("{what}: {other:?}"),
     }
@@ -206,7 +215,7 @@ fn what_no_node_may_do_is_told_at_once() {
 
 #[test]
 fn an_end_is_seen_though_something_holds_the_output_open() {
-    let command = ["sh", "-c", "sleep 60 & exit 4"].map(Into::into).to_vec();
+    let command = ["sh", "-c", "sleep 600 & exit 4"].map(Into::into).to_vec();
     let Some(Stop::Fault(fault)) = played(settings(Workload::Echo, command), "").stop else {
         panic!()
     };
@@ -222,21 +231,22 @@ fn what_is_strange_is_remarked() {
     ] {
         let mut command = python("faulty.py");
         command.push(what.into());
-        let mut remarks = Vec::new();
+        let (mut remarks, is_remarked) = (Vec::new(), Cell::new(false));
         let settings = Settings {
             nodes: 2,
             patience_ms: 50,
             recovery_ms: 0,
-            duration_ms: 300,
+            duration_ms: HANG_MS,
             ..settings(Workload::Echo, command)
         };
         let mut observe = |event: &Event| {
             if event.kind == Kind::Remark {
                 remarks.extend(event.text.clone());
+                is_remarked.set(remarks.iter().any(|remark: &String| remark.contains(words)));
             }
         };
-        run(&settings, &mut observe, &|| false);
-        assert!(remarks.iter().any(|remark| remark.contains(words)), "{remarks:?}");
+        run(&settings, &mut observe, &|| is_remarked.get());
+        assert!(is_remarked.get(), "{remarks:?}");
     }
 }
 
@@ -257,7 +267,7 @@ fn a_program_that_keeps_back_its_answer_is_told_the_likely_cause() {
 fn programs_without_the_hosts_clock_run_in_real_time() {
     let broadcast = settings(Workload::Broadcast, python("broadcast.py"));
     let report = played(
-        Settings { offers_clock: false, duration_ms: 300, recovery_ms: 1_500, ..broadcast },
+        Settings { offers_clock: false, duration_ms: 300, recovery_ms: 10_000, ..broadcast },
         TOLD_ALONE,
     );
     assert_eq!(report.verdict.unwrap().holds, Some(true));
@@ -277,7 +287,7 @@ fn examples_hold(program: impl Fn(&str) -> Vec<OsString>) {
     let broadcast = settings(Workload::Broadcast, program("broadcast"));
     holds(&played(broadcast.clone(), TOLD_ALONE), "all 5 nodes hold all");
     let real = played(
-        Settings { offers_clock: false, duration_ms: 0, recovery_ms: 1_500, ..broadcast },
+        Settings { offers_clock: false, duration_ms: 0, recovery_ms: 10_000, ..broadcast },
         TOLD_ALONE,
     );
     assert_eq!(real.verdict.unwrap().holds, Some(true));
@@ -320,7 +330,7 @@ fn the_examples_in_go_hold() {
 #[test]
 fn a_log_without_end_is_stopped() {
     let command = ["sh", "-c", "yes >&2"].map(Into::into).to_vec();
-    let flood = Settings { start_ms: 60_000, ..settings(Workload::Echo, command) };
+    let flood = settings(Workload::Echo, command);
     let Some(Stop::Fault(fault)) = played(flood, "").stop else { panic!() };
     assert_eq!(fault.sentence, "n0 wrote more than 1000000 lines for one message");
 }

@@ -9,7 +9,7 @@ init, greeted = None, set()
 
 def say(dest, **body):
     line = json.dumps({"src": init["dest"], "dest": dest, "body": body})
-    print(line, end="" if what == "no-newline" else "\n", flush=True)
+    print(line, flush=True)
 
 
 def reply(request, **fields):

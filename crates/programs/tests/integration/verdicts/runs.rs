@@ -1,13 +1,15 @@
 //! Whole runs of `nodes`, and their recordings.
 
 use std::collections::BTreeMap;
+use std::process::Command;
 
 use programs::command::Ending::{Failed, Held, Undecided};
 use programs::host::{Stop, run};
 use programs::settings::Settings;
+use programs::trace::{Event, Kind};
 use programs::workload::Workload;
 
-use super::{ends, objects, python, recorded};
+use super::{ends, objects, recorded};
 
 /// A command line for a program of `cases.py`.
 fn case(options: &str, name: &str) -> String {
@@ -154,14 +156,20 @@ fn nodes_start_together_and_talk_before_they_are_ready() {
 fn a_start_that_fails_is_told_with_its_likely_cause() {
     ends(Failed, "nodes -w echo -- plain.py strict", "pass --real-time");
     ends(Failed, "nodes -w echo -- plain.py refuses", "n0 refused `init`");
-    let command = [python::program("plain.py"), vec!["no-newline".into()]].concat();
-    // On a busy machine the program may take longer to write its line.
-    let is_told = [300, 3_000, 20_000].into_iter().any(|start_ms| {
-        let settings = Settings { start_ms, ..Settings::new(Workload::Echo, command.clone()) };
-        let stop = run(&settings, &mut |_| {}, &|| false).stop;
-        matches!(stop, Some(Stop::Fault(fault)) if fault.sentence.contains("last line has no end"))
-    });
-    assert!(is_told);
+    let folder = tempfile::tempdir().unwrap();
+    let pipe = folder.path().join("written");
+    assert!(Command::new("mkfifo").arg(&pipe).status().unwrap().success());
+    let script = r#"printf '{"body":{"type":"init_ok"}}'; : > "$0"; while read line; do :; done"#;
+    let command = vec!["sh".into(), "-c".into(), script.into(), pipe.clone().into()];
+    // The host's time for `init` begins only when the program has written its line.
+    let mut observe = |event: &Event| {
+        if event.kind == Kind::Start {
+            std::fs::read(&pipe).unwrap();
+        }
+    };
+    let settings = Settings { start_ms: 2_000, ..Settings::new(Workload::Echo, command) };
+    let Some(Stop::Fault(fault)) = run(&settings, &mut observe, &|| false).stop else { panic!() };
+    assert!(fault.sentence.contains("last line has no end"), "{fault:?}");
 }
 
 #[test]
