@@ -280,6 +280,7 @@ test("a frame asks for all that it needs before its own script runs, and its fir
     (name) => document.querySelector(name).state && !document.querySelector("#first"),
     ELEMENT,
   );
+  await idle(page);
   const later = [...fetched].filter((path) => !ahead.has(path) && !/words|messages|zh|build\.txt/.test(path));
   assert.deepEqual(later, [], "asked for only by what came before");
   await idle(page);

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { idle } from "./idle.mjs";
-import { openScenario, pause, state } from "./internals.mjs";
+import { holdPlayback, openScenario, pause, state } from "./internals.mjs";
 import { browser, hold, open, plays, server, useBrowser, plainPath } from "./lib.mjs";
 
 useBrowser();
@@ -158,9 +158,10 @@ test("what was asked for in one run does not open in another", async () => {
 
 test("where it cannot be had the page says so, goes on, and asks again", async () => {
   let isOff = true;
-  const { page, complaints, close } = await start("", {}, (context) =>
-    context.route("**/overlays.*.js", (route) => (isOff ? route.abort() : route.continue())),
-  );
+  const { page, complaints, close } = await start("", {}, async (context) => {
+    await context.addInitScript(holdPlayback);
+    await context.route("**/overlays.*.js", (route) => (isOff ? route.abort() : route.continue()));
+  });
   const toast = page.locator("#toasts .toast.bad");
   await page.locator("#header [aria-haspopup=dialog]").last().click();
   await toast.waitFor();
@@ -176,14 +177,10 @@ test("where it cannot be had the page says so, goes on, and asks again", async (
   assert.equal((await state(page)).index, before.index + 1);
 
   // A message that was clicked held the run up; it goes on.
-  await page.evaluate(() => {
-    probe.play();
-    probe.setSpeed(0.25);
-  });
-  // It flies on while the hand comes down, and may be missed.
-  const isHit = () => page.evaluate(() => probe.selection?.type === "message");
-  do await clickMessage(page);
-  while (!(await isHit()));
+  await page.evaluate(() => probe.play());
+  await idle(page);
+  await clickMessage(page);
+  assert.equal(await page.evaluate(() => probe.selection?.type), "message");
   await plays(page);
   await idle(page);
   assert.equal(await page.locator(".pop").count(), 0);
