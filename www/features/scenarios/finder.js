@@ -7,6 +7,7 @@ import { likeness, piecesOf, wordsOf } from "./likeness.js";
 /** @typedef {import("../../core/search-terms.js").Terms} Terms */
 /** How much another word is like one of the query. @typedef {(word: string) => number} Like */
 /** @typedef {{words: string[], shown: string[], weight: number}} Phrase */
+/** The entries that have each word, with its weight there. @typedef {Map<string, Map<Entry, number>>} Vocabulary */
 
 /** The weight of a word, by the place that it stands in. */
 const PLACES = { subject: 7, title: 6, id: 5, term: 4, about: 2, family: 1 };
@@ -28,17 +29,17 @@ const LESSON = 0.8;
  */
 export function finder(entries, table) {
   const phrases = phrasesOf(entries, table);
-  const known = entries.map((entry) => ({ entry, weights: weightsOf(entry, table) }));
-  const vocabulary = new Set(known.flatMap(({ weights }) => [...weights.keys()]));
-  const text = [...vocabulary].join(" ");
+  const vocabulary = vocabularyOf(entries, table);
+  const text = [...vocabulary.keys()].join(" ");
   return (query) => {
     if (query.trim() === "") return entries;
     const said = wordsOf(query).flatMap((word) => piecesOf(word, text));
     const likes = said.map((word) => likenessTo(word, !vocabulary.has(word)));
     const named = namedBy(likes, phrases);
     const name = `/${query.trim().toLowerCase().replaceAll(" ", "-")}`;
-    const scored = known.map(({ entry, weights }) => {
-      const worths = likes.map((like) => worthOf(weights, like));
+    const byWord = likes.map((like) => worthsOf(vocabulary, like));
+    const scored = entries.map((entry) => {
+      const worths = byWord.map((all) => all.get(entry) ?? 0);
       const called = entry.kind === "run" && entry.id.endsWith(name) ? CALLED : 0;
       const worth = (named.get(entry.id) ?? 0) + sum(worths) * (entry.kind === "lesson" ? LESSON : 1) + called;
       return { entry, worth, met: worths.filter((one) => one > 0).length };
@@ -151,13 +152,28 @@ function weightsOf({ id, scenario, subject: subjectId, title, about }, { familie
   return weights;
 }
 
+/** @param {Entry[]} entries @param {Terms} table */
+function vocabularyOf(entries, table) {
+  /** @type {Vocabulary} */
+  const vocabulary = new Map();
+  for (const entry of entries)
+    for (const [word, weight] of weightsOf(entry, table))
+      vocabulary.set(word, (vocabulary.get(word) ?? new Map()).set(entry, weight));
+  return vocabulary;
+}
+
 /**
- * The worth of a query's word in an entry; 0 if it stands nowhere.
- * @param {Map<string, number>} weights
+ * The worth of a query's word in each entry that has a similar word.
+ * @param {Vocabulary} vocabulary
  * @param {Like} like
  */
-function worthOf(weights, like) {
-  let best = 0;
-  for (const [word, weight] of weights) best = Math.max(best, weight * like(word));
-  return best;
+function worthsOf(vocabulary, like) {
+  /** @type {Map<Entry, number>} */
+  const worths = new Map();
+  for (const [word, weights] of vocabulary) {
+    const factor = like(word);
+    if (factor === 0) continue;
+    for (const [entry, weight] of weights) worths.set(entry, Math.max(worths.get(entry) ?? 0, weight * factor));
+  }
+  return worths;
 }
