@@ -4,6 +4,9 @@
 //! code included. Its name has the checksum of those bytes, so an archive never changes. A short link's
 //! content is the protocol (one byte), that checksum (four bytes, lowest first) and a [delta](super::delta).
 //!
+//! Archives are made at a release. Until then a changed run has a longer delta, and a new subject's link is
+//! self-contained.
+//!
 //! The archive is chosen by the run's bytes, not by its history. So a run gets a short link however it was
 //! reached: through a lesson, a saved run, another link, or with another title.
 //!

@@ -1,4 +1,4 @@
-//! Checks the archives, and adds to them when shipped runs have changed.
+//! Checks the archives, and adds to them when a release is recorded.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -10,7 +10,6 @@ use crate::scenario::link::{DEFLATE_LEVEL, Link, content, decode, sealed};
 use crate::scenario::{DEPARTURE, presets, text};
 use crate::timeline::Timeline;
 
-const FREEZE: &str = "UPDATE_GOLDENS=1 cargo test --lib every_shipped_run_is_frozen";
 /// A line for each version ever frozen: the run's id, its archive, its content's checksum and its link.
 const LEDGER: &str = "tests/links/frozen.txt";
 /// The reader of a link downloads one whole archive; the writer, all archives of the subject.
@@ -39,9 +38,15 @@ fn save(name: &str, lines: &[String]) {
     fs::write(path(&format!("scenarios/frozen/{name}.json")), json).unwrap();
 }
 
-/// Writes an archive of these runs, enters them in the ledger, and returns the archive's name.
-fn freeze(runs: &[(&str, Vec<u8>)]) -> String {
-    let mut bytes: Vec<u8> = runs.iter().flat_map(|(_, content)| content).copied().collect();
+/// The bytes of an archive of these runs.
+fn archive_of(runs: &[(&str, Vec<u8>)]) -> Vec<u8> {
+    let first = &runs[0].1;
+    let mut bytes = first.clone();
+    // The runs begin with the same source code, which can be too long for deflate to see the repetition.
+    for (_, content) in &runs[1..] {
+        let shared = first.iter().zip(content).take_while(|(one, other)| one == other).count();
+        bytes.extend(&content[shared..]);
+    }
     // A run gains these texts as soon as the user changes it.
     bytes.extend(DEPARTURE.concat().bytes());
     for (link, blocks) in runs.iter().map(|(_, content)| content::read(content).unwrap()) {
@@ -49,6 +54,12 @@ fn freeze(runs: &[(&str, Vec<u8>)]) -> String {
             bytes.extend(start_block(&link.scenario).bytes());
         }
     }
+    bytes
+}
+
+/// Writes an archive of these runs, enters them in the ledger, and returns the archive's name.
+fn freeze(runs: &[(&str, Vec<u8>)]) -> String {
+    let bytes = archive_of(runs);
     let name = archive_name(bytes[0], crc32fast::hash(&bytes));
     let deflated = miniz_oxide::deflate::compress_to_vec(&bytes, DEFLATE_LEVEL);
     let ids = runs.iter().map(|(id, _)| (*id).to_owned());
@@ -61,8 +72,8 @@ fn freeze(runs: &[(&str, Vec<u8>)]) -> String {
     name
 }
 
-#[test]
-fn every_shipped_run_is_frozen() {
+/// Archives the runs that are new or changed since the last release, and rewrites the index.
+fn freeze_changed_runs() {
     let frozen = BTreeMap::from_iter(ledger().into_iter().map(|[_, name, sum, _]| (sum, name)));
     let (mut index, mut changed) = (BTreeSet::new(), BTreeMap::<_, Vec<_>>::new());
     for preset in presets::all() {
@@ -73,19 +84,25 @@ fn every_shipped_run_is_frozen() {
             None => changed.entry(key).or_default().push((preset.id, content)),
         }
     }
-    if std::env::var_os("UPDATE_GOLDENS").is_some() {
-        for (key, runs) in changed {
-            index.extend(
-                runs.chunks(RUNS_PER_ARCHIVE).map(|runs| format!("{key} {}", freeze(runs))),
-            );
-        }
-        return save(INDEX, &Vec::from_iter(index));
+    for (key, runs) in changed {
+        index.extend(runs.chunks(RUNS_PER_ARCHIVE).map(|runs| format!("{key} {}", freeze(runs))));
     }
-    let ids = Vec::from_iter(changed.values().flatten().map(|(id, _)| id));
-    assert!(ids.is_empty(), "{ids:?} have changed: run `{FREEZE}`");
-    assert_eq!(file(INDEX), Some(Vec::from_iter(index)), "run `{FREEZE}`");
+    save(INDEX, &Vec::from_iter(index));
 }
 
+#[test]
+fn an_archive_holds_its_source_once_and_gives_short_links() {
+    let source = format!("{}memory(needle = 0)\n", "# A long model.\n".repeat(2500));
+    let run = |id| (id, packed(&format!("protocol written\ntitle {id}\nprogram\n{source}")));
+    let runs = ["One", "Two", "Three"].map(run);
+    let bytes = archive_of(&runs);
+    assert_eq!(bytes.windows(6).filter(|word| word == b"needle").count(), 1);
+    for (id, content) in &runs {
+        assert!(delta_link(content, &bytes).len() < 60, "{id}");
+    }
+}
+
+/// With `FREEZE=1`, archives the changed runs afterwards.
 #[test]
 fn every_version_that_a_link_can_name_is_kept() {
     let mut names = BTreeSet::from([INDEX.to_owned()]);
@@ -96,6 +113,12 @@ fn every_version_that_a_link_can_name_is_kept() {
     let files = presets::folder().get_dir("frozen").unwrap().files();
     let stems = files.map(|file| file.path().file_stem().unwrap().to_string_lossy().into_owned());
     assert_eq!(names, stems.collect(), "{LEDGER} names every archive");
+    for line in file(INDEX).unwrap() {
+        assert!(names.contains(line.split_once(' ').unwrap().1), "the index names {line}");
+    }
+    if std::env::var_os("FREEZE").is_some_and(|value| value == "1") {
+        freeze_changed_runs();
+    }
 }
 
 #[test]
@@ -108,12 +131,13 @@ fn every_frozen_version_replays() {
 
 #[test]
 fn an_edited_run_with_edited_source_is_short_and_loses_nothing() {
-    let shipped = presets::find("written/pbft-normal-case").unwrap().text;
-    let scenario = text::parse(shipped).unwrap();
-    let source =
-        scenario.config.definition.unwrap().source().replacen("\ndef ", "\n# 我的\ndef ", 3);
-    let steps = shipped.replace("protocol written pbft-log", "protocol written");
-    let content = packed(&format!("{}program\n{source}", steps.replace("\ntitle ", "\ntitle My ")));
+    // The archived version, since the run may have changed after the last release.
+    let [.., link] =
+        ledger().into_iter().rfind(|[id, ..]| id == "written/pbft-normal-case").unwrap();
+    let archived = text::print(&decode(&link).unwrap().scenario);
+    let edited =
+        archived.replacen("\ndef ", "\n# 我的\ndef ", 3).replace("\ntitle ", "\ntitle My ");
+    let content = packed(&edited);
     let whole = sealed(content.clone());
     let short = shorten(&whole).unwrap();
     assert!(whole.len() > 4000 && short.len() < 200, "{} and {short}", whole.len());
