@@ -6,7 +6,7 @@ use super::designs::{caveat, source};
 use crate::common::command::{complains, ends};
 use crate::common::scratch::Scratch;
 
-const STUBS: &str = include_str!("../../python/consensus_playground/__init__.pyi");
+const STUBS: &str = include_str!("../../crates/language/stubs/consensus_playground/__init__.pyi");
 
 /// The manual's `payment.py`.
 fn payment() -> &'static str {
