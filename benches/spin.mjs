@@ -74,6 +74,6 @@ function measureMemory(model) {
 /** @param {Model} model @param {number} size */
 function scenario({ name, header }, size) {
   const own = path(`spin/${name}.py`);
-  const file = existsSync(own) ? own : path(`../examples/protocols/designs/${name}.py`);
+  const file = existsSync(own) ? own : path(`../subjects/${name.replaceAll("_", "-")}/model.py`);
   return `protocol written\n${header} ${size}\nprogram\n${readFileSync(file, "utf8")}`;
 }

@@ -4,6 +4,8 @@
 
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod frozen;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod subjects;
 
 use std::cell::Cell;
 use std::sync::atomic::{AtomicU64, Ordering};

@@ -30,6 +30,8 @@ export function surroundings(gluePath) {
       .filter((path) => /\/(\w[\w.-]*\.(txt|json)|ORDER)$/.test(path)),
   );
   const built = ["scenarios.json", "lessons.json", "thumbnails.json", "programs/traces.js", "modules/LICENSES.txt"];
+  // The index has a checksum of every model.
+  built.push("subjects/index.json");
   const read = (/** @type {string} */ folder) => (/** @type {string} */ path) => [
     path,
     readFileSync(join(folder, path), "utf8"),

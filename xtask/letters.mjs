@@ -29,11 +29,20 @@ export const wordTables = () => files("words/zh", ".json");
 /** Everything that www/single-file/files.js can be asked for. */
 export function packedFiles() {
   // The page of people's own programs and `render` are not among them, and the built-in node module is inside its
-  // protocol's code.
-  const modules = files("pkg", ".wasm").filter((path) => !/^pkg\/(programs\/|modules\/|part_render)/.test(path));
+  // protocol's code. The page has its own interpreter, in pkg/subjects/.
+  const modules = files("pkg", ".wasm").filter(
+    (path) => !/^pkg\/(programs\/|modules\/|part_render|protocol_written)/.test(path),
+  );
   const packed = new Map(modules.map((path) => [path, readFileSync(join(root, path))]));
   const lists = ["words/terms.json", "pkg/scenarios.json", "pkg/lessons.json", "pkg/thumbnails.json"];
-  const others = [...files("course", ""), ...wordTables(), ...frozenRuns(), ...lists, LICENCES];
+  const others = [
+    ...files("course", ""),
+    ...wordTables(),
+    ...frozenRuns(),
+    ...files("pkg/subjects", ".json"),
+    ...lists,
+    LICENCES,
+  ];
   const texts = Object.fromEntries(others.map((path) => [path, readFileSync(join(root, path), "utf8")]));
   packed.set("texts.json", JSON.stringify({ ...scenarioTexts(), ...texts }));
   return packed;

@@ -14,8 +14,11 @@ export const isEmbedded = (path) => !/part_(explore|course|render)/.test(path);
  * @param {string} site where links lead; empty for none
  */
 export function forBundlers(folder, site) {
+  const fetched = readdirSync(`${folder}/subjects`).sort();
+  // A module of subjects/ takes the place of its self-contained namesake.
   const modules = readdirSync(folder)
     .filter((name) => name.endsWith(".wasm") && isEmbedded(name))
+    .map((name) => (fetched.includes(name) ? `subjects/${name}` : name))
     .sort();
   // A file for each protocol: bundlers would put hundreds of small ones into the script.
   /** @type {Map<string, Record<string, string>>} */
@@ -24,6 +27,10 @@ export function forBundlers(folder, site) {
     const [, protocol] = path.split("/");
     scenarios.set(protocol, { ...scenarios.get(protocol), [path]: text });
   }
+  const models = fetched
+    .filter((name) => name.endsWith(".json"))
+    .map((name) => [`pkg/subjects/${name}`, readFileSync(`${folder}/subjects/${name}`, "utf8")]);
+  scenarios.set("subjects", Object.fromEntries(models));
   // A comparison offers the subjects by their names.
   const terms = JSON.parse(readFileSync(new URL("../words/terms.json", import.meta.url), "utf8"));
   const subjects = JSON.stringify(terms, ["families", "subjects", "id", "protocol", "name", "en", "zh"]);

@@ -2,7 +2,7 @@
 
 use language::perhaps;
 
-use crate::protocols::written::{DESIGNS, EXAMPLES, UNLISTED};
+use crate::protocols::written::examples;
 use crate::protocols::{self, wasm};
 use crate::scenario::{Scenario, program, text};
 
@@ -14,9 +14,9 @@ pub fn protocol(name: &str) -> Option<Scenario> {
     if name == wasm::BUILT_IN {
         return text::parse(&format!("protocol {} {name}", wasm::ID)).ok();
     }
-    let (_, source) =
-        EXAMPLES.iter().chain(&DESIGNS).chain(UNLISTED).find(|(known, _)| *known == name)?;
-    program::read(source).ok()
+    // The page gets the examples' names with the interpreter.
+    protocols::find(protocols::WRITTEN)?.1.ready().ok()?;
+    program::read(examples::source(name)?).ok()
 }
 
 pub(super) fn no_such<'a>(

@@ -18,6 +18,7 @@ mod lanes;
 mod links;
 mod modules;
 mod opening;
+mod parts;
 mod play;
 mod render;
 mod sentence;
@@ -107,13 +108,6 @@ pub fn protocol_loaded(id: &str) {
     }
 }
 
-/// The parts of the module that are fetched when they are asked for, in the order of `PARTS` in
-/// xtask/src/pkg.rs.
-const PARTS: [&str; 19] = [
-    "more", "link", "judge", "explore", "course", "why", "failures", "qr", "bands", "compare",
-    "lanes", "design", "code", "input", "sentence", "play", "steps", "sites", "render",
-];
-
 /// Tells that the code that judges histories is there from now on.
 #[wasm_bindgen(js_name = judgeLoaded)]
 pub fn judge_loaded() {
@@ -126,7 +120,7 @@ pub fn judge_loaded() {
 pub fn part_missing(part: u32) {
     let error = SessionError {
         kind: "part",
-        code: PARTS.get(part as usize).copied().unwrap_or_default().to_owned(),
+        code: parts::IDS.get(part as usize).copied().unwrap_or_default().to_owned(),
         message: "this part of the core has not been fetched".to_owned(),
         line: None,
         column: None,
@@ -183,6 +177,9 @@ fn thrown(mut error: SessionError) -> JsValue {
     }
     if let Some(names) = lazy_modules::frozen::take_missing() {
         (error.kind, error.code) = ("frozen", names);
+    }
+    if let Some(name) = lazy_modules::subjects::take_missing() {
+        (error.kind, error.code) = ("subject", name);
     }
     if let Some(reference) = lazy_modules::take_missing_file() {
         (error.kind, error.code) = ("module", reference);

@@ -77,7 +77,7 @@ test("a side takes settings, another protocol, a source and a module, and explai
   await says(page, "Dynamo’s clients wait");
   await form.getByLabel("Protocol").selectOption("paxos");
   await says(page, "Raft and Paxos have no request in common");
-  await form.locator("[type=file]").setInputFiles("examples/protocols/chain.py");
+  await form.locator("[type=file]").setInputFiles("subjects/chain/model.py");
   await says(page, "Chain replication answers");
   await form.locator("[type=file]").setInputFiles("pkg/modules/omnipaxos.wasm");
   await says(page, /omnipaxos/i);

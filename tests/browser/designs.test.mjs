@@ -170,7 +170,7 @@ test("the editor's check of each design that it offers gives the command line's 
       while (explorer.advance(10_000) === "running");
       return explorer;
     };
-    const file = `examples/protocols/designs/${id.replace("-", "_")}.py`;
+    const file = `subjects/${id}/model.py`;
     const native = JSON.parse(spawnSync(BINARY, ["explore", file, "--json"], { cwd: root }).stdout);
     const passed = search("");
     assert.deepEqual([passed.view().distinct, passed.report()], [native.distinct, native.report], id);

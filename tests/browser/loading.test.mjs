@@ -12,15 +12,22 @@ useBrowser();
 const CORE = "consensus_playground_bg.wasm";
 const PAGE = "main.js main.css";
 const FRAME = "first.js frame.css";
-const CHAIN = "protocol_written.wasm chain-head-to-tail.txt";
+const CHAIN = "protocol_written.wasm index.json chain.json";
+/** Its first line names the model, which is then fetched while the much larger modules are on their way. */
+const CHAIN_RUN = "chain-head-to-tail.txt";
 /** The files of each round after the HTML. A script stands for its chunks too. */
 const ROUNDS = {
   "landing page": [PAGE, `${CORE} protocol_raft.wasm who-leads.txt`],
   "Raft, embedded": [FRAME, `frame.js player.js ${CORE} protocol_raft.wasm figure-8.txt`, "rows.js lazy-parts.js"],
   "Raft, link": [PAGE, `${CORE} part_link.wasm`, "protocol_raft.wasm"],
   gallery: [PAGE, "first-gallery.js overlays.css terms.json thumbnails.json"],
-  "chain replication": [PAGE, `${CORE} ${CHAIN}`, "line.js lazy-parts.js"],
-  "chain replication, embedded": [FRAME, `frame.js player.js ${CORE} ${CHAIN}`, "line.js lazy-parts.js"],
+  "chain replication": [PAGE, CHAIN_RUN, `${CORE} ${CHAIN}`, "line.js lazy-parts.js"],
+  "chain replication, embedded": [
+    FRAME,
+    `frame.js player.js ${CHAIN_RUN}`,
+    `${CORE} ${CHAIN}`,
+    "line.js lazy-parts.js",
+  ],
   "raft-rs": [PAGE, "election-and-write.txt", `${CORE} protocol_wasm.wasm`, "rows.js"],
 };
 

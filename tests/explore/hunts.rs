@@ -141,7 +141,11 @@ fn the_table_has_every_rule_once() {
     let rules: BTreeSet<_> = (REGISTRY.iter().map(|entry| entry.sheet()).chain(shipped))
         .flat_map(|sheet| sheet.rules.iter().map(|rule| (sheet.id, rule.id)))
         .collect();
-    assert_eq!(distinct, rules);
+    let unmatched = Vec::from_iter(distinct.symmetric_difference(&rules));
+    assert!(
+        unmatched.is_empty(),
+        "expected a line of counterexamples.txt for each rule: {unmatched:?}"
+    );
 }
 
 #[test]

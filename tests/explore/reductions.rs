@@ -195,10 +195,11 @@ fn one_state_of_each_class_of_values_is_looked_at() {
 /// Each hunt that is small finds the same, after as many steps, with and without it.
 #[test]
 fn the_same_is_found_with_it_on_and_off() {
-    let table = include_str!("../../src/explore/request/known_counterexamples.txt")
-        .split("== larger")
-        .next()
-        .unwrap();
+    let tables = [
+        include_str!("../../src/explore/request/known_counterexamples.txt"),
+        include_str!("../../subjects/generated/counterexamples.txt"),
+    ];
+    let table = tables.map(|table| table.split("== larger").next().unwrap()).concat();
     let mut hunts = 0;
     for row in table.lines().filter(|line| !line.starts_with(['#', '='])) {
         let row: Vec<&str> = row.split(" | ").map(str::trim).collect();

@@ -3,10 +3,9 @@
 use consensus_playground::api::{Run, SearchResult};
 
 fn search(model: &str, header: &str) -> SearchResult {
-    let read = |folder| {
-        std::fs::read_to_string(format!("{}/{folder}/{model}.py", env!("CARGO_MANIFEST_DIR")))
-    };
-    let source = read("benches/spin").or_else(|_| read("examples/protocols/designs")).unwrap();
+    let read = |path| std::fs::read_to_string(format!("{}/{path}.py", env!("CARGO_MANIFEST_DIR")));
+    let shipped = |_| read(format!("subjects/{}/model", model.replace('_', "-")));
+    let source = read(format!("benches/spin/{model}")).or_else(shipped).unwrap();
     let run = Run::parse(&format!("protocol written\n{header}\nprogram\n{source}")).unwrap();
     run.explore().finish().unwrap()
 }

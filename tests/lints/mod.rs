@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 use consensus_playground::protocols::REGISTRY;
 
 const FOLDERS: [&str; 9] =
-    ["src", "crates", "modules", "npm", "xtask", "www", "tests", "benches", "examples/protocols"];
+    ["src", "crates", "modules", "npm", "xtask", "www", "tests", "benches", "subjects"];
 const FILE_LINES_MAX: usize = 600;
 const RUST_COLUMNS_MAX: usize = 110;
 

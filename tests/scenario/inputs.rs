@@ -26,6 +26,7 @@ fn the_files_of_the_repository_have_their_kind_with_and_without_a_name() {
         "course",
         "docs",
         "examples",
+        "subjects",
         "src",
         "crates",
         "www",

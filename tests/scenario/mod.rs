@@ -9,6 +9,7 @@ mod errors;
 mod expectations;
 mod faults;
 mod fuzz;
+mod golden;
 mod guarantees;
 mod inputs;
 mod links;

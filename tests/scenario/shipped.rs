@@ -1,12 +1,5 @@
-//! Every shipped scenario is a preset, a lesson and a regression test: it runs as it says, its
-//! transcript is a golden file, and text, link and export all give back the same run.
-//!
-//! `UPDATE_GOLDENS=1 cargo test --test integration scenario:: -- --include-ignored` rewrites `tests/golden`;
-//! read the difference before you commit it.
-
-use std::collections::{BTreeMap, BTreeSet};
-use std::fs;
-use std::path::{Path, PathBuf};
+//! Every shipped scenario is a preset, a lesson and a regression test: it runs as it says, and text, link and
+//! export all give back the same run.
 
 use consensus_playground::model::action::Action;
 use consensus_playground::scenario::link::{self, Link};
@@ -15,42 +8,6 @@ use consensus_playground::scenario::{Language, Scenario, Step, text, transcript}
 use consensus_playground::timeline::{BranchId, Moment, Timeline};
 
 const MAIN: BranchId = BranchId(0);
-const REWRITE: &str =
-    "UPDATE_GOLDENS=1 cargo test --test integration scenario:: -- --include-ignored";
-/// The length of the long runs; the test of the WebAssembly module plays as far.
-const LONG_RUN_ACTIONS: u32 = 5000;
-
-fn golden_folder() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/golden")
-}
-
-pub(super) fn rewrites() -> bool {
-    std::env::var_os("UPDATE_GOLDENS").is_some_and(|value| value == "1")
-}
-
-/// Compares with a golden file, or rewrites it; what is wrong, where something is.
-fn compare(name: &str, found: &str) -> Option<String> {
-    let path = golden_folder().join(name);
-    if rewrites() {
-        fs::create_dir_all(path.parent().unwrap()).unwrap();
-        fs::write(&path, found).unwrap();
-        return None;
-    }
-    let Ok(expected) = fs::read_to_string(&path) else {
-        return Some(format!("tests/golden/{name} is missing; write it with `{REWRITE}`"));
-    };
-    if expected == found {
-        return None;
-    }
-    let (old, new): (Vec<_>, Vec<_>) = (expected.lines().collect(), found.lines().collect());
-    let same = old.iter().zip(&new).take_while(|(old, new)| old == new).count();
-    Some(format!(
-        "tests/golden/{name}, line {}:\n  was  {}\n  is   {}\nIf it is meant: `{REWRITE}`",
-        same + 1,
-        old.get(same).unwrap_or(&"(the end)"),
-        new.get(same).unwrap_or(&"(the end)"),
-    ))
-}
 
 fn open(scenario: &Scenario) -> Timeline {
     Timeline::open(scenario.clone()).unwrap_or_else(|error| panic!("{}: {error}", scenario.name()))
@@ -61,7 +18,7 @@ fn actions(timeline: &Timeline, length: u64) -> Vec<Action> {
 }
 
 /// Calls `check` with every preset; a complaint of any fails the test, all are told.
-fn for_every_preset(check: impl Fn(&Preset, &Scenario) -> Result<(), String>) {
+pub(super) fn for_every_preset(check: impl Fn(&Preset, &Scenario) -> Result<(), String>) {
     let presets = presets::all();
     assert!(presets.len() >= 15, "the presets are embedded: {}", presets.len());
     let complaints: Vec<String> = presets
@@ -87,53 +44,6 @@ fn every_scenario_meets_its_expectations() {
         let report = transcript::report(scenario);
         ensure(report.failures.is_empty(), report.failures.join("; "))
     });
-}
-
-#[test]
-fn transcripts_are_as_they_were() {
-    for_every_preset(|preset, scenario| {
-        let found = transcript::report(scenario).lines.join("\n") + "\n";
-        compare(&format!("{}.txt", preset.id), &found).map_or(Ok(()), Err)
-    });
-}
-
-#[test]
-#[ignore = "large"]
-fn long_runs_end_as_they_did() {
-    let fingerprints: BTreeMap<&str, String> = presets::all()
-        .into_iter()
-        .map(|preset| {
-            let scenario = text::parse(preset.text).unwrap();
-            let fingerprint = transcript::play(&scenario, LONG_RUN_ACTIONS).unwrap();
-            (preset.id, format!("{fingerprint:016x}"))
-        })
-        .collect();
-    let found = serde_json::to_string_pretty(&fingerprints).unwrap() + "\n";
-    if let Some(why) = compare("long-runs.json", &found) {
-        panic!("{why}");
-    }
-}
-
-#[test]
-fn no_golden_file_is_without_its_scenario() {
-    let mut known: BTreeSet<PathBuf> =
-        presets::all().iter().map(|preset| PathBuf::from(format!("{}.txt", preset.id))).collect();
-    known.insert(PathBuf::from("long-runs.json"));
-    let mut folders = vec![golden_folder()];
-    let mut count = 0;
-    while let Some(folder) = folders.pop() {
-        for entry in fs::read_dir(&folder).unwrap() {
-            let path = entry.unwrap().path();
-            if path.is_dir() {
-                folders.push(path);
-                continue;
-            }
-            let name = path.strip_prefix(golden_folder()).unwrap().to_owned();
-            assert!(known.contains(&name), "no scenario has {}: delete it", path.display());
-            count += 1;
-        }
-    }
-    assert!(count > 1, "there is no golden file");
 }
 
 #[test]

@@ -7,7 +7,7 @@ import { flightsAt } from "../../www/drawing/flights.js";
 import { crossesRect, inflate } from "../../www/drawing/geometry.js";
 import { openText } from "../../xtask/picture.mjs";
 import { draw, faults, folder, textsOf, withRole } from "./drawn.mjs";
-import { randomBelow, subjects } from "./subjects.mjs";
+import { playOf, randomBelow, subjects } from "./subjects.mjs";
 import { IS_ALL } from "./tier.mjs";
 
 /** The stage above the moves. */
@@ -41,8 +41,8 @@ function unshown({ scene, context: { frame, figure, tiles, count } }) {
   ].filter(Boolean);
 }
 
-for (const [index, subject] of subjects.entries()) {
-  const id = subject.protocol === "written" ? `written/${subject.id}-play` : `${subject.id}/play`;
+for (const [index, subject] of subjects.filter(playOf).entries()) {
+  const id = playOf(subject);
   test(`${id} shows each step after random moves and a crash`, () => {
     const template = readFileSync(new URL(`${id}.txt`, folder), "utf8");
     const modes = [{ size: LAPTOP }, { size: PHONE }, { size: LAPTOP, nodes: 7 }];

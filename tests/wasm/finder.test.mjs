@@ -1,6 +1,6 @@
 // The gallery has every run under a subject with a picture, and people's own words find the runs that show them.
 import assert from "node:assert/strict";
-import { readFileSync, readdirSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { catalogueOf } from "../../www/features/scenarios/catalogue.js";
 import { finder } from "../../www/features/scenarios/finder.js";
@@ -15,19 +15,17 @@ const find = finder(entries, table);
 const ids = (asked) => find(asked).map(({ id }) => id);
 const runsOf = (...names) => scenarios.filter(({ subject }) => names.includes(subject)).map(({ id }) => id);
 
-test("all that the table names is there, and every run and built-in source has a subject", () => {
+test("all that the table names is there, and every run has a subject", () => {
   const known = new Set(entries.map(({ id }) => id));
   for (const { said, shown } of table.terms) assert.deepEqual([said, shown.filter((id) => !known.has(id))], [said, []]);
   const listed = subjects.map(({ protocol, id }) => `${protocol} ${id}`).sort();
   assert.deepEqual(listed, [...new Set(scenarios.map(({ protocol, subject }) => `${protocol} ${subject}`))].sort());
-  const sources = readdirSync(new URL("../../examples/protocols/", import.meta.url));
-  assert.equal(subjects.filter(({ nodes }) => nodes).length, sources.filter((name) => name.endsWith(".py")).length);
   for (const { name, about } of subjects) assert.ok(name.en.length <= 18 && /\p{Script=Han}/u.test(about.zh), name.en);
 });
 
 test("every subject's thumbnail is a step of one of its runs, without words and in the theme's colours", () => {
   const thumbnails = read("pkg/thumbnails.json");
-  assert.ok(JSON.stringify(thumbnails).length < 100_000);
+  assert.ok(JSON.stringify(thumbnails).length < 2400 * subjects.length);
   for (const { id, picture } of subjects) {
     assert.ok(runsOf(id).includes(picture.scenario), id);
     assert.ok(picture.at <= openPlayground(picture.scenario).cursor().length, id);

@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { fieldsOf } from "../../www/core/fields.js";
 import { openText } from "../../xtask/picture.mjs";
 import { folder } from "./drawn.mjs";
-import { subjects } from "./subjects.mjs";
+import { playOf, subjects } from "./subjects.mjs";
 import { IS_ALL } from "./tier.mjs";
 
 function opened(text) {
@@ -44,8 +44,8 @@ function allowedCounts(template) {
   });
 }
 
-for (const subject of subjects) {
-  const id = subject.protocol === "written" ? `written/${subject.id}-play` : `${subject.id}/play`;
+for (const subject of subjects.filter(playOf)) {
+  const id = playOf(subject);
   const template = () => readFileSync(new URL(`${id}.txt`, folder), "utf8");
   const newRun = (form) => opened(openText("protocol raft").newRun(fieldsOf({ template: template(), ...form })));
 

@@ -207,7 +207,7 @@ test("the README's animation is what the command draws today", (context) => {
   const [file, now] = ["docs/figure-8.svg", join(folder, "now.svg")];
   const command = "npm/cli.js render raft/figure-8 --animate --width 880 -o";
   execFileSync(process.execPath, [...command.split(" "), now], { cwd: root });
-  assert.ok(readFileSync(now).equals(readFileSync(new URL(file, root))), `run: node ${command} ${file}`);
+  assert.ok(readFileSync(now).equals(readFileSync(new URL(file, root))), `${file} is outdated; run cargo xtask update`);
 });
 
 test("a callout that names an index points at that entry, and one that names none only at the row", async () => {

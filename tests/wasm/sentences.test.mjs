@@ -7,7 +7,7 @@ import { flightsAt } from "../../www/drawing/flights.js";
 import { Translator, tableOf } from "../../www/i18n/messages.js";
 import { openText } from "../../xtask/picture.mjs";
 import { CLAIMS, english, faultsOf, holds, observe, ownClauses, ownFaults, partsOf } from "./sentence-oracle.mjs";
-import { randomBelow, subjects } from "./subjects.mjs";
+import { playOf, randomBelow, subjects } from "./subjects.mjs";
 import { IS_ALL } from "./tier.mjs";
 import { claimOf } from "./written-oracle.mjs";
 
@@ -16,8 +16,7 @@ const [RUNS, STEPS] = IS_ALL ? [4, 200] : [1, 30];
 const CHARS_MAX = 170;
 
 const read = (path) => readFileSync(new URL(`../../${path}`, import.meta.url), "utf8");
-const playScenario = ({ id, protocol, picture }) =>
-  read(`scenarios/${protocol === "written" ? `written/${id}-play` : `${picture.scenario.split("/")[0]}/play`}.txt`);
+const playScenario = (subject) => read(`scenarios/${playOf(subject) ?? subject.picture.scenario}.txt`);
 
 function randomAction(playground, below) {
   const [{ nodes, clients }, { operations, commands, rules, timers }] = [playground.about(), playground.sheet()];

@@ -26,7 +26,7 @@ const CEILINGS = {
   "part_more.wasm": 196,
   "part_play.wasm": 42,
   "part_qr.wasm": 7,
-  "part_render.wasm": 371,
+  "part_render.wasm": 266,
   "part_sentence.wasm": 43,
   "part_sites.wasm": 17,
   "part_steps.wasm": 69,
@@ -45,14 +45,15 @@ const CEILINGS = {
   "protocol_total_order.wasm": 51,
   "protocol_two_phase_commit.wasm": 55,
   "protocol_wasm.wasm": 643,
-  "protocol_written.wasm": 540,
+  "subjects/protocol_written.wasm": 464,
 };
 /** So far above what it is, a ceiling would let a module grow by half unseen. */
 const SLACK = 1.4;
 
 const modules = readdirSync(PKG, { recursive: true })
   .map((name) => name.replaceAll("\\", "/"))
-  .filter((name) => name.endsWith(".wasm"))
+  // No page fetches npm's interpreter, which grows with every subject.
+  .filter((name) => name.endsWith(".wasm") && name !== "protocol_written.wasm")
   .sort();
 
 test("every module has a ceiling, and every ceiling a module", () => {

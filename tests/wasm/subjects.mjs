@@ -1,12 +1,22 @@
 // Runs of every subject that no scenario has.
-import { readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { flightsAt } from "../../www/drawing/flights.js";
 import { openText } from "../../xtask/picture.mjs";
 import { folder } from "./drawn.mjs";
 
 const { families } = JSON.parse(readFileSync(new URL("../../words/terms.json", import.meta.url), "utf8"));
 
-export const subjects = families.flatMap((family) => family.subjects);
+const ARCHIVED = readFileSync(new URL("../links/frozen.txt", import.meta.url), "utf8");
+const isNew = ({ picture }) => !ARCHIVED.includes(`${picture.scenario} `);
+
+/** New subjects come last, so that they do not change the random cases of the others. */
+export const subjects = families.flatMap((family) => family.subjects).sort((one, other) => isNew(one) - isNew(other));
+
+/** The id of a subject's scenario for free play, if it has one yet. */
+export function playOf({ id, protocol }) {
+  const play = protocol === "written" ? `written/${id}-play` : `${id}/play`;
+  return existsSync(new URL(`${play}.txt`, folder)) ? play : undefined;
+}
 
 /** A seeded generator of integers below a bound. */
 export const randomBelow = (seed) => (bound) => (seed = (seed * 48271) % 2147483647) % bound;

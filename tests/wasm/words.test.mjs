@@ -294,7 +294,7 @@ test("every verdict on every scenario's history is said in Chinese", () => {
 });
 
 test("templates have the same holes on both sides, and nothing stands in a table in vain", () => {
-  const sources = ["src/", "crates/", "modules/", "www/", "course/", "examples/protocols/"]
+  const sources = ["src/", "crates/", "modules/", "www/", "course/", "subjects/"]
     .flatMap((folder) =>
       readdirSync(new URL(folder, root), { recursive: true })
         .filter((name) => folder === "course/" || /\.(rs|js|py)$/.test(name))

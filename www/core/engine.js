@@ -3,6 +3,7 @@
 
 // Not by name: a build loads this file beside the former glue, which may lack a new export.
 import init, * as glue from "../../pkg/consensus_playground.js";
+import { failDownload } from "../lib/build.js";
 import { compiled, textOf } from "../lib/files.js";
 
 let isStarted = false;
@@ -10,6 +11,8 @@ let isStarted = false;
 const fetching = new Map();
 /** @type {Map<string, WebAssembly.Module>} */
 const modules = new Map();
+/** The files of each fetched subject, by their names in the core. @type {Map<string, Record<string, string>>} */
+const subjects = new Map();
 /** The user's node modules, by each name that scenarios may use. @type {Map<string, {bytes: Uint8Array, add: () => unknown}>} */
 export const userModules = new Map();
 
@@ -43,12 +46,28 @@ export async function fetchAhead({ id, text = null, link }) {
     fetchProtocol(id.split("/")[0]).catch(ignore);
     text = await scenarioText(id).catch(ignore);
   }
-  fetchProtocol(text?.match(/^protocol (\w+)/m)?.[1] ?? "").catch(ignore);
+  const [, protocol = "", subject] = text?.match(/^protocol (\w+) ?([\w-]*)/m) ?? [];
+  fetchProtocol(protocol).catch(ignore);
+  if (subject && `protocol_${protocol}` === INTERPRETER) fetchSubject(subject).catch(ignore);
   if (text?.match(/^site /m)) fetchPart("sites").catch(ignore);
   return text;
 }
 
 const MORE = "part_more";
+/** The module that runs the subjects of pkg/subjects/. It lies there too, and needs their index. */
+const INTERPRETER = "protocol_written";
+
+/** @param {string} name */
+async function fetchSubject(name) {
+  const path = `pkg/subjects/${name}.json`;
+  subjects.set(name, JSON.parse((await cachedText(path)) ?? (await failDownload(path))));
+}
+
+/** Gives the core the files of a fetched subject. @param {string} name */
+function addSubject(name) {
+  // @ts-expect-error The package does not declare the functions that only the page uses.
+  for (const file of Object.entries(subjects.get(name) ?? {})) glue.addSubjectFile(...file);
+}
 
 /** Fetches what makes and reads links and texts, and compares. */
 export async function fetchMore() {
@@ -78,7 +97,10 @@ export function isMoreThere() {
 function fetchModule(name) {
   let module = fetching.get(name);
   if (!module) {
-    module = compiled(`pkg/${name}.wasm`);
+    module =
+      name === INTERPRETER
+        ? Promise.all([compiled(`pkg/subjects/${name}.wasm`), fetchSubject("index")]).then(([code]) => code)
+        : compiled(`pkg/${name}.wasm`);
     module.then(
       (done) => modules.set(name, done),
       () => fetching.delete(name),
@@ -96,6 +118,7 @@ function fetchModule(name) {
 function install(name, module) {
   new WebAssembly.Instance(module, { core: glue.coreExports() });
   if (name.startsWith("protocol_")) glue.protocolLoaded(name.slice("protocol_".length));
+  if (name === INTERPRETER) addSubject("index");
   if (name === "part_judge") glue.judgeLoaded();
   if (name === "part_sites") glue.sitesLoaded();
 }
@@ -123,6 +146,7 @@ export async function callCoreAsync(make) {
       const name = missing(error);
       const { kind, code } = Object(error);
       if (kind === "frozen") await Promise.all(code.split(" ").map(fetchFrozen));
+      else if (kind === "subject") await fetchSubject(code);
       else if (name === null) throw error;
       else await fetchModule(name);
     }
@@ -153,6 +177,7 @@ export function callCore(make) {
       const { kind, code } = Object(error);
       const added = kind === "module" && userModules.get(code);
       if (added) callCore(added.add);
+      else if (kind === "subject" && subjects.has(code)) addSubject(code);
       else if (name && module) install(name, module);
       else throw error;
     }

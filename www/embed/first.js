@@ -24,8 +24,11 @@ else {
   ahead("preload", new URL("pkg/consensus_playground_bg.wasm", root));
   if (/^#?v\d+\./.test(location.hash || scenario)) ahead("preload", new URL("pkg/part_link.wasm", root));
   else if (folder) {
+    // The interpreter lies with its subjects (core/engine.js).
+    const module = `protocol_${folder}`;
+    const home = module === "protocol_written" ? "pkg/subjects" : "pkg";
     // With a hyphen it is named after a node module, not after a protocol.
-    if (!folder.includes("-")) ahead("preload", new URL(`pkg/protocol_${folder}.wasm`, root));
+    if (!folder.includes("-")) ahead("preload", new URL(`${home}/${module}.wasm`, root));
     ahead("preload", new URL(`scenarios/${scenario}.txt${Reflect.get(globalThis, "$build")?.query ?? ""}`, root));
   }
 }

@@ -1,6 +1,7 @@
 // Relates runs to the gallery's subjects.
 
-import { shippedText } from "../../pkg/consensus_playground.js";
+// @ts-expect-error The package does not declare the functions that only the page uses.
+import { exampleOf } from "../../pkg/consensus_playground.js";
 import { callCore } from "../core/engine.js";
 
 /** True for the id of a subject's scenario for free play. @param {string} id */
@@ -17,8 +18,6 @@ export const subjectIn = (text) => /^protocol (?:\w+ )?([\w@-]+)$/m.exec(text)?.
 export function subjectOf({ scenarioId, scenarioText, recoveryText, about, hasSource, playground }, subjects) {
   const named = subjectIn(scenarioId ? scenarioText : recoveryText) ?? about?.protocol;
   if (!hasSource || named !== about.protocol) return named;
-  const source = playground.program();
-  return (
-    subjects.find(({ id, protocol }) => protocol === named && callCore(() => shippedText(id)) === source)?.id ?? named
-  );
+  const example = callCore(() => exampleOf(playground.program()));
+  return subjects.find(({ id }) => id === example)?.id ?? named;
 }

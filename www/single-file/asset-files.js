@@ -17,7 +17,7 @@ export async function compiled(path) {
 }
 
 /**
- * A scenario's text, frozen runs, or a table of words; null where there is none of that name.
+ * A scenario's text, a subject, frozen runs, or a table of words; null where there is none of that name.
  * @param {string} path
  */
 export async function textOf(path) {

@@ -2,7 +2,7 @@
 // start no worker from another file, and none that is a module; one whose text they have themselves, and that
 // is a classic script, they may. What it needs of the core they compile and hand over.
 
-import { compiled } from "./files.js";
+import { compiled, textOf } from "./files.js";
 import { HISTORY_WORKER, SEARCH_WORKER, STYLES } from "./texts.js";
 
 /** @param {string} text */
@@ -14,8 +14,8 @@ function worker(text) {
     if (typeof wants !== "string") return;
     // None of the page's business.
     event.stopImmediatePropagation();
-    compiled(wants).then(
-      (module) => made.postMessage({ wants, module }),
+    (wants.endsWith(".wasm") ? compiled(wants) : textOf(wants)).then(
+      (content) => made.postMessage({ wants, content }),
       (error) => made.postMessage({ wants, why: String(error?.message ?? error) }),
     );
   });

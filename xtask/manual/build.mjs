@@ -91,7 +91,7 @@ function checksum() {
 
 if (flag === "--check") {
   if (readFileSync(join(out, CHECKSUM), "utf8") !== checksum())
-    complain(`${out} was not built from the present documents; run \`cargo xtask manual\``);
+    complain(`${out} was not built from the present documents; run \`cargo xtask update\``);
   process.exit();
 }
 

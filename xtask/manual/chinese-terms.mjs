@@ -1,16 +1,10 @@
 // The Chinese terms of the gallery's index, by which the manual's search finds the English pages of the subjects.
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
-import { root } from "../replace.mjs";
 import { chapters, placeOf, subjectPage } from "./links.mjs";
-
-/** @param {string} path from the root */
-const readJson = (path) => JSON.parse(readFileSync(join(root, path), "utf8"));
+import { gallery, readJson } from "./subjects.mjs";
 
 /** For each subject's built page, the subject's Chinese name and then its terms. @returns {Record<string, string[]>} */
 export function chineseTerms() {
-  /** @type {import("../../www/core/search-terms.js").Terms} */
-  const { families, terms } = readJson("words/terms.json");
+  const { families, terms } = gallery;
   /** @type {{id: string, subject: string}[]} */
   const scenarios = readJson("pkg/scenarios.json");
   const subjectOf = new Map(scenarios.map(({ id, subject }) => [id, subject]));

@@ -40,7 +40,7 @@ export const placeOf = (file) =>
   file
     .replace(/^docs\//, "")
     .replace(/README\.md$/, "index.md")
-    .replace(/^(ARCHITECTURE|CHANGELOG)/, (name) => name.toLowerCase());
+    .replace(/^(ARCHITECTURE|CHANGELOG|CONTRIBUTING)/, (name) => name.toLowerCase());
 
 /** The page of a subject of the gallery, as a path from the root. @param {string} id */
 export const subjectPage = (id) =>

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { setFlagsFromString } from "node:v8";
 import { root } from "../replace.mjs";
 import { subjectPage } from "./links.mjs";
+import { declarationOf } from "./subjects.mjs";
 
 // Optimising the core would take several times as long as these short runs do.
 setFlagsFromString("--no-wasm-dynamic-tiering --no-wasm-tier-up");
@@ -27,32 +28,6 @@ export const { Playground, addModule, shortenLink } = await import("../../pkg/no
  * @property {string} harm The expectation of that scenario that says what goes wrong.
  * @property {Scenario} [scenario] Absent if the run is a figure on the protocol's page.
  */
-
-/**
- * The scenario and the harm, where a scenario's text does not tell them: mostly for rules that only serve progress,
- * whose runs violate no invariant.
- * @type {Record<string, [string, string]>}
- */
-const CHOSEN = {
-  "raft pre-vote": ["rejoin-without-pre-vote", "leader none"],
-  "raft catch-up-before-voting": ["vote-before-catching-up", "reply A open"],
-  "raft removed-leader-steps-down": ["removed-leader-leads-on", "reply A open"],
-  "multi_paxos fill-holes": ["holes-are-not-filled", "reply B open"],
-  "multi_paxos back-off": ["duelling-leaders", "n1 log empty"],
-  "paxos back-off": ["livelock", "reply A open"],
-  "primary_backup remove-dead-backups": ["dead-backup-awaited", "reply A gave-up"],
-  "total_order ask-for-missing": ["lost-message-never-asked-for", "n3 value x absent"],
-  "shared_memory release-own-lock": ["orphaned-lock", "reply B open"],
-  "quorum read-repair": ["without-read-repair", "n3 value x 1"],
-  "gossip every-node-is-chosen": ["island", "n4 value x absent"],
-  "gossip anti-entropy-backs-up": ["rumor-dies-out", "history not read-your-writes"],
-  "two_phase_commit cooperative-termination": ["waiting-for-the-coordinator-alone", "n3 role in-doubt"],
-  "three_phase_commit termination-without-coordinator": ["nobody-takes-over", "reply B open"],
-  "paxos_commit any-node-finishes": ["nobody-finishes", "n3 T1 prepared"],
-  "coin-agreement toss-a-coin": ["always-one-more-round", "n1 decided None"],
-  // Its first violation is due to another rule.
-  "pbft-log checkpoint-proof": ["pbft-forged-checkpoint", "violated validity"],
-};
 
 /** @param {string} path from the root */
 export const read = (path) => readFileSync(join(root, path), "utf8");
@@ -98,7 +73,7 @@ export function preventedRun({ id, page, isExample, descriptor, scenarios }, rul
   const [, figure] = section.match(/```consensus\n([^`]*)```/) ?? [];
   if (figure) return { text: figure, harm: after(figure, "expect")[0] };
 
-  const [name, chosenHarm] = CHOSEN[`${id} ${rule.id}`] ?? [];
+  const { run: name, expect: chosenHarm } = declarationOf(id).harms?.[rule.id] ?? {};
   // Only built-in protocols declare which invariants a rule protects.
   const invariants = isExample || descriptor.id === "wasm" ? descriptor.invariants.map((it) => it.id) : rule.protects;
   const harms = name ? [chosenHarm] : invariants.map((invariant) => `violated ${invariant}`);

@@ -10,10 +10,11 @@ import { preventedRun, protocols } from "./protocol-runs.mjs";
 const OF_ALL_SOURCE_CODE = ["assertions", "no-failure"];
 
 /** Plain text as Markdown. @param {string} text */
-const escaped = (text) => text.replace(/[\\|*<[\]]/g, "\\$&");
+export const escaped = (text) => text.replace(/[\\|*<[\]]/g, "\\$&");
 
 /** @param {string[]} head @param {string[][]} rows */
-const table = (head, rows) => [head, head.map(() => "---"), ...rows].map((row) => `| ${row.join(" | ")} |`).join("\n");
+export const table = (head, rows) =>
+  [head, head.map(() => "---"), ...rows].map((row) => `| ${row.join(" | ")} |`).join("\n");
 
 /** A rule or an invariant. @param {{id: string, text: string, source: string}} statement */
 const stated = ({ id, text, source }) => `\`${id}\`: ${escaped(text)}${source && ` (${escaped(source)})`}`;
@@ -32,7 +33,7 @@ function guarantees({ descriptor: { guarantee, invariants }, source }) {
     .replace(/^It guarantees nothing to clients.*/, "");
   const own = invariants.filter(({ id }) => !OF_ALL_SOURCE_CODE.includes(id));
   const list = own.map((invariant) => `- ${stated(invariant)}`).join("\n");
-  const blocks = ["## Guarantees", escaped(sentence), "The playground checks after every step:", list];
+  const blocks = ["## Guarantees", escaped(sentence), list && "The playground checks after every step:", list];
   // A descriptor lacks the liveness properties.
   const liveness = [...source.matchAll(/^def eventually_.*\n +"""(.*)"""/gm)].map(([, text]) => `- ${escaped(text)}`);
   if (liveness.length > 0) blocks.push("Once the faults end, this must become true:", liveness.join("\n"));
@@ -46,6 +47,7 @@ function rules(protocol) {
     const run = scenario ? runLink(protocol, scenario) : `[the figure below](#without-${rule.id})`;
     return [stated(rule), `${escaped(rule.without)} Run: ${run}`];
   });
+  if (rows.length === 0) return [];
   return [
     "## Rules",
     table(["rule", "without it"], rows),

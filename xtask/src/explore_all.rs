@@ -1,10 +1,10 @@
 //! `cargo xtask explore-all`: without each rule of each protocol a run that breaks is searched for, from an
-//! empty scenario, as `src/explore/request/known_counterexamples.txt` says; and with the rule on the same
+//! empty scenario, as its subject's `counterexamples.txt` says; and with the rule on the same
 //! search must find nothing. The tests do this with the small ones.
 
 use std::io::Write;
 use std::process::{Command, Stdio};
-use std::{fs, thread};
+use std::thread;
 
 use anyhow::{Context, Result, bail};
 use clap::Args;
@@ -12,9 +12,7 @@ use serde_json::Value;
 use xshell::cmd;
 
 use crate::project::Project;
-
-/// The table of what is searched for.
-const TABLE: &str = "src/explore/request/known_counterexamples.txt";
+use crate::subjects::COUNTEREXAMPLES;
 
 /// The options of `cargo xtask explore-all`.
 #[derive(Args)]
@@ -44,7 +42,8 @@ struct Hunt<'a> {
 pub fn run(project: &Project, options: &Options) -> Result<()> {
     let shell = &project.shell;
     cmd!(shell, "cargo build --release --locked").run()?;
-    let table = fs::read_to_string(project.root.join(TABLE)).context(TABLE)?;
+    let table: String =
+        COUNTEREXAMPLES.iter().map(|path| shell.read_file(path)).collect::<Result<_, _>>()?;
     let mut wrong = Vec::new();
     println!("| protocol | without | finds | after | states | seconds | with the rule |");
     println!("|---|---|---|---|---|---|---|");
@@ -56,7 +55,7 @@ pub fn run(project: &Project, options: &Options) -> Result<()> {
             continue;
         };
         let [protocol, rule, header, request, property, length] = parts[..] else {
-            bail!("{TABLE}: {protocol}: expected six columns in “{line}”");
+            bail!("{protocol}: expected six columns in “{line}”");
         };
         let length = length.parse().with_context(|| format!("a length in “{line}”"))?;
         let hunt = Hunt { protocol, rule, header, request, property, length };

@@ -1,4 +1,4 @@
-//! The project's own commands: `cargo xtask build`, `cargo xtask dist`, `cargo xtask test`,
+//! The project's own commands: `cargo xtask update`, `cargo xtask dist`, `cargo xtask test`,
 //! `cargo xtask lint`, `cargo xtask bench`, `cargo xtask explore-all`.
 //!
 //! They are written in Rust so that a machine with Rust, Node and npm needs nothing else to start with;
@@ -12,6 +12,8 @@ mod lessons;
 mod manual;
 mod modules;
 mod npm;
+#[path = "../../src/page/wasm/parts.rs"]
+mod parts;
 mod paths;
 mod pkg;
 mod project;
@@ -19,7 +21,9 @@ mod release;
 mod scenarios;
 mod setup;
 mod split;
+mod subjects;
 mod test;
+mod update;
 
 use anyhow::Result;
 use clap::{Parser, Subcommand};
@@ -37,6 +41,8 @@ struct Arguments {
 
 #[derive(Subcommand)]
 enum Command {
+    /// Regenerate every stale file: lists of subjects, pkg/, transcripts and the manual.
+    Update,
     /// Build the WebAssembly package into pkg/.
     Build {
         /// Only bundle the page again, after a change to JavaScript or CSS. Compiles no Rust.
@@ -49,7 +55,7 @@ enum Command {
         #[arg(long, value_name = "DIR")]
         out: Option<PathBuf>,
     },
-    /// Write the generated parts of docs/, and build the manual into pkg/manual/.
+    /// Only write the generated parts of docs/, and build the manual into pkg/manual/.
     Manual,
     /// Say what is in the modules of the last build, the largest first: bytes, modules, name.
     Parts {
@@ -124,6 +130,7 @@ fn run(command: Command) -> Result<()> {
             pkg::build_page(&project, &folder(&project, out, "pkg")?)
         }
         Command::Build { out, .. } => pkg::build(&project, &folder(&project, out, "pkg")?),
+        Command::Update => update::run(&project),
         Command::Manual => manual::update(&project),
         Command::Parts { module, name } => {
             let question = module.as_deref().zip(name.as_deref());

@@ -6,6 +6,7 @@
 //! package-lock.json.
 
 pub mod freshness;
+mod self_contained;
 
 use anyhow::{Context, Result, bail};
 use std::collections::BTreeMap;
@@ -17,11 +18,13 @@ use xshell::cmd;
 
 use crate::manual;
 use crate::modules;
+use crate::parts::PARTS;
 use crate::paths::Remap;
 use crate::project::{Project, WASM};
 use crate::scenarios;
 use crate::setup;
-use crate::split::{self, Part, Question, Split, split};
+use crate::split::{self, Question, Split, split};
+use crate::subjects::{FETCHED, Subjects};
 use freshness::CHECKSUM;
 
 const MODULE: &str = "consensus_playground_bg.wasm";
@@ -43,176 +46,8 @@ const BUNDLES: [&str; 5] = ["page", "embed", "programs", "consistency", "render"
 /// The folder with the element for bundlers, which the npm package exports. It names every module.
 const FOR_BUNDLERS: &str = "npm";
 
-/// The parts that a page does not need to show a scenario and play it. The core knows them by their places:
-/// `PARTS` in src/page/wasm.rs.
-const PARTS: &[Part] = &[
-    Part {
-        id: "more",
-        exports: &[
-            "addFrozen",
-            "addModule",
-            "benchmarkActions",
-            "explorer_story",
-            "playground_beginLink",
-            "playground_beginRewriting",
-            "playground_bounds",
-            "playground_branchLike",
-            "playground_caveats",
-            "playground_changed",
-            "playground_checkStart",
-            "playground_described",
-            "playground_divergence",
-            "playground_doubt",
-            "playground_invariantsConclusion",
-            "playground_expectations",
-            "playground_figureFailure",
-            "playground_fingerprint",
-            "playground_forComparison",
-            "playground_forProtocol",
-            "playground_formulas",
-            "playground_fromLink",
-            "playground_fromQuery",
-            "playground_json",
-            "playground_jsonActions",
-            "playground_lies",
-            "playground_link",
-            "playground_mermaid",
-            "playground_mermaidNotes",
-            "playground_metrics",
-            "playground_missed",
-            "playground_newRun",
-            "playground_preventions",
-            "playground_program",
-            "playground_query",
-            "playground_replayWith",
-            "playground_rewrite",
-            "playground_rewritten",
-            "playground_searchStart",
-            "playground_searchText",
-            "playground_setNote",
-            "playground_setTitle",
-            "playground_setup",
-            "playground_snapshotCut",
-            "playground_text",
-            "playground_tradeoff",
-            "playground_withSetup",
-            "protocolProblems",
-            "protocolText",
-            "shippedText",
-            "shortenLink",
-            "transcriptOf",
-        ],
-    },
-    // A subset of `more`, whose exports are released: a link's first picture needs only these.
-    Part { id: "link", exports: &["addFrozen", "playground_beginLink", "playground_divergence"] },
-    Part {
-        id: "judge",
-        exports: &[
-            "__wbg_judging_free",
-            "benchmarkHistory",
-            "consistencyModels",
-            "historyIn",
-            "judgeHistory",
-            "judgeLoaded",
-            "judging_advance",
-            "judging_conclusion",
-            "judging_cycle",
-            "judging_facts",
-            "judging_fromText",
-            "judging_levels",
-            "judging_overview",
-            "judging_picture",
-            "judging_pictureMarkup",
-            "playground_history",
-            "playground_levelRow",
-            "playground_versions",
-        ],
-    },
-    Part {
-        id: "explore",
-        exports: &[
-            "__wbg_explorer_free",
-            "explorer_advance",
-            "explorer_caveats",
-            "explorer_conclusion",
-            "explorer_doubt",
-            "explorer_fromText",
-            "explorer_grade",
-            "explorer_isRandomised",
-            "explorer_report",
-            "explorer_view",
-            "playground_after",
-            "playground_checkPlan",
-            "playground_hunts",
-            "playground_knownCounterexamples",
-            "playground_searchForm",
-            "playground_searchOptions",
-            "playground_searchPlan",
-        ],
-    },
-    Part {
-        id: "course",
-        exports: &[
-            "assignmentOf",
-            "taskConclusion",
-            "courseChapter",
-            "hintRequest",
-            "playground_quiz",
-            "playground_reached",
-            "reasonsOf",
-            "requirementRequest",
-            "surveyOf",
-        ],
-    },
-    Part { id: "why", exports: &["whyAnswer"] },
-    Part { id: "failures", exports: &["failuresAnswer"] },
-    Part { id: "qr", exports: &["playground_qrModules"] },
-    Part { id: "bands", exports: &["bandsOf"] },
-    Part { id: "compare", exports: &["comparisonOf", "linkOfSide"] },
-    Part { id: "lanes", exports: &["playground_lanes", "playground_spaceTime"] },
-    Part {
-        id: "design",
-        exports: &[
-            "playground_choose",
-            "playground_design",
-            "playground_edit",
-            "playground_lasso",
-            "playground_openChoice",
-        ],
-    },
-    Part { id: "code", exports: &["playground_code"] },
-    Part { id: "input", exports: &["fileKind", "repairedAddress", "routeOf"] },
-    Part {
-        id: "sentence",
-        exports: &[
-            "playground_lastSignificant",
-            "playground_sentence",
-            "playground_nextClause",
-            "playground_noteCallouts",
-            "playground_outlook",
-            "playground_slides",
-            "playground_titleStep",
-        ],
-    },
-    Part {
-        id: "play",
-        exports: &["playground_makeMove", "playground_play", "playground_solution"],
-    },
-    Part {
-        id: "steps",
-        exports: &[
-            "playground_deleteStep",
-            "playground_keepLaterSteps",
-            "playground_listedNotes",
-            "playground_moveStep",
-            "playground_restoreNotes",
-            "playground_stepRows",
-            "playground_writeNote",
-        ],
-    },
-    Part { id: "sites", exports: &["playground_sites", "sitesLoaded"] },
-    Part { id: "render", exports: &["renderFile", "renderName"] },
-];
+/// The interpreter of Python models. npm's has the models inside; the page's, in pkg/subjects/, has none.
+const INTERPRETER: &str = "protocol_written.wasm";
 
 /// The sources that make pkg/ a crate. No build writes them, and no site has them.
 pub const CRATE_FILES: [&str; 5] =
@@ -238,6 +73,12 @@ pub fn build_page(project: &Project, out: &Path) -> Result<()> {
     write(project, &make_page(project)?, out)
 }
 
+/// Writes the files that derive from the subjects' folders alone, which is all that `serve --sources` needs.
+pub fn write_subjects(project: &Project) -> Result<()> {
+    write_changed(project, &Subjects::read(&project.shell)?.lists(&project.shell)?, &project.root)?;
+    write_changed(project, &plain(project)?, &project.root.join("pkg"))
+}
+
 fn make_page(project: &Project) -> Result<Files> {
     setup::npm_packages(project)?;
     let mut files = read(project)?;
@@ -249,7 +90,7 @@ fn make_page(project: &Project) -> Result<Files> {
 
 /// True if it takes the Rust compiler to make this file of the package.
 fn is_compiled(name: &str) -> bool {
-    name.ends_with(".wasm")
+    name.ends_with(".wasm") && name != INTERPRETER
         || name.starts_with("modules/")
         || GLUE.contains(&name)
         || name.strip_prefix("programs/") == Some(TRACES_GLUE)
@@ -267,7 +108,7 @@ fn read(project: &Project) -> Result<Files> {
 
 fn write(project: &Project, files: &Files, out: &Path) -> Result<()> {
     let shell = &project.shell;
-    for bundle in BUNDLES.into_iter().chain([FOR_BUNDLERS]) {
+    for bundle in BUNDLES.into_iter().chain([FOR_BUNDLERS, FETCHED]) {
         shell.create_dir(out.join(bundle))?;
         for name in names(project, &out.join(bundle), &format!("{bundle}/")) {
             // A file of another version of the page.
@@ -279,14 +120,14 @@ fn write(project: &Project, files: &Files, out: &Path) -> Result<()> {
     write_changed(project, files, out)
 }
 
-fn write_changed(project: &Project, files: &Files, out: &Path) -> Result<()> {
+/// Writes the files that differ from those in `out`.
+pub fn write_changed(project: &Project, files: &Files, out: &Path) -> Result<()> {
     let shell = &project.shell;
     for (name, content) in files {
         let path = out.join(name);
         // An unchanged file keeps its time, so the next `cargo run` need not embed it again.
         if shell.read_binary_file(&path).ok().as_ref() != Some(content) {
             shell.write_file(&path, content)?;
-            println!("{:>9} bytes  {}", content.len(), path.display());
         }
     }
     Ok(())
@@ -338,6 +179,8 @@ fn make(project: &Project) -> Result<Files> {
     files.insert(glue.to_owned(), shell.read_binary_file(bound.join(glue))?);
     split::stamp(&mut files)?;
     files.extend(traces);
+    let interpreter = files.remove(INTERPRETER).context("the interpreter's module is missing")?;
+    files.insert(format!("{FETCHED}/{INTERPRETER}"), interpreter);
     for name in types {
         let text = shell.read_file(bound.join(name))?;
         let lines = text.lines().filter(|line| !split::is_for_modules(line));
@@ -363,7 +206,7 @@ fn make(project: &Project) -> Result<Files> {
 
 /// The files that need neither the compiler nor the modules.
 fn plain(project: &Project) -> Result<Files> {
-    let mut files = Files::new();
+    let mut files = Subjects::read(&project.shell)?.fetched(&project.shell)?;
     files.insert("scenarios.json".to_owned(), scenarios::list(project)?.into_bytes());
     files.insert("package.json".to_owned(), PACKAGE.into());
     files.insert("node.js".to_owned(), NODE.into());
@@ -373,8 +216,8 @@ fn plain(project: &Project) -> Result<Files> {
     Ok(files)
 }
 
-/// What is made from the modules in `package`, which pkg/ need not hold yet: the gallery's thumbnails and
-/// lessons, and then the bundles, whose identity covers those files.
+/// What is made from the modules in `package`, which pkg/ need not hold yet: npm's interpreter, the gallery's
+/// thumbnails and lessons, and then the bundles, whose identity covers those files.
 fn derived(project: &Project, package: &Files) -> Result<Files> {
     let shell = &project.shell;
     let work = shell.create_temp_dir()?;
@@ -382,10 +225,16 @@ fn derived(project: &Project, package: &Files) -> Result<Files> {
     for (name, content) in package {
         shell.write_file(folder.join(name), content)?;
     }
-    cmd!(shell, "node xtask/gallery.mjs {folder}").env("PLAYGROUND_PKG", folder).run()?;
+    let interpreter = shell.read_binary_file(folder.join(FETCHED).join(INTERPRETER))?;
+    let models = Subjects::read(shell)?.core_files(shell)?;
+    shell
+        .write_file(folder.join(INTERPRETER), self_contained::with_files(&interpreter, &models)?)?;
+    cmd!(shell, "node xtask/gallery.mjs {folder}").env("PLAYGROUND_PKG", folder).quiet().run()?;
     let read = |name: &str| Ok((name.to_owned(), shell.read_binary_file(folder.join(name))?));
-    let mut files: Files =
-        ["thumbnails.json", "lessons.json"].into_iter().map(read).collect::<Result<_>>()?;
+    let mut files: Files = [INTERPRETER, "thumbnails.json", "lessons.json"]
+        .into_iter()
+        .map(read)
+        .collect::<Result<_>>()?;
     for name in BUNDLES.into_iter().chain([FOR_BUNDLERS]) {
         files.extend(bundle(project, folder, &folder.join("bundle"), name)?);
     }
@@ -516,8 +365,10 @@ fn bundle(project: &Project, bound: &Path, out: &Path, bundle: &str) -> Result<F
     let glue = bound.join(GLUE[0]);
     let site = project.site.as_ref().map(|site| format!("{}/", site.trim_end_matches('/')));
     match bundle {
-        "render" => cmd!(shell, "node xtask/render-bundle.mjs {glue} {out} {site...}").run()?,
-        _ => cmd!(shell, "node xtask/bundle.mjs {glue} {out} {bundle} {site...}").run()?,
+        "render" => {
+            cmd!(shell, "node xtask/render-bundle.mjs {glue} {out} {site...}").quiet().run()?
+        }
+        _ => cmd!(shell, "node xtask/bundle.mjs {glue} {out} {bundle} {site...}").quiet().run()?,
     }
     let names = names(project, out, "").into_iter();
     names

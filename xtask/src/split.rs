@@ -30,21 +30,16 @@ use std::collections::BTreeMap;
 
 use anyhow::Result;
 
+use crate::parts::Part;
 use linked::Linked;
 use owned::Registry;
 pub use report::Question;
 pub use stamp::stamp;
 
 /// The name under which a part's module imports everything.
-const CORE: &str = "core";
+pub const CORE: &str = "core";
 /// The table through which functions are called indirectly.
 const TABLE: u32 = 0;
-
-/// Exported functions that are not needed at first.
-pub struct Part {
-    pub id: &'static str,
-    pub exports: &'static [&'static str],
-}
 
 /// The core's module, and the others by the names of their files.
 pub struct Split {

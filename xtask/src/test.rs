@@ -2,7 +2,7 @@
 //! that fails.
 
 mod linters;
-mod native;
+pub mod native;
 mod node;
 mod outcome;
 mod process;

@@ -35,8 +35,8 @@ impl TypeVisitor for Declared {
 }
 
 impl Declared {
-    /// Asserts that the file at `path`, relative to the crate, holds these declarations. With
-    /// `UPDATE_GOLDENS=1`, rewrites the file first.
+    /// Asserts that the file at `path`, relative to the crate, holds these declarations. Under
+    /// `cargo xtask update`, rewrites the file instead.
     pub fn check(&self, path: &str) {
         let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(path);
         let mut text = "// Written from the Rust types by their tests; do not edit.\n".to_owned();
@@ -47,13 +47,13 @@ impl Declared {
                 text.push('\n');
             }
         }
-        if std::env::var_os("UPDATE_GOLDENS").is_some_and(|value| value == "1") {
-            std::fs::write(&path, &text).unwrap();
-        }
         let written = std::fs::read_to_string(&path).unwrap_or_default();
+        if written != text && std::env::var_os("UPDATE_GOLDENS").is_some_and(|value| value == "1") {
+            return std::fs::write(&path, &text).unwrap();
+        }
         assert!(
             written == text,
-            "{} is not what the Rust types say: run `UPDATE_GOLDENS=1 cargo test --workspace --lib types`",
+            "{} is not what the Rust types say: run `cargo xtask update`",
             path.display()
         );
     }

@@ -115,7 +115,7 @@ pub fn execute(arguments: &RenderArguments) -> Result<Ending, Diagnostic> {
 }
 
 fn is_needed(path: &str) -> bool {
-    ["/pkg/render/", "/scenarios/", "/course/", "/words/"]
+    ["/pkg/render/", "/pkg/subjects/", "/scenarios/", "/course/", "/words/"]
         .iter()
         .any(|folder| path.starts_with(folder))
         || path.strip_prefix("/pkg/").is_some_and(|name| !name.contains('/'))

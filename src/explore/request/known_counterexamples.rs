@@ -4,7 +4,7 @@
 //! **Problem.** The figure 8 of Raft takes a rule off, two more that hide it, a setting, a budget, a timer
 //! that stays silent and late messages lost: nobody finds all that by trying.
 //!
-//! **Method.** One table, `known_counterexamples.txt`, a rule a line. The tests search for each line, the
+//! **Method.** Each subject has a `counterexamples.txt`, a rule a line. The tests search for each line, the
 //! command line takes one with `--hunt`, and the page opens its scenario and fills its form with it.
 //!
 //! **Properties and goals.** Most rules protect an invariant, or that clients are answered: what a line looks
@@ -17,9 +17,10 @@
 
 use serde::Serialize;
 
+use crate::protocols::written::{self, examples};
 use crate::scenario::{Scenario, text};
 
-/// The table, as the page and the command line know it.
+/// The merged tables of the subjects that are written in Rust.
 const TABLE: &str = include_str!("known_counterexamples.txt");
 /// The line from which on the searches are larger ones.
 const LARGER: &str = "==";
@@ -96,11 +97,15 @@ impl<'a> Hunt<'a> {
         scenario(self.named, &self.header, None)
     }
 
-    /// True if it is about the protocol of a scenario; of a text that was edited nothing is known.
+    /// True if it is about the protocol of a scenario. An example counts in its present and its released
+    /// versions; of a text that was edited nothing is known.
     pub fn is_about(&self, scenario: &Scenario) -> bool {
         let (sheet, definition) = (scenario.sheet(), &scenario.config.definition);
-        let has_text =
-            || text::parse(&self.text).is_ok_and(|own| own.config.definition == *definition);
+        let has_text = || match definition {
+            Some(definition) if sheet.id == written::ID => examples::name_of(definition.source())
+                .is_some_and(|name| self.named.split(' ').nth(1) == Some(name)),
+            _ => text::parse(&self.text).is_ok_and(|own| own.config.definition == *definition),
+        };
         self.protocol == sheet.id
             && sheet.rule(self.rule).is_some() == self.has_rule
             && (definition.is_none() || has_text())
@@ -136,7 +141,9 @@ pub fn hunts() -> Result<Vec<Hunt<'static>>, String> {
 
 /// These, and those that are found with all rules on.
 pub(crate) fn all_known() -> Result<Vec<Hunt<'static>>, String> {
-    read(TABLE)
+    let mut known = read(TABLE)?;
+    known.extend(read(examples::counterexamples())?);
+    Ok(known)
 }
 
 /// The known counterexample for a rule; `None` where the table has none.

@@ -26,6 +26,18 @@ pub fn protocol_problems(source: &str) -> Result<JsValue, JsValue> {
     plain(&session::protocol_problems(source).map_err(thrown)?)
 }
 
+/// Adds an entry of `pkg/subjects/NAME.json`. An error of the kind `subject` has that name as its `code`.
+#[wasm_bindgen(js_name = addSubjectFile, skip_typescript)]
+pub fn add_subject_file(name: String, text: String) {
+    crate::lazy_modules::subjects::add(name, text);
+}
+
+/// The name of the example that has this source code, or had it in a release.
+#[wasm_bindgen(js_name = exampleOf, skip_typescript)]
+pub fn example_of(source: &str) -> Option<String> {
+    crate::protocols::written::examples::name_of(source).map(str::to_owned)
+}
+
 /// A shipped protocol's text by its name.
 ///
 /// # Errors

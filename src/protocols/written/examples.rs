@@ -1,70 +1,74 @@
-//! The source code that ships with the playground, by name.
+//! The Python models of `subjects/`, by name.
+//!
+//! A native build contains them. The page's core gets them as files: the two tables and the default model
+//! with the interpreter, and any other model when a scenario names it. `xtask/src/subjects/` writes both.
 
-/// The source code in a file of examples/protocols/.
-macro_rules! source {
-    ($file:literal) => {
-        include_str!(concat!("../../../examples/protocols/", $file))
-    };
-}
+#[cfg(test)]
+mod tests;
 
 /// The examples. The first is that of a scenario that names none.
-pub const EXAMPLES: &[(&str, &str)] = &[
-    ("lock-server", source!("lock_server.py")),
-    ("election", source!("election.py")),
-    ("broadcast", source!("broadcast.py")),
-    ("counter", source!("counter.py")),
-    ("causal-broadcast", source!("causal_broadcast.py")),
-    ("snapshot", source!("snapshot.py")),
-    ("ricart-agrawala", source!("ricart_agrawala.py")),
-    ("lease", source!("lease.py")),
-    ("bully", source!("bully.py")),
-    ("failure-detector", source!("failure_detector.py")),
-    ("reliable-broadcast", source!("reliable_broadcast.py")),
-    ("coin-agreement", source!("coin_agreement.py")),
-    ("hash-ring", source!("hash_ring.py")),
-    ("ring-election", source!("ring_election.py")),
-    ("generals", source!("generals.py")),
-    ("logical-clocks", source!("logical_clocks.py")),
-    ("hlc", source!("hlc.py")),
-    ("truetime", source!("truetime.py")),
-    ("or-set", source!("or_set.py")),
-    ("rga", source!("rga.py")),
-    ("chain", source!("chain.py")),
-    ("craq-chain", source!("craq_chain.py")),
-    ("kafka", source!("kafka.py")),
-    ("vr", source!("vr.py")),
-    ("zab", source!("zab.py")),
-    ("pbft-log", source!("pbft_log.py")),
-    ("chained-hotstuff", source!("chained_hotstuff.py")),
-    ("sql-isolation", source!("sql_isolation.py")),
-    ("exactly-once", source!("exactly_once.py")),
-];
+pub const EXAMPLES: &[(&str, &str)] = &include!("../../../subjects/generated/examples.rs");
 
 /// Examples that scenarios can name, but that the gallery does not offer: released ones that have a
 /// successor, and the model of the course's first chapter.
-pub const UNLISTED: &[(&str, &str)] = &[
-    ("cart", source!("unlisted/cart.py")),
-    ("chain-replication", source!("unlisted/chain_replication.py")),
-    ("in-sync", source!("unlisted/in_sync.py")),
-    ("lamport-clocks", source!("unlisted/lamport_clocks.py")),
-    ("commit-wait", source!("unlisted/commit_wait.py")),
-    ("craq", source!("unlisted/craq.py")),
-    ("viewstamped", source!("unlisted/viewstamped.py")),
-    ("shared-text", source!("unlisted/shared_text.py")),
-    ("pbft", source!("unlisted/pbft.py")),
-    ("hotstuff", source!("unlisted/hotstuff.py")),
-    ("failover", source!("unlisted/failover.py")),
-    ("isolation", source!("unlisted/isolation.py")),
-];
+pub const UNLISTED: &[(&str, &str)] = &include!("../../../subjects/generated/unlisted.rs");
 
 /// Designs to start from. Each declares its cluster and budget, and fails without any of its rules.
-pub const DESIGNS: [(&str, &str); 8] = [
-    ("alternating-bit", source!("designs/alternating_bit.py")),
-    ("cache-lease", source!("designs/cache_lease.py")),
-    ("chord", source!("designs/chord.py")),
-    ("duelling", source!("designs/duelling.py")),
-    ("kip101", source!("designs/kip101.py")),
-    ("outbox", source!("designs/outbox.py")),
-    ("s3-lease", source!("designs/s3_lease.py")),
-    ("termination", source!("designs/termination.py")),
-];
+pub const DESIGNS: [(&str, &str); 8] = include!("../../../subjects/generated/designs.rs");
+
+/// The example of a scenario that names none.
+pub(super) const DEFAULT: &str = "lock-server";
+
+#[cfg(not(target_arch = "wasm32"))]
+fn file(name: &str) -> Option<&'static str> {
+    const LATER_DESIGNS: &[(&str, &str)] =
+        &include!("../../../subjects/generated/later_designs.rs");
+    match name {
+        "versions.txt" => Some(include_str!("../../../subjects/generated/versions.txt")),
+        "counterexamples.txt" => {
+            Some(include_str!("../../../subjects/generated/counterexamples.txt"))
+        }
+        _ => {
+            let mut models = [EXAMPLES, UNLISTED, &DESIGNS, LATER_DESIGNS].into_iter().flatten();
+            models.find(|(id, _)| name.strip_suffix(".py") == Some(id)).map(|(_, source)| *source)
+        }
+    }
+}
+
+#[cfg(target_arch = "wasm32")]
+use crate::lazy_modules::subjects::file;
+
+/// Each example's name, with `listed` or `unlisted` and the checksums of its present and released versions.
+fn versions() -> impl Iterator<Item = (&'static str, &'static str)> {
+    file("versions.txt").unwrap_or_default().lines().filter_map(|line| line.split_once(' '))
+}
+
+fn checksum(source: &str) -> String {
+    format!("{:08x}", crc32fast::hash(source.trim().as_bytes()))
+}
+
+/// The names that lists and hints offer.
+pub(crate) fn listed() -> impl Iterator<Item = &'static str> {
+    versions().filter(|(_, rest)| rest.starts_with("listed")).map(|(name, _)| name)
+}
+
+/// True if a scenario can name this example.
+pub(super) fn exists(name: &str) -> bool {
+    versions().any(|(known, _)| known == name)
+}
+
+/// An example's source code; `None` if there is no such example, or the page has yet to fetch it.
+pub(crate) fn source(name: &str) -> Option<&'static str> {
+    exists(name).then(|| file(&format!("{name}.py")))?
+}
+
+/// The example that has this source code, or had it in a release.
+pub(crate) fn name_of(source: &str) -> Option<&'static str> {
+    let checksum = checksum(source);
+    versions().find(|(_, rest)| rest.split(' ').any(|it| it == checksum)).map(|(name, _)| name)
+}
+
+/// The examples' table of known counterexamples; empty in a page without the interpreter.
+pub(crate) fn counterexamples() -> &'static str {
+    file("counterexamples.txt").unwrap_or_default()
+}

@@ -8,7 +8,7 @@ mod changes;
 mod check;
 mod comments;
 mod event;
-mod examples;
+pub(crate) mod examples;
 mod figure;
 mod inspected;
 mod lies;

@@ -6,7 +6,7 @@ use std::sync::{Arc, OnceLock};
 use language::{Handler, Problem, Program, Spot, VERSION, perhaps};
 
 use super::comments::is_word_in;
-use super::examples::{DESIGNS, EXAMPLES, UNLISTED};
+use super::examples;
 use super::sheet::{self, SETTING_MAX};
 use super::state::{Code, Disk};
 use crate::model::budget::{Budget, Surprise};
@@ -41,27 +41,22 @@ pub fn define(source: Source<'_>) -> Result<Definition, Fault> {
             "this protocol is written in version {version} of its language, and this playground reads \
              version {VERSION}: open it in a newer one"
         ))),
-        Source::Named(name) => {
-            match EXAMPLES.iter().chain(&DESIGNS).chain(UNLISTED).find(|(known, _)| *known == name)
-            {
-                Some((_, text)) => read(text),
-                None => {
-                    let names: Vec<&str> =
-                        EXAMPLES.iter().chain(&DESIGNS).map(|(name, _)| *name).collect();
-                    let near = perhaps(name, names.iter().copied());
-                    let names = names.join(", ");
-                    let message = near.after(worded!(
-                        "there is no example “{0}”; expected one of: {1}",
-                        name,
-                        names
-                    ));
-                    Err(at_start(message))
-                }
+        Source::Named(name) => match examples::source(name) {
+            Some(text) => read(text),
+            None if examples::exists(name) => {
+                Err(at_start("this part of the core has not been fetched".to_owned()))
             }
-        }
+            None => {
+                let names = Vec::from_iter(examples::listed()).join(", ");
+                let message =
+                    worded!("there is no example “{0}”; expected one of: {1}", name, names);
+                Err(at_start(perhaps(name, examples::listed()).after(message)))
+            }
+        },
         Source::Usual => match USUAL.get() {
             Some(usual) => Ok(usual.clone()),
-            None => read(EXAMPLES[0].1).map(|usual| USUAL.get_or_init(|| usual).clone()),
+            None => define(Source::Named(examples::DEFAULT))
+                .map(|usual| USUAL.get_or_init(|| usual).clone()),
         },
     }
 }

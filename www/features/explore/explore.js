@@ -1,6 +1,7 @@
 // The explorer's panel: questions, known counterexamples, the search form, a search's progress and result, and the
 // successors of the present state. The search itself runs in workers.
 
+import { callCoreAsync } from "../../core/engine.js";
 import { Search } from "../../core/search/search.js";
 import { h } from "../../lib/dom.js";
 import { prefersReducedMotion } from "../../lib/theme.js";
@@ -109,21 +110,35 @@ export function create(host, app) {
     status.textContent = statusWords(app, search);
   }
 
+  /** @param {import("../../run/panels.js").PanelRequest} [request] */
+  function update(request) {
+    try {
+      showParts(request);
+    } catch (error) {
+      if (Object(error).kind !== "subject") throw error;
+      // A link carries its source, but the known counterexamples start from the built-in one.
+      const { playground } = app.run;
+      callCoreAsync(() => app.run.playground === playground && showParts(request)).catch((lost) =>
+        app.reportNotFetched(lost),
+      );
+    }
+  }
+
+  /** @param {import("../../run/panels.js").PanelRequest} [request] */
+  function showParts({ without = "", start: startsNow = false } = {}) {
+    draft.hidden = !app.savedRuns.hasDraft;
+    draft.textContent = app.t("explore.draft");
+    const wanted = without || (startsNow ? known.ofViolation() : "");
+    known.update(wanted, startsNow);
+    showQuestions();
+    form.update();
+    successors.update();
+    if (startsNow && !wanted) form.searchFromStart((request) => start(request, form.root, true));
+  }
+
   // A result would look like one about the edited code, or the other protocol. A search that is under way
   // continues beside another run, and names its origin.
   app.on("open", ({ isSame }) => search && (isSame || !search.isOpen) && subject() !== searchedSubject && clear());
   app.on(["language", "open"], show);
-  return {
-    /** @param {import("../../run/panels.js").PanelRequest} [request] */
-    update({ without = "", start: startsNow = false } = {}) {
-      draft.hidden = !app.savedRuns.hasDraft;
-      draft.textContent = app.t("explore.draft");
-      const wanted = without || (startsNow ? known.ofViolation() : "");
-      known.update(wanted, startsNow);
-      showQuestions();
-      form.update();
-      successors.update();
-      if (startsNow && !wanted) form.searchFromStart((request) => start(request, form.root, true));
-    },
-  };
+  return { update };
 }

@@ -65,7 +65,7 @@ export class Draft {
    */
   static async load(app, origin, scenario) {
     const template = scenario && (await scenarioText(scenario));
-    const text = template || app.run.playground.newRun(fieldsOf(origin));
+    const text = template || (await callCoreAsync(() => app.run.playground.newRun(fieldsOf(origin))));
     const full = template ? { ...origin, template } : origin;
     return inspect(app, text, (playground) => new Draft(app, full, playground));
   }

@@ -9,6 +9,7 @@ use std::collections::BTreeSet;
 
 use super::{Files, is_compiled, make, make_page, read};
 use crate::project::Project;
+use crate::subjects::Subjects;
 
 /// The file in pkg/ with the checksum.
 pub const CHECKSUM: &str = "checksum.txt";
@@ -22,7 +23,6 @@ const SOURCES: &[&str] = &[
     "package-lock.json",
     "src",
     "crates",
-    "examples/protocols",
     "modules",
     "xtask/src/modules.rs",
     "xtask/src/paths.rs",
@@ -33,16 +33,29 @@ const SOURCES: &[&str] = &[
     ":!src/main.rs",
     ":!src/testing.rs",
     ":!crates/cluster",
+    ":!crates/language/stubs",
     ":!crates/programs",
     ":(exclude,glob)crates/*/tests/**",
     ":!*.md",
+    ":!*/subject.json",
+    ":!*/zh.json",
 ];
 
-/// Bundles the page again and compares the checksum of the compiled files.
+/// Derives the lists of subjects and bundles the page again, and compares the checksum of the compiled files.
 pub fn check(project: &Project) -> Result<()> {
+    let mut lists = Subjects::read(&project.shell)?.lists(&project.shell)?;
+    lists
+        .retain(|path, fresh| !project.shell.read_binary_file(path).is_ok_and(|old| old == *fresh));
+    ensure!(lists.is_empty(), "outdated: {}", Vec::from_iter(lists.into_keys()).join(", "));
     let mut fresh = make_page(project)?;
     fresh.insert(CHECKSUM.to_owned(), checksum(&sources(project)?, &fresh));
     compare(&read(project)?, &fresh)
+}
+
+/// True if the compiled files of pkg/ were built from the present sources.
+pub fn is_compiled_from_sources(project: &Project) -> Result<bool> {
+    let package = read(project)?;
+    Ok(package.get(CHECKSUM) == Some(&checksum(&sources(project)?, &package)))
 }
 
 /// Builds everything again and compares it byte for byte.
@@ -111,6 +124,9 @@ mod tests {
         }
         assert!(sources.contains_key("src/page/types.d.ts"));
         assert!(!sources.contains_key("src/cli/mod.rs"));
+        assert!(
+            !sources.keys().any(|name| name.starts_with("subjects/") || name.ends_with("zh.json"))
+        );
     }
 
     #[test]

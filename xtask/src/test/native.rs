@@ -12,7 +12,7 @@ use crate::setup;
 
 /// The packages that are tested together. With xtask its large dependencies would get other features, and be
 /// built again.
-const PACKAGES: [&str; 4] = ["--workspace", "--exclude", "xtask", "--locked"];
+pub const PACKAGES: [&str; 4] = ["--workspace", "--exclude", "xtask", "--locked"];
 
 /// Unit tests compile each library again, and are too short to repay optimisation.
 const UNIT: [&str; 3] = ["--profile", "dev", "--lib"];
@@ -56,7 +56,9 @@ pub fn run(project: &Project, tier: Tier) -> Result<()> {
 /// Builds the playground's binary as the tests have it: alone it would be built anew, with other features of
 /// its dependencies.
 pub fn build_binary(project: &Project) -> Result<()> {
-    Ok(cmd!(project.shell, "cargo test {PACKAGES...} --test integration --no-run").run()?)
+    Ok(cmd!(project.shell, "cargo test {PACKAGES...} --test integration --no-run --quiet")
+        .quiet()
+        .run()?)
 }
 
 fn build(project: &Project, selection: &[&str]) -> Result<Vec<Binary>> {

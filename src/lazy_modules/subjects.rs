@@ -1,0 +1,33 @@
+//! The files of Python subjects that the core has been given, and the subject that a call lacked.
+
+use std::cell::{Cell, RefCell};
+
+thread_local! {
+    static FILES: RefCell<Vec<(String, &'static str)>> = const { RefCell::new(Vec::new()) };
+    static MISSING: Cell<Option<String>> = const { Cell::new(None) };
+}
+
+fn find(name: &str) -> Option<&'static str> {
+    FILES.with_borrow(|files| files.iter().find(|(known, _)| known == name).map(|(_, text)| *text))
+}
+
+/// Keeps a file for the life of the instance. A build has only one file of each name.
+pub(crate) fn add(name: String, text: String) {
+    if find(&name).is_none() {
+        FILES.with_borrow_mut(|files| files.push((name, text.leak())));
+    }
+}
+
+/// The text of a file. A model that has not been added is noted.
+pub(crate) fn file(name: &str) -> Option<&'static str> {
+    let text = find(name);
+    if let (None, Some(subject)) = (text, name.strip_suffix(".py")) {
+        MISSING.set(Some(subject.to_owned()));
+    }
+    text
+}
+
+/// The subject that was noted since the last call.
+pub(crate) fn take_missing() -> Option<String> {
+    MISSING.take()
+}

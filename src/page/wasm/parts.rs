@@ -1,0 +1,191 @@
+//! The parts of the WebAssembly module that a page does not need to show a scenario and play it.
+//!
+//! xtask compiles this file too, and splits the module by it.
+
+/// Exported functions that are fetched together, when one of them is first called.
+pub(crate) struct Part {
+    pub id: &'static str,
+    #[cfg_attr(target_arch = "wasm32", expect(dead_code, reason = "only xtask reads it"))]
+    pub exports: &'static [&'static str],
+}
+
+pub(crate) const PARTS: &[Part] = &[
+    Part {
+        id: "more",
+        exports: &[
+            "addFrozen",
+            "addModule",
+            "benchmarkActions",
+            "exampleOf",
+            "explorer_story",
+            "playground_beginLink",
+            "playground_beginRewriting",
+            "playground_bounds",
+            "playground_branchLike",
+            "playground_caveats",
+            "playground_changed",
+            "playground_checkStart",
+            "playground_described",
+            "playground_divergence",
+            "playground_doubt",
+            "playground_invariantsConclusion",
+            "playground_expectations",
+            "playground_figureFailure",
+            "playground_fingerprint",
+            "playground_forComparison",
+            "playground_forProtocol",
+            "playground_formulas",
+            "playground_fromLink",
+            "playground_fromQuery",
+            "playground_json",
+            "playground_jsonActions",
+            "playground_lies",
+            "playground_link",
+            "playground_mermaid",
+            "playground_mermaidNotes",
+            "playground_metrics",
+            "playground_missed",
+            "playground_newRun",
+            "playground_preventions",
+            "playground_program",
+            "playground_query",
+            "playground_replayWith",
+            "playground_rewrite",
+            "playground_rewritten",
+            "playground_searchStart",
+            "playground_searchText",
+            "playground_setNote",
+            "playground_setTitle",
+            "playground_setup",
+            "playground_snapshotCut",
+            "playground_text",
+            "playground_tradeoff",
+            "playground_withSetup",
+            "protocolProblems",
+            "protocolText",
+            "shippedText",
+            "shortenLink",
+            "transcriptOf",
+        ],
+    },
+    // A subset of `more`, whose exports are released: a link's first picture needs only these.
+    Part { id: "link", exports: &["addFrozen", "playground_beginLink", "playground_divergence"] },
+    Part {
+        id: "judge",
+        exports: &[
+            "__wbg_judging_free",
+            "benchmarkHistory",
+            "consistencyModels",
+            "historyIn",
+            "judgeHistory",
+            "judgeLoaded",
+            "judging_advance",
+            "judging_conclusion",
+            "judging_cycle",
+            "judging_facts",
+            "judging_fromText",
+            "judging_levels",
+            "judging_overview",
+            "judging_picture",
+            "judging_pictureMarkup",
+            "playground_history",
+            "playground_levelRow",
+            "playground_versions",
+        ],
+    },
+    Part {
+        id: "explore",
+        exports: &[
+            "__wbg_explorer_free",
+            "explorer_advance",
+            "explorer_caveats",
+            "explorer_conclusion",
+            "explorer_doubt",
+            "explorer_fromText",
+            "explorer_grade",
+            "explorer_isRandomised",
+            "explorer_report",
+            "explorer_view",
+            "playground_after",
+            "playground_checkPlan",
+            "playground_hunts",
+            "playground_knownCounterexamples",
+            "playground_searchForm",
+            "playground_searchOptions",
+            "playground_searchPlan",
+        ],
+    },
+    Part {
+        id: "course",
+        exports: &[
+            "assignmentOf",
+            "taskConclusion",
+            "courseChapter",
+            "hintRequest",
+            "playground_quiz",
+            "playground_reached",
+            "reasonsOf",
+            "requirementRequest",
+            "surveyOf",
+        ],
+    },
+    Part { id: "why", exports: &["whyAnswer"] },
+    Part { id: "failures", exports: &["failuresAnswer"] },
+    Part { id: "qr", exports: &["playground_qrModules"] },
+    Part { id: "bands", exports: &["bandsOf"] },
+    Part { id: "compare", exports: &["comparisonOf", "linkOfSide"] },
+    Part { id: "lanes", exports: &["playground_lanes", "playground_spaceTime"] },
+    Part {
+        id: "design",
+        exports: &[
+            "playground_choose",
+            "playground_design",
+            "playground_edit",
+            "playground_lasso",
+            "playground_openChoice",
+        ],
+    },
+    Part { id: "code", exports: &["playground_code"] },
+    Part { id: "input", exports: &["fileKind", "repairedAddress", "routeOf"] },
+    Part {
+        id: "sentence",
+        exports: &[
+            "playground_lastSignificant",
+            "playground_sentence",
+            "playground_nextClause",
+            "playground_noteCallouts",
+            "playground_outlook",
+            "playground_slides",
+            "playground_titleStep",
+        ],
+    },
+    Part {
+        id: "play",
+        exports: &["playground_makeMove", "playground_play", "playground_solution"],
+    },
+    Part {
+        id: "steps",
+        exports: &[
+            "playground_deleteStep",
+            "playground_keepLaterSteps",
+            "playground_listedNotes",
+            "playground_moveStep",
+            "playground_restoreNotes",
+            "playground_stepRows",
+            "playground_writeNote",
+        ],
+    },
+    Part { id: "sites", exports: &["playground_sites", "sitesLoaded"] },
+    Part { id: "render", exports: &["renderFile", "renderName"] },
+];
+
+/// Copied at compile time, which keeps the names of the exports out of the first load.
+#[cfg(target_arch = "wasm32")]
+pub(crate) const IDS: [&str; PARTS.len()] = {
+    let (mut ids, mut index) = ([""; PARTS.len()], 0);
+    while index < ids.len() {
+        ids[index] = PARTS[index].id;
+        index += 1;
+    }
+    ids
+};

@@ -1,0 +1,3 @@
+// Written by `cargo xtask update` from the folders of subjects/; do not edit.
+[
+]

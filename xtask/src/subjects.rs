@@ -1,0 +1,180 @@
+//! Reads the subjects, each of which is declared in the folder of its model (docs/internals/subjects.md).
+//! Every list of subjects is derived from these declarations.
+
+mod declaration;
+mod examples;
+mod gallery;
+mod runs;
+#[cfg(test)]
+mod tests;
+mod translations;
+
+use anyhow::{Context, Result, bail, ensure};
+use serde::de::DeserializeOwned;
+use std::collections::BTreeSet;
+use xshell::Shell;
+
+use crate::pkg::Files;
+use declaration::{DESIGNS, Declaration, Gallery, UNLISTED};
+pub use examples::FETCHED;
+
+/// The protocol that runs Python models.
+const WRITTEN: &str = "written";
+const GALLERY: &str = "subjects/gallery.json";
+/// The generated tables of counterexamples: of the models in Rust, and of those in Python.
+pub const COUNTEREXAMPLES: [&str; 2] =
+    ["src/explore/request/known_counterexamples.txt", "subjects/generated/counterexamples.txt"];
+/// The line of such a table from which on the searches are large.
+const LARGER: &str = "== larger";
+
+/// All subjects, in the gallery's order; then the designs and the unlisted ones.
+pub struct Subjects {
+    all: Vec<Subject>,
+    gallery: Gallery,
+}
+
+struct Subject {
+    id: String,
+    /// The protocol that runs the model. A built-in protocol runs itself.
+    protocol: String,
+    folder: String,
+    declaration: Declaration,
+    /// The names of its scenarios, in the gallery's order.
+    runs: Vec<String>,
+}
+
+impl Subject {
+    fn is_python(&self) -> bool {
+        self.protocol == WRITTEN
+    }
+
+    /// The words after `protocol` in its scenarios.
+    fn reference(&self) -> String {
+        let Subject { id, protocol, .. } = self;
+        if id == protocol { id.clone() } else { format!("{protocol} {id}") }
+    }
+
+    /// The folder of its runs, below scenarios/.
+    fn run_folder(&self) -> &str {
+        if self.is_python() { WRITTEN } else { &self.id }
+    }
+
+    fn path(&self, file: &str) -> String {
+        format!("{}/{file}", self.folder)
+    }
+}
+
+impl Subjects {
+    /// Reads and checks the declarations in the shell's folder.
+    pub fn read(shell: &Shell) -> Result<Subjects> {
+        let gallery: Gallery = read_json(shell, GALLERY)?;
+        let families = gallery.families.iter().map(|family| family.id.as_str());
+        let families = Vec::from_iter(families.chain([DESIGNS, UNLISTED]));
+        let mut all = discover(shell)?;
+        runs::assign(shell, &mut all)?;
+        for subject in &all {
+            declaration::check(subject, &families).with_context(|| subject.path("subject.json"))?;
+        }
+        all.sort_by_key(|Subject { declaration, id, .. }| {
+            let family = families.iter().position(|family| *family == declaration.family);
+            (family, declaration.order.unwrap_or(u32::MAX), id.clone())
+        });
+        Ok(Subjects { all, gallery })
+    }
+
+    /// The derived files outside pkg/, by their paths in the checkout.
+    pub fn lists(&self, shell: &Shell) -> Result<Files> {
+        let mut files = runs::lists(&self.all);
+        files.insert("words/terms.json".to_owned(), gallery::index(self)?.into());
+        files.insert(COUNTEREXAMPLES[0].to_owned(), self.counterexamples(shell, false)?.into());
+        files.extend(translations::tables(shell, &self.all)?);
+        files.extend(examples::for_native(shell, self)?);
+        Ok(files)
+    }
+
+    /// The files from which the page reads Python models, by their names in pkg/.
+    pub fn fetched(&self, shell: &Shell) -> Result<Files> {
+        examples::for_page(shell, self)
+    }
+
+    /// The same content, by the names that the core asks for.
+    pub fn core_files(&self, shell: &Shell) -> Result<Vec<(String, String)>> {
+        examples::core_files(shell, self)
+    }
+
+    /// The subjects' tables as one, with the subject as a first column.
+    fn counterexamples(&self, shell: &Shell, of_python: bool) -> Result<String> {
+        let mut subjects = Vec::from_iter(self.all.iter().filter(|it| it.is_python() == of_python));
+        subjects.sort_by_key(|subject| &subject.id);
+        let mut sections = [
+            format!("# {}\n", notice("each subject's counterexamples.txt")),
+            format!("{LARGER}\n"),
+        ];
+        for subject in subjects {
+            let path = subject.path("counterexamples.txt");
+            if !shell.path_exists(&path) {
+                continue;
+            }
+            let mut section = 0;
+            for (number, line) in (1..).zip(read_text(shell, &path)?.lines().map(str::trim)) {
+                match Vec::from_iter(line.split(" | "))[..] {
+                    _ if line.is_empty() || line.starts_with('#') => {}
+                    [LARGER] => section = 1,
+                    [_, _, _, _, actions] if actions.trim().parse::<u32>().is_ok() => {
+                        sections[section] += &format!("{} | {line}\n", subject.reference());
+                    }
+                    _ => bail!(
+                        "{path}:{number}: expected “rule | header | request | property | number of actions”"
+                    ),
+                }
+            }
+        }
+        Ok(sections.concat())
+    }
+}
+
+fn discover(shell: &Shell) -> Result<Vec<Subject>> {
+    let homes = [("src/protocols", None), ("modules", Some("wasm")), ("subjects", Some(WRITTEN))];
+    let mut taken = BTreeSet::from([WRITTEN, "wasm", examples::INDEX].map(str::to_owned));
+    let mut all = Vec::new();
+    for (home, protocol) in homes {
+        for id in names_in(shell, home)? {
+            let folder = format!("{home}/{id}");
+            let path = format!("{folder}/subject.json");
+            if !shell.path_exists(&path) && !shell.path_exists(format!("{folder}/model.py")) {
+                continue;
+            }
+            ensure!(
+                id.chars()
+                    .all(|c| c.is_ascii_lowercase() || c.is_ascii_digit() || "-_".contains(c)),
+                "{folder}: expected a name of lower-case letters, digits and hyphens"
+            );
+            ensure!(taken.insert(id.clone()), "{folder}: the name “{id}” is taken");
+            let protocol = protocol.unwrap_or(&id).to_owned();
+            let declaration = read_json(shell, &path)?;
+            all.push(Subject { id, protocol, folder, declaration, runs: Vec::new() });
+        }
+    }
+    Ok(all)
+}
+
+/// The sorted names of a folder's entries, without hidden ones.
+fn names_in(shell: &Shell, folder: &str) -> Result<Vec<String>> {
+    let paths = shell.read_dir(folder)?;
+    let names = paths.iter().filter_map(|path| path.file_name()?.to_str());
+    Ok(names.filter(|name| !name.starts_with('.')).map(str::to_owned).collect())
+}
+
+/// Reads a file without the byte order mark that some editors add.
+fn read_text(shell: &Shell, path: &str) -> Result<String> {
+    Ok(shell.read_file(path)?.trim_start_matches('\u{feff}').to_owned())
+}
+
+fn read_json<T: DeserializeOwned>(shell: &Shell, path: &str) -> Result<T> {
+    serde_json::from_str(&read_text(shell, path)?).with_context(|| path.to_owned())
+}
+
+/// The warning at the top of a derived file.
+fn notice(sources: &str) -> String {
+    format!("Written by `cargo xtask update` from {sources}; do not edit.")
+}

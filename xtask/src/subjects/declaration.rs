@@ -1,0 +1,112 @@
+//! The formats of `subject.json` and `subjects/gallery.json`. docs/internals/subjects.md explains the fields.
+
+use anyhow::{Context, Result, ensure};
+use serde::de::IgnoredAny;
+use serde::{Deserialize, Serialize};
+use serde_json::{Map, Value};
+
+use super::Subject;
+
+/// The family of the editor's starting points.
+pub const DESIGNS: &str = "designs";
+/// The family of models that scenarios can name, but that no list offers.
+pub const UNLISTED: &str = "unlisted";
+/// A longer English name does not fit on the gallery's tile.
+const NAME_CHARS_MAX: usize = 18;
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Declaration {
+    pub family: String,
+    pub order: Option<u32>,
+    pub name: Option<Words>,
+    pub about: Option<Words>,
+    #[serde(default)]
+    pub said: Vec<String>,
+    pub picture: Option<Picture>,
+    pub nodes: Option<u16>,
+    #[serde(default)]
+    pub runs: Vec<String>,
+    #[serde(default)]
+    pub terms: Vec<Term>,
+    // The manual's generator and the tests read the remaining fields.
+    #[serde(rename = "summary")]
+    _summary: Option<String>,
+    #[serde(rename = "harms")]
+    _harms: Option<IgnoredAny>,
+    #[serde(rename = "sweep")]
+    _sweep: Option<IgnoredAny>,
+    #[serde(rename = "assumesSynchrony")]
+    _assumes_synchrony: Option<bool>,
+}
+
+#[derive(Deserialize, Serialize)]
+#[serde(deny_unknown_fields)]
+pub struct Words {
+    en: String,
+    zh: String,
+}
+
+#[derive(Deserialize, Serialize)]
+#[serde(deny_unknown_fields)]
+pub struct Picture {
+    scenario: String,
+    at: u32,
+}
+
+#[derive(Deserialize, Serialize)]
+#[serde(deny_unknown_fields)]
+pub struct Term {
+    said: Vec<String>,
+    shown: Vec<String>,
+}
+
+#[derive(Deserialize)]
+pub struct Gallery {
+    pub families: Vec<Family>,
+    pub terms: Vec<Term>,
+    /// The page gets the other fields unchanged.
+    #[serde(flatten)]
+    pub others: Map<String, Value>,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Family {
+    pub id: String,
+    pub name: Words,
+    pub said: Vec<String>,
+}
+
+/// Checks the fields that the subject's family requires.
+pub fn check(subject: &Subject, families: &[&str]) -> Result<()> {
+    let Declaration { family, name, about, picture, nodes, .. } = &subject.declaration;
+    ensure!(
+        families.contains(&family.as_str()),
+        "there is no family “{family}”; expected one of: {}",
+        families.join(", ")
+    );
+    if family == UNLISTED {
+        return Ok(());
+    }
+    let name = name.as_ref().context("missing field `name`")?;
+    ensure!(about.is_some(), "missing field `about`");
+    if family == DESIGNS {
+        return Ok(());
+    }
+    ensure!(
+        name.en.chars().count() <= NAME_CHARS_MAX,
+        "the name “{}” is too long for the gallery; expected at most {NAME_CHARS_MAX} characters",
+        name.en
+    );
+    ensure!(nodes.is_some() || !subject.is_python(), "missing field `nodes`");
+    let Picture { scenario, .. } = picture.as_ref().context("missing field `picture`")?;
+    let folder = subject.run_folder();
+    ensure!(
+        subject.runs.iter().any(|run| *scenario == format!("{folder}/{run}")),
+        "`picture` names “{scenario}”; expected “{folder}/RUN”, where scenarios/{folder}/RUN.txt has the \
+         line “protocol {}”",
+        subject.reference()
+    );
+    Ok(())
+}

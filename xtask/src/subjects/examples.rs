@@ -1,0 +1,92 @@
+//! The Python models for src/protocols/written/examples.rs: compiled in natively, fetched in the page.
+
+use anyhow::{Result, ensure};
+use std::collections::BTreeMap;
+use xshell::Shell;
+
+use super::declaration::{DESIGNS, UNLISTED};
+use super::{Subject, Subjects, notice};
+use crate::pkg::Files;
+
+/// The folder of pkg/ from which the page fetches the models and their interpreter.
+pub const FETCHED: &str = "subjects";
+/// The file that the page fetches with the interpreter: the two tables, and the default model.
+pub const INDEX: &str = "index";
+/// A name and a checksum for each model of each release.
+const RELEASED: &str = "subjects/released.txt";
+/// The length of `DESIGNS` is part of its released type.
+const RELEASED_DESIGNS: usize = 8;
+
+/// The Python subjects in the order of their first release, which the public lists keep.
+/// The first is the default.
+fn models<'a>(released: &str, subjects: &'a Subjects) -> Vec<&'a Subject> {
+    let mut models = Vec::from_iter(subjects.all.iter().filter(|subject| subject.is_python()));
+    models.sort_by_cached_key(|model| {
+        let is_its = |line: &str| line.split(' ').next() == Some(&model.id);
+        released.lines().position(is_its).unwrap_or(usize::MAX)
+    });
+    models
+}
+
+/// The models, each as `NAME.py`, and then the two tables.
+pub fn core_files(shell: &Shell, subjects: &Subjects) -> Result<Vec<(String, String)>> {
+    let released = shell.read_file(RELEASED)?;
+    let (mut files, mut versions) = (Vec::new(), String::new());
+    for model in models(&released, subjects) {
+        let (id, path) = (&model.id, model.path("model.py"));
+        let source = shell.read_file(&path)?;
+        // Links carry these bytes, and git would change the line ends.
+        ensure!(
+            !source.contains(['\r', '\u{feff}']),
+            "{path}: expected line feeds as line ends, and no byte order mark"
+        );
+        let current = format!("{:08x}", crc32fast::hash(source.trim().as_bytes()));
+        let earlier = released.lines().filter_map(|line| line.strip_prefix(&format!("{id} ")));
+        let listing = if model.declaration.family == UNLISTED { UNLISTED } else { "listed" };
+        let fields = [id, listing, &current].into_iter().chain(earlier.filter(|it| *it != current));
+        versions += &(Vec::from_iter(fields).join(" ") + "\n");
+        files.push((format!("{id}.py"), source));
+    }
+    files.push(("versions.txt".to_owned(), versions));
+    files.push(("counterexamples.txt".to_owned(), subjects.counterexamples(shell, true)?));
+    Ok(files)
+}
+
+/// The JSON files of pkg/subjects/. Each maps names of the core's files to their texts.
+pub fn for_page(shell: &Shell, subjects: &Subjects) -> Result<Files> {
+    let mut downloads = BTreeMap::<String, BTreeMap<String, String>>::new();
+    for (position, (name, text)) in core_files(shell, subjects)?.into_iter().enumerate() {
+        let subject = name.strip_suffix(".py");
+        let index = (subject.is_none() || position == 0).then_some(INDEX);
+        for download in subject.into_iter().chain(index) {
+            let files = downloads.entry(format!("{FETCHED}/{download}.json")).or_default();
+            files.insert(name.clone(), text.clone());
+        }
+    }
+    downloads.into_iter().map(|(name, files)| Ok((name, serde_json::to_vec(&files)?))).collect()
+}
+
+/// The files of subjects/generated/.
+pub fn for_native(shell: &Shell, subjects: &Subjects) -> Result<Files> {
+    let models = models(&shell.read_file(RELEASED)?, subjects);
+    let rows = |is_member: fn(&str) -> bool| {
+        let members = models.iter().filter(|model| is_member(&model.declaration.family));
+        let row = |id| format!("    (\"{id}\", include_str!(\"../{id}/model.py\")),\n");
+        Vec::from_iter(members.map(|model| row(&model.id)))
+    };
+    let mut designs = rows(|family| family == DESIGNS);
+    let later_designs = designs.split_off(designs.len().min(RELEASED_DESIGNS));
+    let lists = [
+        ("examples.rs", rows(|family| family != DESIGNS && family != UNLISTED)),
+        ("unlisted.rs", rows(|family| family == UNLISTED)),
+        ("designs.rs", designs),
+        ("later_designs.rs", later_designs),
+    ];
+    let notice = notice("the folders of subjects/");
+    let arrays = lists
+        .map(|(name, rows)| (name.to_owned(), format!("// {notice}\n[\n{}]\n", rows.concat())));
+    let tables =
+        core_files(shell, subjects)?.into_iter().filter(|(name, _)| name.ends_with(".txt"));
+    let file = |(name, text): (String, String)| (format!("subjects/generated/{name}"), text.into());
+    Ok(tables.chain(arrays).map(file).collect())
+}

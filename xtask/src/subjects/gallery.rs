@@ -1,0 +1,36 @@
+//! The gallery's index, whose type is `Terms` in www/core/search-terms.js.
+
+use anyhow::Result;
+use serde_json::{Value, json};
+
+use super::declaration::{DESIGNS, Declaration, Family};
+use super::{Subject, Subjects, notice};
+
+/// The content of words/terms.json.
+pub fn index(Subjects { all, gallery }: &Subjects) -> Result<String> {
+    let members = |family: &str| {
+        Vec::from_iter(all.iter().filter(|subject| subject.declaration.family == family).map(entry))
+    };
+    let family =
+        |it: &Family| json!({ "name": it.name, "said": it.said, "subjects": members(&it.id) });
+    let own_terms = all.iter().flat_map(|subject| &subject.declaration.terms);
+    let mut index = Value::from(gallery.others.clone());
+    index["//"] = notice("subjects/gallery.json and each subject.json").into();
+    index["families"] = gallery.families.iter().map(family).collect();
+    index["designs"] = members(DESIGNS).into();
+    index["terms"] = json!(Vec::from_iter(gallery.terms.iter().chain(own_terms)));
+    Ok(serde_json::to_string(&index)? + "\n")
+}
+
+fn entry(Subject { id, protocol, declaration, .. }: &Subject) -> Value {
+    let Declaration { name, about, said, picture, nodes, .. } = declaration;
+    let mut entry = json!({ "id": id, "protocol": protocol, "name": name, "about": about });
+    if let Some(picture) = picture {
+        entry["said"] = json!(said);
+        entry["picture"] = json!(picture);
+    }
+    if let Some(nodes) = nodes {
+        entry["nodes"] = json!(nodes);
+    }
+    entry
+}

@@ -1,0 +1,92 @@
+//! Derives the lists of a small checkout.
+
+use super::*;
+
+const ECHO: &str = r#"{"family": "time", "name": {"en": "Echo", "zh": "回声"}, "nodes": 2,
+    "about": {"en": "A node repeats.", "zh": "节点重复。"}, "picture": {"scenario": "written/b", "at": 1},
+    "runs": ["b"], "terms": [{"said": ["parrot"], "shown": ["written/a"]}]}"#;
+const CHECKOUT: [(&str, &str); 14] = [
+    (
+        GALLERY,
+        r#"{"families": [{"id": "time", "name": {"en": "T", "zh": "时"}, "said": []}], "terms": []}"#,
+    ),
+    ("modules/README.md", ""),
+    ("words/zh/common.json", r#"{"words": {"yes": "是"}}"#),
+    ("src/protocols/written/zh.json", r#"{"words": {"line": "行"}}"#),
+    ("subjects/released.txt", "old 00000001\n"),
+    ("subjects/old/model.py", "memory(a = 0)\n"),
+    ("subjects/old/subject.json", "\u{feff}{\"family\": \"unlisted\"}\r\n"),
+    ("subjects/echo/model.py", "123456789\n"),
+    ("subjects/echo/subject.json", ECHO),
+    ("subjects/echo/zh.json", r#"{"words": {"repeats": "重复", "yes": "是"}}"#),
+    (
+        "subjects/echo/counterexamples.txt",
+        "# A remark.\nr | h | q | p | 2\n== larger\ns | h | q | p | 9\n",
+    ),
+    ("scenarios/written/a.txt", "protocol written echo\n"),
+    ("scenarios/written/b.txt", "protocol written echo\n"),
+    ("scenarios/written/c.txt", "protocol written old\n"),
+];
+
+fn derived(changes: &[(&str, &str)]) -> Result<Files> {
+    let shell = Shell::new()?;
+    let folder = shell.create_temp_dir()?;
+    shell.change_dir(folder.path());
+    for (path, text) in CHECKOUT.iter().chain(changes) {
+        shell.write_file(path, text)?;
+    }
+    let subjects = Subjects::read(&shell)?;
+    Ok(subjects.lists(&shell)?.into_iter().chain(subjects.fetched(&shell)?).collect())
+}
+
+#[test]
+fn a_folder_and_its_runs_reach_every_list() {
+    let files = derived(&[]).unwrap();
+    let text = |path: &str| str::from_utf8(&files[path]).unwrap();
+    let json = |path| serde_json::from_str::<serde_json::Value>(text(path)).unwrap();
+    assert_eq!(text("scenarios/written/ORDER"), "b\na\n");
+    assert_eq!(text("scenarios/written/UNLISTED"), "c\n");
+    assert_eq!(json("words/terms.json")["families"][0]["subjects"][0]["id"], "echo");
+    assert_eq!(json("words/terms.json")["terms"][0]["said"][0], "parrot");
+    assert_eq!(
+        json("words/zh/written.json")["words"].to_string(),
+        r#"{"line":"行","repeats":"重复"}"#
+    );
+    assert!(text("subjects/generated/examples.rs").contains("../echo/model.py"));
+    assert!(text("subjects/generated/versions.txt").ends_with(" 00000001\necho listed cbf43926\n"));
+    let rows = "written echo | r | h | q | p | 2\n== larger\nwritten echo | s | h | q | p | 9\n";
+    assert!(text(COUNTEREXAMPLES[1]).ends_with(rows));
+    assert!(!text(COUNTEREXAMPLES[0]).contains("echo"));
+    assert_eq!(json("subjects/echo.json")["echo.py"], "123456789\n");
+    assert_eq!(json("subjects/index.json")["old.py"], "memory(a = 0)\n");
+}
+
+#[test]
+fn a_mistake_names_its_file_and_the_expected_form() {
+    let declaration = "subjects/echo/subject.json";
+    for (path, text, expected) in [
+        (
+            declaration,
+            &*ECHO.replace("\"time", "\"tim"),
+            "expected one of: time, designs, unlisted",
+        ),
+        (declaration, &ECHO.replace("nodes", "node"), "unknown field `node`"),
+        (declaration, &ECHO.replace("written/b", "written/c"), "“protocol written echo”"),
+        (declaration, &ECHO.replace("[\"b", "[\"d"), "expected one of: a, b"),
+        (declaration, "{\"family\": \"time\"}", "missing field `name`"),
+        (
+            "subjects/echo/zh.json",
+            r#"{"words": {"line": "线"}}"#,
+            "“行” in src/protocols/written/zh.json",
+        ),
+        ("subjects/echo/counterexamples.txt", "\nr | h", ":2: expected “rule | header"),
+        ("subjects/echo/model.py", "a\r\n", "expected line feeds"),
+        ("scenarios/written/d.txt", "protocol written eco", "names no subject"),
+        ("scenarios/echo/d.txt", "protocol written echo", "expected in scenarios/written/"),
+    ] {
+        let error = format!("{:#}", derived(&[(path, text)]).unwrap_err());
+        assert!(error.contains(path) && error.contains(expected), "{error}");
+    }
+    let undeclared = derived(&[("subjects/new/model.py", "")]).unwrap_err().to_string();
+    assert!(undeclared.contains("subject.json"), "{undeclared}");
+}
