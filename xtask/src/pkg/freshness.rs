@@ -18,7 +18,6 @@ pub const CHECKSUM: &str = "checksum.txt";
 const SOURCES: &[&str] = &[
     "Cargo.*",
     crate::modules::LICENCES,
-    "build.rs",
     "rust-toolchain.toml",
     "package-lock.json",
     "src",

@@ -1,7 +1,7 @@
 //! The linker's output, and what each function and static value in it refers to.
 //!
 //! The linker lists where in code and data it has put an address or a place in the table of functions, and
-//! which symbol is meant (`--emit-relocs`, build.rs). Every other number is just a number.
+//! which symbol is meant (`--emit-relocs` in pkg.rs). Every other number is just a number.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -137,7 +137,7 @@ impl<'a> Linked<'a> {
         }
         ensure!(
             !symbols.is_empty() && !relocations.is_empty(),
-            "the linker has not listed its symbols and relocations; does build.rs ask for them?"
+            "the linker has not listed its symbols and relocations; does pkg.rs ask for them?"
         );
         let symbols = linked.read_symbols(&symbols, &segment_names)?;
         for section in relocations {

@@ -24,7 +24,7 @@ fn locate_pkg() {
     let root = PathBuf::from(std::env::var_os("CARGO_MANIFEST_DIR").expect("Cargo sets it"));
     // With an absolute path, Cargo runs this script again after the checkout was moved or copied. It does not
     // compile `pkg::FOLDER` again then.
-    println!("cargo::rerun-if-changed={}", root.join("build.rs").display());
+    println!("cargo::rerun-if-changed={}", root.join("src/build.rs").display());
     println!("cargo::rustc-check-cfg=cfg(separate_manual)");
     if root.join("pkg").is_dir() {
         println!("cargo::rustc-env=PKG_FOLDER={}", root.join("pkg").display());
