@@ -6,7 +6,7 @@ use crate::check::sample_run;
 use crate::course::validate_blocks;
 pub use crate::input::protocol;
 use crate::input::{blocks_in, run_in};
-use crate::protocols::written::{DESIGNS, EXAMPLES};
+use crate::protocols::written::examples;
 use crate::protocols::{self, REGISTRY, wasm};
 use crate::scenario::blocks::Blocks;
 use crate::scenario::bounds::TEXT_BYTES_MAX;
@@ -229,8 +229,7 @@ impl Run {
 }
 
 pub fn protocol_names() -> impl Iterator<Item = &'static str> {
-    let examples = EXAMPLES.iter().chain(&DESIGNS).map(|(name, _)| *name);
-    REGISTRY.iter().map(protocols::Entry::id).chain([wasm::BUILT_IN]).chain(examples)
+    REGISTRY.iter().map(protocols::Entry::id).chain([wasm::BUILT_IN]).chain(examples::listed())
 }
 
 /// The names of protocols, examples and listed scenarios.

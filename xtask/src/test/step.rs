@@ -91,9 +91,8 @@ impl Step {
                 "See “Linters” in docs/building.md; `target/xtask/ruff-*/bin/ruff format FILE` formats."
             }
             Step::Native => "Mend the test named below; docs/building.md says how to run it alone.",
-            Step::Pkg | Step::Rebuild => {
-                "Run `cargo xtask build` (with `--page` if no Rust has changed) and commit pkg/."
-            }
+            Step::Rebuild => "Run `cargo xtask build` and commit pkg/.",
+            Step::Pkg => "Run `cargo xtask update`, and commit the changed files.",
             Step::Types => "Mend the types named below; www/jsconfig.json says what is checked.",
             Step::Wasm => {
                 "Mend the test named below; `PLAYGROUND_ALL=1 node --test FILE` runs its file alone."
@@ -106,9 +105,7 @@ impl Step {
                 "Mend what the command below complains of: what is installed is what Cargo.toml and \
                  package.json say, from the files that git would add."
             }
-            Step::Manual => {
-                "After a change to a document, run `cargo xtask manual` and commit pkg/."
-            }
+            Step::Manual => "After a change to a document, run `cargo xtask update`.",
             Step::Docs => {
                 "Mend what is named below; `cargo xtask test --only docs` runs this step alone."
             }
