@@ -48,6 +48,14 @@ pub fn short_tests(project: &Project, folder: &str) -> Result<Vec<(PathBuf, Stri
     Ok(tests)
 }
 
+/// True if a file of tests/wasm/ uses the whole core, which these two helpers load, and no global state:
+/// neither a simulated page nor the core's cache of sentences.
+pub fn can_share_core(source: &str) -> bool {
+    let has_any = |words: &[&str]| words.iter().any(|word| source.contains(word));
+    has_any(&["./drawn.mjs", "/xtask/picture.mjs"])
+        && !has_any(&["./app.mjs", "globalThis", "wordingOf"])
+}
+
 fn short_title(line: &str) -> Option<&str> {
     let (before, after) = line.split_once(SHORT_TAG)?;
     let quote = after.chars().next().filter(|quote| "\"'`".contains(*quote))?;

@@ -1,4 +1,4 @@
-//! The outcome of a step, read from its log. Tests in Rust and in Node report in the format of Rust's harness.
+//! The outcome of a step, read from its log. Rust and Node tests report in the format of Rust's harness.
 
 use std::fmt;
 use std::iter::Sum;

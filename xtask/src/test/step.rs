@@ -170,16 +170,7 @@ impl Runner<'_> {
                 let tsc = project.npm_tool("typescript/bin/tsc");
                 cmd!(shell, "node {tsc} --project www/jsconfig.json").run()?;
             }
-            Step::Wasm => {
-                setup::npm_packages(project)?;
-                let files = test_files(project, "tests/wasm")?;
-                // Drawing makes much short-lived garbage. These sizes cannot be set after the start.
-                let heap = ["--min-semi-space-size=64", "--max-semi-space-size=64"];
-                cmd!(shell, "node {heap...} --import ./tests/v8-flags.mjs --test {REPORTER}")
-                    .args(files)
-                    .envs([self.settings.tier.variable()])
-                    .run()?;
-            }
+            Step::Wasm => self.wasm()?,
             Step::Oxlint => linters::oxlint(project)?,
             Step::Ruff => linters::ruff(project)?,
             Step::Browser if self.settings.tier == Tier::Short => {
@@ -197,6 +188,26 @@ impl Runner<'_> {
             Step::Docs => self.docs()?,
         }
         Ok(())
+    }
+
+    fn wasm(&self) -> Result<()> {
+        let (project, tier) = (self.project, self.settings.tier);
+        setup::npm_packages(project)?;
+        let (mut shared, mut files) = (Vec::new(), Vec::new());
+        for file in test_files(project, "tests/wasm")? {
+            // With all cases, a file runs long enough to repay its own process.
+            if tier == Tier::Short && node::can_share_core(&project.shell.read_file(&file)?) {
+                shared.push(file);
+            } else {
+                files.push(file);
+            }
+        }
+        files.extend((!shared.is_empty()).then(|| "tests/wasm/shared-core.mjs".into()));
+        // Drawing makes much short-lived garbage. These sizes cannot be set after the start.
+        let heap = ["--min-semi-space-size=64", "--max-semi-space-size=64"];
+        let command = cmd!(project.shell, "node {heap...} --import ./tests/v8-flags.mjs --test");
+        let command = command.arg(REPORTER).args(files).envs([tier.variable()]);
+        Ok(command.env("PLAYGROUND_FILES", std::env::join_paths(shared)?).run()?)
     }
 
     fn browser(&self, chromium: &Path) -> Result<()> {
