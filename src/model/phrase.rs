@@ -16,6 +16,9 @@ pub(crate) mod declared {
             template: String,
             /// The values in the holes, by their numbers.
             values: Vec<Phrase>,
+            /// The key of the translation, if a count of one made `template` singular.
+            #[ts(optional)]
+            plural: Option<String>,
         },
     }
 }
@@ -32,5 +35,8 @@ mod tests {
             "values": ["3", { "template": "client {0}", "values": ["A"] }],
         });
         assert_eq!(serde_json::to_value(&phrase).unwrap(), parts);
+        let singular =
+            serde_json::json!({ "template": "{0} node", "values": ["1"], "plural": "{0} nodes" });
+        assert_eq!(serde_json::to_value(phrase!("{0|node|nodes}", 1)).unwrap(), singular);
     }
 }

@@ -177,7 +177,7 @@ pub(crate) fn intersecting_quorum(nodes: u16, size: u32, other_size: u32) -> u32
 /// The complaint about a quorum that is set larger than its cluster.
 pub fn larger_than_cluster(name: &str, size: u32, nodes: u16) -> Option<String> {
     (size > u32::from(nodes)).then(|| {
-        worded!("{0} {1} can never be reached: the cluster has {2} nodes", name, size, nodes)
+        worded!("{0} {1} can never be reached: the cluster has {2|node|nodes}", name, size, nodes)
     })
 }
 

@@ -30,6 +30,10 @@ template: string,
  * The values in the holes, by their numbers.
  */
 values: Array<Phrase>,
+/**
+ * The key of the translation, if a count of one made `template` singular.
+ */
+plural?: string,
 };
 
 export type Slide = {

@@ -37,7 +37,8 @@ impl DigestCheck {
         let text = match (&self.mismatch, self.has_digest) {
             (Some(mismatch), _) => mismatch.clone(),
             (None, true) => worded!(
-                "Node states were compared by the module's digest. A sample of {0} steps from merged states \
+                "Node states were compared by the module's digest. A sample of {0|step|steps} \
+                 from merged states \
                  showed no difference.",
                 self.compared
             ),

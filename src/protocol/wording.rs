@@ -182,7 +182,7 @@ fn join(members: &[Phrase]) -> Phrase {
         [only] => only.clone(),
         [first, second] => phrase!("{0} and {1}", *first, *second),
         [first, second, rest @ ..] if members.len() > LISTED_MAX => {
-            phrase!("{0}, {1} and {2} others", *first, *second, rest.len())
+            phrase!("{0}, {1} and {2|other|others}", *first, *second, rest.len())
         }
         // Chinese lists have a comma of their own, so this template must differ from that of `Phrase::list`.
         [first, rest @ ..] => phrase!("{1}, {0}", join(rest), *first),

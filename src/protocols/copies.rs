@@ -170,7 +170,7 @@ pub fn summary(rounds: &[Round<'_>]) -> String {
     match (rounds.first(), write.zip(read)) {
         (None, _) => "No operation is under way.".to_owned(),
         (Some(round), _) if round.is_open => worded!(
-            "{0} has {1} of the {2} answers that it needs.",
+            "{0} has {1} of the {2|answer|answers} that it needs.",
             round.coordinator,
             round.answered_by.len(),
             round.needed

@@ -201,10 +201,10 @@ pub(super) fn finish(scenario: &Scenario, places: HeaderPlaces) -> Parsed<()> {
     for (node, place) in places.nodes {
         let message = match node.endpoint() {
             Endpoint::Node(node) if node.0 >= config.nodes => {
-                worded!("there is no {0}: {1} nodes", node, config.nodes)
+                worded!("there is no {0}: {1|node|nodes}", node, config.nodes)
             }
             Endpoint::Client(client) if client.0 >= config.clients => {
-                worded!("there is no client {0}: {1} clients", client, config.clients)
+                worded!("there is no client {0}: {1|client|clients}", client, config.clients)
             }
             _ => continue,
         };

@@ -37,6 +37,7 @@ use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use super::blocks::Blocks;
 use super::bounds::LINK_CHARS_MAX;
 use super::{Scenario, text};
+use stdx::wording::counted;
 
 mod actions;
 pub(crate) mod address;
@@ -217,7 +218,10 @@ fn checked_payload(link: &str, body: &str) -> Result<Vec<u8>, LinkError> {
     let length = reader.number("the length", LINK_CHARS_MAX as u64).map_err(invalid)?;
     let rest = reader.rest();
     if length != rest.len() as u64 {
-        return Err(invalid(format!("its length is {length}, but {} bytes follow", rest.len())));
+        return Err(invalid(format!(
+            "its length is {length}, but it has {}",
+            counted(rest.len(), "byte")
+        )));
     }
     Ok(rest.to_vec())
 }

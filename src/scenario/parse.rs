@@ -131,7 +131,7 @@ fn parse_of(
             if let Some(name) = unknown_participant(&scenario.config, step) {
                 let (nodes, clients) = (scenario.config.nodes, scenario.config.clients);
                 return line.error(worded!(
-                    "there is no {0}: {1} nodes, {2} clients",
+                    "there is no {0}: {1|node|nodes}, {2|client|clients}",
                     name.english(),
                     nodes,
                     clients
@@ -187,7 +187,7 @@ pub(crate) fn parse_steps(scenario: &Scenario, text: &str) -> Parsed<Vec<Step>> 
         Some(name) => {
             let (nodes, clients) = (scenario.config.nodes, scenario.config.clients);
             line.error(worded!(
-                "there is no {0}: {1} nodes, {2} clients",
+                "there is no {0}: {1|node|nodes}, {2|client|clients}",
                 name.english(),
                 nodes,
                 clients

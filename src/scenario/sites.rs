@@ -66,7 +66,7 @@ fn read_lines(text: &str, scenario: &mut Scenario) -> Parsed<()> {
     let message = match homeless.iter().next() {
         Some(node) => worded!("{0} is in no site; expected every node in a `site` line", node),
         None if !(low..=high).contains(&named) => {
-            worded!("{0} takes {1} to {2} nodes, here are {3}", sheet.title, low, high, named)
+            worded!("{0} takes {1} to {2|node|nodes}, here are {3}", sheet.title, low, high, named)
         }
         None => {
             config.set_sites(&sites);
@@ -130,10 +130,14 @@ fn members(
         }
         match (member, nodes, clients) {
             (Endpoint::Node(node), Some(count), _) if node.0 >= count => {
-                return line.error(worded!("there is no {0}: {1} nodes", node, count));
+                return line.error(worded!("there is no {0}: {1|node|nodes}", node, count));
             }
             (Endpoint::Client(client), _, Some(count)) if u16::from(client.0) >= count => {
-                return line.error(worded!("there is no client {0}: {1} clients", client, count));
+                return line.error(worded!(
+                    "there is no client {0}: {1|client|clients}",
+                    client,
+                    count
+                ));
             }
             _ => members.insert(member.member()),
         }

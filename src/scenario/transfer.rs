@@ -27,7 +27,7 @@ pub fn transfer(scenario: &Scenario, protocol: u8) -> Result<Scenario, String> {
     if !(low..=high).contains(&config.nodes) {
         let nodes = config.nodes;
         return Err(worded!(
-            "{0} takes {1} to {2} nodes, here are {3}",
+            "{0} takes {1} to {2|node|nodes}, here are {3}",
             sheet.title,
             low,
             high,

@@ -69,7 +69,7 @@ fn shortage(world: &World, step: &NodeStep<'_>, wording: &Wording) -> Option<Phr
     let reached =
         Vec::from_iter([phrase!("itself")].into_iter().chain(others().map(|it| it.said())));
     (members.contains(node) && reached.len() < size as usize)
-        .then(|| phrase!("it needs {0} nodes but reaches only {1}", size, listed(reached)))
+        .then(|| phrase!("it needs {0|node|nodes} but reaches only {1}", size, listed(reached)))
 }
 
 pub(super) fn is_significant(

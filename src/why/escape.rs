@@ -223,7 +223,7 @@ fn told(run: &Timeline, from: u64, step: u64, candidate: &Candidate) -> Option<E
     };
     let escaped = CHECKS - candidate.failed;
     let mut summary = worded!(
-        "{0} This run escapes, and so do {1} of {2} futures after it.",
+        "{0} This run escapes, and so do {1} of {2|future|futures} after it.",
         change,
         escaped,
         CHECKS

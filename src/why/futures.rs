@@ -70,19 +70,23 @@ impl Futures {
         match self.failure {
             Failure::Liveness { is_repaired: true, .. } if self.schedule == Schedule::ByTime => {
                 worded!(
-                    "{0}; all faults repaired; up to {1} steps to make progress, more for a long timer",
+                    "{0}; all faults repaired; up to {1|step|steps} to make progress, more for a long timer",
                     order,
                     most
                 )
             }
             Failure::Liveness { is_repaired: true, .. } => {
-                worded!("{0}; all faults repaired; up to {1} steps to make progress", order, most)
+                worded!(
+                    "{0}; all faults repaired; up to {1|step|steps} to make progress",
+                    order,
+                    most
+                )
             }
             _ if fewest == most => {
-                worded!("{0}; no new faults, repairs or requests; {1} steps each", order, most)
+                worded!("{0}; no new faults, repairs or requests; {1|step|steps} each", order, most)
             }
             _ => worded!(
-                "{0}; no new faults, repairs or requests; {1} to {2} steps each",
+                "{0}; no new faults, repairs or requests; {1} to {2|step|steps} each",
                 order,
                 fewest,
                 most

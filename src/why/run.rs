@@ -246,12 +246,16 @@ impl Run {
         let counts = || curve.iter().map(|share| share.futures);
         let sample = match (counts().min().unwrap_or(0), counts().max().unwrap_or(0)) {
             (fewest, most) if fewest < most => {
-                worded!("{0} to {1} random futures a step", fewest, most)
+                worded!("{0} to {1|random future|random futures} a step", fewest, most)
             }
             (_, most) if self.futures.length <= DENSE_STEPS_MAX => {
-                worded!("{0} random futures a step", most)
+                worded!("{0|random future|random futures} a step", most)
             }
-            (_, most) => worded!("{0} random futures at each of {1} steps", most, curve.len()),
+            (_, most) => worded!(
+                "{0|random future|random futures} at each of {1|step|steps}",
+                most,
+                curve.len()
+            ),
         };
         let is_rare = self.is_rare(&curve);
         let lost = curve.iter().rev().take_while(|share| share.failed == share.futures).last();

@@ -2,6 +2,8 @@
 //! somebody's machine, nothing in the core that would make a replay differ, no protocol's name in
 //! the page, and every message of the core in both languages.
 
+mod plurals;
+
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -464,6 +466,7 @@ fn every_sentence_with_a_template_is_said_in_chinese() {
         // A template of signs alone is the same in every language.
         for template in templates(&source.text).filter(|text| text.contains(char::is_alphabetic)) {
             count += 1;
+            let template = plurals::plural_of(&template);
             if !own.contains(&template) && !common.contains(&template) {
                 missing.push(format!("{}: {template}", source.path));
             }

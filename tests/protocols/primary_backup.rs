@@ -92,7 +92,7 @@ fn the_formulas_say_what_each_synchrony_survives() {
         ("synchrony synchronous", "2 ≥ 2", true, whole),
         ("synchrony semi-synchronous", "1 ≥ 2", false, "on 2 of the view's 3 servers alone"),
         ("synchrony asynchronous", "0 ≥ 2", false, "on 1 of the view's 3 servers alone"),
-        ("least-backups 1", "2 ≥ 2", true, "on 2 servers at least, and outlives 1 crashes"),
+        ("least-backups 1", "2 ≥ 2", true, "on 2 servers at least, and outlives 1 crash"),
         ("least-backups 2", "2 ≥ 2", true, "on 3 servers at least, and outlives 2 crashes"),
         ("fall-back 200", "0 ≥ 2", false, "on 1 of the view's 3 servers alone"),
     ] {

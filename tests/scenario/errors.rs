@@ -161,7 +161,7 @@ fn a_wrong_step_is_told_where_it_is() {
         ("rule pre-vote maybe", 2, 15, "expected on or off"),
         ("invoke", 2, 7, "a client such as A"),
         ("invoke AA get x", 2, 8, "a client such as A"),
-        ("invoke B get x", 2, 14, "there is no client B: 5 nodes, 1 clients"),
+        ("invoke B get x", 2, 14, "there is no client B: 5 nodes, 1 client"),
         ("invoke A fetch x", 2, 16, "put KEY VALUE"),
         ("invoke A put x", 2, 14, "put KEY VALUE"),
         ("invoke A put x 0123456789012345678901234567890123", 2, 16, "at most 32 bytes"),

@@ -226,7 +226,7 @@ fn content_beyond_its_bounds_is_refused() {
     assert!(wrong(&[0, 77]).contains("the protocol has number 77"));
     assert!(wrong(&[0, 0, 0x80, 0x80, 0x80, 2]).contains("newer"));
     assert!(wrong(&[7, 0, 0]).contains("flags"));
-    assert!(wrong(&[0, 0, 0, 9]).contains("1 bytes more"));
+    assert!(wrong(&[0, 0, 0, 9]).contains("1 byte more"));
     assert!(wrong(&[0, 0, 0x02, 102]).contains("from 1 to 101"), "102 nodes");
     assert!(steps(&[6, 8]).contains("there is no n9"), "{}", steps(&[6, 8]));
     assert!(steps(&[1, 0]).contains("never a step"), "a message by its id");

@@ -17,7 +17,7 @@ const IMPOSSIBLE: &[(&str, u16, &str, u32, &str)] = &[
     ("quorum", 3, "replicas", 7, "N = 7"),
     ("gossip", 3, "fan-out", 5, "fan-out"),
     ("total_order", 3, "stable-quorum", 5, "the 3 nodes there are"),
-    ("primary_backup", 3, "backups", 7, "at most 1 backups: of 3 nodes"),
+    ("primary_backup", 3, "backups", 7, "at most 1 backup: of 3 nodes"),
     ("paxos_commit", 4, "faults", 4, "2F + 1 = 9 acceptors"),
 ];
 

@@ -216,9 +216,9 @@ function* changeFaults({ changes }, before, after) {
 }
 
 /** True unless the phrase makes a claim that the step refutes. */
-export function holds({ template, values }, before, after) {
+export function holds({ template, plural = template, values }, before, after) {
   try {
-    return CLAIMS[template]?.(stepOf(before, after), ...values.map(english)) ?? true;
+    return CLAIMS[plural]?.(stepOf(before, after), ...values.map(english)) ?? true;
   } catch (error) {
     // The claim is about a message, a node or a field that the step does not have.
     if (error instanceof TypeError) return false;

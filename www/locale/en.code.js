@@ -11,7 +11,7 @@ export default {
   "code.listing": "Source code. Up and down step by line; with Shift they choose a line to run to.",
   "code.noHandler": "No handler ran in this step. Click a line to run until it is reached.",
   "code.abridged": "This step is too large to record in full: some lines or changes are left out.",
-  "code.folded": "{count} lines that did not run",
+  "code.folded": "{count|line|lines} that did not run",
   "code.runTo": "Run to line {line}",
   "code.toChange": "Go to the previous change of {field}",
 

@@ -66,7 +66,7 @@ export default {
   "compare.say.unanswered": "{unanswered} of {due|request|requests} unanswered",
   "compare.say.but": ", but {what}",
   "compare.say.and": ", and {what}",
-  "compare.say.stale": "{stale} of {reads} reads are stale",
+  "compare.say.stale": "{stale} of {reads|read is|reads are} stale",
   "compare.say.oneStale": "{stale} of {reads|read|reads} is stale",
   "compare.say.violated": "“{invariant}” is violated",
   "compare.say.violates": "{name} {what} by {ms} ms. ",

@@ -101,7 +101,7 @@ export default {
   "tabs.off": "{count} off",
 
   "toast.close": "Close",
-  "toast.severalFiles": "{count} files were dropped, and none was opened. Drop one at a time.",
+  "toast.severalFiles": "{count|file was|files were} dropped, and none was opened. Drop one at a time.",
   "toast.violated": "Violated: {what}. The run stands still.",
   "toast.nothingDone": "There is nothing to take back.",
   "toast.selectNode": "Select a node first: ↑ ↓ or 1–9.",

@@ -20,7 +20,7 @@ export default {
   "rules.also": "Also kept by: {names}",
   "rules.keptBy": "Kept by: {names}",
   "rules.would": "would have applied at step ",
-  "rules.wouldLast": "would have applied {count} times, last at step ",
+  "rules.wouldLast": "would have applied {count|time|times}, last at step ",
   "rules.another": "Look for another counterexample…",
   "rules.consistency": "What clients saw…",
   "rules.without": "Without it: ",
@@ -150,7 +150,7 @@ export default {
   "survey.running": "Measuring…",
   "survey.again": "Change a setting or the network's delay, and measure again to compare.",
   "survey.staleness": "Stale reads, by the time since the write was acknowledged",
-  "survey.stale": "Stale right after the write: {stale} of {reads} reads",
+  "survey.stale": "Stale right after the write: {stale} of {reads|read|reads}",
   "survey.unanswered":
     "Runs without a result: {count}. A request was refused, aborted or never answered. Check that the protocol's timeouts exceed a round trip.",
   "survey.read": "Read",

@@ -288,7 +288,7 @@ export default {
   "design.chooses": "What does {node} choose?",
   "design.initial": "choose at start…",
   "design.chance": "Leave it to chance",
-  "design.among": "among all {count} outcomes",
+  "design.among": "among all {count|outcome|outcomes}",
   "design.requires": "It requires: {text}",
   "design.again": "step {step} again",
   "toast.newBranch": "Branch {branch} begins here. The earlier branch keeps its steps.",

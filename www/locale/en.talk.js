@@ -10,7 +10,7 @@ export default {
   "talk.rest": "After the last slide",
   "talk.export": "Export slides",
   "talk.exportOne": "Export 1 slide",
-  "talk.exportMany": "Export {count} slides",
+  "talk.exportMany": "Export {count|slide|slides}",
   "talk.up": "Move the step up (Alt ↑)",
   "talk.down": "Move the step down (Alt ↓)",
   "talk.bin": "Delete the step (Delete)",

@@ -26,7 +26,7 @@ export default {
   "why.violation": "Violation",
   "why.plot": "Steps of the run. Enter plays the closest future that escapes.",
   "why.step": "Step {step}: {text}",
-  "why.share": "{failed} of {futures} futures fail",
+  "why.share": "{failed} of {futures|future fails|futures fail}",
   "why.distance": "{count|step|steps} from the violation",
   "why.distanceBound": "at most {count|step|steps} from the violation",
   "why.escaping": "Searching for an escape at step {step}…",

@@ -7,6 +7,7 @@ use serde_json::{Map, Value};
 
 use crate::settings::NODES_MAX;
 use crate::workload::{Request, Workload};
+use stdx::wording::counted;
 
 /// The most bytes of a file of steps.
 pub const TEXT_BYTES_MAX: usize = 262_144;
@@ -224,7 +225,11 @@ fn invoke(words: &mut Words<'_>, workload: Workload) -> Parsed<Step> {
             let values = &rest[1..];
             if values.len() != request.fields.len() {
                 let count = values.len();
-                return words.error(format!("expected {}; found {count} values", forms()));
+                return words.error(format!(
+                    "expected {}; found {}",
+                    forms(),
+                    counted(count, "value")
+                ));
             }
             let mut fields = Map::from_iter([("type".to_owned(), request.kind.into())]);
             for (field, value) in request.fields.iter().zip(values) {
@@ -457,7 +462,7 @@ mod tests {
                 "invoke c1 put x",
                 "column 11: expected read key, write key value, cas key from to; found “put”",
             ),
-            ("invoke c1 write x", "found 1 values"),
+            ("invoke c1 write x", "found 1 value"),
             ("drop n1", "column 6: expected a link such as n1->n2, c1->n0 or n1->*, found “n1”"),
             ("pause n1 for 5", "column 10: expected a node such as n1"),
         ] {

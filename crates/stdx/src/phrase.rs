@@ -6,19 +6,18 @@
 
 use std::fmt::{Display, Write};
 
-use serde::Serialize;
+use serde::ser::{Serialize, SerializeStruct, Serializer};
 
 use crate::wording;
 
 /// A sentence or word, or something that is written the same in every language.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[serde(untagged)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Phrase {
     /// A name, a number, an operation; or one word.
     Plain(String),
     /// A sentence.
     Sentence {
-        /// The English sentence with numbered placeholders.
+        /// The English sentence with numbered placeholders, as [`wording::filled`] reads them.
         template: &'static str,
         /// The values of the placeholders, by their numbers.
         values: Vec<Phrase>,
@@ -54,6 +53,27 @@ impl Phrase {
                 wording::filled(template, values.iter().map(Phrase::english).collect())
             }
         }
+    }
+}
+
+/// A string, or a `template` with plain placeholders and its `values`. If a count made the template singular,
+/// `plural` is the key of its translation.
+impl Serialize for Phrase {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        let (template, values) = match self {
+            Phrase::Plain(text) => return serializer.serialize_str(text),
+            Phrase::Sentence { template, values } => (template, values),
+        };
+        let is_one =
+            |number: usize| matches!(values.get(number), Some(Phrase::Plain(it)) if it == "1");
+        let (own, plural) = (wording::inflected(template, &is_one), wording::plural(template));
+        let mut fields = serializer.serialize_struct("Phrase", 2 + usize::from(own != plural))?;
+        fields.serialize_field("template", &&*own)?;
+        fields.serialize_field("values", values)?;
+        if own != plural {
+            fields.serialize_field("plural", &&*plural)?;
+        }
+        fields.end()
     }
 }
 

@@ -4,6 +4,7 @@
 //! after [`record`], notes its template and values; [`of`] returns them. The notes never change a text, so
 //! no run depends on them.
 
+use std::borrow::Cow;
 use std::cell::RefCell;
 use std::fmt::Display;
 use std::mem;
@@ -66,23 +67,55 @@ pub fn of(english: &str) -> Vec<String> {
 }
 
 /// Fills the placeholders `{0}` to `{9}` of a template. Nothing else writes to the table.
+///
+/// A count names both forms of the words after it: `{0|node is|nodes are}`. The noted template, which is the
+/// key of a translation, has the plural: `{0} nodes are`.
 #[inline(never)]
 pub fn filled(template: &str, values: Vec<String>) -> String {
+    let own = inflected(template, &|number| values.get(number).is_some_and(|value| value == "1"));
     let (mut english, mut from) = (String::new(), 0);
-    for at in 0..template.len() {
-        if let Some(value) = hole(template.as_bytes(), at).and_then(|number| values.get(number)) {
-            english.push_str(&template[from..at]);
+    for at in 0..own.len() {
+        if let Some(value) = hole(own.as_bytes(), at, b'}').and_then(|number| values.get(number)) {
+            english.push_str(&own[from..at]);
             english.push_str(value);
             from = at + HOLE_BYTES;
         }
     }
-    english.push_str(&template[from..]);
+    english.push_str(&own[from..]);
     NOTES.with_borrow_mut(|notes| {
         if let Some(notes) = notes {
-            notes.add(&english, template, values);
+            notes.add(&english, &plural(template), values);
         }
     });
     english
+}
+
+/// A template with plain placeholders, and with the singular after each count that is one.
+#[inline(never)]
+pub(crate) fn inflected<'a>(template: &'a str, is_one: &dyn Fn(usize) -> bool) -> Cow<'a, str> {
+    let (mut plain, mut from) = (String::new(), 0);
+    for at in 0..template.len() {
+        if let Some(number) = hole(template.as_bytes(), at, b'|')
+            && at >= from
+            && let Some((forms, rest)) = template[at + HOLE_BYTES..].split_once('}')
+            && let Some((one, many)) = forms.split_once('|')
+        {
+            for piece in [
+                &template[from..at + HOLE_BYTES - 1],
+                "} ",
+                if is_one(number) { one } else { many },
+            ] {
+                plain.push_str(piece);
+            }
+            from = template.len() - rest.len();
+        }
+    }
+    if from == 0 { template.into() } else { (plain + &template[from..]).into() }
+}
+
+/// A template with the plural after each count.
+pub(crate) fn plural(template: &str) -> Cow<'_, str> {
+    inflected(template, &|_| false)
 }
 
 /// Like [`filled`], for values that print.
@@ -108,12 +141,12 @@ pub fn counted(count: impl Display, noun: &str) -> String {
     }
 }
 
-/// The number of the hole that begins at this byte.
-const fn hole(template: &[u8], at: usize) -> Option<usize> {
+/// The number of the hole that begins at this byte, if `end` follows the number.
+const fn hole(template: &[u8], at: usize, end: u8) -> Option<usize> {
     let is_hole = at + HOLE_BYTES <= template.len()
         && template[at] == b'{'
         && template[at + 1].is_ascii_digit()
-        && template[at + 2] == b'}';
+        && template[at + 2] == end;
     if is_hole { Some((template[at + 1] - b'0') as usize) } else { None }
 }
 
@@ -121,7 +154,8 @@ const fn hole(template: &[u8], at: usize) -> Option<usize> {
 pub const fn holes(template: &str) -> usize {
     let (mut at, mut most) = (0, 0);
     while at < template.len() {
-        if let Some(number) = hole(template.as_bytes(), at)
+        if let (Some(number), _) | (_, Some(number)) =
+            (hole(template.as_bytes(), at, b'}'), hole(template.as_bytes(), at, b'|'))
             && number >= most
         {
             most = number + 1;
@@ -146,6 +180,18 @@ mod tests {
         assert_eq!(of("client A"), ["client {0}", "A"]);
         assert!(of("client B").is_empty());
         assert_eq!(of(&worded!("{0} {1}", "client", 'A')), ["{0} {1}", "client", "A"]);
+    }
+
+    #[test]
+    fn a_count_chooses_its_form_and_is_noted_in_the_plural() {
+        record();
+        let text = |nodes: u8, clients: u8| {
+            worded!("{0|node is|nodes are} up, {1|client|clients}.", nodes, clients)
+        };
+        assert_eq!(text(1, 0), "1 node is up, 0 clients.");
+        assert_eq!(text(11, 1), "11 nodes are up, 1 client.");
+        assert_eq!(of(&text(1, 1)), ["{0} nodes are up, {1} clients.", "1", "1"]);
+        assert_eq!(filled("{0|a} {0|{0|b} {0|", vec!["2".to_owned()]), "{0|a} 2 b {0|");
     }
 
     #[test]

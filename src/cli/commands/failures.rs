@@ -10,6 +10,7 @@ use crate::cli::progress::ProgressLine;
 use crate::cli::{Diagnostic, Ending, output, report, say};
 use crate::experiments::failures::{Cell, Experiment, Latencies, Row, SEEDS, SEEDS_MAX, Table};
 use crate::scenario::link::{self, Link};
+use stdx::wording::counted;
 
 const AFTER_HELP: &str = "\
 The table is a measurement, not a check: the command succeeds whatever it shows.
@@ -47,7 +48,9 @@ pub fn execute(arguments: &FailuresArguments) -> Result<Ending, Diagnostic> {
     let mut progress = ProgressLine::new();
     let table = loop {
         experiment.advance().inspect_err(|_| progress.clear()).map_err(refused)?;
-        progress.update(|_| format!("{} of {} seeds", experiment.seeds_done(), arguments.seeds));
+        progress.update(|_| {
+            format!("{} of {}", experiment.seeds_done(), counted(arguments.seeds, "seed"))
+        });
         if let Some(table) = experiment.is_done().then(|| experiment.table()).flatten() {
             break table;
         }

@@ -161,7 +161,7 @@ fn finish(analysis: &mut Analysis) -> bool {
             let report = analysis.report();
             match report.runs.first() {
                 Some(run) => format!("{}: {}", report.phase, run.sample),
-                None => format!("reducing: {} steps", report.shortest),
+                None => format!("reducing: {}", counted(report.shortest, "step")),
             }
         });
     }

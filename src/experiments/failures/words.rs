@@ -65,7 +65,7 @@ pub(super) fn headings() -> Vec<Phrase> {
 pub(super) fn remarks(plan: &Plan, leaders: &[Option<NodeId>], unusable: u32) -> Vec<Phrase> {
     let mut remarks = vec![match leaders.len() {
         1 => phrase!("Each row is one run."),
-        runs => phrase!("Each row sums up {0} runs with different seeds and keys.", runs),
+        runs => phrase!("Each row sums up {0|run|runs} with different seeds and keys.", runs),
     }];
     let is_same = leaders.iter().all(|leader| *leader == leaders[0]);
     remarks.extend(match leading_site(plan, leaders) {
@@ -125,7 +125,7 @@ pub(super) fn name(plan: &Plan, fault: Fault) -> Phrase {
 
 /// Says so if only some runs agree.
 fn share(runs: usize, trials: &[&Trial]) -> Option<Phrase> {
-    (runs < trials.len()).then(|| phrase!("in {0} of {1} runs", runs, trials.len()))
+    (runs < trials.len()).then(|| phrase!("in {0} of {1|run|runs}", runs, trials.len()))
 }
 
 fn cell(mood: Mood, text: Phrase, details: [Option<Phrase>; 2]) -> Cell {
@@ -135,7 +135,7 @@ fn cell(mood: Mood, text: Phrase, details: [Option<Phrase>; 2]) -> Cell {
 fn nodes_left(plan: &Plan, fault: Fault) -> Option<Phrase> {
     let Fault::Fails(site) = fault else { return None };
     let all = u32::from(plan.basis.config.nodes);
-    Some(phrase!("{0} of {1} nodes left", all - plan.sites[site].members.nodes().len(), all))
+    Some(phrase!("{0} of {1|node|nodes} left", all - plan.sites[site].members.nodes().len(), all))
 }
 
 pub(super) fn cells(
@@ -153,17 +153,20 @@ fn availability(plan: &Plan, fault: Fault, trials: &[&Trial], measures: &Measure
     let (writers, mut others) = (usual_writers(trials), plan.survivors(fault));
     if trials.iter().any(|trial| trial.writers() != writers) {
         let runs = |site: &usize| measures.writing_runs[*site];
-        let details = match others
-            .iter()
-            .all(|site| runs(site) == trials.len() - measures.stalled_runs)
-        {
-            true => vec![phrase!("yes in {0} of {1} runs", runs(&others[0]), trials.len())],
-            false => (others.iter())
-                .map(|it| {
-                    phrase!("{0}: {1} of {2} runs", plan.sites[*it].name, runs(it), trials.len())
-                })
-                .collect(),
-        };
+        let details =
+            match others.iter().all(|site| runs(site) == trials.len() - measures.stalled_runs) {
+                true => vec![phrase!("yes in {0} of {1|run|runs}", runs(&others[0]), trials.len())],
+                false => (others.iter())
+                    .map(|it| {
+                        phrase!(
+                            "{0}: {1} of {2|run|runs}",
+                            plan.sites[*it].name,
+                            runs(it),
+                            trials.len()
+                        )
+                    })
+                    .collect(),
+            };
         return Cell { text: phrase!("Varies"), details, mood: Mood::Mixed };
     }
     others.retain(|site| !writers.contains(site));

@@ -95,7 +95,8 @@ fn without_evidence(origin: &World, properties: Properties, evidence: &Evidence)
         reasons.map(|(_, why)| Caveat::gap("no-evidence", why.into())).collect();
     if let Some(why) = evidence.undecided().next() {
         let (undecided, all) = (evidence.undecided().count(), evidence.judged());
-        let text = worded!("{0} of {1} histories stayed undecided: {2}.", undecided, all, why);
+        let text =
+            worded!("{0} of {1|history|histories} stayed undecided: {2}.", undecided, all, why);
         caveats.push(Caveat::gap("undecided", text));
     }
     caveats

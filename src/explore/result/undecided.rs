@@ -57,7 +57,8 @@ fn reason(name: &str, verdict: Option<&Verdict>) -> Option<String> {
             growing
         ),
         Some(Verdict::TooLarge(states)) => worded!(
-            "{0} is undecided: the search for cycles ended at {1} states. For a design, --states widens it.",
+            "{0} is undecided: the search for cycles ended at {1|state|states}. For a design, \
+             --states widens it.",
             name,
             states
         ),
@@ -67,7 +68,8 @@ fn reason(name: &str, verdict: Option<&Verdict>) -> Option<String> {
             name
         ),
         Some(Verdict::NetworkFull) => worded!(
-            "{0} is undecided: runs with more than {1} messages in flight may violate it, and no search \
+            "{0} is undecided: runs with more than {1|message|messages} in flight may violate it, \
+             and no search \
              tries those. cluster(max_copies=2) assumes a bound.",
             name,
             RECEIVER_MESSAGES_MAX

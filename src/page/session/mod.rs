@@ -425,7 +425,11 @@ impl Session {
         let world = self.world();
         if world.overflow() > 0 {
             let lost = world.overflow();
-            reached.push(worded!("{0} messages in flight: {1} more were lost", MESSAGES_MAX, lost));
+            reached.push(worded!(
+                "{0} messages in flight: {1|more was|more were} lost",
+                MESSAGES_MAX,
+                lost
+            ));
         }
         if world.history().records().len() >= OPERATIONS_MAX {
             reached.push(worded!("{0} client operations: no more are taken", OPERATIONS_MAX));

@@ -51,7 +51,12 @@ pub fn figure(seen: &Seen<'_>) -> Picture {
     }
     figure.summary = match keys.iter().find(|(_, nodes)| !nodes.is_empty()) {
         Some((key, nodes)) => {
-            worded!("{0} of {1} replicas hold the latest {2}.", nodes.len(), seen.node_count(), key)
+            worded!(
+                "{0} of {1|replica holds|replicas hold} the latest {2}.",
+                nodes.len(),
+                seen.node_count(),
+                key
+            )
         }
         None => "No replica holds a value.".to_owned(),
     };

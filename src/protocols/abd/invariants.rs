@@ -318,7 +318,7 @@ fn check_durable(ghost: &Ghost, cluster: &Cluster<'_, Abd>, report: Report<'_>) 
             report(
                 DURABLE_ACKNOWLEDGED,
                 phrase!(
-                    "The write of {0} with tag {1} was acknowledged, but only {2} of {3} disks \
+                    "The write of {0} with tag {1} was acknowledged, but only {2} of {3|disk|disks} \
                      hold it or a newer one; {4} should.",
                     key,
                     tag,

@@ -132,7 +132,10 @@ pub fn formulas(nodes: u16, settings: &[u32]) -> Vec<Formula> {
         |shared| match shared {
             Some(1) => "Every query asks at least one node that has the last store.".to_owned(),
             Some(least) => {
-                worded!("Every query asks at least {0} nodes that have the last store.", least)
+                worded!(
+                    "Every query asks at least {0|node that has|nodes that have} the last store.",
+                    least
+                )
             }
             None => "A query can miss the last store, and a read be stale. While the rule \
                      majority-quorums is on, majorities are used instead."

@@ -38,7 +38,8 @@ pub fn node_picture(local: &LocalState<'_, Gossip>) -> NodePicture {
 
 pub fn figure(seen: &Seen<'_>) -> Picture {
     let (mut figure, current) = (Picture::default(), up_to_date(seen));
-    figure.summary = worded!("Up to date: {0} of {1} nodes.", current.len(), seen.node_count());
+    figure.summary =
+        worded!("Up to date: {0} of {1|node|nodes}.", current.len(), seen.node_count());
     if seen.is_large() {
         return figure;
     }

@@ -296,7 +296,7 @@ impl Protocol for Gossip {
         let fan_out = settings.get(usize::from(rules::FAN_OUT)).copied().unwrap_or(1);
         (fan_out >= u32::from(nodes)).then(|| {
             worded!(
-                "fan-out is {0}, but a node of {1} has only {2} others",
+                "fan-out is {0}, but a node of {1} has only {2|other|others}",
                 fan_out,
                 nodes,
                 nodes - 1

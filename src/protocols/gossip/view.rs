@@ -107,7 +107,7 @@ pub fn formulas(nodes: u16, settings: &[u32]) -> Vec<Formula> {
         ),
         holds: true,
         meaning: worded!(
-            "A push reaches all {0} nodes in about {1} rounds, {2} ms; push and pull together \
+            "A push reaches all {0|node|nodes} in about {1|round|rounds}, {2} ms; push and pull together \
              are quicker. Twice as many nodes cost about two rounds more.",
             nodes,
             rounds,
@@ -142,7 +142,7 @@ pub fn formulas(nodes: u16, settings: &[u32]) -> Vec<Formula> {
             filled: format!("{depth} = log₂ {}", merkle::BUCKETS),
             holds: true,
             meaning: worded!(
-                "One key that differs is found {0} steps below the root, however many are equal.",
+                "One key that differs is found {0|step|steps} below the root, however many are equal.",
                 depth
             ),
             quorums: Vec::new(),

@@ -306,8 +306,8 @@ fn check_decided(
             report(
                 DECIDED_BY_A_QUORUM,
                 phrase!(
-                    "{0} takes “{1}” for decided in slot {2}, but in no ballot did more than {3} \
-                     nodes accept it; {4} are needed.",
+                    "{0} takes “{1}” for decided in slot {2}, but in no ballot did more than \
+                     {3|node|nodes} accept it; {4} are needed.",
                     id,
                     command,
                     slot,
@@ -363,7 +363,7 @@ fn check_durable(ghost: &Ghost, cluster: &Cluster<'_, MultiPaxos>, report: Repor
             return report(
                 DURABLE_DECIDED,
                 phrase!(
-                    "“{0}” is decided for slot {1}, but only {2} of {3} disks hold it; {4} must.",
+                    "“{0}” is decided for slot {1}, but only {2} of {3|disk holds|disks hold} it; {4} must.",
                     command,
                     slot,
                     holders,

@@ -110,7 +110,8 @@ pub fn formulas(nodes: u16, settings: &[u32]) -> Vec<Formula> {
             Some(1) => "Every new leader hears from a node that knows what was decided.".to_owned(),
             Some(least) => {
                 worded!(
-                    "Every new leader hears from at least {0} nodes that know what was decided.",
+                    "Every new leader hears from at least {0|node that knows|nodes that know} \
+                     what was decided.",
                     least
                 )
             }

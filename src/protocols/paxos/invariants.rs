@@ -296,7 +296,7 @@ fn check_learned(ghost: &Ghost, sizes: Sizes, id: NodeId, node: &Node, report: R
     report(
         LEARNED_ONLY_IF_CHOSEN,
         phrase!(
-            "{0} takes “{1}” for chosen, but in no ballot did more than {2} acceptors accept it; \
+            "{0} takes “{1}” for chosen, but in no ballot did more than {2|acceptor|acceptors} accept it; \
              {3} are needed.",
             id,
             value,
@@ -351,7 +351,7 @@ fn check_chosen_is_on_disks(
             return report(
                 CHOSEN_IS_ON_DISKS,
                 phrase!(
-                    "“{0}” was chosen in ballot {1}, but only {2} of {3} disks hold it; {4} must.",
+                    "“{0}” was chosen in ballot {1}, but only {2} of {3|disk holds|disks hold} it; {4} must.",
                     value,
                     ballot,
                     holders.len(),

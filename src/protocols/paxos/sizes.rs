@@ -98,7 +98,7 @@ pub fn formulas(nodes: u16, settings: &[u32]) -> Vec<Formula> {
             } else {
                 worded!(
                     "A proposer may hear from nobody who knows what was chosen, and another value \
-                     is chosen. The rule quorums-intersect makes it wait for {0} promises.",
+                     is chosen. The rule quorums-intersect makes it wait for {0|promise|promises}.",
                     needed
                 )
             },
@@ -110,7 +110,7 @@ pub fn formulas(nodes: u16, settings: &[u32]) -> Vec<Formula> {
             // Two quorums that share an acceptor are together more than all.
             holds: true,
             meaning: worded!(
-                "With f = {0} acceptors crashed the others still choose a value: {1} must \
+                "With f = {0|acceptor|acceptors} crashed the others still choose a value: {1} must \
                  promise, and {2} accept.",
                 crashes,
                 needed,

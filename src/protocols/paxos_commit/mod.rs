@@ -296,8 +296,8 @@ impl Protocol for PaxosCommit {
         if acceptors > u32::from(nodes) {
             let faults = acceptors / 2;
             return Some(worded!(
-                "to survive F = {0} crashes takes 2F + 1 = {1} acceptors, and there \
-                 are {2} nodes",
+                "to survive F = {0|crash|crashes} takes 2F + 1 = {1|acceptor|acceptors}, and there \
+                 are {2|node|nodes}",
                 faults,
                 acceptors,
                 nodes
@@ -315,7 +315,7 @@ impl Protocol for PaxosCommit {
                 .to_owned()
         } else {
             worded!(
-                "{0} acceptors choose a vote; any {1} that a later leader asks share \
+                "{0|acceptor chooses|acceptors choose} a vote; any {1} that a later leader asks share \
                  one with them, and {2} may be crashed.",
                 majority,
                 majority,

@@ -43,7 +43,7 @@ pub fn wording(step: &NodeStep<'_>) -> Option<Wording> {
             Some(match new.leading.get(&tx) {
                 // The general clause about reachable nodes would omit those that are no acceptors.
                 Some(_) if acceptors < step.all_nodes().len() => does(phrase!(
-                    "needs {0} of {1} acceptors to finish {2} as leader",
+                    "needs {0} of {1|acceptor|acceptors} to finish {2} as leader",
                     acceptors / 2 + 1,
                     acceptors,
                     tx
@@ -112,7 +112,7 @@ fn on_message(step: &NodeStep<'_>, old: &Node, new: &Node, message: &Message) ->
             does(match leading.accepted.get(instance)?.1.len() {
                 count if count >= majority => phrase!("knows that {0}’s vote is chosen", instance),
                 count => phrase!(
-                    "counts {0} of {1} acceptances for {2}’s vote",
+                    "counts {0} of {1|acceptance|acceptances} for {2}’s vote",
                     count,
                     majority,
                     instance

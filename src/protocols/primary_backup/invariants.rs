@@ -200,7 +200,7 @@ fn check_view(ghost: &mut Ghost, cluster: &World<'_>, id: NodeId, report: Report
             PROMOTED_IS_INITIALISED,
             phrase!(
                 "{0} becomes primary of view {1}, but it was not initialised in view {2}: it \
-                 holds {3} updates.",
+                 holds {3|update|updates}.",
                 primary,
                 view.number,
                 last.number,
@@ -233,7 +233,7 @@ fn check_prefix(cluster: &World<'_>, touched: NodeId, report: Report<'_>) {
             report(
                 BACKUP_IS_A_PREFIX,
                 phrase!(
-                    "{0} is a backup of {1} in view {2} and holds {3} updates, but they agree \
+                    "{0} is a backup of {1} in view {2} and holds {3|update|updates}, but they agree \
                      only up to index {4}.",
                     backup,
                     primary,
@@ -298,7 +298,8 @@ fn check_answers(
             report(
                 ACKNOWLEDGED_IS_ON_BACKUPS,
                 phrase!(
-                    "{0} answers “{1}” at index {2}, but only {3} backups of view {4} have it; {5} should.",
+                    "{0} answers “{1}” at index {2}, but only {3|backup|backups} of view {4} have \
+                     it; {5} should.",
                     id,
                     update.request.operation,
                     place,
@@ -410,7 +411,7 @@ fn check_backup_read(
         report(
             BACKUP_READS_ARE_BOUNDED,
             phrase!(
-                "{0} answers a read in view {1} from {2} updates, but the one at index {3} had \
+                "{0} answers a read in view {1} from {2|update|updates}, but the one at index {3} had \
                  been answered in view {4}.",
                 id,
                 number,

@@ -14,7 +14,7 @@ pub fn refuses(nodes: u16, settings: &[u32]) -> Option<String> {
     let most = u32::from(nodes).saturating_sub(2);
     if setting(rules::BACKUPS).max(setting(rules::LEAST_BACKUPS)) > most {
         return Some(worded!(
-            "at most {0} backups: of {1} nodes n1 is the view service and one is primary",
+            "at most {0|backup|backups}: of {1|node|nodes} n1 is the view service and one is primary",
             most,
             nodes
         ));
@@ -45,11 +45,13 @@ pub fn formulas(nodes: u16, settings: &[u32]) -> Vec<Formula> {
     let least = setting(settings, rules::LEAST_BACKUPS);
     let serves = match least {
         0 => worded!(
-            "while {0} backups are in the view, one server is left to serve after {0} crashes",
+            "while {0|backup is|backups are} in the view, one server is left to serve after \
+             {0|crash|crashes}",
             f
         ),
         _ => worded!(
-            "while {0} backups are in the view, the service outlives {1} crashes: {2} backups must be \
+            "while {0|backup is|backups are} in the view, the service outlives {1|crash|crashes}: \
+             {2|backup|backups} must be \
              left to acknowledge",
             f,
             f - least.min(f),
@@ -82,14 +84,14 @@ fn told(settings: &[u32], f: u32, awaited: u32) -> Phrase {
         let takes_most = setting(settings, rules::HEIR) == rules::MOST_ADVANCED;
         return if takes_most && awaited > 0 {
             phrase!(
-                "what a client was told may be on {0} of the view's {1} servers alone: it is lost if \
+                "what a client was told may be on {0} of the view's {1|server|servers} alone: it is lost if \
                  none of these can take over",
                 some,
                 all
             )
         } else {
             phrase!(
-                "what a client was told may be on {0} of the view's {1} servers alone: it is lost if \
+                "what a client was told may be on {0} of the view's {1|server|servers} alone: it is lost if \
                  another takes over",
                 some,
                 all
@@ -106,7 +108,7 @@ fn told(settings: &[u32], f: u32, awaited: u32) -> Phrase {
             all
         ),
         _ => phrase!(
-            "what a client was told is on {0} servers at least, and outlives {1} crashes",
+            "what a client was told is on {0|server|servers} at least, and outlives {1|crash|crashes}",
             least + 1,
             least
         ),

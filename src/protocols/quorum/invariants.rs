@@ -472,7 +472,7 @@ fn check_durable(ghost: &Ghost, cluster: &Cluster<'_, Quorum>, sizes: Sizes, rep
                     DURABLE_ACKNOWLEDGED,
                     phrase!(
                         "{0} = {1} with version {2} was acknowledged, but it or what supersedes \
-                         it is on {3} disks; W = {4} should have it.",
+                         it is on {3|disk|disks}; W = {4} should have it.",
                         key,
                         value_words(version.value.as_ref()),
                         version.stamp,

@@ -315,7 +315,7 @@ impl Protocol for Quorum {
         let Sizes { nodes, n, r, w, .. } = Sizes::of(nodes, settings);
         if n > nodes {
             return Some(worded!(
-                "N = {0} replicas of a key need {1} nodes, and there are {2}.",
+                "N = {0|replica of a key needs|replicas of a key need} {1|node|nodes}, and there are {2}.",
                 n,
                 n,
                 nodes
@@ -323,7 +323,7 @@ impl Protocol for Quorum {
         }
         [("R", r), ("W", w)].into_iter().find(|(_, size)| *size > n).map(|(name, size)| {
             worded!(
-                "{0} = {1} is more than the N = {2} nodes that hold a key: no answer ever.",
+                "{0} = {1} is more than the N = {2|node that holds|nodes that hold} a key: no answer ever.",
                 name,
                 size,
                 n

@@ -128,7 +128,7 @@ pub fn figure(seen: &Seen<'_>, ghost: &Ghost) -> Picture {
             let mut entries = Log::new("index", log(seen, id, own.entries, leader));
             if let Some(node) = seen.node(id).filter(|node| node.disk.log.last_index() > 1) {
                 entries.summary = worded!(
-                    "{0} entries, commit index {1}",
+                    "{0|entry|entries}, commit index {1}",
                     node.disk.log.last_index(),
                     node.commit
                 );
@@ -282,8 +282,8 @@ fn holders(seen: &Seen<'_>, leader: &Node) -> (Group, bool) {
         }
     }
     let name = match voters.len() {
-        count if count >= BRIEF_FROM => worded!("{0} of {1} logs", holders.len(), count),
-        count => worded!("on {0} of {1} logs", holders.len(), count),
+        count if count >= BRIEF_FROM => worded!("{0} of {1|log|logs}", holders.len(), count),
+        count => worded!("on {0} of {1|log|logs}", holders.len(), count),
     };
     (Group { index: Some(index), ..Group::new(&name, holders) }, configuration.is_quorum(holders))
 }

@@ -271,7 +271,7 @@ fn check_leader(ghost: &mut Ghost, id: NodeId, node: &Node, report: Report<'_>) 
         report(
             LEADER_APPEND_ONLY,
             phrase!(
-                "{0}, leader of term {1}, changed its log within its first {2} entries.",
+                "{0}, leader of term {1}, changed its log within its first {2|entry|entries}.",
                 id,
                 term,
                 length
@@ -400,7 +400,7 @@ fn check_durable(ghost: &Ghost, cluster: &Cluster<'_, Raft>, report: Report<'_>)
             report(
                 DURABLE_COMMITTED,
                 phrase!(
-                    "“{0}” is committed at index {1}, but only {2} of {3} disks hold it.",
+                    "“{0}” is committed at index {1}, but only {2} of {3|disk holds|disks hold} it.",
                     last.entry,
                     index,
                     holders,

@@ -161,8 +161,8 @@ pub fn formulas(members: u32) -> Vec<Formula> {
         filled: format!("2·{faults} + 1 ≤ {members}"),
         holds: true,
         meaning: worded!(
-            "Of {0} members a majority is {1}. Any two majorities share a node, and \
-             while no more than {2} members are down a majority is left.",
+            "Of {0|member|members} a majority is {1}. Any two majorities share a node, and \
+             while no more than {2|member is|members are} down a majority is left.",
             members,
             majority,
             faults

@@ -216,7 +216,7 @@ fn tally(node: &Node, is_pre_vote: bool, granted: NodeSet) -> Phrase {
     match is_pre_vote {
         _ if configuration.is_joint() || count >= needed => phrase!("has no quorum yet"),
         true => phrase!("has {0} of the {1} pre-votes that it needs", count, needed),
-        false => phrase!("has {0} of the {1} votes that it needs", count, needed),
+        false => phrase!("has {0} of the {1|vote|votes} that it needs", count, needed),
     }
 }
 
@@ -328,7 +328,7 @@ fn missing_copies(leader: &Node, index: u64) -> Option<Phrase> {
     let count = configuration.voters.iter().filter(has_entry).count() as u32;
     let needed = configuration.voters.len() / 2 + 1;
     (index > leader.commit && count < needed && !configuration.is_joint()).then(|| {
-        phrase!("knows of {0} of the {1} copies that entry {2} needs", count, needed, index)
+        phrase!("knows of {0} of the {1|copy|copies} that entry {2} needs", count, needed, index)
     })
 }
 

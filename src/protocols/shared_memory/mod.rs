@@ -248,7 +248,10 @@ impl Protocol for SharedMemory {
 
     fn refuses(&self, nodes: u16, _: &[u32]) -> Option<String> {
         (nodes < NODES_MIN).then(|| {
-            worded!("n1 is the memory and n2 the writer: with {0} nodes there is no reader.", nodes)
+            worded!(
+                "n1 is the memory and n2 the writer: with {0|node|nodes} there is no reader.",
+                nodes
+            )
         })
     }
 
@@ -283,7 +286,7 @@ impl Protocol for SharedMemory {
                 text: "accesses of a read = words + 2",
                 filled: format!("{} = {words} + 2", words + 2),
                 holds: true,
-                meaning: worded!("{0} {1} threads share the memory.", cost, threads),
+                meaning: worded!("{0} {1|thread shares|threads share} the memory.", cost, threads),
                 quorums: Vec::new(),
             },
         ]

@@ -83,7 +83,7 @@ fn termination(step: &NodeStep<'_>, old: &Node) -> Option<Wording> {
             tx
         ),
         Message::PreAbort { .. } if !has_proof => phrase!(
-            "{0} finds no pre-commit at {1} sites, hence no proof that all voted yes: it pre-aborts {2}",
+            "{0} finds no pre-commit at {1|site|sites}, hence no proof that all voted yes: it pre-aborts {2}",
             node,
             heard.len() + 1,
             tx

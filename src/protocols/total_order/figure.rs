@@ -101,7 +101,7 @@ pub fn figure(seen: &Seen<'_>) -> Picture {
     if let Some(next) = node.disk.log.get(stable + 1) {
         let nodes: NodeSet =
             seen.ids().filter(|id| seen.disk(*id).log.get(next.number) == Some(next)).collect();
-        let name = worded!("on {0} of {1} logs", nodes.len(), seen.node_count());
+        let name = worded!("on {0} of {1|log|logs}", nodes.len(), seen.node_count());
         let group = parts::quorum(&name, nodes, stable_quorum, "a quorum");
         figure.parts.push(Group { index: Some(next.number), ..group }.into());
     }

@@ -230,7 +230,8 @@ fn check_replicas_agree(ghost: &mut Ghost, id: NodeId, node: &Node, report: Repo
         report(
             REPLICAS_AGREE,
             phrase!(
-                "{0} has delivered the same {1} messages as {2}, the last “{3}”, but its state is another.",
+                "{0} has delivered the same {1|message|messages} as {2}, the last “{3}”, but its \
+                 state is another.",
                 id,
                 node.delivered.len(),
                 first,
@@ -322,7 +323,7 @@ fn check_durable(ghost: &Ghost, cluster: &Cluster<'_, TotalOrder>, report: Repor
         report(
             DURABLE_DELIVERED,
             phrase!(
-                "“{0}” is delivered as number {1}, but only {2} of {3} disks hold it.",
+                "“{0}” is delivered as number {1}, but only {2} of {3|disk holds|disks hold} it.",
                 entry,
                 last,
                 holders,

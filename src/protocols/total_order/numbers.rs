@@ -10,7 +10,7 @@ pub fn refuses(nodes: u16, settings: &[u32]) -> Option<String> {
     let (stable, collect) = rules::quorums(nodes, settings);
     let count = u32::from(nodes);
     if stable > count || collect > count {
-        return Some(format!("a quorum of at most the {count} nodes there are"));
+        return Some(worded!("a quorum of at most the {0|node there is|nodes there are}", count));
     }
     if stable < 2 || collect < 2 {
         return Some("quorums of 2 or more: what one node knows is lost with it".to_owned());
@@ -33,9 +33,13 @@ pub fn formulas(nodes: u16, settings: &[u32]) -> Vec<Formula> {
             filled: format!("{count} ≥ 2 · {crashes} + 1"),
             holds: outlives,
             meaning: if outlives {
-                worded!("With f = {0} of {1} nodes down the others still deliver.", crashes, count)
+                worded!(
+                    "With f = {0} of {1|node|nodes} down the others still deliver.",
+                    crashes,
+                    count
+                )
             } else {
-                worded!("Two groups of nodes can each go on without the {0} others.", crashes)
+                worded!("Two groups of nodes can each go on without the {0|other|others}.", crashes)
             },
             quorums: Vec::new(),
         },

@@ -83,7 +83,7 @@ fn misfits(program: &Program, text: &str) -> Vec<Fault> {
     }
     let (_, (least, most)) = sheet::NODES;
     if let Some(nodes) = program.design().nodes.filter(|nodes| !(least..=most).contains(nodes)) {
-        let message = worded!("expected {0} to {1} nodes, found {2}", least, most, nodes);
+        let message = worded!("expected {0} to {1|node|nodes}, found {2}", least, most, nodes);
         faults.push(Fault { line: line_naming(text, "cluster"), column: 1, message });
     }
     // A byte names each invariant, and two are the playground's.

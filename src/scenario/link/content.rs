@@ -46,6 +46,7 @@ use crate::world::bounds::{RATE_PERMILLE_MAX, SPAN_MS_MAX};
 use crate::world::workload::WORKLOADS;
 use crate::world::{ClientConditions, ClockConditions, LinkConditions, WorkloadConditions};
 use stdx::sorted_map::SortedMap;
+use stdx::wording::counted;
 
 const TITLE: u32 = 1 << 0;
 const NODES: u32 = 1 << 1;
@@ -299,7 +300,7 @@ pub(super) fn read(bytes: &[u8]) -> Read<(Link, Blocks)> {
     }
     match reader.rest().len() {
         0 => Ok((Link { scenario, recorded }, Blocks::of_text(blocks))),
-        count => Err(format!("after its end there are {count} bytes more")),
+        count => Err(format!("after its end it has {} more", counted(count, "byte"))),
     }
 }
 

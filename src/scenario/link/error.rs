@@ -94,15 +94,12 @@ impl fmt::Display for LinkError {
                 version
             )),
             LinkError::TooLong { chars, most } => f.write_str(&worded!(
-                "the link is too long: it has {0} characters, expected {1} at most",
+                "the link is too long: it has {0|character|characters}, expected {1} at most",
                 chars,
                 most
             )),
-            LinkError::Truncated { missing: Some(1) } => {
-                f.write_str("the link is cut off: 1 character is missing, copy it whole")
-            }
             LinkError::Truncated { missing: Some(missing) } => f.write_str(&worded!(
-                "the link is cut off: {0} characters are missing, copy it whole",
+                "the link is cut off: {0|character is|characters are} missing, copy it whole",
                 missing
             )),
             LinkError::Truncated { missing: None } => {

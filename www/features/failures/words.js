@@ -9,14 +9,16 @@ import english from "../../locale/en.failures.js";
 
 let inChinese = inEnglish;
 
-/** A run's own translator would also translate a site that is called “primary” or “backup”. */
+/** In these phrases every plain value is a name or a number, so none is looked up. */
 export async function loadChinese() {
   const { filled, tableOf } = await import("../../i18n/messages.js");
   const { words } = await tableOf("failures", textOf);
   inChinese = (phrase) =>
     typeof phrase === "string"
       ? phrase
-      : filled(words[phrase.template] ?? phrase.template, (hole) => inChinese(phrase.values[Number(hole)]));
+      : filled(words[phrase.plural ?? phrase.template] ?? phrase.template, (hole) =>
+          inChinese(phrase.values[Number(hole)]),
+        );
   return inChinese;
 }
 

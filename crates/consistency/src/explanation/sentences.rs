@@ -208,7 +208,7 @@ pub(super) fn sentence(
 pub(super) fn many_culprits(history: &History, last: u32) -> Phrase {
     let count = history.records.len();
     let last = client(history, &history.records[last as usize]);
-    phrase!("no order explains all {0} operations up to this one: {1}.", count, last)
+    phrase!("no order explains all {0|operation|operations} up to this one: {1}.", count, last)
 }
 
 /// Names an item together with the key of its collection, such as `3 in x`.

@@ -111,7 +111,7 @@ impl Scope<'_, '_> {
             return problem(
                 spot,
                 worded!(
-                    "expected “{0}({1})”, found {2} arguments",
+                    "expected “{0}({1})”, found {2|argument|arguments}",
                     call.name,
                     inputs.join(", "),
                     count
@@ -221,7 +221,12 @@ impl Scope<'_, '_> {
         if !(least..=most).contains(&arguments.len()) {
             return problem(
                 *spot,
-                worded!("expected “{0}({1})”, found {2} arguments", name, form, arguments.len()),
+                worded!(
+                    "expected “{0}({1})”, found {2|argument|arguments}",
+                    name,
+                    form,
+                    arguments.len()
+                ),
             );
         }
         let is_iterator =

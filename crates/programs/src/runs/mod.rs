@@ -16,6 +16,7 @@ use crate::settings::Settings;
 use crate::steps::node_names;
 use crate::trace::{Event, Kind, line};
 use crate::{figures, host};
+use stdx::wording::counted;
 
 pub(crate) fn run(mut plan: Plan, console: &mut Console<'_>) -> Result<Completion, Diagnostic> {
     if let Some(test) = plan.test.take() {
@@ -62,7 +63,7 @@ fn run_test(
     }
     let conclusion = findings.conclude();
     let summary = match count > 1 && conclusion.holds() {
-        true => format!("No violation in {count} runs."),
+        true => format!("No violation in {}.", counted(count, "run")),
         false => conclusion.summary().to_owned(),
     };
     // Scripts that grade exercises look for Maelstrom's words in the last line.

@@ -6,6 +6,8 @@ use clap::{Args, value_parser};
 
 use crate::explore::{Counts, Evidence, Limits};
 
+use stdx::wording::counted;
+
 /// The most threads of a process, and the most processes.
 const WORKERS_MAX: i64 = 256;
 
@@ -99,10 +101,11 @@ fn addresses(path: &std::path::Path, count: usize) -> Result<Vec<String>, crate:
         addresses.push(line.to_owned());
     }
     match addresses.len() {
-        found if found < count => {
-            Err(format!("{name}: expected {count} addresses, one for each process, found {found}")
-                .into())
-        }
+        found if found < count => Err(format!(
+            "{name}: expected {}, one for each process, found {found}",
+            counted(count, "address")
+        )
+        .into()),
         _ => Ok(addresses),
     }
 }

@@ -76,7 +76,7 @@ impl Change<'_> {
         if (low.into()..=high.into()).contains(&count) {
             return Ok(());
         }
-        Err(worded!("{0} takes {1} to {2} nodes, here are {3}", sheet.title, low, high, count))
+        Err(worded!("{0} takes {1} to {2|node|nodes}, here are {3}", sheet.title, low, high, count))
     }
 
     fn resize_nodes(&mut self, count: &str, site: Option<usize>) -> Result<(), String> {

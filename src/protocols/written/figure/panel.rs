@@ -104,7 +104,7 @@ pub fn ring(sources: &Sources<'_>, call: Call<'_>, at: NodeId, order: &[u16]) ->
         Some(_) => "in the arcs that changed their owner".to_owned(),
     };
     if !moved.is_empty() {
-        ring.title = worded!("{0} of {1} keys", count, given.len());
+        ring.title = worded!("{0} of {1|key|keys}", count, given.len());
     }
     Some(Ring { members, ..ring })
 }

@@ -42,7 +42,9 @@ pub fn summary(sources: &Sources<'_>, tiles: &[Tile]) -> String {
         .or_else(|| leadership(sources, running))
         .or_else(|| sentence(&groups(honest, &span)))
         .or_else(|| (bar.is_none() || view::role_field(sources.program).is_some()).then(cards)?)
-        .unwrap_or_else(|| worded!("Running: {0} of {1} nodes.", running.len(), seen.node_count()))
+        .unwrap_or_else(|| {
+            worded!("Running: {0} of {1|node|nodes}.", running.len(), seen.node_count())
+        })
 }
 
 /// `None` unless a node leads, or has led lately.
@@ -87,7 +89,7 @@ fn sentence(groups: &[(NodeSet, String)]) -> Option<String> {
 
 fn names(nodes: NodeSet) -> String {
     if nodes.len() > NAMES_MAX {
-        return worded!("{0} nodes", nodes.len());
+        return worded!("{0|node|nodes}", nodes.len());
     }
     nodes.iter().map(|id| id.to_string()).collect::<Vec<_>>().join(", ")
 }

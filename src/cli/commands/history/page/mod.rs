@@ -15,6 +15,7 @@ use stdx::conclusion::{Conclusion, Outcome};
 
 use super::{Check, Checked, Content, HistoryArguments, text};
 use crate::cli::embedded;
+use stdx::wording::counted;
 
 /// The most operations that cannot be ordered and still have a picture of their own.
 const CULPRITS_MAX: usize = 60;
@@ -33,7 +34,7 @@ pub(super) fn page(
     );
     let title = match histories {
         [only] => only.content.name.clone(),
-        _ => format!("Verdicts on {} histories", histories.len()),
+        _ => format!("Verdicts on {}", counted(histories.len(), "history")),
     };
     html += &escaped(&title);
     html += "</title>\n<style>\n";
@@ -173,7 +174,8 @@ fn left_out(left: &Left, drawn: usize) -> Option<String> {
     Some(match left {
         Left::Nothing => return None,
         Left::OtherKeys(key) => format!(
-            "Drawn are the {drawn} operations on “{key}”: other keys do not affect the violation."
+            "Drawn are the {} on “{key}”: other keys do not affect the violation.",
+            counted(drawn, "operation")
         ),
         Left::Far { from, of } => {
             format!("Drawn are {DRAWN_MAX} of {of} operations, from number {from} on.")
@@ -184,15 +186,13 @@ fn left_out(left: &Left, drawn: usize) -> Option<String> {
 /// An order in words.
 fn listed(html: &mut String, recorded: &Recorded, order: &Order, is_broken: bool) {
     let count = order.records.len();
+    let operations = counted(count, "operation");
     let what = match (is_broken, order.viewer) {
-        (true, _) => format!("The longest order that could be made: {count} operations"),
-        (false, None) => format!("An order that explains all answers: {count} operations"),
+        (true, _) => format!("The longest order that could be made: {operations}"),
+        (false, None) => format!("An order that explains all answers: {operations}"),
         (false, Some((client, session))) => {
             let session = if session == 0 { String::new() } else { format!(", session {session}") };
-            format!(
-                "What client {}{session} sees: {count} operations",
-                client_name(recorded, client)
-            )
+            format!("What client {}{session} sees: {operations}", client_name(recorded, client))
         }
     };
     let _ = writeln!(html, "<details><summary>{}</summary>\n<ol>", escaped(&what));
