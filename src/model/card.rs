@@ -3,6 +3,7 @@
 use serde::Serialize;
 
 use crate::model::picture::{CellState, NodePicture, StoredValue};
+use crate::model::text;
 use crate::model::view::LogCell;
 use stdx::worded;
 
@@ -15,6 +16,7 @@ pub const CARD_CELLS_MAX: usize = 14;
 #[serde(rename_all = "camelCase")]
 pub struct Card {
     /// Its activity: `leads`, `voted for n5`. Empty where its role says as much.
+    #[serde(serialize_with = "text::name")]
     pub activity: String,
     /// The answers that it counts, where it counts some.
     pub tally: Option<Tally>,

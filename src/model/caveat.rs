@@ -3,6 +3,8 @@
 use serde::Serialize;
 use stdx::conclusion::Findings;
 
+use crate::model::text;
+
 /// One limit of a verdict.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
@@ -11,6 +13,7 @@ pub struct Caveat {
     /// A stable word for programs; `docs/search-reference.md` lists them.
     pub kind: &'static str,
     /// A sentence.
+    #[serde(serialize_with = "text::one")]
     pub text: String,
     /// True if something declared was not checked, so that finding nothing is no pass.
     pub inconclusive: bool,

@@ -5,6 +5,8 @@ mod conversion;
 
 use serde::Serialize;
 
+use crate::model::text;
+
 /// The most nodes that get tiles. The figure of a larger cluster is its summary alone.
 pub(crate) const TILED_NODES_MAX: u16 = 9;
 
@@ -162,8 +164,10 @@ pub(crate) struct Cell {
     /// Its last index.
     pub to: u64,
     /// Its text.
+    #[serde(serialize_with = "text::one")]
     pub text: String,
     /// A remark beside or below the text. An entry without one shows its period.
+    #[serde(serialize_with = "text::one")]
     pub note: String,
     /// The period whose colour it has; zero for none.
     pub colour: u64,

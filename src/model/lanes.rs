@@ -4,6 +4,7 @@
 use serde::Serialize;
 
 use crate::model::figure::Cell;
+use crate::model::text;
 
 /// The steps of a run that a diagram shows together.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
@@ -32,6 +33,7 @@ pub(crate) struct LaneEvent {
     /// The node or client at which it happens.
     pub at: Option<u16>,
     /// The name of its timer or command.
+    #[serde(serialize_with = "text::one")]
     pub cause: String,
     /// True if the cause is a command.
     #[serde(skip)]
@@ -66,6 +68,7 @@ pub(crate) struct Arrow {
     /// The receiver.
     pub to: u16,
     /// Its label.
+    #[serde(serialize_with = "text::one")]
     pub text: String,
     /// The period whose colour it has.
     pub period: u64,
@@ -88,6 +91,7 @@ pub(crate) struct LaneMark {
     /// Tells the marks of one kind at a node apart: a mark replaces the one before it in its slot.
     pub slot: u64,
     /// The name of the slot.
+    #[serde(serialize_with = "text::one")]
     pub name: String,
     /// Its words. A span that is `Missing` has ended.
     pub cell: Cell,

@@ -17,4 +17,5 @@ pub mod request;
 pub(crate) mod schedule;
 pub(crate) mod sites;
 pub(crate) mod staleness;
+pub(crate) mod text;
 pub mod view;

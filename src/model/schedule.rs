@@ -3,6 +3,7 @@
 use serde::Serialize;
 
 use super::figure::Cell;
+use crate::model::text;
 
 /// A schedule with the words of its figure.
 #[derive(Clone, Debug, Default)]
@@ -25,7 +26,9 @@ pub(crate) struct Schedule {
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub(crate) struct LevelName {
     /// Such as a database; may be empty.
+    #[serde(serialize_with = "text::one")]
     pub family: String,
+    #[serde(serialize_with = "text::one")]
     pub name: String,
 }
 

@@ -6,26 +6,33 @@
 use serde::Serialize;
 use stdx::worded;
 
+use crate::model::text;
+
 /// A node in words and tables.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
 pub struct NodeView {
     /// The role in one word.
+    #[serde(serialize_with = "text::name")]
     pub role: &'static str,
     /// The role's shape on the stage.
     pub shape: Shape,
     /// The term, ballot or view it is in.
     pub period: u64,
     /// The two or three facts that matter, short enough to stand in the node.
+    #[serde(serialize_with = "text::each")]
     pub badges: Vec<String>,
     /// The state that survives a crash.
+    #[serde(serialize_with = "text::fields")]
     pub durable: Vec<Field>,
     /// The state that a crash forgets.
+    #[serde(serialize_with = "text::fields")]
     pub volatile: Vec<Field>,
     /// Its logs.
     pub logs: Vec<LogView>,
     /// Its copy of the data, as key and value.
+    #[serde(serialize_with = "text::data")]
     pub data: Vec<Field>,
 }
 
@@ -68,6 +75,7 @@ impl Field {
 #[serde(rename_all = "camelCase")]
 pub struct LogView {
     /// Its title.
+    #[serde(serialize_with = "text::name")]
     pub title: &'static str,
     /// True if it survives a crash.
     pub durable: bool,
@@ -90,6 +98,7 @@ pub struct LogCell {
     /// The term, ballot or view it was made in.
     pub period: u64,
     /// Its text.
+    #[serde(serialize_with = "text::one")]
     pub text: String,
     /// True if it is agreed for ever, as far as this node knows.
     pub committed: bool,
@@ -110,12 +119,15 @@ pub struct WholeLog {
 #[serde(rename_all = "camelCase")]
 pub struct Formula {
     /// As the paper writes it: `R + W > N`.
+    #[serde(serialize_with = "text::name")]
     pub text: &'static str,
     /// With the numbers: `2 + 2 > 3`.
+    #[serde(serialize_with = "text::one")]
     pub filled: String,
     /// True if it holds.
     pub holds: bool,
     /// The consequence of its holding, or of its not holding.
+    #[serde(serialize_with = "text::one")]
     pub meaning: String,
     /// The quorums it speaks of, by name and size. Drawn as sets of nodes that are as far apart as
     /// they can be: those that still meet are the nodes that carry the knowledge over.
@@ -187,6 +199,7 @@ pub fn larger_than_cluster(name: &str, size: u32, nodes: u16) -> Option<String> 
 #[serde(rename_all = "camelCase")]
 pub struct Quorum {
     /// Its purpose: `read`, `write`.
+    #[serde(serialize_with = "text::name")]
     pub name: &'static str,
     /// The number of its nodes.
     pub size: u32,
@@ -198,6 +211,7 @@ pub struct Quorum {
 #[serde(rename_all = "camelCase")]
 pub struct Meter {
     /// The quantity: `nodes that agree`.
+    #[serde(serialize_with = "text::name")]
     pub name: &'static str,
     /// The present amount.
     pub value: u64,

@@ -24,6 +24,7 @@ mod render;
 mod sentence;
 mod sites;
 mod steps;
+mod texts;
 mod why;
 mod writing;
 
@@ -79,12 +80,6 @@ pub fn start() {
 #[wasm_bindgen(js_name = lastPanic)]
 pub fn last_panic() -> Option<String> {
     Reflect::get(&js_sys::global(), &JsValue::from_str(PANIC_KEY)).ok()?.as_string()
-}
-
-/// The template of a text that the core has said, followed by its values; empty if it has none.
-#[wasm_bindgen(js_name = wordingOf)]
-pub fn wording_of(english: &str) -> Vec<String> {
-    stdx::wording::of(english)
 }
 
 /// Panics, so that what the page does then can be seen and tested.
@@ -333,9 +328,10 @@ impl Playground {
     }
 
     /// The place where the replay of a link differed from the recorded run.
-    pub fn divergence(&mut self) -> Option<String> {
+    #[wasm_bindgen(unchecked_return_type = "string | undefined")]
+    pub fn divergence(&mut self) -> Result<JsValue, JsValue> {
         self.session.compare_with_link();
-        self.session.divergence().map(str::to_owned)
+        self.session.divergence().map_or(Ok(JsValue::UNDEFINED), texts::one)
     }
 
     /// The present moment.
@@ -537,7 +533,7 @@ impl Playground {
     /// The bounds that were reached, in words.
     #[wasm_bindgen(unchecked_return_type = "string[]")]
     pub fn bounds(&self) -> Result<JsValue, JsValue> {
-        plain(&self.session.bounds())
+        texts::each(&self.session.bounds())
     }
 
     /// What the invariants of this run leave unchecked.
@@ -585,12 +581,14 @@ impl Playground {
     }
 
     /// The action that leads from a moment to the next, in one line.
-    pub fn describe(&self, branch: u32, index: f64) -> String {
-        self.session.describe(branch, count(index))
+    #[wasm_bindgen(unchecked_return_type = "string")]
+    pub fn describe(&self, branch: u32, index: f64) -> Result<JsValue, JsValue> {
+        texts::one(&self.session.describe(branch, count(index)))
     }
 
     /// Actions of the present branch, a line each.
-    pub fn transcript(&self, from: f64, to: f64) -> Vec<String> {
-        self.session.transcript(count(from), count(to))
+    #[wasm_bindgen(unchecked_return_type = "string[]")]
+    pub fn transcript(&self, from: f64, to: f64) -> Result<JsValue, JsValue> {
+        texts::each(&self.session.transcript(count(from), count(to)))
     }
 }

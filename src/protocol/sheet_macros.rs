@@ -6,6 +6,7 @@ use serde::Serialize;
 
 use crate::model::ids::{RuleId, RuleSet, TimerId};
 use crate::model::operation::OperationKind;
+use crate::model::text;
 use stdx::worded;
 
 /// Declares rules: a constant for each, and `RULES`, in the order of their numbers.
@@ -42,13 +43,17 @@ pub struct Sheet {
     /// The name in scenarios, links and on the command line.
     pub id: &'static str,
     /// The name people read.
+    #[serde(serialize_with = "text::name")]
     pub title: &'static str,
     /// The paper it follows.
+    #[serde(serialize_with = "text::name")]
     pub source: &'static str,
     /// The strongest consistency that it promises with all rules on, and when it answers; one
     /// sentence.
+    #[serde(serialize_with = "text::name")]
     pub guarantee: &'static str,
     /// The word for a period of leadership: term, ballot or view.
+    #[serde(serialize_with = "text::name")]
     pub period: &'static str,
     /// The number of nodes of a scenario that names none.
     pub nodes_default: u16,
@@ -102,8 +107,10 @@ pub enum Tone {
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct TimerKind {
     /// One word, as in `timeout n1 election`.
+    #[serde(serialize_with = "text::name")]
     pub name: &'static str,
     /// Its effect when it fires.
+    #[serde(serialize_with = "text::name")]
     pub text: &'static str,
 }
 
@@ -114,6 +121,7 @@ pub struct CommandKind {
     /// The word in scenarios.
     pub name: &'static str,
     /// Its effect.
+    #[serde(serialize_with = "text::name")]
     pub text: &'static str,
 }
 
@@ -124,10 +132,13 @@ pub struct Rule {
     /// Stable name in scenarios.
     pub id: &'static str,
     /// Its source.
+    #[serde(serialize_with = "text::name")]
     pub source: &'static str,
     /// Its text.
+    #[serde(serialize_with = "text::name")]
     pub text: &'static str,
     /// The harm without it.
+    #[serde(serialize_with = "text::name")]
     pub without: &'static str,
     /// The ids of the invariants it protects.
     pub protects: &'static [&'static str],
@@ -140,8 +151,10 @@ pub struct Invariant {
     /// Stable name in scenarios.
     pub id: &'static str,
     /// Its source.
+    #[serde(serialize_with = "text::name")]
     pub source: &'static str,
     /// Its text.
+    #[serde(serialize_with = "text::name")]
     pub text: &'static str,
 }
 
@@ -152,6 +165,7 @@ pub struct Setting {
     /// Stable name in scenarios.
     pub id: &'static str,
     /// A description, with its unit.
+    #[serde(serialize_with = "text::name")]
     pub text: &'static str,
     /// The value where the scenario says nothing.
     pub default: u32,

@@ -94,6 +94,10 @@ impl ChangedPart {
 /// Source code that has been read.
 pub(crate) trait SourceCode: Send + Sync {
     fn program(&self) -> &Program;
+
+    /// The names that `source` declares and the strings that it quotes, as views spell them.
+    #[cfg(target_arch = "wasm32")]
+    fn words(&self, source: &str) -> Vec<String>;
     /// All that is wrong with other source code.
     fn faults(&self, text: &str) -> Vec<super::Fault>;
     /// See [`Program::present_name`].

@@ -13,6 +13,8 @@ mod failing_goal;
 mod mermaid;
 mod open;
 mod replay;
+#[cfg(target_arch = "wasm32")]
+mod user_words;
 
 pub use diagram::EventRecord;
 pub use open::{ExpectationResult, Note, OpenError};
@@ -104,6 +106,9 @@ pub struct Timeline {
     loop_start: Option<(u64, u64)>,
     /// True while a manual run continues by itself at its end.
     is_continuing: bool,
+    /// For each branch, the number of actions that `new_user_words` has read.
+    #[cfg(target_arch = "wasm32")]
+    actions_read: Vec<usize>,
 }
 
 impl Timeline {
@@ -134,6 +139,8 @@ impl Timeline {
             unfolding: None,
             loop_start: None,
             is_continuing: false,
+            #[cfg(target_arch = "wasm32")]
+            actions_read: Vec::new(),
         }
     }
 

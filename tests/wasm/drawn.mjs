@@ -107,11 +107,10 @@ export function faults(drawn, { mayTruncate = false } = {}) {
 export async function inChinese(playground) {
   await fetchWords("zh");
   const read = (path) => readFile(new URL(`../../${path}`, import.meta.url), "utf8");
-  const translator = await translatorOf(read, wordingOf, playground.sheet().id);
+  const translator = (await translatorOf(read, wordingOf, playground.sheet().id)).forRun(playground);
   const own = { translator, language: "zh" };
   return new Proxy(playground, {
-    get: (target, name) =>
-      own[name] ?? (target[name] && ((...values) => translator.translateResult(name, target[name](...values)))),
+    get: (target, name) => own[name] ?? (target[name] && ((...values) => translator.call(name, values))),
   });
 }
 

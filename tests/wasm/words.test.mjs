@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { test } from "node:test";
-import { FOR_PEOPLE, Translator, filled, tableOf } from "../../www/i18n/messages.js";
+import { Translator, filled, tableOf } from "../../www/i18n/messages.js";
 import zh from "../../www/locale/zh.history.js";
 import {
   Judging,
@@ -57,8 +57,8 @@ const CITED = ["et", "al", "van", "and", "on", "seqlock", "raft-dev", "quorum-ba
 const isCitation = (words) =>
   (words.match(/\p{L}[\p{L}\d'-]*/gu) ?? []).every((word) => /^\p{Lu}|\d/u.test(word) || CITED.includes(word));
 
-/** Every answer of a playground that has words for people, at one moment. */
-function answers(playground) {
+/** The calls whose answers have texts for people, at one moment. */
+function calls(playground) {
   const { nodes } = playground.about();
   const messages = playground.messages();
   const ids = [];
@@ -67,30 +67,41 @@ function answers(playground) {
   keepPrevious(playground);
   const last = playground.last();
   return [
-    ["last", last],
-    ...["nodes", "checks", "meters", "picture"].map((method) => [method, playground[method]()]),
-    ["inspect", playground.inspect(last.touched ?? nodes - 1)],
-    ...ids.map((id) => ["label", playground.label(id)]),
+    ...["last", "next", "nodes", "clients", "checks", "meters", "picture"].map((method) => [method]),
+    ["inspect", last.touched ?? nodes - 1],
+    ...ids.map((id) => ["label", id]),
   ];
 }
 
-/** `FOR_PEOPLE`, with each path as a list of keys. */
-const PATHS = new Map(
-  Object.entries(FOR_PEOPLE).map(([method, paths]) => [method, paths.map((path) => (path ? path.split(".") : []))]),
-);
-
-/** The strings in an answer that are for people. */
-function wordsIn(method, answer) {
-  if (method === "checks") return answer.flatMap(({ violated }) => (violated ? [violated.why] : []));
-  const found = method === "last" && answer.refused ? [answer.refused] : [];
-  const along = (value, path, depth) => {
-    if (Array.isArray(value)) for (const item of value) along(item, path, depth);
-    else if (typeof value === "string") found.push(value);
-    else if (value && depth < path.length) along(value[path[depth]], path, depth + 1);
+/** The texts that an answer marks as for people. Each other string goes to `unmarked`, with its field's name. */
+function textsIn(playground, [method, ...values], unmarked = () => {}) {
+  const found = [];
+  const walk = (value, field) => {
+    if (typeof value === "string") unmarked(value, field);
+    else if (Array.isArray(value)) for (const item of value) walk(item, field);
+    else if (value?.english !== undefined) found.push(value);
+    else for (const name in value) walk(value[name], `${field.slice(field.indexOf(".") + 1)}.${name}`);
   };
-  for (const path of PATHS.get(method)) along(answer, path, 0);
+  Playground.answerInPhrases(true);
+  try {
+    walk(playground[method](...values), method);
+  } finally {
+    Playground.answerInPhrases(false);
+  }
   return found;
 }
+
+/** The fields that hold ids, variants, notation or users' data, although a table may know the same words. */
+const NOT_FOR_PEOPLE = new RegExp(
+  [
+    /\.(id|kind|state|tone|ending|choice|brief|template|plural|values)$/,
+    /^(commands|messages|operations)\.name$/,
+    /^(callouts|last|messages|open|operations)\.text$/,
+    /^(clients\.(request|answerLines)|data\.value|messages\.role|nodes\.status|operations\.parts|picture\.commands)$/,
+  ]
+    .map(({ source }) => source)
+    .join("|"),
+);
 
 /** The reasons that the page has words for itself. */
 const PAGE_REASONS = new Set(
@@ -201,7 +212,7 @@ test("every sentence of every sheet stands in a table as a whole, and every id h
       const playground = Playground.fromText(`${text}\n`);
       const sheet = playground.sheet();
       for (const method of ["sheet", "about"]) {
-        for (const words of wordsIn(method, playground[method]())) {
+        for (const { english: words } of textsIn(playground, [method])) {
           if (words) heard.add(words);
           if (words && !(words in own.words) && !(words in common.words) && !isCitation(words))
             missing.add(`${protocol}: ${words}`);
@@ -234,36 +245,39 @@ test("every sentence of every scenario is said in Chinese, with nothing left of 
     const translator = translatorOf(protocol);
     const allowed = notation(playground, text);
     const seen = new Set();
-    const hear = (method, answer) => {
-      const english = wordsIn(method, answer);
-      // A shorter form in a picture is translated together with its full text.
-      const chinese = method === "picture" ? wordsIn(method, translator.translateResult(method, answer)) : [];
-      for (const [index, words] of english.entries()) {
+    const unmarked = (words, field) => {
+      if (!NOT_FOR_PEOPLE.test(field) && !wrong.has(field) && translator.say(words) !== words)
+        wrong.set(field, `${field} holds “${words}”: mark the field as src/model/text.rs says`);
+    };
+    const hear = (...call) => {
+      for (const phrase of textsIn(playground, call, unmarked)) {
+        const words = phrase.english;
         if (seen.has(words)) continue;
         seen.add(words);
         if (words in tables.get(protocol).words || words in tables.get(COMMON).words) continue;
-        const rest = isCitation(words) ? [] : left(chinese[index] ?? translator.say(words), allowed);
+        const rest = isCitation(words) ? [] : left(translator.view(phrase), allowed);
         const isTyped = (word) => playground.picture().tiles.some(({ editor }) => editor === word);
         if (rest.every(isTyped) || wrong.has(`${protocol} ${words}`)) continue;
         wrong.set(
           `${protocol} ${words}`,
-          `${protocol}/${name}: “${words}” leaves ${rest.join(" ")}: ${translator.say(words)}`,
+          `${protocol}/${name}: “${words}” leaves ${rest.join(" ")}: ${translator.view(phrase)}`,
         );
       }
     };
-    hear("sheet", playground.sheet());
-    hear("formulas", playground.formulas());
+    hear("sheet");
+    hear("formulas");
     for (let action = 0; ; action++) {
-      for (const [method, answer] of answers(playground)) hear(method, answer);
+      for (const call of calls(playground)) hear(...call);
       if (action === ACTIONS || !playground.forward()) break;
     }
-    for (const method of ["bounds", "expectations"]) hear(method, playground[method]());
+    for (const method of ["bounds", "expectations"]) hear(method);
     const { length } = playground.cursor();
-    hear("lanes", playground.lanes(64, 0, 0));
-    hear("spaceTime", playground.spaceTime(64, -1, 0));
-    hear("versions", playground.versions());
-    if (playground.atEnd()) hear("levelRow", playground.levelRow(4));
-    hear("transcript", playground.transcript(0, length));
+    hear("lanes", 64, 0, 0);
+    hear("spaceTime", 64, -1, 0);
+    hear("versions");
+    if (playground.atEnd()) hear("levelRow", 4);
+    for (const call of [["sites"], ["operations", 0], ["leaderSpans", length]]) hear(...call);
+    hear("transcript", 0, length);
     for (const words of seen) heard.add(words);
     playground.free();
   }
@@ -283,9 +297,14 @@ test("every verdict on every scenario's history is said in Chinese", () => {
       if (!verdict?.why || PAGE_REASONS.has(verdict.why)) continue;
       judged++;
       heard.add(verdict.why);
-      const rest = left(translator.say(verdict.why), allowed);
+      const rest = left(
+        translator.say(verdict.why, () => true),
+        allowed,
+      );
       if (rest.length > 0)
-        wrong.add(`${protocol}/${name}: “${verdict.why}” leaves ${rest.join(" ")}: ${translator.say(verdict.why)}`);
+        wrong.add(
+          `${protocol}/${name}: “${verdict.why}” leaves ${rest.join(" ")}: ${translator.say(verdict.why, () => true)}`,
+        );
     }
     playground.free();
   }
@@ -366,11 +385,12 @@ test("what stands in a hole is said in turn, and what nobody knows stays as it i
   assert.equal(translator.say("“T1 blank” at 7"), "7 处“T1 空”");
   assert.equal(translator.say("“T1 blank” at noon"), "“T1 blank” at noon");
   assert.equal(translator.say("deliver Vote (term 2 · granted yes)"), "送达 Vote（任期 2 · 同意：是）");
-  assert.equal(translator.say("“blank” at 7"), "7 处“空”");
+  assert.equal(translator.phrase("“blank” at 7"), "7 处“空”");
+  assert.equal(translator.say("“blank” at 7"), "7 处“blank”");
   assert.equal(translator.say("term blank"), "任期空");
   assert.equal(translator.say("T1 blank, put x blank"), "T1 空，put x blank");
   assert.equal(translator.say("Gray, Lamport & Reuter, 1993"), "Gray, Lamport & Reuter, 1993");
-  assert.deepEqual(translator.translateResult("last", { text: "term", applied: ["term"] }), {
+  assert.deepEqual(translator.view({ text: { english: "term" }, applied: ["term"] }), {
     text: "任期",
     applied: ["term"],
   });
@@ -396,12 +416,7 @@ test("a sentence with its template is said by it, and what stands in its holes i
   assert.equal(translator.phrase(said), "n1 持有 x，而不是 3。持有标签 2.n1，而不是 7。");
   assert.equal(translator.phrase("nobody"), "无");
   assert.equal(translator.phrase({ template: "{0} is new.", values: ["nobody"] }), "无 is new.");
-  const [told, held] = translator.translateResult("checks", [
-    { id: "one", violated: { index: 1, atMs: 2, why: "in English", said } },
-    { id: "other", violated: null },
-  ]);
-  assert.match(told.violated.why, /持有标签 2\.n1/);
-  assert.equal(held.violated, null);
+  assert.equal(translator.phrase({ template: "a tag {0}", plural: "tag {0}", values: ["1"] }), "标签 1");
 });
 
 test("a blank stands where Chinese meets letters, whatever is in a hole, and none within Chinese", () => {
@@ -422,8 +437,8 @@ test("what clients wrote is left as it is, whatever word it is; what they were t
     "protocol raft\nnodes 3\nclients 2\nrun 400\ninvoke A put x leader\nrun 200\ninvoke B get x\nrun 200\n",
   );
   playground.seek(0, 1e9);
-  const translator = translatorOf("raft");
-  const clients = translator.translateResult("clients", playground.clients());
+  const translator = translatorOf("raft").forRun(playground);
+  const clients = translator.call("clients", []);
   assert.deepEqual(
     clients.map(({ last }) => [last.text, last.outcome]),
     [
@@ -432,36 +447,23 @@ test("what clients wrote is left as it is, whatever word it is; what they were t
     ],
   );
   assert.deepEqual(
-    translator.translateResult("operations", playground.operations(0)).map(({ outcome }) => outcome),
+    translator.call("operations", [0]).map(({ outcome }) => outcome),
     ["成功", "leader"],
   );
-  assert.equal(translator.translateResult("nodes", playground.nodes())[0].view.data[0].value, "leader");
-  const reply = { kind: "Reply", short: "leader", fields: [{ name: "answer", value: "leader" }] };
-  assert.deepEqual(translator.translateResult("label", reply), {
-    ...reply,
-    fields: [{ name: "答复", value: "leader" }],
-  });
+  const views = translator.call("nodes", []).map(({ view }) => view);
+  assert.deepEqual(views.find(({ role }) => role === "领导者").data, [{ name: "x", value: "leader" }]);
   playground.free();
 
-  // A key may be a word that is known; what the protocol adds to the keys has a blank in it.
-  const wording = (text) => (text === "lock a" ? ["lock {0}", "a"] : []);
-  const [{ view }] = new Translator(wording, tables.get("two_phase_commit"), tables.get(COMMON)).translateResult(
-    "nodes",
-    [
-      {
-        view: {
-          data: [
-            { name: "vote", value: "no" },
-            { name: "lock a", value: "T1" },
-          ],
-        },
-      },
-    ],
+  // A key may be a known word; the protocol's addition to a key is translated.
+  const locking = Playground.fromText(
+    "protocol raft\nrun 400\ninvoke A put vote no\nrun 200\ninvoke A lock term\nrun 200\n",
   );
-  assert.deepEqual(view.data, [
+  locking.seek(0, 1e9);
+  assert.deepEqual(translator.forRun(locking).call("nodes", [])[0].view.data, [
     { name: "vote", value: "no" },
-    { name: "锁 a", value: "T1" },
+    { name: "锁 term", value: "A" },
   ]);
+  locking.free();
 });
 
 test("a shorter form is a piece of the translation, and never an English abbreviation", () => {
@@ -469,13 +471,9 @@ test("a shorter form is a piece of the translation, and never an English abbrevi
     names: {},
     words: { promised: "已承诺", "entry 2: x=1": "条目 2：x=1" },
   });
-  const row = { text: "promised", note: "11", shorter: [{ text: "prom.", note: "11" }] };
-  const message = { text: "entry 2: x=1", shorter: ["entry 2"] };
-  translator.translateResult("picture", {
-    tiles: [{ parts: [{ kind: "table", rows: [row] }] }],
-    parts: [],
-    traces: [],
-    messages: [message],
-  });
-  assert.deepEqual([row.shorter, message.shorter], [[{ text: "已承诺", note: "11" }], ["条目 2"]]);
+  const shorter = [
+    { english: "prom.", full: { english: "promised" } },
+    { english: "entry 2", full: { english: "entry 2: x=1" } },
+  ];
+  assert.deepEqual(translator.view(shorter), ["已承诺", "条目 2"]);
 });

@@ -48,10 +48,12 @@ export class Playground extends Methods {
     this.#core = core;
     // A list of the methods would be part of the first load.
     for (const name of Object.getOwnPropertyNames(Core.prototype)) {
-      Object(this)[name] ??= (/** @type {unknown[]} */ ...values) => {
-        const result = callCore(() => Object(core)[name](...values));
-        return this.translator ? this.translator.translateResult(name, result) : result;
-      };
+      Object(this)[name] ??= (/** @type {unknown[]} */ ...values) =>
+        callCore(() => {
+          // Runs hand their translators on to each other.
+          this.translator &&= this.translator.forRun(Object(core));
+          return this.translator ? this.translator.call(name, values) : Object(core)[name](...values);
+        });
     }
   }
 

@@ -2,8 +2,7 @@
 // each text, "{0} voted for {1}"; the template is looked up, and each value is translated in turn. Tables are files
 // below words/, one for each protocol and one for all, fetched only for those who read Chinese.
 //
-// Words that are read again as notation (ids, kinds of message, operations, values of settings, what is
-// expected) are left as they are; which of a playground's answers are for people is listed here, once.
+// The core marks the texts for people in its answers (src/model/text.rs). Everything else is notation or data.
 
 /** @typedef {import("../../src/page/types.js").Phrase} Phrase */
 
@@ -14,127 +13,28 @@
  * @typedef {(english: string) => string[]} WordingOf the template of a text, followed by its values; or nothing
  */
 
-const VIEW = [
-  "role",
-  "badges",
-  "durable.name",
-  "durable.value",
-  "volatile.name",
-  "volatile.value",
-  "logs.title",
-  "logs.cells.text",
-];
-const CELL = ["text", "note"];
-const within = (/** @type {string} */ name, /** @type {string[]} */ paths) => paths.map((path) => `${name}.${path}`);
-const MATRIX_ROW = ["heading.texts", "heading.notes", "cells.texts", "cells.notes"];
-const PART = [
-  "name",
-  "note",
-  "title",
-  "summary",
-  "legendBefore",
-  "legendAfter",
-  "rootLabel",
-  "levels",
-  "overlap.title",
-  "columns.texts",
-  "ticks.former.text",
-  ...["rows", "entries", "steps", "timers", "marks", "members", "journeys"].flatMap((name) => within(name, CELL)),
-  ...["rows", "truth"].flatMap((name) => within(name, MATRIX_ROW)),
-];
+/**
+ * @typedef {object} Text a text for people; where a plain string stands in for one, it is never looked up
+ * @property {string} [english]
+ * @property {string} [template]
+ * @property {string} [separator] between the values of a list, which has no template
+ * @property {(Text | string)[]} [values]
+ * @property {boolean} [isName] the protocol chose the word, even if a client has written the same one
+ * @property {Text | string} [full] the text that this one shortens
+ */
 
 /**
- * The parts of a playground's answers that are for people: by method, the ways to the words. What clients wrote and
- * were told stands beside them; `dub` tells it apart.
- * @type {Record<string, string[]>}
+ * @typedef {object} Core the translator's part of a run in the core
+ * @property {() => import("../../src/page/types.js").Sheet} sheet
+ * @property {() => string[]} newUserWords
+ * @property {() => string[]} sourceWords
  */
-export const FOR_PEOPLE = {
-  sheet: [
-    "title",
-    "source",
-    "guarantee",
-    "period",
-    "timers.name",
-    "timers.text",
-    "commands.text",
-    "rules.source",
-    "rules.text",
-    "rules.without",
-    "invariants.source",
-    "invariants.text",
-    "settings.text",
-  ],
-  about: ["workloads.text"],
-  formulas: ["text", "filled", "meaning", "quorums.name"],
-  meters: ["name"],
-  sites: ["quorum.sizes.name"],
-  nodes: ["timers.name", ...within("view", VIEW), "card.activity", "card.cells.text"],
-  picture: [
-    "tiers",
-    "summary",
-    "tiles.status",
-    "tiles.chip.texts",
-    "traces.label.texts",
-    "messages.label.texts",
-    "clients.warning",
-    ...within("tiles.parts", PART),
-    ...within("parts", PART),
-  ],
-  lanes: ["opening", "events"].flatMap((name) =>
-    within(name, ["cause", "sent.text", ...within("sent.phase", CELL), "marks.name", ...within("marks.cell", CELL)]),
-  ),
-  spaceTime: within("diagram", [
-    "steps.cause",
-    "messages.texts",
-    ...within("bars", ["text", "note", "alarm"]),
-    ...within("stamps", ["name", "text", "note"]),
-    ...within("sum", ["name", "verdict", "heaps.name"]),
-    "phases.outcome",
-    ...within("phases.columns", ["name", "remarks", "tallies.outcome", "tallies.value"]),
-  ]),
-  versions: [
-    "titles",
-    "keys",
-    "families",
-    "statements.result",
-    "steps.text",
-    "versions.text",
-    "verdict.name",
-    "verdict.class",
-    "verdict.why",
-    ...["gauge", "levels", "verdict.edges"].flatMap((name) => within(name, CELL)),
-  ],
-  levelRow: ["level.family", "level.name", "verdict.name", "cells.title", "cells.outcome"],
-  inspect: [...within("now", VIEW), ...within("before", VIEW)],
-  label: ["short", "fields.name", "fields.value"],
-  last: ["text"],
-  after: ["text"],
-  next: ["text"],
-  describe: [""],
-  nextClause: [""],
-  invariantsConclusion: ["summary"],
-  figureFailure: ["message"],
-  transcript: [""],
-  divergence: [""],
-  expectations: ["why"],
-  bounds: [""],
-  caveats: ["text"],
-  can: ["message"],
-  leaderSpans: ["spans.role"],
-  mermaidNotes: [""],
-  json: ["violated.why", "actions.timer", "actions.text"],
-  jsonActions: ["timer", "text"],
-};
 
-/** Outcomes of operations that are words of the core, not values of clients. */
-const OUTCOMES = ["ok", "absent", "swapped", "not-swapped", "refused", "aborted", "not now", "nobody takes it now"];
-const REDIRECTION = "ask {0}";
 /** The template of a name with its value. */
 const FIELD = "{0} {1}";
-/** Between the fields of a message, and the parts of a value. */
-const FIELDS = " · ";
-/** Between the members of a list. */
-const LIST = ", ";
+/** The separators of lists, the outer one first, with their Chinese. @type {Record<string, string>} */
+const SEPARATORS = { " · ": " · ", ", ": "，" };
+const LETTER = /[a-z]/i;
 
 /** Between the pieces of a text, in both languages. A shorter form of the text may be one piece. */
 const PIECES = / · |: |：/;
@@ -153,10 +53,26 @@ export function addFallback({ words }) {
   for (const [english, chinese] of Object.entries(words)) fallback.set(english, chinese);
 }
 
+/** The keys, values and site names of each run. They outlive a change of language. @type {WeakMap<Core, Set<string>>} */
+const userWords = new WeakMap();
+
+/** @param {Text | string} text */
+const englishOf = (text) => (typeof text === "string" ? text : (text.english ?? ""));
+
+/** Python source names its holes, and the core numbers them. @param {string} template */
+const withBareHoles = (template) => template.replace(/\{\w+\}/g, "{}");
+
+/** @typedef {(template: string, hole: number) => boolean} IsData says whether a single word in a hole is a user's */
+
+/** An error quotes its input. @type {IsData} */
+const isQuoted = (template, hole) => template.includes(`“{${hole}}”`);
+
 export class Translator {
   /** @type {Map<string, string>} */
   #words = new Map();
   #wordingOf;
+  /** The run, with the words of its clients and of a user's source code. @type {{core?: Core, data: Set<string>, source: Set<string>}} */
+  #run = { data: new Set(), source: new Set() };
   /** The names of ids. @type {Record<string, string>} */
   names = {};
 
@@ -175,179 +91,194 @@ export class Translator {
   /** A translator that falls back on a feature's table, and that says ids by their names. @param {Table} table */
   with(table) {
     const own = { names: this.names, words: Object.fromEntries(this.#words) };
-    return new Translator(this.#wordingOf, own, table, { names: {}, words: this.names });
+    const translator = new Translator(this.#wordingOf, own, table, { names: {}, words: this.names });
+    translator.#run = this.#run;
+    return translator;
+  }
+
+  /** A translator with the same tables, which leaves the words of this run's user alone. @param {Core} core */
+  forRun(core) {
+    if (this.#run.core === core) return this;
+    const data = userWords.get(core) ?? new Set();
+    userWords.set(core, data);
+    // The tables were written for a source whose docstring they know, which includes its edited copies.
+    const words = core
+      .sourceWords()
+      .map(withBareHoles)
+      .filter((word) => LETTER.test(word));
+    const isUsers = words.length > 0 && !this.#words.has(core.sheet().source);
+    const translator = new Translator(this.#wordingOf);
+    translator.#words = this.#words;
+    translator.names = this.names;
+    translator.#run = { core, data, source: new Set(isUsers ? words : []) };
+    return translator;
   }
 
   /**
-   * Translates a sentence, a word or a list of the core. Text that no table knows stays as it is.
-   * @param {string} text
-   * @returns {string}
-   */
-  say(text) {
-    const known = this.#words.get(text) ?? fallback.get(text);
-    if (known !== undefined) return known;
-    const [template, ...values] = this.#wordingOf(text);
-    if (template === undefined) return this.#list(text);
-    // "granted yes" is a field, not a case of "{0} yes".
-    const isNamed = template === FIELD && this.#words.has(values[0]);
-    const chinese = this.#entry(template, isNamed ? [values[0]] : values);
-    if (chinese !== undefined) return this.#filled(chinese, values);
-    return template === FIELD ? this.#field(values[0], values[1]) : text;
-  }
-
-  /**
-   * Translates a reason that comes with its template. A template that no table knows stays English.
-   * @param {Phrase} phrase
-   * @returns {string}
-   */
-  phrase(phrase) {
-    if (typeof phrase === "string") return this.say(phrase);
-    const { template, values } = phrase;
-    return this.#filled(this.#entry(template, values) ?? template, values);
-  }
-
-  /**
-   * The entry for a template. One that spells out a value comes first: "rule {0} off" before "rule {0} {1}".
-   * @param {string} template
-   * @param {Phrase[]} values
-   */
-  #entry(template, values) {
-    const special = values.flatMap((value, hole) =>
-      typeof value === "string" ? [template.split(`{${hole}}`).join(value)] : [],
-    );
-    return [...special, template]
-      .map((key) => this.#words.get(key) ?? fallback.get(key))
-      .find((entry) => entry !== undefined);
-  }
-
-  /**
-   * @param {string} chinese
-   * @param {Phrase[]} values
-   */
-  #filled(chinese, values) {
-    return filled(chinese, (hole) => this.phrase(values[Number(hole)] ?? ""));
-  }
-
-  /**
-   * Translates the members of a list. One without a known member keeps its commas, too.
-   * @param {string} text
-   */
-  #list(text) {
-    const [english, chinese] = text.includes(FIELDS) ? [FIELDS, FIELDS] : [LIST, "，"];
-    if (!text.includes(english)) return text;
-    const said = text.split(english).map((member) => this.say(member));
-    return said.join(english) === text ? text : said.join(chinese);
-  }
-
-  /**
-   * Translates a name with its value. An unknown name is a client's key, and a single word behind it a client's value.
-   * @param {string} name
-   * @param {string} value
-   */
-  #field(name, value) {
-    const [saidName, saidValue] = [this.say(name), this.say(value)];
-    if (saidName === name) return `${name} ${value.includes(" ") ? saidValue : value}`;
-    return saidName + (CHINESE_FIRST.test(saidValue) ? "：" : " ") + saidValue;
-  }
-
-  /**
-   * Translates the words for people in a playground's answer.
+   * Calls a method of the run of `forRun`, and translates every text in the answer.
    * @param {string} method
-   * @param {any} answer which is changed
+   * @param {unknown[]} values
    */
-  translateResult(method, answer) {
-    if (method === "sheet") {
-      // Numbers of periods are written behind a letter, here as in the core's own words.
-      answer.letter = answer.period.slice(0, 1);
-      answer.names = this.names;
+  call(method, values) {
+    const core = Object(this.#run.core);
+    let answer;
+    core.constructor.answerInPhrases(true);
+    try {
+      answer = core[method](...values);
+    } finally {
+      core.constructor.answerInPhrases(false);
     }
-    for (const view of method === "nodes"
-      ? answer.map((/** @type {any} */ node) => node.view)
-      : method === "inspect"
-        ? [answer.now, answer.before]
-        : []) {
-      // The keys are the clients' own; what has a blank in it is none.
-      for (const field of view?.data ?? []) if (field.name.includes(" ")) field.name = this.say(field.name);
-    }
-    if (method === "clients") for (const { last } of answer) if (last) last.outcome = this.#outcome(last.outcome);
-    for (const operation of method === "operations" ? answer : method === "json" ? answer.operations : [])
-      operation.outcome = this.#outcome(operation.outcome);
-    if (method === "label" && ["Request", "Reply"].includes(answer.kind)) {
-      const { short, fields, ...rest } = answer;
-      return {
-        ...rest,
-        short: this.#outcome(short),
-        fields: fields.map((/** @type {import("../../src/page/types.js").Field} */ { name, value }) => ({
-          name: this.say(name),
-          value: this.#outcome(value),
-        })),
-      };
-    }
-    if (method === "picture") this.#shortenings(answer);
-    if (method === "last" && answer.refused) answer.refused = this.phrase(answer.said ?? answer.refused);
-    if (method === "checks") {
-      for (const { violated } of answer) if (violated) violated.why = this.phrase(violated.said);
-    }
-    for (const path of FOR_PEOPLE[method] ?? []) answer = this.#along(answer, path === "" ? [] : path.split("."));
-    return answer;
+    if (typeof answer !== "object") return answer;
+    for (const word of core.newUserWords()) if (LETTER.test(word)) this.#run.data.add(word);
+    return this.view(method === "sheet" ? this.#withNames(answer) : answer);
+  }
+
+  /** Adds what only a translated sheet needs: the names of its ids, and the “t” of “T2”. @param {{period: Text}} sheet */
+  #withNames(sheet) {
+    const names = Object.entries(this.names).filter(([id]) => !this.#run.source.has(id.replaceAll("-", " ")));
+    return { ...sheet, names: Object.fromEntries(names), letter: englishOf(sheet.period).slice(0, 1) };
   }
 
   /**
-   * Translates the shorter forms in a picture, while their full texts are still in English.
-   * @param {import("../../src/page/picture.js").Picture} picture which is changed
-   */
-  #shortenings({ tiles, parts, traces, messages }) {
-    const all = [...parts, ...tiles.flatMap((tile) => tile.parts)];
-    const entries = all.flatMap((part) => (part.kind === "log" ? part.entries : []));
-    for (const item of [...entries, ...messages])
-      item.shorter = item.shorter.map((text) => this.#shortened(item.text, text));
-    for (const entry of entries) entry.noteLines = entry.noteLines.map((line) => this.#shortened(entry.note, line));
-    for (const row of all.flatMap((part) => (part.kind === "table" ? part.rows : []))) {
-      row.shorter = row.shorter.map(({ text, note }) => ({
-        text: this.#shortened(row.text, text),
-        note: this.#shortened(row.note, note),
-      }));
-    }
-    const beliefs = all.flatMap((part) => (part.kind === "matrix" ? part.rows.flatMap((row) => row.cells) : []));
-    for (const label of [...beliefs, ...traces.map((trace) => trace.label)]) {
-      label.texts = label.texts.map((text, index) => (index === 0 ? text : this.#shortened(label.texts[0], text)));
-    }
-  }
-
-  /**
-   * Translates a shorter form, which has no template of its own. A piece of the full text becomes the same piece of
-   * the translation, and an English abbreviation becomes the whole translation.
-   * @param {string} full
-   * @param {string} short
-   */
-  #shortened(full, short) {
-    const translation = this.say(full);
-    if (translation === full || translation.includes(short) || !/[a-z]{2}/i.test(short)) return short;
-    const [english, chinese] = [full, translation].map((text) => text.split(PIECES));
-    return (english.length === chinese.length && chinese[english.indexOf(short)]) || translation;
-  }
-
-  /**
-   * Translates a client's outcome. It may be a value that somebody wrote, whatever word that is.
-   * @param {string | null} text
-   */
-  #outcome(text) {
-    const isWord = text !== null && (OUTCOMES.includes(text) || this.#wordingOf(text)[0] === REDIRECTION);
-    return isWord ? this.say(text) : text;
-  }
-
-  /**
-   * @param {any} value
-   * @param {string[]} path
+   * Replaces every text in a view by its translation.
+   * @param {any} view which is changed
    * @returns {any}
    */
-  #along(value, path) {
-    if (Array.isArray(value)) return value.map((item) => this.#along(item, path));
-    if (typeof value === "string") return this.say(value);
-    if (typeof value === "object" && value !== null && path.length > 0 && path[0] in value) {
-      value[path[0]] = this.#along(value[path[0]], path.slice(1));
+  view(view) {
+    if (typeof view !== "object" || view === null || ArrayBuffer.isView(view)) return view;
+    if ("english" in view) return this.#text(view);
+    for (const key of Object.keys(view)) view[key] = this.view(view[key]);
+    return view;
+  }
+
+  /**
+   * Translates a plain string of a released call: an error, a verdict or a worker's report.
+   * @param {string} english
+   * @param {IsData} [isData]
+   */
+  say(english, isData = isQuoted) {
+    return this.#text(this.#recovered(english, isData));
+  }
+
+  /**
+   * Translates a phrase that the page also reads in English.
+   * @param {Phrase} phrase
+   */
+  phrase(phrase) {
+    return this.#text(this.#ofPhrase(phrase));
+  }
+
+  /** @param {Phrase} phrase @returns {Text} */
+  #ofPhrase(phrase) {
+    if (typeof phrase === "string") return this.#recovered(phrase, () => false);
+    return { template: phrase.plural ?? phrase.template, values: phrase.values.map((value) => this.#ofPhrase(value)) };
+  }
+
+  /**
+   * Asks the core how it made a plain string.
+   * @param {string} english
+   * @param {IsData} isData
+   * @returns {Text}
+   */
+  #recovered(english, isData) {
+    const [template, ...parts] = this.#wordingOf(english);
+    if (template === undefined) {
+      const separator = Object.keys(SEPARATORS).find((it) => english.includes(it));
+      const members = separator ? english.split(separator) : [];
+      return { english, separator, values: members.map((member) => this.#recovered(member, isData)) };
     }
-    return value;
+    const values = parts.map((part, hole) => {
+      const value = this.#recovered(part, isData);
+      return !value.template && !part.includes(" ") && isData(template, hole) ? part : value;
+    });
+    return { english, template, values };
+  }
+
+  /** @param {Text | string} text */
+  #isLiteral(text) {
+    if (typeof text === "string") return LETTER.test(text);
+    const { data, source } = this.#run;
+    if (source.size > 0 && text.english && text.template && source.has(withBareHoles(text.template))) return true;
+    return source.has(englishOf(text)) || (!text.isName && data.has(englishOf(text)));
+  }
+
+  /** @param {string} english */
+  #entry(english) {
+    return this.#words.get(english) ?? fallback.get(english);
+  }
+
+  /**
+   * A text that no table knows stays as it is.
+   * @param {Text | string} text
+   * @returns {string}
+   */
+  #text(text) {
+    const english = englishOf(text);
+    if (typeof text === "string" || this.#isLiteral(text)) return english;
+    const { template, separator, values = [], full } = text;
+    const whole = values.some((value) => this.#isLiteral(value)) ? undefined : this.#entry(english);
+    let own = whole ?? english;
+    if (whole === undefined && template) own = this.#sentence(template, values, text.english);
+    if (whole === undefined && separator) own = this.#list(separator, values);
+    return full && own === english ? this.#shortened(english, full) : own;
+  }
+
+  /**
+   * An entry that spells out a value comes first: "rule {0} off" before "rule {0} {1}".
+   * @param {string} template
+   * @param {(Text | string)[]} values
+   * @param {string} [english]
+   */
+  #sentence(template, values, english) {
+    // "granted yes" is a field, not a case of "{0} yes".
+    const isNamed = template === FIELD && this.#words.has(englishOf(values[0]));
+    const special = (isNamed ? [values[0]] : values).flatMap((value, hole) =>
+      this.#isLiteral(value) || (typeof value === "object" && value.english === undefined)
+        ? []
+        : [template.split(`{${hole}}`).join(englishOf(value))],
+    );
+    const chinese = [...special, template].map((key) => this.#entry(key)).find((entry) => entry !== undefined);
+    if (chinese === undefined && english !== undefined) {
+      if (template === FIELD) return this.#field(values[0], values[1]);
+      // A template of signs alone needs no entry.
+      if (LETTER.test(template)) return english;
+    }
+    return filled(chinese ?? template, (hole) => this.#text(values[Number(hole)] ?? ""));
+  }
+
+  /**
+   * A list without a known member keeps its commas, too.
+   * @param {string} separator
+   * @param {(Text | string)[]} members
+   */
+  #list(separator, members) {
+    const translations = members.map((member) => this.#text(member));
+    const isKnown = translations.some((translation, index) => translation !== englishOf(members[index]));
+    return translations.join(isKnown ? SEPARATORS[separator] : separator);
+  }
+
+  /**
+   * Translates a name with its value. After a name that stays, a single word stays too.
+   * @param {Text | string} name
+   * @param {Text | string} value
+   */
+  #field(name, value) {
+    const [saidName, saidValue] = [this.#text(name), this.#text(value)];
+    if (saidName !== englishOf(name)) return saidName + (CHINESE_FIRST.test(saidValue) ? "：" : " ") + saidValue;
+    return `${saidName} ${englishOf(value).includes(" ") ? saidValue : englishOf(value)}`;
+  }
+
+  /**
+   * Translates a shorter form that has no entry. A piece of the full text becomes the same piece of the translation,
+   * and an English abbreviation becomes the whole translation.
+   * @param {string} short
+   * @param {Text | string} full
+   */
+  #shortened(short, full) {
+    const translation = this.#text(full);
+    if (translation === englishOf(full) || translation.includes(short) || !/[a-z]{2}/i.test(short)) return short;
+    const [english, chinese] = [englishOf(full), translation].map((text) => text.split(PIECES));
+    return (english.length === chinese.length && chinese[english.indexOf(short)]) || translation;
   }
 }
 

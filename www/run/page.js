@@ -129,9 +129,13 @@ export class Page extends Emitter {
     return pick(this.language, words);
   }
 
-  /** Translates a message of the core into the page's language. @param {string} text */
-  say(text) {
-    return (this.runs()[0]?.playground.translator ?? this.translator)?.say(text) ?? text;
+  /**
+   * Translates a message of the core into the page's language.
+   * @param {string} text
+   * @param {import("../i18n/messages.js").IsData} [isData]
+   */
+  say(text, isData) {
+    return (this.runs()[0]?.playground.translator ?? this.translator)?.say(text, isData) ?? text;
   }
 
   /** Fetches a language, remembers the choice, and switches to it. @param {"en"|"zh"} language */

@@ -3,6 +3,7 @@
 use serde::Serialize;
 
 use crate::model::action::ActionKind;
+use crate::model::text;
 use crate::world::{Refusal, World};
 
 /// The state that an action leads to.
@@ -10,6 +11,7 @@ use crate::world::{Refusal, World};
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct After {
     /// The action, as a line of a scenario.
+    #[serde(serialize_with = "text::one")]
     pub text: String,
     /// The state, as 16 hexadecimal digits: the cluster's fingerprint, without clocks.
     pub state: String,

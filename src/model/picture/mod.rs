@@ -22,6 +22,7 @@ pub(crate) mod shorter;
 
 pub(crate) use super::figure::{Arrangement, CellState};
 use super::ids::{Endpoint, NodeId};
+use crate::model::text::{self, Excerpt};
 pub(crate) use node::*;
 pub(crate) use panels::*;
 pub(crate) use parts::*;
@@ -33,6 +34,7 @@ picture_types! {
         #[cfg_attr(test, ts(type = "Arrangement | \"sites\""))]
         pub(crate) arrangement: Arrangement,
         /// The names of the tiers, from the top; a name may be empty.
+        #[serde(serialize_with = "text::names")]
         pub(crate) tiers: Vec<String>,
         /// One tile for each node in order, then the tiles of nodes that stand in a second tier.
         pub(crate) tiles: Vec<Tile>,
@@ -63,6 +65,7 @@ picture_types! {
         /// The cut links from and to clients.
         pub(crate) client_cuts: Vec<Link>,
         /// The present state in a sentence.
+        #[serde(serialize_with = "text::one")]
         pub(crate) summary: String,
         /// True if the run has actions, choices, output or a loop, whose controls need a row below the stage.
         pub(crate) is_design: bool,
@@ -75,6 +78,7 @@ picture_types! {
     /// A text with its shorter alternatives.
     pub(crate) struct Label {
         /// The longest text comes first. Empty for no label.
+        #[serde(serialize_with = "text::forms")]
         pub texts: Vec<String>,
         pub priority: Priority,
     }
@@ -99,6 +103,7 @@ picture_types! {
         pub activity: Option<String>,
         /// The alternatives for the text below the name, the preferred one first. A protocol gives only
         /// shorter forms of its activity.
+        #[serde(serialize_with = "text::names")]
         pub status: Vec<String>,
         pub chip: Chip,
         /// The colour of the node's lane, and the key to the colours of its entries or arcs.
@@ -128,7 +133,11 @@ picture_types! {
         #[default]
         None,
         Period { period: u64 },
-        Text { texts: Vec<String>, colour: u64 },
+        Text {
+            #[serde(serialize_with = "text::each")]
+            texts: Vec<String>,
+            colour: u64,
+        },
     }
 
     /// How the messages of one kind are drawn.
@@ -149,7 +158,8 @@ picture_types! {
         pub label: Option<Label>,
         /// The default label, if it has shorter forms.
         pub text: String,
-        pub shorter: Vec<String>,
+        #[cfg_attr(test, ts(as = "Vec<String>"))]
+        pub shorter: Vec<Excerpt>,
         pub is_muted: bool,
         /// Between two rows: the index of the one entry that the message is about, which both logs have.
         pub entry: Option<u64>,
@@ -186,6 +196,7 @@ picture_types! {
         /// Alternatives for the latest operation; empty for the default text.
         pub request: Vec<String>,
         /// That the client is blocked, or the fault of its last answer.
+        #[serde(serialize_with = "text::one")]
         pub warning: String,
         /// True if the client is beside the point at this step.
         pub is_bystander: bool,

@@ -1,12 +1,15 @@
 //! The parts that have an area of their own beside the nodes.
 
 use super::{CellState, Link};
+use crate::model::text;
 
 picture_types! {
     /// One timer of each node, side by side.
     pub(crate) struct Race {
         pub id: String,
+        #[serde(serialize_with = "text::one")]
         pub name: String,
+        #[serde(serialize_with = "text::one")]
         pub note: String,
         /// The time at which the timers are shown; none for the present.
         pub frozen_ms: Option<u64>,
@@ -18,7 +21,9 @@ picture_types! {
     pub(crate) struct Timer {
         pub armed_ms: u64,
         pub due_ms: u64,
+        #[serde(serialize_with = "text::one")]
         pub text: String,
+        #[serde(serialize_with = "text::one")]
         pub note: String,
         pub is_winner: bool,
     }
@@ -27,14 +32,17 @@ picture_types! {
     pub(crate) struct TimerMark {
         pub node: u16,
         pub ms: u64,
+        #[serde(serialize_with = "text::one")]
         pub text: String,
     }
 
     /// The spread of a value from node to node.
     pub(crate) struct Tree {
         pub id: String,
+        #[serde(serialize_with = "text::one")]
         pub root_label: String,
         /// The heading of each level.
+        #[serde(serialize_with = "text::each")]
         pub levels: Vec<String>,
         pub edges: Vec<Edge>,
     }
@@ -51,7 +59,9 @@ picture_types! {
     pub(crate) struct Ring {
         pub id: String,
         /// Counts the keys that move; empty if no tick has changed its owner.
+        #[serde(serialize_with = "text::one")]
         pub title: String,
+        #[serde(serialize_with = "text::one")]
         pub note: String,
         pub ticks: Vec<Tick>,
         pub members: Vec<RingMember>,
@@ -66,6 +76,7 @@ picture_types! {
     }
 
     pub(crate) struct FormerOwner {
+        #[serde(serialize_with = "text::one")]
         pub text: String,
         pub colour: u64,
     }
@@ -97,7 +108,9 @@ picture_types! {
         /// The hops between which the token has skipped nodes.
         pub gaps: Vec<Link>,
         pub is_stopped: bool,
+        #[serde(serialize_with = "text::one")]
         pub text: String,
+        #[serde(serialize_with = "text::one")]
         pub note: String,
         pub colour: u64,
     }
@@ -120,7 +133,9 @@ picture_types! {
 
     /// Both `texts` and `notes` are alternatives, the longest first.
     pub(crate) struct MatrixCell {
+        #[serde(serialize_with = "text::forms")]
         pub texts: Vec<String>,
+        #[serde(serialize_with = "text::each")]
         pub notes: Vec<String>,
         pub colour: u64,
         pub state: CellState,

@@ -3,6 +3,7 @@
 use super::{CellState, Label, Matrix, NodeRing, Race, Ring, Tree};
 use crate::model::ids::{NodeId, NodeSet};
 use crate::model::operation::Operation;
+use crate::model::text::{self, Excerpt};
 
 macro_rules! parts {
     ($($kind:ident),*) => {
@@ -59,10 +60,12 @@ picture_types! {
         pub id: String,
         /// Such as `v1`, or empty. The version stands before the text.
         pub version: String,
+        #[serde(serialize_with = "text::one")]
         pub text: String,
         /// The text with its version as `show(…)` gave it, which the released figure passes on.
         #[serde(skip)]
         pub given: Option<String>,
+        #[serde(serialize_with = "text::one")]
         pub note: String,
         /// The number of a step on the track, which stands before the note.
         pub step: Option<u16>,
@@ -75,8 +78,10 @@ picture_types! {
     }
 
     pub(crate) struct ShortRow {
-        pub text: String,
-        pub note: String,
+        #[cfg_attr(test, ts(as = "String"))]
+        pub text: Excerpt,
+        #[cfg_attr(test, ts(as = "String"))]
+        pub note: Excerpt,
     }
 
     #[derive(Copy)]
@@ -90,7 +95,9 @@ picture_types! {
     pub(crate) struct Log {
         pub id: String,
         /// The protocol's word for an index; empty for no headings.
+        #[serde(serialize_with = "text::one")]
         pub name: String,
+        #[serde(serialize_with = "text::one")]
         pub summary: String,
         /// A heading shows the index minus this offset.
         pub offset: u64,
@@ -105,14 +112,18 @@ picture_types! {
         pub id: String,
         pub first: u64,
         pub last: u64,
+        #[serde(serialize_with = "text::one")]
         pub text: String,
         /// Shorter texts, which keep the entry's value.
-        pub shorter: Vec<String>,
+        #[cfg_attr(test, ts(as = "Vec<String>"))]
+        pub shorter: Vec<Excerpt>,
         /// The value of an entry that a source gives as a plain number, such as a count.
         pub number: Option<u16>,
+        #[serde(serialize_with = "text::one")]
         pub note: String,
         /// The parts of the note.
-        pub note_lines: Vec<String>,
+        #[cfg_attr(test, ts(as = "Vec<String>"))]
+        pub note_lines: Vec<Excerpt>,
         /// True for a fold that cannot be opened, such as a snapshot.
         pub is_sealed: bool,
         /// True for an entry without a value, of which only the period matters.
@@ -125,6 +136,7 @@ picture_types! {
     pub(crate) struct Tally {
         pub id: String,
         /// Empty for a tally that is only counted in the header of its card.
+        #[serde(serialize_with = "text::name")]
         pub name: String,
         /// Zero while nothing is counted.
         pub slots: u32,
@@ -151,7 +163,9 @@ picture_types! {
 
     pub(crate) struct Step {
         pub number: Option<u16>,
+        #[serde(serialize_with = "text::name")]
         pub text: String,
+        #[serde(serialize_with = "text::one")]
         pub note: String,
         pub state: StepState,
         /// The state and colour as `show(…)` gave them, which the released figure passes on.
@@ -175,7 +189,9 @@ picture_types! {
     pub(crate) struct Group {
         pub id: String,
         /// Between rows the name may be empty, for a band without a label.
+        #[serde(serialize_with = "text::one")]
         pub name: String,
+        #[serde(serialize_with = "text::one")]
         pub note: String,
         /// The indexes of the tiles of `nodes`.
         pub members: Vec<u16>,
@@ -194,6 +210,7 @@ picture_types! {
     }
 
     pub(crate) struct Overlap {
+        #[serde(serialize_with = "text::one")]
         pub title: String,
         pub text: String,
     }
@@ -201,6 +218,7 @@ picture_types! {
     /// The headings of log columns that are each decided by themselves, from index 1.
     pub(crate) struct Headings {
         pub id: String,
+        #[serde(serialize_with = "text::one")]
         pub name: String,
         pub columns: Vec<Label>,
         /// For each column, true if a value is chosen, even if no node knows that yet.
@@ -210,6 +228,7 @@ picture_types! {
     /// Arrows between the indexes of one node's log.
     pub(crate) struct Arcs {
         pub id: String,
+        #[serde(serialize_with = "text::one")]
         pub name: String,
         pub node: u16,
         pub links: Vec<Link>,
@@ -223,12 +242,15 @@ picture_types! {
     /// A line across all rows, after an index.
     pub(crate) struct Mark {
         pub id: String,
+        #[serde(serialize_with = "text::one")]
         pub name: String,
         pub index: u64,
         pub state: MarkState,
         /// Explains the entries before the line.
+        #[serde(serialize_with = "text::one")]
         pub legend_before: String,
         /// Alternatives that explain the dashed entries, the longest first.
+        #[serde(serialize_with = "text::each")]
         pub legend_after: Vec<String>,
     }
 
@@ -249,7 +271,9 @@ picture_types! {
     /// A node in a line. The ends of the line have texts.
     pub(crate) struct Member {
         pub node: u16,
+        #[serde(serialize_with = "text::one")]
         pub text: String,
+        #[serde(serialize_with = "text::one")]
         pub note: String,
     }
 }
@@ -277,7 +301,7 @@ impl Entry {
     /// With the value that a narrow cell shows in place of the text.
     pub fn with_value(mut self, value: Option<&str>) -> Self {
         if let Some(value) = value {
-            self.shorter = vec![value.to_owned()];
+            self.shorter = vec![Excerpt::new(value, &self.text)];
         }
         self
     }

@@ -2,6 +2,7 @@
 //! punctuation, by the same rules for all protocols.
 
 use super::{Entry, Row, ShortRow};
+use crate::model::text::Excerpt;
 
 /// A name of this many letters is still recognised by its beginning.
 const LONG_NAME: usize = 7;
@@ -29,7 +30,7 @@ pub(crate) fn parse_entry(entry: &mut Entry) {
     };
     for text in [last, value] {
         if !text.is_empty() && text != entry.text {
-            entry.shorter.push(text.to_owned());
+            entry.shorter.push(Excerpt::new(text, &entry.text));
         }
     }
 }
@@ -52,7 +53,10 @@ pub(crate) fn shorten_row(row: &mut Row) {
         return;
     }
     let mut add = |text: &str, note: &str| {
-        row.shorter.push(ShortRow { text: text.to_owned(), note: note.to_owned() })
+        row.shorter.push(ShortRow {
+            text: Excerpt::new(text, &row.text),
+            note: Excerpt::new(note, &row.note),
+        })
     };
     for piece in pieces(note).into_iter().rev().filter(|piece| piece != note) {
         add(text, piece);

@@ -7,6 +7,7 @@ use super::{LanguageWords, NoteView, Session};
 use crate::model::action::ActionKind;
 use crate::model::command::Command;
 use crate::model::ids::{ClientId, NodeId};
+use crate::model::text;
 use crate::scenario::Pace;
 use crate::world::{REPLY_KIND, REQUEST_KIND, World, kind_name};
 
@@ -46,6 +47,7 @@ struct ViolationJson {
     invariant: &'static str,
     index: u64,
     ms: u64,
+    #[serde(serialize_with = "text::one")]
     why: String,
 }
 
@@ -67,9 +69,11 @@ pub(crate) struct ActionJson {
     #[serde(skip_serializing_if = "Option::is_none")]
     node: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
+    #[serde(serialize_with = "text::optional")]
     timer: Option<&'static str>,
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     violated: bool,
+    #[serde(serialize_with = "text::one")]
     text: String,
 }
 
@@ -82,6 +86,7 @@ struct OperationJson {
     call_ms: u64,
     return_index: Option<u64>,
     return_ms: Option<u64>,
+    #[serde(serialize_with = "text::optional")]
     outcome: Option<String>,
     gave_up_index: Option<u64>,
 }
@@ -93,9 +98,12 @@ impl Session {
         let clients: Vec<String> = (0..about.clients).map(|id| ClientId(id).to_string()).collect();
         let violated = self.checks().into_iter().filter_map(|check| {
             let found = check.violated?;
-            // Worded anew, so that the page can translate it however long ago it happened.
-            let why = found.said.english();
-            Some(ViolationJson { invariant: check.id, index: found.index, ms: found.at_ms, why })
+            Some(ViolationJson {
+                invariant: check.id,
+                index: found.index,
+                ms: found.at_ms,
+                why: found.why,
+            })
         });
         let operations =
             self.operations(cursor.branch).into_iter().map(|operation| OperationJson {

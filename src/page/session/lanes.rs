@@ -249,8 +249,7 @@ fn usual_marks(before: Option<&World>, world: &World, id: NodeId, marks: &mut Ve
         Some((cell.index, cell.text.clone(), cell.period))
     };
     if let Some(field) = now.data.iter().find(|field| !earlier.data.contains(field)) {
-        // As a name with its value, it is translated only where the name is no client's key.
-        marks.push(stamp(worded!("{0} {1}", field.name, format!("= {}", field.value)), 0));
+        marks.push(stamp(worded!("{0} = {1}", field.name, field.value), 0));
     } else if let Some((_, text, colour)) =
         newest(&now).filter(|it| Some(it) != newest(&earlier).as_ref())
     {

@@ -9,6 +9,7 @@ use super::Session;
 use super::opening::SLICE_WORK;
 use crate::explore::leads;
 use crate::model::ids::NodeId;
+use crate::model::text;
 use crate::timeline::BranchId;
 use crate::world::World;
 
@@ -36,6 +37,7 @@ struct LeaderSpan {
     /// The node's name.
     node: String,
     /// Its activity (`leads`) if that is the same throughout, else its role (`coordinator`).
+    #[serde(serialize_with = "text::name")]
     role: String,
     /// The term, ballot or view.
     period: u64,

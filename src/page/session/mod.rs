@@ -324,7 +324,7 @@ impl Session {
             touched: last.touched.map(|node| node.0),
             applied: names(last.applied),
             missed: names(last.missed),
-            refused: last.refused.clone(),
+            refused: last.refusal.as_ref().map(|it| it.english()).or_else(|| last.refused.clone()),
             said: last.refusal.clone(),
             sent: last.sent.iter().map(|id| id.0).collect(),
             violated,
@@ -372,7 +372,8 @@ impl Session {
                 .map(|violation| ViolationView {
                     index: violation.step,
                     at_ms: violation.at_ms,
-                    why: violation.why.clone(),
+                    // Worded anew, so that its template is known however long ago it happened.
+                    why: violation.said.english(),
                     said: violation.said.clone(),
                 }),
         };

@@ -15,6 +15,7 @@ use serde::Serialize;
 use super::Session;
 use crate::model::figure::{Cell, CellState};
 use crate::model::schedule::{Schedule, ScheduleStep, StepKind};
+use crate::model::text;
 use verdict::ScheduleVerdict;
 
 /// The figure shows the levels in groups of this size.
@@ -24,7 +25,9 @@ const LEVELS_SHOWN: usize = 6;
 #[derive(Clone, Debug, Default, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub(crate) struct VersionsView {
+    #[serde(serialize_with = "text::each")]
     titles: Vec<String>,
+    #[serde(serialize_with = "text::each")]
     keys: Vec<String>,
     steps: Vec<DrawnStep>,
     /// The columns of the whole branch, so that nothing moves while it plays.
@@ -45,6 +48,7 @@ pub(crate) struct VersionsView {
     statements: Option<Vec<DrawnStatement>>,
     /// The family of each of `levels`.
     #[cfg_attr(test, ts(skip))]
+    #[serde(serialize_with = "text::each")]
     families: Vec<String>,
     /// The setting's value for the first of `levels`.
     #[cfg_attr(test, ts(skip))]
@@ -61,6 +65,7 @@ struct DrawnStatement {
     transaction: u8,
     text: String,
     /// The result, or else the value of the statement's last step.
+    #[serde(serialize_with = "text::one")]
     result: String,
     /// The kind of the last step of a statement without a result, such as a wait or an abort.
     ending: Option<StepKind>,
@@ -72,6 +77,7 @@ pub(crate) struct DrawnStep {
     transaction: u8,
     kind: StepKind,
     key: Option<usize>,
+    #[serde(serialize_with = "text::one")]
     text: String,
     /// The transaction whose version it reads or writes.
     writer: u8,
@@ -91,6 +97,7 @@ pub(crate) struct DrawnStep {
 pub(crate) struct Stretch {
     transaction: u8,
     key: usize,
+    #[serde(serialize_with = "text::one")]
     text: String,
     from: usize,
     to: Option<usize>,

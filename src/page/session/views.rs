@@ -4,6 +4,7 @@
 use serde::Serialize;
 
 use crate::model::card::Card;
+use crate::model::text;
 use crate::model::view::{Field, NodeView};
 use crate::scenario::Pace;
 use crate::world::Status;
@@ -63,6 +64,7 @@ views! {
         /// Its name.
         id: &'static str,
         /// A description.
+        #[serde(serialize_with = "text::name")]
         text: &'static str,
     }
     /// The costs and results of a run so far.
@@ -131,8 +133,10 @@ views! {
     /// A message in words.
     LabelView {
         /// A few characters.
+        #[serde(serialize_with = "text::one")]
         short: String,
         /// Everything in it.
+        #[serde(serialize_with = "text::fields")]
         fields: Vec<Field>,
         /// The name of its kind.
         kind: &'static str,
@@ -163,6 +167,7 @@ views! {
         /// When.
         at_ms: u64,
         /// In one line, as [`LastView::text`] will say it.
+        #[serde(serialize_with = "text::one")]
         text: String,
         /// The message that arrives.
         message: Option<u32>,
@@ -174,6 +179,7 @@ views! {
         /// Its number.
         timer: u8,
         /// Its name.
+        #[serde(serialize_with = "text::name")]
         name: &'static str,
         /// The whole time that it runs, on the node's clock.
         span_ms: u64,
@@ -207,6 +213,7 @@ views! {
         /// The action in a few characters.
         brief: String,
         /// The result; `None` where the client gave up.
+        #[serde(serialize_with = "text::optional")]
         outcome: Option<String>,
     }
     /// The state of a rule.
@@ -232,6 +239,7 @@ views! {
         /// When.
         at_ms: u64,
         /// Why.
+        #[serde(serialize_with = "text::one")]
         why: String,
         /// The reason with its template, for other languages.
         #[cfg_attr(test, ts(as = "crate::model::phrase::declared::Phrase"))]
@@ -246,6 +254,7 @@ views! {
         /// True if it is met; `None` where the present moment has not reached it.
         ok: Option<bool>,
         /// The fact in its place.
+        #[serde(serialize_with = "text::optional")]
         why: Option<String>,
     }
     /// Narration.
@@ -279,6 +288,7 @@ views! {
         /// When it returned.
         return_ms: Option<u64>,
         /// The result.
+        #[serde(serialize_with = "text::optional")]
         outcome: Option<String>,
         /// After how many actions the client gave up.
         gave_up_index: Option<u64>,
@@ -291,6 +301,7 @@ views! {
 #[serde(rename_all = "camelCase")]
 pub struct LastView {
     /// The action in one line; empty at the beginning.
+    #[serde(serialize_with = "text::one")]
     pub text: String,
     /// The node that acted.
     pub touched: Option<u16>,
@@ -299,6 +310,7 @@ pub struct LastView {
     /// The rules that would have, had they not been switched off.
     pub missed: Vec<&'static str>,
     /// Why an operator's command was refused.
+    #[serde(serialize_with = "text::optional")]
     pub refused: Option<String>,
     /// The reason with its template, for other languages.
     #[cfg_attr(test, ts(as = "Option<crate::model::phrase::declared::Phrase>"))]

@@ -2,6 +2,8 @@
 
 use serde::Serialize;
 
+use crate::model::text;
+
 /// The end of a message or a bar that outlasts the steps shown. It is greater than every step.
 pub const NEVER: usize = 1 << 20;
 
@@ -45,6 +47,7 @@ for_the_page! {
         /// The node or client that acts.
         pub lane: Option<u16>,
         /// The name of the timer or command, unless a message of the step has the same label.
+        #[serde(serialize_with = "text::one")]
         pub cause: String,
         pub is_command: bool,
         pub is_violation: bool,
@@ -60,6 +63,7 @@ for_the_page! {
         /// The step of its delivery or loss; beyond the last step if neither is shown.
         pub ended: usize,
         /// The alternatives for its label, longest first.
+        #[serde(serialize_with = "text::each")]
         pub texts: Vec<String>,
         /// Messages with equal labels share this number.
         pub wording: usize,
@@ -128,10 +132,13 @@ for_the_page! {
         pub until: usize,
         pub kind: BarKind,
         pub tone: Tone,
+        #[serde(serialize_with = "text::one")]
         pub text: String,
+        #[serde(serialize_with = "text::one")]
         pub note: String,
         pub colour: u64,
         /// The title of a line across all lanes, if a timer or command at another node made the state wrong.
+        #[serde(serialize_with = "text::one")]
         pub alarm: String,
     }
 
@@ -152,8 +159,11 @@ for_the_page! {
         pub step: usize,
         pub content: Content,
         pub tone: Tone,
+        #[serde(serialize_with = "text::one")]
         pub name: String,
+        #[serde(serialize_with = "text::one")]
         pub text: String,
+        #[serde(serialize_with = "text::one")]
         pub note: String,
         /// True if an earlier stamp has the same note; along phases, one in the same column.
         pub repeats_note: bool,
@@ -202,14 +212,17 @@ for_the_page! {
 
     /// The amounts that a snapshot has counted.
     pub(crate) struct Sum {
+        #[serde(serialize_with = "text::one")]
         pub name: String,
         pub heaps: Vec<Heap>,
         pub total: u64,
+        #[serde(serialize_with = "text::one")]
         pub verdict: String,
         pub tone: Tone,
     }
 
     pub(crate) struct Heap {
+        #[serde(serialize_with = "text::one")]
         pub name: String,
         pub amount: Option<u64>,
         pub is_highlighted: bool,
@@ -219,6 +232,7 @@ for_the_page! {
         /// In causal order. A phase that recurs has several columns.
         pub columns: Vec<Column>,
         /// The title of a last column for the nodes' outcomes; empty without one.
+        #[serde(serialize_with = "text::one")]
         pub outcome: String,
         /// The indices of the stamps in that column.
         pub outcomes: Vec<usize>,
@@ -227,10 +241,12 @@ for_the_page! {
     }
 
     pub(crate) struct Column {
+        #[serde(serialize_with = "text::one")]
         pub name: String,
         /// Columns with equal names share this number, which counts from 0.
         pub group: usize,
         /// The alternatives for the remark below the name, longest first.
+        #[serde(serialize_with = "text::each")]
         pub remarks: Vec<String>,
         /// The size of the largest quorum; 0 without tallies.
         pub need: u64,
@@ -248,8 +264,10 @@ for_the_page! {
         pub voters: Vec<u64>,
         pub need: u64,
         /// Empty until the quorum is complete.
+        #[serde(serialize_with = "text::one")]
         pub outcome: String,
         /// The value voted for, if nodes count votes for different values.
+        #[serde(serialize_with = "text::one")]
         pub value: String,
     }
 }

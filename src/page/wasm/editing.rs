@@ -76,7 +76,7 @@ impl Playground {
             notes.push(note.clone());
             note
         });
-        plain(&notes)
+        super::texts::each(&notes)
     }
 
     /// The present branch as a Mermaid sequence diagram. `notes` replaces those of `mermaidNotes`, with NUL

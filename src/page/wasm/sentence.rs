@@ -44,8 +44,8 @@ impl Playground {
 
     /// The action that comes next, in a few words.
     #[wasm_bindgen(js_name = nextClause, skip_typescript)]
-    pub fn next_clause(&self) -> String {
-        self.session.upcoming()
+    pub fn next_clause(&self) -> Result<JsValue, JsValue> {
+        super::texts::one(&self.session.upcoming())
     }
 
     /// The recorded action that comes next, in one line.

@@ -4,6 +4,7 @@
 use super::merkle::{ALL_BUCKETS, DEPTH};
 use super::state::{Items, Stamp};
 use crate::model::operation::Text;
+use crate::model::text;
 use crate::model::view::{Field, MessageLabel};
 use crate::protocol::{MessageKind, Tone};
 use stdx::{Phrase, phrase, worded};
@@ -108,7 +109,10 @@ impl Message {
             }
             Message::RumorReply { known } => MessageLabel {
                 short: "known".to_owned(),
-                fields: known.iter().map(|(key, stamp)| Field::new(&**key, stamp)).collect(),
+                fields: known
+                    .iter()
+                    .map(|(key, stamp)| Field::new(text::key(key), stamp))
+                    .collect(),
             },
         }
     }
@@ -152,7 +156,9 @@ fn short(items: &Items) -> String {
 }
 
 fn item_fields(items: &Items) -> Vec<Field> {
-    (items.iter()).map(|(key, version)| Field::new(&**key, super::view::words(version))).collect()
+    (items.iter())
+        .map(|(key, version)| Field::new(text::key(key), super::view::words(version)))
+        .collect()
 }
 
 fn buckets_field(buckets: u16) -> Field {

@@ -53,6 +53,26 @@ impl Code {
 }
 
 impl SourceCode for Code {
+    #[cfg(target_arch = "wasm32")]
+    fn words(&self, source: &str) -> Vec<String> {
+        let Program {
+            fields, messages, timers, commands, invariants, goals, rules, settings, ..
+        } = &self.program;
+        let mut words: Vec<&str> = fields.iter().map(|field| &*field.name).collect();
+        for kind in messages {
+            words.extend(kind.fields.iter().chain([&kind.name]).map(|name| &**name));
+        }
+        words.extend(
+            [timers, commands, invariants, goals].into_iter().flatten().map(|it| &*it.name),
+        );
+        words.extend(rules.iter().chain(settings.iter().map(|it| &it.0)).map(|name| &**name));
+        for quote in ['"', '\''] {
+            // The pieces between two strings come along. They are code, which no table translates.
+            words.extend(source.split(quote).filter(|piece| !piece.contains('\n')));
+        }
+        words.iter().flat_map(|word| [(*word).to_owned(), word.replace(['_', '-'], " ")]).collect()
+    }
+
     fn program(&self) -> &Program {
         &self.program
     }

@@ -203,7 +203,7 @@ export function create(host, app) {
     const failure = (figure.failure ??= playground.figureFailure(frame.cursor.index, frame.cursor.index + 1));
     if (!failure) return null;
     const where = link(app.t("protocol.figureFails", { line: failure.line }), () => code.goTo(failure));
-    return html`<p class="notice warn figure-warning" role="status">${where} ${failure.message}</p>`;
+    return html`<p class="notice warn figure-warning" role="status">${where} ${app.say(failure.message ?? "")}</p>`;
   }
 
   function isUnsaved() {

@@ -1,5 +1,6 @@
 // A dependency cycle. The core has drawn it; this translates its texts, and bends it into a ring where there is space.
 
+import { reasonWords } from "../../i18n/reasons.js";
 import { arrowhead } from "../../drawing/backends/decorations.js";
 import { distance } from "../../drawing/geometry.js";
 import { ringOf } from "../../drawing/layouts/cycle.js";
@@ -21,7 +22,7 @@ export const drawCycle = (app, cycle) =>
     const root = h("div");
     // The core escapes all text of the history.
     root.innerHTML = cycle.markup;
-    for (const text of root.querySelectorAll("[data-say]")) text.textContent = app.say(text.textContent ?? "");
+    for (const text of root.querySelectorAll("[data-say]")) text.textContent = reasonWords(app, text.textContent ?? "");
     const drawn = root.firstElementChild;
     if (drawn instanceof HTMLElement) keepBent(drawn);
     return drawn;

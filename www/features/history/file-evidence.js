@@ -25,7 +25,7 @@ export function fileEvidence(app, check, model, inTime) {
   if (verdict?.cycle) {
     // An excerpt has garbage reads beside its cycle.
     const isOnlyReason = verdict.why.startsWith(`${verdict.anomaly?.name}:`);
-    return [drawCycle(app, verdict.cycle), !isOnlyReason && quiet(capital(app.say(verdict.why)))];
+    return [drawCycle(app, verdict.cycle), !isOnlyReason && quiet(capital(reasonWords(app, verdict.why)))];
   }
   if (model === "idle") return inTime();
   const state = verdict?.state ?? "open";

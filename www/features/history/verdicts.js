@@ -105,7 +105,8 @@ export const violatedWords = (app, id) =>
 /** A claim as a sentence, with the reason for a violation if that is short. @param {App} app @param {string} claim @param {Verdict | null} [verdict] */
 export function because(app, claim, verdict) {
   const { circle = [], more = 0 } = verdict?.anomaly ?? {};
-  const why = circle.length > 1 ? app.t("history.cycle", { count: circle.length + more }) : app.say(verdict?.why ?? "");
+  const why =
+    circle.length > 1 ? app.t("history.cycle", { count: circle.length + more }) : reasonWords(app, verdict?.why ?? "");
   if (!why || why.length > REASON_MAX) return app.t("history.claim", { claim });
   // The sentence on an anomaly has a colon of its own.
   const isNamed = verdict?.anomaly && circle.length < 2;

@@ -70,7 +70,8 @@ export function create(host, app) {
     const expectations = readExpectations().map(expectationRow);
     const bounds = app.run.playground.bounds().map((/** @type {string} */ text) => html`<li class="warn">${text}</li>`);
     const caveats = app.run.playground.caveats();
-    const { verdict, summary } = app.run.playground.invariantsConclusion();
+    const { verdict, summary: english } = app.run.playground.invariantsConclusion();
+    const summary = app.say(english);
     const needsReason = verdict === "inconclusive" && caveats.every(({ text }) => text !== summary);
     const allHold = verdict === "holds" ? app.t("checks.allHold") : "";
     const view = html`

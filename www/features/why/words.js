@@ -24,5 +24,5 @@ export function say(app, text) {
   if (!translator || !table) return text;
   const own = translators.get(translator) ?? translator.with(table);
   translators.set(translator, own);
-  return own.say(text);
+  return own.phrase(text);
 }

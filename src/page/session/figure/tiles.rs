@@ -5,6 +5,7 @@ use std::sync::Arc;
 use crate::model::card::Card;
 use crate::model::ids::NodeId;
 use crate::model::picture::{CellState, Chip, Entry, Log, Part, Picture, Tally, Tile, shorter};
+use crate::model::text::Excerpt;
 use crate::model::view::Shape;
 use crate::protocol::Opaque;
 use crate::protocol::observation::Observed;
@@ -127,8 +128,10 @@ fn complete(parts: &mut [Part], owner: &str) {
                     let suffix = if entry.state == CellState::Gone { ".gone" } else { "" };
                     entry.id = format!("{}.{}{suffix}", log.id, entry.first);
                     if !entry.note.is_empty() {
-                        entry.note_lines =
-                            shorter::pieces(&entry.note).into_iter().map(str::to_owned).collect();
+                        entry.note_lines = shorter::pieces(&entry.note)
+                            .into_iter()
+                            .map(|it| Excerpt::new(it, &entry.note))
+                            .collect();
                     }
                 }
             }

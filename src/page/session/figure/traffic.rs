@@ -6,6 +6,7 @@ use crate::model::picture::{
     Arrangement, CellState, Entry, Label, MessageStyle, Part, Picture, Priority, Tile, Trace,
     TraceKind, shorter,
 };
+use crate::model::text::Excerpt;
 use crate::protocol::observation::Observed;
 use crate::timeline::Timeline;
 use crate::world::World;
@@ -74,7 +75,8 @@ fn add_messages(picture: &mut Picture, world: &World) {
             budget -= 1;
             style.entry = named_entry(&label.short, &picture.tiles, from.0, to.0);
             if let Some(text) = shorter::of_label(&label.short) {
-                (style.text, style.shorter) = (label.short, vec![text]);
+                style.shorter = vec![Excerpt::new(&text, &label.short)];
+                style.text = label.short;
             }
         }
         if style.label.is_some() || style.entry.is_some() || !style.shorter.is_empty() {
@@ -167,7 +169,7 @@ fn named_entry(label: &str, tiles: &[Tile], from: u16, to: u16) -> Option<u64> {
         entry
             .note_lines
             .iter()
-            .any(|id| id.bytes().any(|it| it.is_ascii_digit()) && label.contains(&**id))
+            .any(|id| id.text.bytes().any(|it| it.is_ascii_digit()) && label.contains(&*id.text))
     };
     let is_news = |entry: &Entry| {
         twin(entry).is_none_or(|it| ![entry.state, CellState::Gone].contains(&it.state))

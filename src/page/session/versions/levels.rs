@@ -10,7 +10,8 @@ use crate::model::command::Command;
 use crate::model::figure::CellState;
 use crate::model::ids::NodeId;
 use crate::model::schedule::{AnomalyTest, LevelName, Schedule};
-use crate::scenario::{Language, Pace, Scenario, Step, text};
+use crate::model::text;
+use crate::scenario::{Language, Pace, Scenario, Step};
 use crate::timeline::Moment;
 use crate::world::Config;
 
@@ -32,9 +33,11 @@ pub(crate) struct LevelRow {
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub(crate) struct AnomalyCell {
     pub anomaly: String,
+    #[serde(serialize_with = "text::name")]
     pub title: &'static str,
     pub sign: &'static str,
     /// The meaning of the sign.
+    #[serde(serialize_with = "text::name")]
     pub outcome: &'static str,
     pub state: CellState,
     /// The value for [`Session::at_level`] that opens the cell's run.
@@ -150,7 +153,7 @@ impl Session {
         let (setting, level) = (levels?.0, words.next()?.parse().ok()?);
         if let Some(index) = words.next() {
             let test = tests.get(index.parse::<usize>().ok()?)?;
-            return Some(text::print(&Scenario {
+            return Some(crate::scenario::text::print(&Scenario {
                 title: [(Language::En, format!("Hermitage {}", test.anomaly))]
                     .into_iter()
                     .collect(),

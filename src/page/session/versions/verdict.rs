@@ -11,6 +11,7 @@ use crate::history::from_schedule;
 use crate::history::predicates::as_items;
 use crate::model::figure::{Cell, CellState};
 use crate::model::schedule::{ScheduleStep, StepKind};
+use crate::model::text;
 
 /// A figure asks for a verdict at each level in each step.
 const LIMITS: Limits = Limits { steps: 100_000, memory_bytes: 4 << 20 };
@@ -21,10 +22,13 @@ const ABORTS_EXAMINED_MAX: usize = 3;
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub(crate) struct ScheduleVerdict {
     /// In a word or two; empty while there is nothing to say.
+    #[serde(serialize_with = "text::one")]
     pub name: String,
     /// An anomaly's name in Adya's terms.
+    #[serde(serialize_with = "text::one")]
     pub class: String,
     /// The reason, or the caption of the edges.
+    #[serde(serialize_with = "text::one")]
     pub why: String,
     /// `bad` for an anomaly or a deadlock that lasts, `settled` only if serializability holds.
     pub state: CellState,

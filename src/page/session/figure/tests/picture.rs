@@ -321,7 +321,10 @@ fn a_written_value_is_not_parsed_as_a_label() {
         "raft\npace manual\ntimeout n1 election\nsettle\ninvoke A put x a·no-op to n1\nsettle",
     );
     let entry = picture.tiles[0].entries().last().unwrap();
-    assert_eq!((&entry.shorter[..], entry.is_no_op), (&["a·no-op".to_owned()][..], false));
+    assert_eq!(
+        (Vec::from_iter(entry.shorter.iter().map(|it| &*it.text)), entry.is_no_op),
+        (vec!["a·no-op"], false)
+    );
 }
 
 #[test]
@@ -409,7 +412,7 @@ fn shorter_texts_keep_the_value() {
     {
         let mut entry = Entry::new(1, text.to_owned(), 1, CellState::Open);
         shorter::parse_entry(&mut entry);
-        assert_eq!(entry.shorter, expected);
+        assert_eq!(Vec::from_iter(entry.shorter.iter().map(|it| &*it.text)), expected);
     }
     for (text, note, expected) in [
         ("v1 · x = tea", "dirty", ("v1 · x = tea", "")),
@@ -419,7 +422,7 @@ fn shorter_texts_keep_the_value() {
         let mut row = Row { text: text.to_owned(), note: note.to_owned(), ..Row::default() };
         shorter::parse_row(&mut row);
         shorter::shorten_row(&mut row);
-        assert_eq!(row.shorter.last().map(|it| (&*it.text, &*it.note)), Some(expected));
+        assert_eq!(row.shorter.last().map(|it| (&*it.text.text, &*it.note.text)), Some(expected));
     }
 }
 

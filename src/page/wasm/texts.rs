@@ -1,0 +1,47 @@
+//! The calls of the page's translator.
+
+use wasm_bindgen::prelude::*;
+
+use super::{Playground, plain};
+use crate::model::text;
+
+/// The template of a text that the core has said, followed by its values; empty if it has none.
+#[wasm_bindgen(js_name = wordingOf)]
+pub fn wording_of(english: &str) -> Vec<String> {
+    let parts = stdx::wording::of(english);
+    // Callers ask again for each value, and a key is its own value.
+    if parts.first().is_some_and(|template| template == text::KEY) { Vec::new() } else { parts }
+}
+
+/// An answer that is a list of texts for people.
+pub(super) fn each(texts: &[String]) -> Result<JsValue, JsValue> {
+    Ok(text::each(texts, &serde_wasm_bindgen::Serializer::json_compatible())?)
+}
+
+/// An answer that is a text for people.
+pub(super) fn one(english: &str) -> Result<JsValue, JsValue> {
+    plain(&text::Text::new(english))
+}
+
+#[wasm_bindgen]
+impl Playground {
+    /// Chooses between phrases and English strings for the texts in all later answers.
+    #[wasm_bindgen(js_name = answerInPhrases, skip_typescript)]
+    pub fn answer_in_phrases(as_phrases: bool) {
+        text::serialise_as_phrases(as_phrases);
+    }
+
+    /// The keys, values and site names that no earlier call has returned.
+    #[wasm_bindgen(js_name = newUserWords, skip_typescript)]
+    pub fn new_user_words(&mut self) -> Result<JsValue, JsValue> {
+        plain(&self.session.timeline_mut().new_user_words())
+    }
+
+    /// The names and strings of the run's source code.
+    #[wasm_bindgen(js_name = sourceWords, skip_typescript)]
+    pub fn source_words(&self) -> Result<JsValue, JsValue> {
+        let config = self.session.timeline().world().config();
+        let words = config.code().zip(config.source()).map(|(code, it)| code.words(it.source()));
+        plain(&words.unwrap_or_default())
+    }
+}

@@ -1,0 +1,106 @@
+// A user's names and values are never translated, even if a table knows the same words.
+import assert from "node:assert/strict";
+import { readFileSync, readdirSync } from "node:fs";
+import { test } from "node:test";
+import { Judging, Playground, wordingOf } from "../../pkg/node.js";
+import { Translator, tableOf } from "../../www/i18n/messages.js";
+import { sample } from "./tier.mjs";
+
+const root = new URL("../../", import.meta.url);
+const read = (path) => readFileSync(new URL(path, root), "utf8");
+const STEPS = 60;
+const MESSAGE_STRIDE = 9;
+/** Only users write these words, so their translation must appear nowhere. */
+const WRONG = "误译";
+const TRAP = { names: {}, words: { kiwi: WRONG, plum: WRONG } };
+
+async function translatorFor(protocol) {
+  const tables = [protocol, "common", "sentence"].map((name) => tableOf(name, async (path) => read(path)));
+  return new Translator(wordingOf, TRAP, ...(await Promise.all(tables)));
+}
+
+/** Plays on, and returns all that a Chinese page shows. */
+async function shown(playground) {
+  const translator = (await translatorFor(playground.sheet().id)).forRun(playground);
+  const all = [];
+  const ask = (method, ...values) => all.push(`${method}: ${JSON.stringify(translator.call(method, values))}`);
+  ask("sheet");
+  for (let step = 0; step < STEPS && playground.forward(); step++) {
+    for (const method of ["picture", "nodes", "clients", "last", "checks", "nextClause"]) ask(method);
+    ask("label", playground.messages().at(-MESSAGE_STRIDE) ?? 0, true);
+    all.push(translator.phrase(playground.sentence(playground.cursor().index).text));
+  }
+  ask("inspect", 0, true);
+  ask("spaceTime", STEPS, -1, 0);
+  ask("operations", 0);
+  playground.free();
+  const text = all.join("\n");
+  assert.equal(text.match(new RegExp(`${WRONG}.{0,80}`))?.[0], undefined);
+  assert.match(text, /kiwi|plum/);
+  return text;
+}
+
+const ids = readdirSync(new URL("scenarios/", root), { recursive: true })
+  .filter((name) => name.endsWith(".txt"))
+  .map((name) => name.replaceAll("\\", "/").slice(0, -".txt".length));
+const subjects = new Set(sample(ids).flatMap((id) => read(`scenarios/${id}.txt`).match(/^protocol .*/m) ?? []));
+
+test("no subject translates a client's key or value", async () => {
+  let tried = 0;
+  for (const subject of subjects) {
+    const empty = Playground.fromText(`${subject}\n`);
+    const { operations } = empty.sheet();
+    empty.free();
+    if (operations.length === 0) continue;
+    const { name, parts } = operations.find((it) => it.parts.length > 1) ?? operations[0];
+    const words = parts.map((part, index) => (part === "amount" ? "1" : ["kiwi", "plum"][index % 2]));
+    const playground = Playground.fromText(`${subject}\nclients 2\nrun 400\n`);
+    playground.seek(0, 1e9);
+    playground.act({ type: "invoke", client: 0, operation: [name, ...words].join(" ") });
+    await shown(playground).catch((error) => assert.fail(`${subject}: ${error.message}`));
+    tried++;
+  }
+  assert.ok(tried >= 20, `${tried} subjects`);
+});
+
+test("the names of sites and the values on initial disks stay", async () => {
+  for (const text of [
+    "protocol raft\nsite kiwi n1 A\nsite plum n2 n3\nrtt kiwi plum 70\nfail kiwi\nrecover kiwi\npartition kiwi\n",
+    "protocol paxos\ndisk n1 promised 11 accepted 11:plum\ninvoke A propose tea\n",
+  ]) {
+    const playground = Playground.fromText(text);
+    playground.seek(0, 0);
+    await shown(playground);
+  }
+});
+
+test("the names and strings of a user's source stay", async () => {
+  const source = `"""A greeting."""
+memory(role = "plum", leader = "yes", term = 1, kiwi = ("plum", 1))
+def command_tell(node):
+    send(1, Hello("plum"))
+def on_Hello(sender, kiwi):
+    my.kiwi = kiwi
+`;
+  const playground = Playground.fromText(`protocol written\ncommand n1 tell n1\nsettle\nprogram\n${source}`);
+  playground.seek(0, 0);
+  const text = await shown(playground);
+  assert.match(text, /"name":"leader","value":"yes"/);
+  assert.match(text, /"name":"term"/);
+});
+
+test("an error quotes its input, and a verdict its history", async () => {
+  const translator = await translatorFor("raft");
+  assert.throws(
+    () => Playground.fromText("protocol raft\nwithout leader\n"),
+    ({ message }) => /没有.*“leader”/.test(translator.say(message)),
+  );
+  const history = `{:process 0 :type :invoke :f :enqueue :value "leader"}
+    {:process 0 :type :ok :f :enqueue :value "leader"}
+    {:process 1 :type :invoke :f :dequeue :value nil}
+    {:process 1 :type :ok :f :dequeue :value "term"}`;
+  const judging = Judging.fromText(history, undefined, undefined, "", 2e5, 2 ** 24);
+  const why = translator.say(judging.advance(1e5).verdict.why, () => true);
+  judging.free();
+  assert.match(why, /\p{Script=Han} term/u);
+});
