@@ -9,6 +9,9 @@ use crate::project::{Project, WASM};
 /// The licences of all dependencies, which xtask/licences.mjs writes.
 pub const LICENCES: &str = "LICENSE-THIRD-PARTY";
 const NAMES: [&str; 3] = ["raft-rs", "omnipaxos", "election"];
+/// The modules that links name by their hash, each with the checksum of its released sources. Even a new
+/// version number changes a build, so the committed file stays while these sources do.
+const RELEASED: [(&str, &str); 2] = [("omnipaxos", "2c4dc16f"), ("election", "2efc7adc")];
 
 /// The modules, by their names in the package.
 pub fn make(project: &Project, remap: &Remap) -> Result<Files> {
@@ -17,7 +20,10 @@ pub fn make(project: &Project, remap: &Remap) -> Result<Files> {
     let folder = project.target.join(WASM).join("module");
     let mut files = Files::new();
     for name in NAMES {
-        let built = folder.join(format!("module_{}.wasm", name.replace('-', "_")));
+        let built = match RELEASED.contains(&(name, &checksum(project, name)?)) {
+            true => project.root.join(format!("pkg/modules/{name}.wasm")),
+            false => folder.join(format!("module_{}.wasm", name.replace('-', "_"))),
+        };
         files.insert(format!("modules/{name}.wasm"), project.shell.read_binary_file(built)?);
     }
     // The page's help shows this copy.
@@ -26,7 +32,15 @@ pub fn make(project: &Project, remap: &Remap) -> Result<Files> {
     Ok(files)
 }
 
-/// Their packages, as arguments of Cargo.
+fn checksum(project: &Project, name: &str) -> Result<String> {
+    let mut hasher = crc32fast::Hasher::new();
+    for path in project.files(&["crates/guest/src", &format!("modules/{name}"), ":!*.md"])? {
+        hasher.update(&project.shell.read_binary_file(path)?);
+    }
+    Ok(format!("{:08x}", hasher.finalize()))
+}
+
+/// The modules' packages, as arguments of Cargo.
 pub fn packages() -> [String; 3] {
     NAMES.map(|name| format!("--package=module-{name}"))
 }
