@@ -41,7 +41,8 @@ fn sources() -> Vec<Source> {
             let path = entry.unwrap().path();
             let name = path.file_name().unwrap().to_string_lossy().into_owned();
             if path.is_dir() {
-                let is_generated = path.ends_with("tests/released/frozen");
+                let is_generated =
+                    path.ends_with("tests/released/frozen") || path.ends_with("subjects/generated");
                 if name != "node_modules" && name != "target" && !is_generated {
                     folders.push(path);
                 }
