@@ -4,13 +4,28 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { emblem } from "./emblem.mjs";
-import { readChapter } from "./picture.mjs";
+import { problemsOf, readChapter } from "./picture.mjs";
 
 const read = (path) => readFileSync(new URL(`../${path}`, import.meta.url), "utf8");
 
+/** Ends the build with the position of a mistake in the model or its run. @param {import("../www/core/search-terms.js").Subject} subject */
+function thumbnailOf({ id, protocol, picture }) {
+  try {
+    return emblem(picture);
+  } catch (error) {
+    if (error instanceof Error) throw error;
+    const model = `subjects/${id}/model.py`;
+    const [problem] = protocol === "written" ? problemsOf(read(model)) : [];
+    const { line, column, message } = problem ?? error;
+    const file = problem ? model : `scenarios/${picture.scenario}.txt`;
+    console.error(`${[file, line, column].filter(Boolean).join(":")}: ${message}`);
+    process.exit(1);
+  }
+}
+
 const thumbnails = {};
 for (const { subjects } of JSON.parse(read("words/terms.json")).families)
-  for (const subject of subjects) thumbnails[subject.id] = emblem(subject.picture);
+  for (const subject of subjects) thumbnails[subject.id] = thumbnailOf(subject);
 
 const lessons = read("course/ORDER")
   .trim()

@@ -33,6 +33,9 @@ export function openText(text) {
   return core.Playground.fromText(text);
 }
 
+/** The mistakes in a Python model. @param {string} source */
+export const problemsOf = (source) => core.protocolProblems(source);
+
 /** A chapter of the course, read. @param {string} text */
 export function readChapter(text) {
   return core.courseChapter(text);

@@ -37,7 +37,10 @@ test("the gallery shows every subject's picture, opens a subject to its runs, an
   const { page, calm } = await open(browser, server.address, "?scenario=quorum/stale-read", { viewport });
   await openGallery(page);
   await idle(page);
-  await page.waitForFunction(() => document.querySelectorAll(".tile svg[viewBox]").length === 45);
+  const subjects = Object.keys(await (await fetch(`${server.address}pkg/thumbnails.json`)).json());
+  // Three tiles are no subjects.
+  const tiles = subjects.length + 3;
+  await page.waitForFunction((count) => document.querySelectorAll(".tile svg[viewBox]").length === count, tiles);
   assert.ok(await page.locator(".gallery").evaluate((all) => all.scrollHeight <= all.clientHeight), "all is in sight");
   assert.match(
     await page.getByRole("link", { name: "Strong, weak, eventual" }).getAttribute("href"),

@@ -32,7 +32,12 @@ test("every subject's thumbnail is a step of one of its runs, without words and 
     assert.match(thumbnails[id], /var\(--/, id);
     assert.doesNotMatch(thumbnails[id], />[^<]{3}|="#|undefined|NaN|Infinity/, id);
   }
-  assert.equal(new Set(Object.values(thumbnails)).size, subjects.length, "no two are alike");
+  // Models without a figure of their own all get the same drawing.
+  const hasFigure = ({ id, protocol }) =>
+    protocol !== "written" || /^show\(/m.test(readFileSync(`subjects/${id}/model.py`, "utf8"));
+  const drawn = subjects.filter(hasFigure).map(({ id }) => id);
+  const alike = drawn.filter((id) => drawn.some((other) => other !== id && thumbnails[other] === thumbnails[id]));
+  assert.deepEqual(alike, [], `${alike} have the same thumbnail; choose another picture in subject.json`);
 });
 
 test("a description says what happens, not only which rule is off", () => {

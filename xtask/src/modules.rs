@@ -1,6 +1,6 @@
 //! Builds the nodes of modules/ for pkg/modules/. They come first, because the core embeds one of them.
 
-use anyhow::Result;
+use anyhow::{Result, ensure};
 
 use crate::paths::Remap;
 use crate::pkg::{Files, cargo_build};
@@ -9,8 +9,8 @@ use crate::project::{Project, WASM};
 /// The licences of all dependencies, which xtask/licences.mjs writes.
 pub const LICENCES: &str = "LICENSE-THIRD-PARTY";
 const NAMES: [&str; 3] = ["raft-rs", "omnipaxos", "election"];
-/// The modules that links name by their hash, each with the checksum of its released sources. Even a new
-/// version number changes a build, so the committed file stays while these sources do.
+/// The modules that links name by their hash, each with the checksum of its sources. Even a new
+/// version number changes a build, so the committed file is never replaced.
 const RELEASED: [(&str, &str); 2] = [("omnipaxos", "2c4dc16f"), ("election", "2efc7adc")];
 
 /// The modules, by their names in the package.
@@ -20,9 +20,18 @@ pub fn make(project: &Project, remap: &Remap) -> Result<Files> {
     let folder = project.target.join(WASM).join("module");
     let mut files = Files::new();
     for name in NAMES {
-        let built = match RELEASED.contains(&(name, &checksum(project, name)?)) {
-            true => project.root.join(format!("pkg/modules/{name}.wasm")),
-            false => folder.join(format!("module_{}.wasm", name.replace('-', "_"))),
+        let built = match RELEASED.iter().find(|(released, _)| *released == name) {
+            Some((_, expected)) => {
+                let found = checksum(project, name)?;
+                ensure!(
+                    found == *expected,
+                    "the sources of pkg/modules/{name}.wasm have changed, but links name that file by its \
+                     hash. If it behaves as before, write {found} into RELEASED in xtask/src/modules.rs; \
+                     otherwise ship the new module under another name"
+                );
+                project.root.join(format!("pkg/modules/{name}.wasm"))
+            }
+            None => folder.join(format!("module_{}.wasm", name.replace('-', "_"))),
         };
         files.insert(format!("modules/{name}.wasm"), project.shell.read_binary_file(built)?);
     }
