@@ -1722,6 +1722,10 @@ export type Phrase = string | {
      * The values in the holes, by their numbers.
      */
     values: Array<Phrase>,
+    /**
+     * The key of the translation, if a count of one made `template` singular.
+     */
+    plural?: string,
 };
 
 /**
@@ -4045,6 +4049,7 @@ export interface InitOutput {
     readonly __wbg_playground_free: (a: number, b: number) => void;
     readonly addFrozen: (a: number, b: number, c: number, d: number) => void;
     readonly addModule: (a: number, b: number) => [number, number, number, number];
+    readonly addSubjectFile: (a: number, b: number, c: number, d: number) => void;
     readonly assignmentOf: (a: number, b: number) => [number, number, number];
     readonly bandsOf: (a: number, b: number, c: number, d: number) => [number, number, number];
     readonly benchmarkActions: (a: number, b: number, c: number) => [number, number, number, number];
@@ -4053,6 +4058,7 @@ export interface InitOutput {
     readonly consistencyModels: () => [number, number, number];
     readonly coreExports: () => any;
     readonly courseChapter: (a: number, b: number) => [number, number, number];
+    readonly exampleOf: (a: number, b: number) => [number, number];
     readonly explorer_advance: (a: number, b: number) => [number, number];
     readonly explorer_caveats: (a: number) => [number, number, number];
     readonly explorer_conclusion: (a: number, b: number) => [number, number, number];
@@ -4085,6 +4091,7 @@ export interface InitOutput {
     readonly playground_about: (a: number) => [number, number, number];
     readonly playground_act: (a: number, b: any) => [number, number];
     readonly playground_after: (a: number, b: number, c: number, d: number, e: number, f: number, g: number) => [number, number, number];
+    readonly playground_answerInPhrases: (a: number) => void;
     readonly playground_atEnd: (a: number) => number;
     readonly playground_beginLink: (a: number, b: number) => [number, number, number];
     readonly playground_beginRewriting: (a: number, b: number, c: number) => [number, number, number];
@@ -4104,11 +4111,11 @@ export interface InitOutput {
     readonly playground_cursor: (a: number) => [number, number, number];
     readonly playground_cuts: (a: number) => [number, number, number];
     readonly playground_deleteStep: (a: number, b: number) => [number, number];
-    readonly playground_describe: (a: number, b: number, c: number) => [number, number];
+    readonly playground_describe: (a: number, b: number, c: number) => [number, number, number];
     readonly playground_described: (a: number, b: number, c: number, d: number) => [number, number, number, number];
     readonly playground_design: (a: number) => [number, number, number];
     readonly playground_diagram: (a: number, b: number, c: number, d: number) => any;
-    readonly playground_divergence: (a: number) => [number, number];
+    readonly playground_divergence: (a: number) => [number, number, number];
     readonly playground_doubt: (a: number) => [number, number];
     readonly playground_edit: (a: number, b: number, c: number, d: number, e: number) => [number, number];
     readonly playground_endHere: (a: number) => [number, number];
@@ -4152,8 +4159,9 @@ export interface InitOutput {
     readonly playground_missed: (a: number) => [number, number, number];
     readonly playground_moveStep: (a: number, b: number, c: number) => [number, number];
     readonly playground_newRun: (a: number, b: number, c: number) => [number, number, number, number];
+    readonly playground_newUserWords: (a: number) => [number, number, number];
     readonly playground_next: (a: number) => [number, number, number];
-    readonly playground_nextClause: (a: number) => [number, number];
+    readonly playground_nextClause: (a: number) => [number, number, number];
     readonly playground_nextMs: (a: number) => [number, number];
     readonly playground_nodes: (a: number) => [number, number, number];
     readonly playground_notableRulesOff: (a: number) => number;
@@ -4198,6 +4206,7 @@ export interface InitOutput {
     readonly playground_slides: (a: number) => [number, number, number];
     readonly playground_snapshotCut: (a: number) => [number, number];
     readonly playground_solution: (a: number, b: number, c: number) => [number, number, number, number];
+    readonly playground_sourceWords: (a: number) => [number, number, number];
     readonly playground_spaceTime: (a: number, b: number, c: number, d: number) => [number, number, number];
     readonly playground_statuses: (a: number, b: number, c: number) => [number, number];
     readonly playground_stepRows: (a: number, b: number, c: number) => [number, number, number];
@@ -4205,7 +4214,7 @@ export interface InitOutput {
     readonly playground_text: (a: number) => [number, number];
     readonly playground_titleStep: (a: number) => number;
     readonly playground_tradeoff: (a: number, b: number) => [number, number, number];
-    readonly playground_transcript: (a: number, b: number, c: number) => [number, number];
+    readonly playground_transcript: (a: number, b: number, c: number) => [number, number, number];
     readonly playground_upcoming: (a: number) => [number, number];
     readonly playground_versions: (a: number) => [number, number, number];
     readonly playground_withSetup: (a: number, b: number, c: number, d: number, e: number) => [number, number, number, number];

@@ -529,6 +529,14 @@ export class Playground {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
+     * Chooses between phrases and English strings for the texts in all later answers.
+     * @param {boolean} as_phrases
+     */
+    static answerInPhrases(as_phrases) {
+        __wbg_call_guard();
+        wasm.playground_answerInPhrases(as_phrases);
+    }
+    /**
      * True if nothing is recorded ahead.
      * @returns {boolean}
      */
@@ -873,22 +881,16 @@ export class Playground {
      * @returns {string}
      */
     describe(branch, index) {
-        let deferred1_0;
-        let deferred1_1;
-        try {
-            if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
-                throw new Error('Invalid stale object from previous Wasm instance');
-            }
-            let ret;
-            __wbg_call_guard();
-            ret = wasm.playground_describe(this.__wbg_ptr, branch, index);
-            deferred1_0 = ret[0];
-            deferred1_1 = ret[1];
-            return getStringFromWasm0(ret[0], ret[1]);
-        } finally {
-            __wbg_call_guard();
-            wasm.__wbindgen_free(deferred1_0, deferred1_1, 1);
+        if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
+            throw new Error('Invalid stale object from previous Wasm instance');
         }
+        let ret;
+        __wbg_call_guard();
+        ret = wasm.playground_describe(this.__wbg_ptr, branch, index);
+        if (ret[2]) {
+            throw takeFromExternrefTable0(ret[1]);
+        }
+        return takeFromExternrefTable0(ret[0]);
     }
     /**
      * A scenario's text with the fields `title`, `title.zh`, `about` and `about.zh` in its header.
@@ -971,12 +973,10 @@ export class Playground {
         let ret;
         __wbg_call_guard();
         ret = wasm.playground_divergence(this.__wbg_ptr);
-        let v1;
-        if (ret[0] !== 0) {
-            v1 = getStringFromWasm0(ret[0], ret[1]);
-            wasm.__wbindgen_free(ret[0], ret[1] * 1, 1);
+        if (ret[2]) {
+            throw takeFromExternrefTable0(ret[1]);
         }
-        return v1;
+        return takeFromExternrefTable0(ret[0]);
     }
     /**
      * Why it would be wrong to say of this run without a violation that its invariants hold, if it would.
@@ -1777,26 +1777,36 @@ export class Playground {
         }
     }
     /**
+     * The keys, values and site names that no earlier call has returned.
+     * @returns {any}
+     */
+    newUserWords() {
+        if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
+            throw new Error('Invalid stale object from previous Wasm instance');
+        }
+        let ret;
+        __wbg_call_guard();
+        ret = wasm.playground_newUserWords(this.__wbg_ptr);
+        if (ret[2]) {
+            throw takeFromExternrefTable0(ret[1]);
+        }
+        return takeFromExternrefTable0(ret[0]);
+    }
+    /**
      * The action that comes next, in a few words.
-     * @returns {string}
+     * @returns {any}
      */
     nextClause() {
-        let deferred1_0;
-        let deferred1_1;
-        try {
-            if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
-                throw new Error('Invalid stale object from previous Wasm instance');
-            }
-            let ret;
-            __wbg_call_guard();
-            ret = wasm.playground_nextClause(this.__wbg_ptr);
-            deferred1_0 = ret[0];
-            deferred1_1 = ret[1];
-            return getStringFromWasm0(ret[0], ret[1]);
-        } finally {
-            __wbg_call_guard();
-            wasm.__wbindgen_free(deferred1_0, deferred1_1, 1);
+        if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
+            throw new Error('Invalid stale object from previous Wasm instance');
         }
+        let ret;
+        __wbg_call_guard();
+        ret = wasm.playground_nextClause(this.__wbg_ptr);
+        if (ret[2]) {
+            throw takeFromExternrefTable0(ret[1]);
+        }
+        return takeFromExternrefTable0(ret[0]);
     }
     /**
      * When the next action would happen, in milliseconds.
@@ -2594,6 +2604,22 @@ export class Playground {
         }
     }
     /**
+     * The names and strings of the run's source code.
+     * @returns {any}
+     */
+    sourceWords() {
+        if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
+            throw new Error('Invalid stale object from previous Wasm instance');
+        }
+        let ret;
+        __wbg_call_guard();
+        ret = wasm.playground_sourceWords(this.__wbg_ptr);
+        if (ret[2]) {
+            throw takeFromExternrefTable0(ret[1]);
+        }
+        return takeFromExternrefTable0(ret[0]);
+    }
+    /**
      * The typed diagram, an `Update` of `space-time.d.ts`. It is for our page only, and so undeclared.
      * @param {number} most
      * @param {number} focus
@@ -2722,9 +2748,10 @@ export class Playground {
         let ret;
         __wbg_call_guard();
         ret = wasm.playground_transcript(this.__wbg_ptr, from, to);
-        var v1 = getArrayJsValueFromWasm0(ret[0], ret[1]);
-        wasm.__wbindgen_free(ret[0], ret[1] * 4, 4);
-        return v1;
+        if (ret[2]) {
+            throw takeFromExternrefTable0(ret[1]);
+        }
+        return takeFromExternrefTable0(ret[0]);
     }
     /**
      * The recorded action that comes next, in one line.
@@ -2904,6 +2931,27 @@ export function addModule(file) {
 }
 
 /**
+ * Adds an entry of `pkg/subjects/NAME.json`. An error of the kind `subject` has that name as its `code`.
+ * @param {string} name
+ * @param {string} text
+ */
+export function addSubjectFile(name, text) {
+    let ptr0, len0, ptr1, len1;
+    try {
+        ptr0 = passStringToWasm0(name, wasm.__wbindgen_malloc, wasm.__wbindgen_realloc);
+        len0 = WASM_VECTOR_LEN;
+        ptr1 = passStringToWasm0(text, wasm.__wbindgen_malloc, wasm.__wbindgen_realloc);
+        len1 = WASM_VECTOR_LEN;
+    } catch (e) {
+        if (ptr1) { wasm.__wbindgen_free(ptr1, len1 * 1, 1); }
+        if (ptr0) { wasm.__wbindgen_free(ptr0, len0 * 1, 1); }
+        throw e;
+    }
+    __wbg_call_guard();
+    wasm.addSubjectFile(ptr0, len0, ptr1, len1);
+}
+
+/**
  * Reads a teacher's task, or a student's answer to it, from a protocol's text.
  *
  * # Errors
@@ -3080,6 +3128,25 @@ export function courseChapter(text) {
         throw takeFromExternrefTable0(ret[1]);
     }
     return takeFromExternrefTable0(ret[0]);
+}
+
+/**
+ * The name of the example that has this source code, or had it in a release.
+ * @param {string} source
+ * @returns {string | undefined}
+ */
+export function exampleOf(source) {
+    const ptr0 = passStringToWasm0(source, wasm.__wbindgen_malloc, wasm.__wbindgen_realloc);
+    const len0 = WASM_VECTOR_LEN;
+    let ret;
+    __wbg_call_guard();
+    ret = wasm.exampleOf(ptr0, len0);
+    let v2;
+    if (ret[0] !== 0) {
+        v2 = getStringFromWasm0(ret[0], ret[1]);
+        wasm.__wbindgen_free(ret[0], ret[1] * 1, 1);
+    }
+    return v2;
 }
 
 /**
@@ -4024,7 +4091,7 @@ function __wbg_get_imports() {
             const ret = BigInt.asUintN(64, arg0);
             return ret;
         },
-        build_59377fc00ab97c1d33a7f17ca: function() {
+        build_86bdcb37e95f42c3889849e8f: function() {
             const table = wasm.__wbindgen_externrefs;
             table.set(0, undefined);
             table.set(1024, undefined);

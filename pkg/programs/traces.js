@@ -74,7 +74,7 @@ function __wbg_get_imports() {
             const ret = getStringFromWasm0(arg0, arg1);
             return ret;
         },
-        build_d5fc7f201d7465c43270f770a: function() {
+        build_0e98544f2e0c4bca721d5fde9: function() {
             const table = wasm.__wbindgen_externrefs;
             table.set(0, undefined);
             table.set(1024, undefined);

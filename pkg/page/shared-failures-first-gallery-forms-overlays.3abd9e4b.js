@@ -1,1 +1,0 @@
-import{j as e,u as c}from"./main.js";var j=o=>/[/-]play$/.test(o),u=o=>/^protocol (?:\w+ )?([\w@-]+)$/m.exec(o)?.[1];function w({scenarioId:o,scenarioText:n,recoveryText:p,about:t,hasSource:s,playground:i},l){let r=u(o?n:p)??t?.protocol;if(!s||r!==t.protocol)return r;let m=i.program();return l.find(({id:f,protocol:a})=>a===r&&c(()=>e(f))===m)?.id??r}export{j as a,u as b,w as c};
