@@ -44,7 +44,8 @@ async function optimised(input) {
   binaryen.setOptimizeStackIR(true);
   const module = binaryen.readBinary(input);
   module.optimize();
-  module.runPasses(["strip-target-features", "strip-producers"]);
+  // Functions with similar names have similar code, and gzip finds repetitions only within 32 KiB.
+  module.runPasses(["reorder-functions-by-name", "strip-target-features", "strip-producers"]);
   const output = module.emitBinary();
   module.dispose();
   return output;

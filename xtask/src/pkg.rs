@@ -327,7 +327,6 @@ fn bind(name: &str, module: &[u8], out: &Path) -> Result<()> {
         .typescript(true)
         // The library's default differs from the command line's: without this, init() has no default address.
         .omit_default_module_path(false)
-        .remove_name_section(true)
         .remove_producers_section(true);
     bindgen.generate(out).context("wasm-bindgen could not write the JavaScript glue")
 }

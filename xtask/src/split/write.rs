@@ -12,7 +12,7 @@ use wasm_encoder::{
 };
 use wasmparser::{Parser, Payload};
 
-use super::linked::Linked;
+use super::linked::{Linked, Thing};
 use super::owned::Own;
 use super::stamp::TABLE_NAME;
 use super::{CORE, Part, TABLE};
@@ -249,15 +249,30 @@ pub fn core(linked: &Linked<'_>, owned: &BTreeMap<&str, Own>, late: &[Late]) -> 
             }
         }
     }
-    // Some of these wasm-bindgen exports again, by the name of the function.
-    let names = linked.exports.iter().map(|(name, function)| (renumber.functions[function], name));
-    let names: BTreeMap<u32, &&str> = names.collect();
-    let mut section = NameMap::new();
-    names.into_iter().for_each(|(function, name)| section.append(function, name));
-    let mut named = NameSection::new();
-    named.functions(&section);
-    out.section(&named);
+    let mut names = function_names(linked, &kept);
+    // wasm-bindgen exports some of these again, by the name of the function.
+    for (name, function) in &linked.exports {
+        names.insert(renumber.functions[function], (*name).to_owned());
+    }
+    out.section(&name_section(&names));
     Ok(out.finish())
+}
+
+/// A unique name for each function of a module. xtask/optimise.mjs sorts the functions by name.
+fn function_names<'a>(
+    linked: &Linked<'_>,
+    functions: impl IntoIterator<Item = &'a u32>,
+) -> BTreeMap<u32, String> {
+    let names = functions.into_iter().map(|function| linked.name(Thing::Function(*function)));
+    (0..).zip(names).map(|(index, name)| (index, format!("{name} {index}"))).collect()
+}
+
+fn name_section(names: &BTreeMap<u32, String>) -> NameSection {
+    let mut functions = NameMap::new();
+    names.iter().for_each(|(index, name)| functions.append(*index, name));
+    let mut section = NameSection::new();
+    section.functions(&functions);
+    section
 }
 
 /// The data without these stretches.
@@ -384,6 +399,7 @@ pub fn part(
             out.section(&CustomSection { name: FEATURES.into(), data: section.data().into() });
         }
     }
+    out.section(&name_section(&function_names(linked, functions.iter().chain(&own.functions))));
     Ok(out.finish())
 }
 
