@@ -436,11 +436,7 @@ fn templates(text: &str) -> impl Iterator<Item = String> {
 
 #[test]
 fn every_sentence_with_a_template_is_said_in_chinese() {
-    let keys = |name: &str| -> BTreeSet<String> {
-        let table = table(name);
-        table["words"].as_object().into_iter().flatten().map(|(key, _)| key.clone()).collect()
-    };
-    let common = keys("common");
+    let mut tables = std::collections::BTreeMap::new();
     let of_sentences = ["src/sentence/", "src/protocol/wording.rs", "src/protocols/wording.rs"];
     let of_modules = ["crates/sandbox/", "src/protocol/node_module.rs"];
     let (mut missing, mut count) = (Vec::new(), 0);
@@ -452,23 +448,27 @@ fn every_sentence_with_a_template_is_said_in_chinese() {
         let protocol =
             source.path.strip_prefix("src/protocols/").and_then(|rest| rest.split('/').next());
         let own = match protocol {
-            _ if source.is_below(&of_sentences) => keys("sentence"),
+            _ if source.is_below(&of_sentences) => vec!["sentence"],
             Some(protocol) if source.path.ends_with("/wording.rs") => {
-                &keys(protocol) | &keys("sentence")
+                vec![protocol, "sentence"]
             }
-            Some(protocol) => keys(protocol),
-            None if source.is_below(&["src/why/"]) => keys("why"),
-            None if source.is_below(&["src/experiments/failures/"]) => keys("failures"),
-            None if source.is_below(&of_modules) => keys("wasm"),
-            None if source.path == "src/world/coverage.rs" => &keys("written") | &keys("wasm"),
+            Some(protocol) => vec![protocol],
+            None if source.is_below(&["src/why/"]) => vec!["why"],
+            None if source.is_below(&["src/experiments/failures/"]) => vec!["failures"],
+            None if source.is_below(&of_modules) => vec!["wasm"],
+            None if source.path == "src/world/coverage.rs" => vec!["written", "wasm"],
             // The language and its editor speak of written protocols only.
-            None => keys("written"),
+            None => vec!["written"],
         };
         // A template of signs alone is the same in every language.
         for template in templates(&source.text).filter(|text| text.contains(char::is_alphabetic)) {
             count += 1;
             let template = plurals::plural_of(&template);
-            if !own.contains(&template) && !common.contains(&template) {
+            let is_known = own.iter().chain(&["common"]).any(|name| {
+                let table = tables.entry((*name).to_owned()).or_insert_with(|| table(name));
+                table["words"].get(&template).is_some()
+            });
+            if !is_known {
                 missing.push(format!("{}: {template}", source.path));
             }
         }
