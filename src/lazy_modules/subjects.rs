@@ -1,4 +1,4 @@
-//! The files of Python subjects that the core has been given, and the subject that a call lacked.
+//! The files of the Python subjects that a page has fetched.
 
 use std::cell::{Cell, RefCell};
 
@@ -18,7 +18,7 @@ pub(crate) fn add(name: String, text: String) {
     }
 }
 
-/// The text of a file. A model that has not been added is noted.
+/// The text of a file. If a model is missing, [`take_missing`] returns its name.
 pub(crate) fn file(name: &str) -> Option<&'static str> {
     let text = find(name);
     if let (None, Some(subject)) = (text, name.strip_suffix(".py")) {
@@ -27,7 +27,7 @@ pub(crate) fn file(name: &str) -> Option<&'static str> {
     text
 }
 
-/// The subject that was noted since the last call.
+/// The subject that the page must fetch before it repeats the failed call.
 pub(crate) fn take_missing() -> Option<String> {
     MISSING.take()
 }

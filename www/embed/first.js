@@ -24,7 +24,7 @@ else {
   ahead("preload", new URL("pkg/consensus_playground_bg.wasm", root));
   if (/^#?v\d+\./.test(location.hash || scenario)) ahead("preload", new URL("pkg/part_link.wasm", root));
   else if (folder) {
-    // The interpreter lies with its subjects (core/engine.js).
+    // The same addresses as in core/engine.js, which a classic script cannot import.
     const module = `protocol_${folder}`;
     const home = module === "protocol_written" ? "pkg/subjects" : "pkg";
     // With a hyphen it is named after a node module, not after a protocol.

@@ -1,6 +1,6 @@
 //! Programs on the stage: correct ones hold, and each planted mistake is told in the right words.
 //!
-//! Most take the host's clock, so that the speed of this machine does not matter.
+//! Most of these programs run on simulated time, so the speed of this machine does not matter.
 #![cfg(unix)]
 
 use std::cell::Cell;
