@@ -13,7 +13,7 @@ use super::view::Field;
 
 /// The template of a name with its value.
 const FIELD: &str = "{0} {1}";
-/// The template that marks a client's key where a name of the protocol is expected.
+/// The template of a client's key or request.
 pub(crate) const KEY: &str = "{0}";
 /// Python source code writes lists as plain strings with these separators, the outer one first.
 const SEPARATORS: [&str; 2] = [" · ", ", "];
@@ -32,7 +32,7 @@ pub(crate) fn serialise_as_phrases(as_phrases: bool) {
 #[derive(Clone, Copy)]
 pub(crate) struct Text<'a> {
     english: &'a str,
-    /// The protocol chose the word, even if a client has written the same one.
+    /// True for a name of the protocol, which is translated even if a client's key is spelled alike.
     is_name: bool,
     /// The text that this one shortens.
     full: Option<&'a str>,
@@ -59,7 +59,7 @@ impl Serialize for Text<'_> {
         phrase.serialize_field("english", &english)?;
         let (parts, mut values) = (wording::of(english), Vec::new());
         match parts.split_first() {
-            // A text that is its own value would be serialised without end.
+            // With the template `{0}`, the value is the text itself, and the recursion would not end.
             Some((template, own)) if own.iter().any(|it| it.len() >= english.len()) => {
                 is_name &= template != KEY;
             }
@@ -118,7 +118,7 @@ impl Serialize for Excerpt {
     }
 }
 
-/// A client's key as the name of a message's field.
+/// Marks a client's key or request, which may be spelled like a name or a phrase of the protocol.
 pub(crate) fn key(key: &str) -> String {
     worded!("{0}", key)
 }

@@ -14,6 +14,9 @@ pub(crate) trait NodeModule: Send + Sync {
     fn check_digests(&self, steps: &mut dyn Iterator<Item = &Opaque>) -> DigestCheck;
     /// Loads another module, which scenarios can name from then on.
     fn add_other(&self, file: &[u8]) -> Result<Definition, Phrase>;
+    /// The words that it has declared or shown so far, without the first `known` of them.
+    #[cfg_attr(not(target_arch = "wasm32"), expect(dead_code, reason = "only a page translates"))]
+    fn words(&self, known: usize) -> Vec<String>;
 }
 
 /// How a search compared the states of a module, and whether that was sound.

@@ -297,7 +297,9 @@ impl World {
                     Field::new("number", request.sequence),
                 ];
                 fields.extend(context_field(&request.context));
-                MessageLabel { short: self.request_label(&request.operation), fields }
+                // The request `lock x` must not pass for the phrase about a lock.
+                let short = crate::model::text::key(&self.request_label(&request.operation));
+                MessageLabel { short, fields }
             }
             Payload::Reply(reply) => {
                 let (short, meaning) = match &reply.answer {

@@ -7,13 +7,13 @@ import { holdPlayback, playUntil, ready } from "./internals.mjs";
 import { browser, plainPath, server, useBrowser } from "./lib.mjs";
 
 const SCRIPTS_MAX = 68_500;
-const CORE_MAX = 246_000;
+const CORE_MAX = 243_000;
 const MARKUP_MAX = 15_000;
 /** Everything, the core and the protocol included. */
-const TOTAL_MAX = 320_000;
+const TOTAL_MAX = 317_500;
 const REQUESTS_MAX = 8;
 /** The extra files for readers of another language than English: the page's words and the core's. */
-const WORDS_MAX = 34_000;
+const WORDS_MAX = 35_000;
 
 useBrowser();
 
@@ -48,7 +48,7 @@ for (const language of ["en", "zh"]) {
     const files = await firstLoad(`?lang=${language}`);
     const scripts = sum(files, [".js"]);
     const markup = sum(files, [".css", ".html", "/"]);
-    const core = sum(files, [".wasm"]);
+    const core = sum(files, [".wasm"]) - sum(files, ["/part_texts.wasm"]);
     const total = sum(files, [""]);
     for (const { path, bytes } of files) context.diagnostic(`${bytes} ${path}`);
     context.diagnostic(
@@ -56,7 +56,7 @@ for (const language of ["en", "zh"]) {
         `all ${total} bytes after gzip -9 in ${files.length} requests`,
     );
     // Readers of Chinese fetch their words beside the English ones, which stand in for missing ones.
-    const spoken = files.filter(({ path }) => /\/(zh|messages)\.js$|\/words\//.test(path));
+    const spoken = files.filter(({ path }) => /\/(zh|messages)\.js$|\/words\/|\/part_texts\./.test(path));
     const words = sum(spoken, [""]);
     assert.equal(words > 0, language === "zh");
     assert.ok(words <= WORDS_MAX, `words: ${words} bytes`);

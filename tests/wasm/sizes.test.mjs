@@ -30,6 +30,7 @@ const CEILINGS = {
   "part_sentence.wasm": 43,
   "part_sites.wasm": 17,
   "part_steps.wasm": 69,
+  "part_texts.wasm": 2,
   "part_why.wasm": 162,
   "programs/traces_bg.wasm": 189,
   "protocol_abd.wasm": 45,

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { test } from "node:test";
-import { Judging, Playground, wordingOf } from "../../pkg/node.js";
+import { Judging, Playground, addModule, wordingOf } from "../../pkg/node.js";
 import { Translator, tableOf } from "../../www/i18n/messages.js";
 import { sample } from "./tier.mjs";
 
@@ -87,6 +87,45 @@ def on_Hello(sender, kiwi):
   const text = await shown(playground);
   assert.match(text, /"name":"leader","value":"yes"/);
   assert.match(text, /"name":"term"/);
+});
+
+test("a name that an edit adds to an example stays, and the example's own names are translated", async () => {
+  const source = read("subjects/lease/model.py").replace("memory(", 'memory(kiwi = "plum", leader = "yes", ');
+  const text = await shown(Playground.fromText(`protocol written\nprogram\n${source}`));
+  assert.match(text, /"name":"leader","value":"yes"/);
+  assert.doesNotMatch(text, /"name":"holder"/);
+});
+
+test("the words of a user's module stay, and those of the shipped modules are translated", async () => {
+  const file = readFileSync(new URL("pkg/modules/election.wasm", root));
+  // With a custom section added, the example is a user's module.
+  addModule(Buffer.concat([file, Buffer.from([0, 2, 1, 97])]));
+  const translator = await translatorFor("wasm");
+  const inspect = (module) => {
+    const playground = Playground.fromText(`protocol wasm ${module}\n`);
+    const { now } = translator.forRun(playground).call("inspect", [0, true]);
+    playground.free();
+    return now;
+  };
+  for (const word of ["voter", "votes"]) assert.notEqual(translator.say(word), word);
+  const { role, volatile, durable } = inspect("election");
+  assert.deepEqual([role, volatile[0].name, durable[0].name], ["voter", "votes", "记录数"]);
+  assert.equal(inspect("raft-rs").role, "跟随者");
+  for (const name of ["election", "omnipaxos"]) {
+    addModule(readFileSync(new URL(`pkg/modules/${name}.wasm`, root)));
+    assert.match(inspect(name).role, /\p{Script=Han}/u);
+  }
+});
+
+test("a request stays although a phrase is spelled alike", async () => {
+  const playground = Playground.fromText("protocol raft\nclients 2\nrun 600\ninvoke A lock file\nrun 600\n");
+  playground.seek(0, 1e9);
+  const translator = (await translatorFor("raft")).forRun(playground);
+  assert.match(JSON.stringify(translator.call("inspect", [0, true])), /锁 file/);
+  playground.act({ type: "invoke", client: 1, operation: "lock file" });
+  const ids = playground.messages().filter((_, index) => index % MESSAGE_STRIDE === 0);
+  assert.equal(translator.call("label", [Math.max(...ids), true]).short, "lock file");
+  playground.free();
 });
 
 test("an error quotes its input, and a verdict its history", async () => {

@@ -74,7 +74,7 @@ export function learn({ wordings }) {
 /**
  * Lets a playground, or a page, say what the core says in the language of the page that shows it, whatever
  * that becomes meanwhile. Where its words cannot be fetched, it goes on in English.
- * @param {{language: Language, engine?: {wordingOf?: (english: string) => string[]}}} page
+ * @param {{language: Language, engine?: {wordingOf?: (english: string) => string[], fetchPart?: (id: string) => unknown}}} page
  * @param {any} target
  * @param {string} [protocol] whose words it needs beside those of all
  */
@@ -84,8 +84,8 @@ export async function attachTranslator(page, target, protocol) {
     language = page.language;
     target.translator =
       language === "zh"
-        ? await import("./messages.js")
-            .then(({ translatorOf }) => translatorOf(textOf, wordingOf, protocol))
+        ? await Promise.all([import("./messages.js"), page.engine?.fetchPart?.("texts")])
+            .then(([{ translatorOf }]) => translatorOf(textOf, wordingOf, protocol))
             .catch(() => null)
         : null;
   }

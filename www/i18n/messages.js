@@ -7,9 +7,15 @@
 /** @typedef {import("../../src/page/types.js").Phrase} Phrase */
 
 /**
- * @typedef {{names: Record<string, string>, words: Record<string, string>, includes?: string}} Table what the ids of an
- *   invariant, a setting, a command or a rule are called, and what sentences and words are; `includes` names a table to
- *   fall back on
+ * @typedef {object} Table
+ * @property {Record<string, string>} names for the ids of invariants, settings, commands and rules
+ * @property {Record<string, string>} words for sentences and words
+ * @property {Record<string, string>} [sources] by the docstring of each Python example, its translated words with spaces
+ *   between
+ * @property {string} [includes] a table to fall back on
+ */
+
+/**
  * @typedef {(english: string) => string[]} WordingOf the template of a text, followed by its values; or nothing
  */
 
@@ -19,7 +25,7 @@
  * @property {string} [template]
  * @property {string} [separator] between the values of a list, which has no template
  * @property {(Text | string)[]} [values]
- * @property {boolean} [isName] the protocol chose the word, even if a client has written the same one
+ * @property {boolean} [isName] a name of the protocol, which is translated even if a client's key is spelled alike
  * @property {Text | string} [full] the text that this one shortens
  */
 
@@ -27,7 +33,7 @@
  * @typedef {object} Core the translator's part of a run in the core
  * @property {() => import("../../src/page/types.js").Sheet} sheet
  * @property {() => string[]} newUserWords
- * @property {() => string[]} sourceWords
+ * @property {(known: number) => string[]} sourceWords
  */
 
 /** The template of a name with its value. */
@@ -70,7 +76,10 @@ const isQuoted = (template, hole) => template.includes(`“{${hole}}”`);
 export class Translator {
   /** @type {Map<string, string>} */
   #words = new Map();
+  /** @type {Table["sources"]} */
+  #sources;
   #wordingOf;
+  #sourceWordsRead = 0;
   /** The run, with the words of its clients and of a user's source code. @type {{core?: Core, data: Set<string>, source: Set<string>}} */
   #run = { data: new Set(), source: new Set() };
   /** The names of ids. @type {Record<string, string>} */
@@ -82,7 +91,8 @@ export class Translator {
    */
   constructor(wordingOf, ...tables) {
     this.#wordingOf = wordingOf;
-    for (const { names, words } of tables.reverse()) {
+    for (const { names, words, sources } of tables.reverse()) {
+      this.#sources ??= sources;
       Object.assign(this.names, names);
       for (const [english, chinese] of Object.entries(words)) this.#words.set(english, chinese);
     }
@@ -90,7 +100,7 @@ export class Translator {
 
   /** A translator that falls back on a feature's table, and that says ids by their names. @param {Table} table */
   with(table) {
-    const own = { names: this.names, words: Object.fromEntries(this.#words) };
+    const own = { names: this.names, words: Object.fromEntries(this.#words), sources: this.#sources };
     const translator = new Translator(this.#wordingOf, own, table, { names: {}, words: this.names });
     translator.#run = this.#run;
     return translator;
@@ -101,17 +111,29 @@ export class Translator {
     if (this.#run.core === core) return this;
     const data = userWords.get(core) ?? new Set();
     userWords.set(core, data);
-    // The tables were written for a source whose docstring they know, which includes its edited copies.
-    const words = core
-      .sourceWords()
-      .map(withBareHoles)
-      .filter((word) => LETTER.test(word));
-    const isUsers = words.length > 0 && !this.#words.has(core.sheet().source);
     const translator = new Translator(this.#wordingOf);
     translator.#words = this.#words;
+    translator.#sources = this.#sources;
     translator.names = this.names;
-    translator.#run = { core, data, source: new Set(isUsers ? words : []) };
+    translator.#run = { core, data, source: new Set() };
+    translator.#readUserWords(core);
     return translator;
+  }
+
+  /** @param {Core} core */
+  #readUserWords(core) {
+    for (const word of core.newUserWords()) if (LETTER.test(word)) this.#run.data.add(word);
+    const words = core.sourceWords(this.#sourceWordsRead);
+    if (words.length === 0) return;
+    this.#sourceWordsRead += words.length;
+    // The tables were written for Python source whose docstring they know, but not for the words that an edit added.
+    const docstring = core.sheet().source;
+    const isExample = this.#sources && this.#words.has(docstring);
+    const original = isExample ? this.#sources?.[docstring]?.split(" ") : undefined;
+    const isAdded = (/** @type {string} */ word) =>
+      /^[a-z]+$/i.test(word) && (this.#entry(word) ?? this.names[word]) && original?.includes(word) === false;
+    const isUsers = isExample ? isAdded : (/** @type {string} */ word) => LETTER.test(word);
+    for (const word of words.map(withBareHoles).filter(isUsers)) this.#run.source.add(word);
   }
 
   /**
@@ -129,7 +151,7 @@ export class Translator {
       core.constructor.answerInPhrases(false);
     }
     if (typeof answer !== "object") return answer;
-    for (const word of core.newUserWords()) if (LETTER.test(word)) this.#run.data.add(word);
+    this.#readUserWords(core);
     return this.view(method === "sheet" ? this.#withNames(answer) : answer);
   }
 
@@ -325,7 +347,7 @@ export function tableOf(name, textOf) {
       if (text === null) throw new Error(`there is no words/zh/${name}.json`);
       const own = JSON.parse(text);
       const base = own.includes && (await tableOf(own.includes, textOf));
-      return { names: { ...base?.names, ...own.names }, words: { ...base?.words, ...own.words } };
+      return { ...own, names: { ...base?.names, ...own.names }, words: { ...base?.words, ...own.words } };
     });
     table.catch(() => tables.delete(name));
     tables.set(name, table);

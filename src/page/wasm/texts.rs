@@ -37,11 +37,15 @@ impl Playground {
         plain(&self.session.timeline_mut().new_user_words())
     }
 
-    /// The names and strings of the run's source code.
+    /// The names and strings of the run's source code or module that a caller lacks who has `known` of
+    /// them. Source code gives all at the first call.
     #[wasm_bindgen(js_name = sourceWords, skip_typescript)]
-    pub fn source_words(&self) -> Result<JsValue, JsValue> {
+    pub fn source_words(&self, known: usize) -> Result<JsValue, JsValue> {
         let config = self.session.timeline().world().config();
-        let words = config.code().zip(config.source()).map(|(code, it)| code.words(it.source()));
+        let words = match config.code().zip(config.source()) {
+            Some((code, it)) if known == 0 => Some(code.words(it.source())),
+            _ => config.module().map(|module| module.words(known)),
+        };
         plain(&words.unwrap_or_default())
     }
 }

@@ -7,6 +7,7 @@ use guest::{Descriptor, Invariant};
 use sandbox::State;
 
 use super::state::Disk;
+use super::vocabulary::Vocabulary;
 use super::{ID, digests, raft_mapping, sheet};
 use crate::protocol::definition::Declarations;
 use crate::protocol::node_module::{DigestCheck, NodeModule};
@@ -18,6 +19,9 @@ use stdx::{Phrase, phrase};
 pub const BUILT_IN: &str = "raft-rs";
 static BUILT_IN_FILE: &[u8] = include_bytes!(concat!(env!("PKG_FOLDER"), "/modules/raft-rs.wasm"));
 
+/// The starts of the references of the example modules, whose words have translations.
+const EXAMPLES: [&str; 2] = ["election@0f8f4b6f47e36111", "omnipaxos@dff4df76e90a251d"];
+
 /// The latest last.
 static ADDED: Mutex<Vec<Definition>> = Mutex::new(Vec::new());
 
@@ -27,6 +31,8 @@ pub(crate) struct Module {
     pub sheet: &'static Sheet,
     /// The state in which each boot begins.
     pub initial: State,
+    /// `None` for the modules that come with the playground.
+    pub vocabulary: Option<Vocabulary>,
 }
 
 impl std::fmt::Debug for Module {
@@ -50,6 +56,10 @@ impl NodeModule for Module {
         added.retain(|known| *known != definition);
         added.push(definition.clone());
         Ok(definition)
+    }
+
+    fn words(&self, known: usize) -> Vec<String> {
+        self.vocabulary.as_ref().map(|it| it.without_first(known)).unwrap_or_default()
     }
 }
 
@@ -110,7 +120,9 @@ fn load(file: &[u8]) -> Result<Definition, Phrase> {
         reference.push('@');
         reference.extend(hmac_sha256::Hash::hash(file).map(|byte| format!("{byte:02x}")));
     }
-    let module = Arc::new(Module { descriptor, sheet, initial });
+    let is_shipped = reference == BUILT_IN || EXAMPLES.iter().any(|it| reference.starts_with(it));
+    let vocabulary = (!is_shipped).then(|| Vocabulary::of(&descriptor));
+    let module = Arc::new(Module { descriptor, sheet, initial, vocabulary });
     let raft = module.is_raft().then(|| raft_mapping::stopped(Default::default()));
     let declarations = Arc::new(Declarations {
         reads_clock: module.descriptor.reads_clock,

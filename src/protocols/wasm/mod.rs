@@ -12,6 +12,7 @@ mod state;
 mod step;
 mod validation;
 mod view;
+mod vocabulary;
 mod wording;
 
 use std::any::Any;

@@ -63,7 +63,14 @@ fn log(view: &View, most: usize) -> Option<LogView> {
     Some(LogView { title: "log", durable: true, cells, skipped })
 }
 
+fn note_words(disk: &Disk) {
+    if let Some(vocabulary) = disk.module.as_ref().and_then(|it| it.vocabulary.as_ref()) {
+        vocabulary.note_view(&disk.view);
+    }
+}
+
 pub fn node_view(node: &Node) -> NodeView {
+    note_words(&node.disk);
     let own = &node.disk.view;
     let mut view = match node.disk.raft() {
         Some(raft) => Raft.view(raft),
@@ -107,6 +114,7 @@ pub fn card(owner: &Owner<'_>, disk: &Disk, node: Option<&Node>) -> Card {
 }
 
 pub fn figure(seen: &Observation<'_, Wasm>) -> Picture {
+    seen.ids().for_each(|id| note_words(seen.disk(id)));
     let mut figure = match seen.disk(NodeId(0)).raft {
         Some(_) => raft_mapping::figure(seen),
         None if seen.ids().any(|id| seen.disk(id).view.log.is_some()) => rows(seen),
@@ -177,5 +185,9 @@ pub fn label(message: &Message) -> MessageLabel {
     let named = kind.fields.iter().zip(&values).filter(|(_, value)| !value.is_empty());
     let fields = named.map(|(name, value)| Field::new(short(name), value)).collect();
     let template = if sent.label.is_empty() { &kind.name } else { &sent.label };
+    if let Some(vocabulary) = &message.module.vocabulary {
+        vocabulary.note(template);
+        values.iter().for_each(|value| vocabulary.note_value(value));
+    }
     MessageLabel { short: wording::filled(&short(template), values), fields }
 }

@@ -129,6 +129,8 @@ impl Timeline {
         self.seek(back_to.branch, back_to.index);
         self.recent = None;
         self.branches.truncate(count);
+        #[cfg(target_arch = "wasm32")]
+        self.actions_read.truncate(count);
     }
 
     fn replayer_from(&mut self, fork: u64) -> Result<Replayer<'_>, Obstacle> {

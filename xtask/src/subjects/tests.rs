@@ -5,12 +5,13 @@ use super::*;
 const ECHO: &str = r#"{"family": "time", "name": {"en": "Echo", "zh": "回声"}, "nodes": 2,
     "about": {"en": "A node repeats.", "zh": "节点重复。"}, "picture": {"scenario": "written/b", "at": 1},
     "runs": ["b"], "terms": [{"said": ["parrot"], "shown": ["written/a"]}]}"#;
-const CHECKOUT: [(&str, &str); 14] = [
+const CHECKOUT: [(&str, &str); 15] = [
     (
         GALLERY,
         r#"{"families": [{"id": "time", "name": {"en": "T", "zh": "时"}, "said": []}], "terms": []}"#,
     ),
     ("modules/README.md", ""),
+    ("words/zh/sentence.json", "{}"),
     ("words/zh/common.json", r#"{"words": {"yes": "是"}}"#),
     ("src/protocols/written/zh.json", r#"{"words": {"line": "行"}}"#),
     ("subjects/released.txt", "old 00000001\n"),

@@ -8,7 +8,7 @@ use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
 use xshell::Shell;
 
-use super::{Subject, notice, read_json};
+use super::{Subject, WRITTEN, notice, read_json};
 use crate::pkg::Files;
 
 /// Chinese texts by their English or their id.
@@ -25,6 +25,7 @@ struct Table {
 /// The protocols' tables of words/zh/.
 pub fn tables(shell: &Shell, subjects: &[Subject]) -> Result<Files> {
     let common: Table = read_json(shell, "words/zh/common.json")?;
+    let sentences: Table = read_json(shell, "words/zh/sentence.json")?;
     let mut files = Files::new();
     for protocol in BTreeSet::from_iter(subjects.iter().map(|subject| &subject.protocol)) {
         let own = format!("src/protocols/{protocol}/zh.json");
@@ -42,9 +43,33 @@ pub fn tables(shell: &Shell, subjects: &[Subject]) -> Result<Files> {
         if let Some(base) = tables.get(&own).and_then(|table| table.includes.as_ref()) {
             table["includes"] = json!(base);
         }
+        if protocol == WRITTEN {
+            let tables = [&words, &names, &common.words, &common.names, &sentences.words];
+            table["sources"] = json!(vocabularies(shell, subjects, &tables)?);
+        }
         files.insert(format!("words/zh/{protocol}.json"), format!("{table:#}\n").into());
     }
     Ok(files)
+}
+
+/// The translated words in the code of each Python model, by its docstring. In an edited copy, any other word
+/// is the user's.
+fn vocabularies(shell: &Shell, subjects: &[Subject], tables: &[&Entries]) -> Result<Entries> {
+    let mut vocabularies = BTreeMap::<String, BTreeSet<String>>::new();
+    for subject in subjects.iter().filter(|subject| subject.is_python()) {
+        let source = shell.read_file(subject.path("model.py"))?;
+        let docstring = source.split(r#"""""#).nth(1).unwrap_or_default();
+        let code = source.split(r#"""""#).step_by(2).flat_map(str::lines);
+        let words = (code.filter_map(|line| line.split("# ").next()))
+            .flat_map(|line| line.split(|it: char| !it.is_ascii_alphabetic()))
+            .filter(|word| tables.iter().any(|table| table.contains_key(*word)));
+        let key = Vec::from_iter(docstring.split_whitespace()).join(" ");
+        vocabularies.entry(key).or_default().extend(words.map(str::to_owned));
+    }
+    Ok(vocabularies
+        .into_iter()
+        .map(|(docstring, words)| (docstring, Vec::from_iter(words).join(" ")))
+        .collect())
 }
 
 /// One section of all tables. Two translations of one text are an error, since one would silently win.
