@@ -4206,7 +4206,7 @@ export interface InitOutput {
     readonly playground_slides: (a: number) => [number, number, number];
     readonly playground_snapshotCut: (a: number) => [number, number];
     readonly playground_solution: (a: number, b: number, c: number) => [number, number, number, number];
-    readonly playground_sourceWords: (a: number) => [number, number, number];
+    readonly playground_sourceWords: (a: number, b: number) => [number, number, number];
     readonly playground_spaceTime: (a: number, b: number, c: number, d: number) => [number, number, number];
     readonly playground_statuses: (a: number, b: number, c: number) => [number, number];
     readonly playground_stepRows: (a: number, b: number, c: number) => [number, number, number];

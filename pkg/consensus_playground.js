@@ -2604,16 +2604,18 @@ export class Playground {
         }
     }
     /**
-     * The names and strings of the run's source code.
+     * The names and strings of the run's source code or module that a caller lacks who has `known` of
+     * them. Source code gives all at the first call.
+     * @param {number} known
      * @returns {any}
      */
-    sourceWords() {
+    sourceWords(known) {
         if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
             throw new Error('Invalid stale object from previous Wasm instance');
         }
         let ret;
         __wbg_call_guard();
-        ret = wasm.playground_sourceWords(this.__wbg_ptr);
+        ret = wasm.playground_sourceWords(this.__wbg_ptr, known);
         if (ret[2]) {
             throw takeFromExternrefTable0(ret[1]);
         }
@@ -4091,7 +4093,7 @@ function __wbg_get_imports() {
             const ret = BigInt.asUintN(64, arg0);
             return ret;
         },
-        build_86bdcb37e95f42c3889849e8f: function() {
+        build_e18dba041931119be608695e9: function() {
             const table = wasm.__wbindgen_externrefs;
             table.set(0, undefined);
             table.set(1024, undefined);

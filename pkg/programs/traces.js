@@ -74,7 +74,7 @@ function __wbg_get_imports() {
             const ret = getStringFromWasm0(arg0, arg1);
             return ret;
         },
-        build_0e98544f2e0c4bca721d5fde9: function() {
+        build_e538448651efd0677c8f5f4e2: function() {
             const table = wasm.__wbindgen_externrefs;
             table.set(0, undefined);
             table.set(1024, undefined);
