@@ -281,7 +281,8 @@ test("a frame asks for all that it needs before its own script runs, and its fir
     ELEMENT,
   );
   await idle(page);
-  const later = [...fetched].filter((path) => !ahead.has(path) && !/words|messages|zh|build\.txt/.test(path));
+  const isOfTranslator = (path) => /words|messages|part_texts|zh|build\.txt/.test(path);
+  const later = [...fetched].filter((path) => !ahead.has(path) && !isOfTranslator(path));
   assert.deepEqual(later, [], "asked for only by what came before");
   await idle(page);
   const shifted = await page.evaluate(() => globalThis.shifted);
