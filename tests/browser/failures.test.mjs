@@ -3,8 +3,9 @@ import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { test } from "node:test";
 import { BINARY } from "./files.mjs";
+import { idle } from "./idle.mjs";
 import { openText } from "./internals.mjs";
-import { STILL, browser, dragOnto, open, server, useBrowser } from "./lib.mjs";
+import { STILL, browser, dragOnto, hold, open, server, useBrowser } from "./lib.mjs";
 
 const TWO = "raft/two-data-centres";
 
@@ -71,6 +72,50 @@ test("another protocol keeps the sites and the open row, and can be undone", asy
   await page.getByText("This protocol takes no writes").waitFor();
   await openText(page, "protocol raft\n");
   await page.locator("#failures").waitFor({ state: "hidden" });
+});
+
+/** Opens a row and edits its run, and holds back the worker's next request for a row's run. Returns the release. */
+async function editWithRowHeld(page) {
+  await press(page, "Ireland fails");
+  await headline(page, "all writes stop");
+  await page.evaluate(() => {
+    const { postMessage } = Worker.prototype;
+    Worker.prototype.postMessage = function (message) {
+      if (!JSON.stringify(message.fields ?? "").includes("scenario")) return postMessage.call(this, message);
+      Worker.prototype.postMessage = postMessage;
+      globalThis.releaseRow = () =>
+        new Promise((resolve) => {
+          this.addEventListener("message", () => setTimeout(resolve));
+          this.postMessage(message);
+        });
+    };
+  });
+  await chooser(page).selectOption("gossip");
+  await page.waitForFunction(() => globalThis.releaseRow !== undefined);
+  return () => page.evaluate(() => globalThis.releaseRow());
+}
+
+test("a row that opens again does not cancel a run that the user is opening", async () => {
+  const { page } = await visit(`?scenario=${TWO}`);
+  const releaseRow = await editWithRowHeld(page);
+  const code = await hold(page, "protocol_paxos.wasm");
+  const opened = openText(page, "protocol paxos\n");
+  await code.requested;
+  await releaseRow();
+  code.release();
+  await opened;
+  await idle(page);
+  assert.match(await page.locator("#name").textContent(), /Paxos/);
+});
+
+test("the open row survives a second edit before it has opened again", async () => {
+  const { page } = await visit(`?scenario=${TWO}`);
+  const releaseRow = await editWithRowHeld(page);
+  await chooser(page).selectOption("raft");
+  await page.locator("#name").getByText("Raft").first().waitFor();
+  await releaseRow();
+  await idle(page);
+  assert.match(await page.locator("#sentence").textContent(), /all writes stop/);
 });
 
 test("the user's run stays reachable after edits of a row's run, until another run is opened", async () => {

@@ -62,6 +62,11 @@ export class Run extends Simulation {
     return isMoreThere() && this.playground?.program() !== undefined;
   }
 
+  /** Changes with each request to open a run. */
+  get ticket() {
+    return this.#ticket;
+  }
+
   get isOpening() {
     return this.#opening === this.#ticket;
   }

@@ -6,11 +6,18 @@ import { loadChinese } from "./words.js";
 
 /** @import { Row } from "../../../src/page/failures.js" */
 /** @typedef {"chosen" | "again"} Reason a row opens `again` after an edit of its run */
+/**
+ * @typedef {object} Request a request to open a row's run
+ * @property {Row} row
+ * @property {Reason} reason
+ * @property {number} ticket the run's ticket at the time of the request
+ * @property {boolean} [isStarted]
+ */
 
 export class RowRun {
   /** The row whose run is open and untouched, as it was when opened. @type {Row | null} */
   #row = null;
-  /** The row to open once the table is up to date. @type {{row: Row, reason: Reason} | null} */
+  /** The latest request, until its run is open. The request starts once the table is up to date. @type {Request | null} */
   #awaited = null;
   /** The user's run. @type {ReturnType<typeof setAside> | null} */
   #own = null;
@@ -18,8 +25,6 @@ export class RowRun {
   #isEdited = false;
   /** @type {"" | Reason} */
   #opening = "";
-  /** Counts all that outdates a row's run on its way from the worker. */
-  #ticket = 0;
   /** @type {(() => void) | null} */
   #restoreUndo = null;
 
@@ -38,7 +43,7 @@ export class RowRun {
       if (replaces) this.#forget();
       else this.#discard();
       this.#isEdited = this.canLeave;
-      if (row && replaces && !app.panels.why) this.#awaited = { row, reason: "again" };
+      if (row && replaces && !app.panels.why) this.#awaited = { row, reason: "again", ticket: app.run.ticket };
     });
     app.on("act", () => this.#forget());
     // A run that was set aside does not survive a panic of the core. The page has saved that run.
@@ -64,37 +69,42 @@ export class RowRun {
 
   /** @param {Row} row */
   choose(row) {
-    this.#awaited = { row, reason: "chosen" };
+    this.#awaited = { row, reason: "chosen", ticket: this.app.run.ticket };
     this.openAwaited();
   }
 
   openAwaited() {
     const { table, state } = this.computation;
-    if (!this.#awaited || this.#opening || state === "starting") return;
-    const { row, reason } = this.#awaited;
-    this.#awaited = null;
-    const index = table?.rows.findIndex(({ name }) => inEnglish(name) === inEnglish(row.name)) ?? -1;
-    if (reason === "chosen" || !this.app.run.isModified) void this.#open(index, reason);
+    const request = this.#awaited;
+    if (!request || request.isStarted || this.#opening || state === "starting") return;
+    const index = table?.rows.findIndex(({ name }) => inEnglish(name) === inEnglish(request.row.name)) ?? -1;
+    const row = table?.rows[index];
+    if (row && (request.reason === "chosen" || !this.app.run.isModified)) void this.#open(request, row, index);
+    else this.#awaited = null;
   }
 
-  /** @param {number} index @param {Reason} reason */
-  async #open(index, reason) {
+  /** @param {Request} request @param {Row} row the requested row in the present table @param {number} index */
+  async #open(request, row, index) {
     const { app, computation } = this;
-    const row = computation.table?.rows[index];
-    if (!row) return;
-    const ticket = ++this.#ticket;
+    const { reason } = request;
+    request.isStarted = true;
+    // Opening the row would cancel a run that the user has asked for since, and that is still loading.
+    const isOutdated = () => request !== this.#awaited || request.ticket !== app.run.ticket;
     try {
       // The run can be shared, so it has both languages. Offline, English will do.
       const chinese = await loadChinese().then(
         (say) => row.narration.map(say),
         () => [],
       );
-      if (ticket !== this.#ticket) return;
+      if (isOutdated()) return;
       const text = await computation.scenario({ row: index, seed: row.seed, chinese });
-      if (!text || ticket !== this.#ticket) return;
+      if (!text || isOutdated()) return;
       this.#opening = reason;
       const replaces = reason === "again" || (this.#row !== null && !app.run.isModified);
-      if (await app.run.openText(text, { isModified: false, plays: false, replaces })) this.#row = row;
+      if (await app.run.openText(text, { isModified: false, plays: false, replaces })) {
+        this.#row = row;
+        if (request === this.#awaited) this.#awaited = null;
+      }
       this.#restoreUndo?.();
       this.#restoreUndo = null;
       app.emit("undo");
@@ -113,7 +123,6 @@ export class RowRun {
   }
 
   #forget() {
-    this.#ticket++;
     [this.#row, this.#awaited] = [null, null];
   }
 
