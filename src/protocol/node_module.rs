@@ -14,7 +14,7 @@ pub(crate) trait NodeModule: Send + Sync {
     fn check_digests(&self, steps: &mut dyn Iterator<Item = &Opaque>) -> DigestCheck;
     /// Loads another module, which scenarios can name from then on.
     fn add_other(&self, file: &[u8]) -> Result<Definition, Phrase>;
-    /// The words that it has declared or shown so far, without the first `known` of them.
+    /// The module's names and the values shown so far, starting at index `known`. The list only grows.
     #[cfg_attr(not(target_arch = "wasm32"), expect(dead_code, reason = "only a page translates"))]
     fn words(&self, known: usize) -> Vec<String>;
 }

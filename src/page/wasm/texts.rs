@@ -37,8 +37,8 @@ impl Playground {
         plain(&self.session.timeline_mut().new_user_words())
     }
 
-    /// The names and strings of the run's source code or module that a caller lacks who has `known` of
-    /// them. Source code gives all at the first call.
+    /// The names and strings of the run's source code or module. `known` is the number of words that earlier
+    /// calls returned: a module's list grows during the run, and only the new words are returned.
     #[wasm_bindgen(js_name = sourceWords, skip_typescript)]
     pub fn source_words(&self, known: usize) -> Result<JsValue, JsValue> {
         let config = self.session.timeline().world().config();

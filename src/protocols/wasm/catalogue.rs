@@ -31,7 +31,7 @@ pub(crate) struct Module {
     pub sheet: &'static Sheet,
     /// The state in which each boot begins.
     pub initial: State,
-    /// `None` for the modules that come with the playground.
+    /// `None` for the modules that come with the playground, and in native builds, which translate nothing.
     pub vocabulary: Option<Vocabulary>,
 }
 
@@ -121,7 +121,8 @@ fn load(file: &[u8]) -> Result<Definition, Phrase> {
         reference.extend(hmac_sha256::Hash::hash(file).map(|byte| format!("{byte:02x}")));
     }
     let is_shipped = reference == BUILT_IN || EXAMPLES.iter().any(|it| reference.starts_with(it));
-    let vocabulary = (!is_shipped).then(|| Vocabulary::of(&descriptor));
+    let has_user_words = cfg!(target_arch = "wasm32") && !is_shipped;
+    let vocabulary = has_user_words.then(|| Vocabulary::of(&descriptor));
     let module = Arc::new(Module { descriptor, sheet, initial, vocabulary });
     let raft = module.is_raft().then(|| raft_mapping::stopped(Default::default()));
     let declarations = Arc::new(Declarations {

@@ -65,7 +65,7 @@ fn log(view: &View, most: usize) -> Option<LogView> {
 
 fn note_words(disk: &Disk) {
     if let Some(vocabulary) = disk.module.as_ref().and_then(|it| it.vocabulary.as_ref()) {
-        vocabulary.note_view(&disk.view);
+        vocabulary.note_view(&disk.view, LOG_CELLS_MAX.max(parts::LOG_CELLS_MAX as usize));
     }
 }
 

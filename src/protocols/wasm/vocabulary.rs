@@ -31,16 +31,18 @@ impl Vocabulary {
         vocabulary
     }
 
-    pub fn note_view(&self, view: &View) {
+    pub fn note_view(&self, view: &View, entries_shown: usize) {
         self.note(&view.role);
         for (name, value) in view.fields.iter().chain(&view.data) {
             self.note(name);
             self.note_value(value);
         }
-        view.log.iter().flat_map(|log| &log.entries).for_each(|(_, text)| self.note_value(text));
+        let newest_first = view.log.iter().flat_map(|log| log.entries.iter().rev());
+        newest_first.take(entries_shown).for_each(|(_, text)| self.note_value(text));
     }
 
-    /// Skips a value with several digits, because counters would fill the list. “phase 1” has a translation.
+    /// Skips values with two or more digits, because a counter would fill the list. Values with one digit
+    /// are noted, because the tables translate some of them, such as “phase 1”.
     pub fn note_value(&self, value: &str) {
         if value.bytes().filter(u8::is_ascii_digit).count() <= 1 {
             self.note(value);
