@@ -90,9 +90,13 @@ def on_Hello(sender, kiwi):
 });
 
 test("a name that an edit adds to an example stays, and the example's own names are translated", async () => {
-  const source = read("subjects/lease/model.py").replace("memory(", 'memory(kiwi = "plum", leader = "yes", ');
+  const added = 'kiwi = "plum", leader = "yes", heard_from = "no leader", ';
+  const source = read("subjects/lease/model.py").replace("memory(", `memory(${added}`);
+  const translator = await translatorFor("written");
+  for (const term of ["heard from", "no leader"]) assert.notEqual(translator.say(term), term);
   const text = await shown(Playground.fromText(`protocol written\nprogram\n${source}`));
   assert.match(text, /"name":"leader","value":"yes"/);
+  assert.match(text, /"name":"heard_from","value":"no leader"/);
   assert.doesNotMatch(text, /"name":"holder"/);
 });
 

@@ -10,8 +10,8 @@
  * @typedef {object} Table
  * @property {Record<string, string>} names for the ids of invariants, settings, commands and rules
  * @property {Record<string, string>} words for sentences and words
- * @property {Record<string, string>} [sources] by the docstring of each Python example, its translated words with spaces
- *   between
+ * @property {Record<string, string>} [sources] by the docstring of each Python example, its translated terms, separated
+ *   by commas
  * @property {string} [includes] a table to fall back on
  */
 
@@ -41,6 +41,8 @@ const FIELD = "{0} {1}";
 /** The separators of lists, the outer one first, with their Chinese. @type {Record<string, string>} */
 const SEPARATORS = { " · ": " · ", ", ": "，" };
 const LETTER = /[a-z]/i;
+/** A name or a value of up to three words. A longer text with a translation is one of the playground's sentences. */
+const TERM = /^[a-z]+( [a-z]+){0,2}$/i;
 
 /** Between the pieces of a text, in both languages. A shorter form of the text may be one piece. */
 const PIECES = / · |: |：/;
@@ -79,9 +81,11 @@ export class Translator {
   /** @type {Table["sources"]} */
   #sources;
   #wordingOf;
-  #sourceWordsRead = 0;
-  /** The run, with the words of its clients and of a user's source code. @type {{core?: Core, data: Set<string>, source: Set<string>}} */
-  #run = { data: new Set(), source: new Set() };
+  /**
+   * The run, with the words of its clients and of a user's source code.
+   * @type {{core?: Core, data: Set<string>, source: Set<string>, sourceWordsRead: number}}
+   */
+  #run = { data: new Set(), source: new Set(), sourceWordsRead: 0 };
   /** The names of ids. @type {Record<string, string>} */
   names = {};
 
@@ -115,7 +119,7 @@ export class Translator {
     translator.#words = this.#words;
     translator.#sources = this.#sources;
     translator.names = this.names;
-    translator.#run = { core, data, source: new Set() };
+    translator.#run = { core, data, source: new Set(), sourceWordsRead: 0 };
     translator.#readUserWords(core);
     return translator;
   }
@@ -123,15 +127,18 @@ export class Translator {
   /** @param {Core} core */
   #readUserWords(core) {
     for (const word of core.newUserWords()) if (LETTER.test(word)) this.#run.data.add(word);
-    const words = core.sourceWords(this.#sourceWordsRead);
+    const words = core.sourceWords(this.#run.sourceWordsRead);
     if (words.length === 0) return;
-    this.#sourceWordsRead += words.length;
-    // The tables were written for Python source whose docstring they know, but not for the words that an edit added.
+    this.#run.sourceWordsRead += words.length;
+    // An example is recognised by its docstring. Its own terms are translated, and terms that an edit added are not.
     const docstring = core.sheet().source;
     const isExample = this.#sources && this.#words.has(docstring);
-    const original = isExample ? this.#sources?.[docstring]?.split(" ") : undefined;
-    const isAdded = (/** @type {string} */ word) =>
-      /^[a-z]+$/i.test(word) && (this.#entry(word) ?? this.names[word]) && original?.includes(word) === false;
+    const original = isExample ? this.#sources?.[docstring]?.split(",") : undefined;
+    const isAdded = (/** @type {string} */ word) => {
+      const term = word.replace(/[_-]/g, " ");
+      const translation = this.#entry(word) ?? this.names[term.replaceAll(" ", "-")];
+      return translation && TERM.test(term) && original?.includes(term) === false;
+    };
     const isUsers = isExample ? isAdded : (/** @type {string} */ word) => LETTER.test(word);
     for (const word of words.map(withBareHoles).filter(isUsers)) this.#run.source.add(word);
   }

@@ -52,24 +52,30 @@ pub fn tables(shell: &Shell, subjects: &[Subject]) -> Result<Files> {
     Ok(files)
 }
 
-/// The translated words in the code of each Python model, by its docstring. In an edited copy, any other word
-/// is the user's.
+/// The translated terms in the code of each Python model, by its docstring. In an edited copy, any other term
+/// is the user's. The text is scanned instead of compiled, so that a subject's update needs no build.
 fn vocabularies(shell: &Shell, subjects: &[Subject], tables: &[&Entries]) -> Result<Entries> {
+    let keys = tables.iter().flat_map(|table| table.keys());
+    let translated = BTreeSet::from_iter(keys.map(|key| key.replace(['_', '-'], " ")));
     let mut vocabularies = BTreeMap::<String, BTreeSet<String>>::new();
     for subject in subjects.iter().filter(|subject| subject.is_python()) {
         let source = shell.read_file(subject.path("model.py"))?;
         let docstring = source.split(r#"""""#).nth(1).unwrap_or_default();
-        let code = source.split(r#"""""#).step_by(2).flat_map(str::lines);
-        let words = (code.filter_map(|line| line.split("# ").next()))
-            .flat_map(|line| line.split(|it: char| !it.is_ascii_alphabetic()))
-            .filter(|word| tables.iter().any(|table| table.contains_key(*word)));
+        let lines = source.split(r#"""""#).step_by(2).flat_map(str::lines);
+        let terms = lines.filter_map(|line| line.split("# ").next()).flat_map(terms_of);
         let key = Vec::from_iter(docstring.split_whitespace()).join(" ");
-        vocabularies.entry(key).or_default().extend(words.map(str::to_owned));
+        vocabularies.entry(key).or_default().extend(terms.filter(|it| translated.contains(it)));
     }
     Ok(vocabularies
         .into_iter()
-        .map(|(docstring, words)| (docstring, Vec::from_iter(words).join(" ")))
+        .map(|(docstring, terms)| (docstring, Vec::from_iter(terms).join(",")))
         .collect())
+}
+
+/// Every sequence of one to three words in a line, as `TERM` in www/i18n/messages.js matches them.
+fn terms_of(line: &str) -> Vec<String> {
+    let words = Vec::from_iter(line.split(|it: char| !it.is_ascii_alphabetic()));
+    (1..=3).flat_map(|length| words.windows(length)).map(|term| term.join(" ")).collect()
 }
 
 /// One section of all tables. Two translations of one text are an error, since one would silently win.
