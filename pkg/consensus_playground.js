@@ -2604,8 +2604,8 @@ export class Playground {
         }
     }
     /**
-     * The names and strings of the run's source code or module that a caller lacks who has `known` of
-     * them. Source code gives all at the first call.
+     * The names and strings of the run's source code or module. `known` is the number of words that earlier
+     * calls returned: a module's list grows during the run, and only the new words are returned.
      * @param {number} known
      * @returns {any}
      */
@@ -4093,7 +4093,7 @@ function __wbg_get_imports() {
             const ret = BigInt.asUintN(64, arg0);
             return ret;
         },
-        build_e18dba041931119be608695e9: function() {
+        build_3a4e9f99014265e71d853ffe4: function() {
             const table = wasm.__wbindgen_externrefs;
             table.set(0, undefined);
             table.set(1024, undefined);
