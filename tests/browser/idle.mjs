@@ -91,13 +91,38 @@ function installTracker(shortTimerMs) {
   const { requestAnimationFrame, setTimeout } = globalThis;
   /** @type {Set<{name: string, delayMs: number, isRecurring: boolean, ended: Promise<void>}>} */
   const pending = new Set();
+  /** For each wait under way, the work that has ended during the wait. */
+  const endedLists = new Set();
 
   /** Notes a piece of work; returns the function that ends it. */
   function begin(name, { delayMs = 0, isRecurring = false } = {}) {
     let resolve;
     const work = { name, delayMs, isRecurring, ended: new Promise((given) => (resolve = given)) };
     pending.add(work);
-    return () => (pending.delete(work), resolve());
+    return () => {
+      pending.delete(work);
+      for (const list of endedLists) list.push(work);
+      resolve();
+    };
+  }
+
+  async function workEndedDuring(promise) {
+    const list = [];
+    endedLists.add(list);
+    await promise;
+    endedLists.delete(list);
+    return list;
+  }
+
+  /** Tracks a method whose result reports its end by one of these events. */
+  function trackEvents(owner, name, ...events) {
+    const original = owner[name];
+    owner[name] = function (...values) {
+      const target = original.apply(this, values);
+      const end = begin(name);
+      for (const event of events) target.addEventListener(event, end);
+      return target;
+    };
   }
 
   function trackPromises(owner, ...names) {
@@ -173,6 +198,9 @@ function installTracker(shortTimerMs) {
   trackPromises(WebAssembly, "compile", "compileStreaming", "instantiate", "instantiateStreaming");
   trackPromises(HTMLImageElement.prototype, "decode");
   trackPromises(globalThis.ServiceWorkerContainer?.prototype, "register");
+  trackPromises(ReadableStreamDefaultReader.prototype, "read");
+  trackEvents(IDBFactory.prototype, "open", "success", "error");
+  trackEvents(IDBDatabase.prototype, "transaction", "complete", "abort");
   trackCallbacks("setTimeout", "clearTimeout");
   trackCallbacks("requestAnimationFrame", "cancelAnimationFrame");
   trackWorkers();
@@ -193,7 +221,7 @@ function installTracker(shortTimerMs) {
       while ((await this.settle([], { timersUpToMs: shortTimerMs })).length > 0);
     },
 
-    /** Waits for the work that is pending now; returns the names of what is pending then. */
+    /** Waits for the work that is pending now; returns the names of the work that needs another wait. */
     async settle(scripts, { timersUpToMs, exceptWorkers }) {
       const counts = ({ name, delayMs }) => delayMs <= timersUpToMs && !(exceptWorkers && name.includes("worker"));
       const now = () => [...pending].filter(counts).concat(transitions());
@@ -203,8 +231,9 @@ function installTracker(shortTimerMs) {
       const modules = scripts.filter((url) => url.includes("/pkg/") && !inMarkup.includes(url));
       await Promise.allSettled(modules.map((url) => import(url)));
       await drain();
-      await observersRun();
-      if (!probe.isAnyPlaying && !exceptWorkers) return now().map(({ name }) => name);
+      // Work that has just ended may continue in a task that cannot be tracked, such as the import of a loaded module.
+      const justEnded = (await workEndedDuring(observersRun())).filter(counts);
+      if (!probe.isAnyPlaying && !exceptWorkers) return [...now(), ...justEnded].map(({ name }) => name);
       // A run or a search asks for frames and timers without end, so wait once more: for those that the earlier ones asked for.
       await drain();
       return now().flatMap(({ name, isRecurring }) => (isRecurring ? [] : [name]));
