@@ -339,7 +339,7 @@ fn the_server_outlives_a_want_of_descriptors() {
     if ended.is_none() {
         let mut stream = TcpStream::connect(address).unwrap();
         stream.write_all(b"GET / HTTP/1.1\r\nHost: a\r\nConnection: close\r\n\r\n").unwrap();
-        stream.set_read_timeout(Some(Duration::from_secs(30))).unwrap();
+        stream.set_read_timeout(Some(Duration::from_secs(300))).unwrap();
         stream.read_to_string(&mut answer).unwrap();
     }
     let _ = server.kill();

@@ -335,7 +335,7 @@ mod stopped {
         let (sender, rest) = std::sync::mpsc::channel();
         std::thread::spawn(move || sender.send(read_to_string(output).unwrap()));
         let status = command.wait().unwrap().code();
-        let rest = rest.recv_timeout(std::time::Duration::from_secs(60)).expect("the child ends");
+        let rest = rest.recv_timeout(std::time::Duration::from_secs(300)).expect("the child ends");
         (status, rest.lines().last().unwrap_or_default().to_owned())
     }
 

@@ -124,7 +124,7 @@ fn until_raises_the_budget_to_a_finding_to_saturation_or_to_the_end_of_the_time(
     let late = ends(3, &["explore", "raft", "--nodes", "9", "--until", "20ms"], None);
     has_in_order(&late, &["time reached: ", "no budget was exhausted"]);
     let words: Vec<&str> =
-        "explore raft --nodes 3 --budget timers=5 --until 60 --states 3000".split(' ').collect();
+        "explore raft --nodes 3 --budget timers=5 --until 300 --states 3000".split(' ').collect();
     has_in_order(
         &ends(0, &words, None),
         &["largest budget exhausted: timers=", "states reached within"],

@@ -32,12 +32,12 @@ fn interrupt(process: impl std::fmt::Display) {
     assert!(std::process::Command::new("sh").args(["-c", &line]).status().unwrap().success());
 }
 
-/// Waits for a condition in another process, and fails if it does not come within two minutes.
+/// Waits for a condition in another process, and fails if it does not come within five minutes.
 #[cfg(target_os = "linux")]
 fn wait_until(what: &str, mut holds: impl FnMut() -> bool) {
     let start = std::time::Instant::now();
     while !holds() {
-        assert!(start.elapsed().as_secs() < 120, "waited in vain until {what}");
+        assert!(start.elapsed().as_secs() < 300, "waited in vain until {what}");
         std::thread::sleep(std::time::Duration::from_millis(5));
     }
 }

@@ -2,7 +2,7 @@
 
 use consensus_playground::course::assignment;
 
-use crate::common::command::{complains, ends, json, playground};
+use crate::common::command::{complains, ends, json, playground, verbatim};
 use crate::common::scratch::Scratch;
 
 /// The example of the manual.
@@ -116,6 +116,16 @@ fn a_class_gets_a_record_for_each_answer_and_requirement() {
 }
 
 #[test]
+fn the_time_limit_is_optional() {
+    // Neither input needs a search, so the default limit cannot be reached.
+    assert_eq!(verbatim(&["check", "raft/two-votes-in-a-term"], None).status.code(), Some(0));
+    let teacher = Scratch::new("untimed.py", answered("pass").as_bytes());
+    let changed = answered(RIGHT).replace("<= 1", "<= 2");
+    let output = verbatim(&["check", "--task", teacher.path(), "-"], Some(changed.as_bytes()));
+    assert_eq!(output.status.code(), Some(1));
+}
+
+#[test]
 fn an_endless_search_does_not_keep_the_next_answer_from_its_verdict() {
     let teacher = Scratch::new("handout.py", answered("pass").as_bytes());
     let endless = Scratch::new(
@@ -129,6 +139,7 @@ fn an_endless_search_does_not_keep_the_next_answer_from_its_verdict() {
     let begun = std::time::Instant::now();
     let told = ends(1, &arguments, Some(&changed));
     assert!(begun.elapsed().as_secs() >= 2, "each answer has its own time");
-    assert!(told.contains("inconclusive: the limit of 1 s was reached"), "{told}");
+    // The rest of the line depends on whether the child has named the requirements by then.
+    assert!(told.contains("the limit of 1 s was reached"), "{told}");
     assert!(told.ends_with("3 answers: 0 passed, 1 failed, 2 inconclusive.\n"), "{told}");
 }

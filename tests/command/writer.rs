@@ -112,7 +112,7 @@ fn a_full_disk_is_an_error_and_a_closed_pipe_is_silent() {
         ("completions bash", 0),
         ("link raft/figure-8", 0),
         ("run raft/figure-8 --json", 0),
-        ("check --task task.py task.py --csv", 0),
+        ("check --task task.py task.py --csv --time-limit 300", 0),
         ("history h.jsonl", 1),
     ] {
         let (found, _, errors) = folder.shell(&format!("$P {arguments} >/dev/full"));

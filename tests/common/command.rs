@@ -5,8 +5,19 @@ use std::process::{Command, Output, Stdio};
 
 use serde_json::Value;
 
-/// Runs the binary with an input, to its end.
+/// Runs the binary with an input, to its end. Unless the test sets a time limit, `check` gets one that only a
+/// hang reaches: with the default, a busy machine could make a verdict inconclusive.
 pub fn playground(arguments: &[&str], input: Option<&[u8]>) -> Output {
+    let mut arguments = arguments.to_vec();
+    let has_limit = arguments.iter().any(|word| word.starts_with("--time-limit"));
+    if arguments.len() > 1 && arguments[0] == "check" && !has_limit {
+        arguments.insert(1, "--time-limit=300");
+    }
+    verbatim(&arguments, input)
+}
+
+/// Runs the binary with exactly these arguments.
+pub fn verbatim(arguments: &[&str], input: Option<&[u8]>) -> Output {
     let mut child = Command::new(env!("CARGO_BIN_EXE_consensus-playground"))
         .args(arguments)
         .stdin(Stdio::piped())

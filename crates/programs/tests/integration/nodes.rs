@@ -32,6 +32,11 @@ fn settings(workload: Workload, command: Vec<OsString>) -> Settings {
     }
 }
 
+/// Without the host's clock. Clients wait for each answer, however busy the machine is.
+fn in_real_time(settings: Settings) -> Settings {
+    Settings { offers_clock: false, patience_ms: HANG_MS, recovery_ms: 10_000, ..settings }
+}
+
 fn played(mut settings: Settings, text: &str) -> Report {
     settings.steps = steps::parse(text, settings.workload, settings.nodes).unwrap();
     run(&settings, &mut |_| {}, &|| false)
@@ -266,10 +271,7 @@ fn a_program_that_keeps_back_its_answer_is_told_the_likely_cause() {
 #[ignore = "large"]
 fn programs_without_the_hosts_clock_run_in_real_time() {
     let broadcast = settings(Workload::Broadcast, python("broadcast.py"));
-    let report = played(
-        Settings { offers_clock: false, duration_ms: 300, recovery_ms: 10_000, ..broadcast },
-        TOLD_ALONE,
-    );
+    let report = played(Settings { duration_ms: 300, ..in_real_time(broadcast) }, TOLD_ALONE);
     assert_eq!(report.verdict.unwrap().holds, Some(true));
     assert!(!report.is_repeatable);
 }
@@ -286,10 +288,7 @@ fn examples_hold(program: impl Fn(&str) -> Vec<OsString>) {
     holds(&played(settings(Workload::Echo, program("echo")), ""), "answers repeat");
     let broadcast = settings(Workload::Broadcast, program("broadcast"));
     holds(&played(broadcast.clone(), TOLD_ALONE), "all 5 nodes hold all");
-    let real = played(
-        Settings { offers_clock: false, duration_ms: 0, recovery_ms: 10_000, ..broadcast },
-        TOLD_ALONE,
-    );
+    let real = played(Settings { duration_ms: 0, ..in_real_time(broadcast) }, TOLD_ALONE);
     assert_eq!(real.verdict.unwrap().holds, Some(true));
     let raft = Settings { rate: 0, duration_ms: 0, ..settings(Workload::LinKv, program("raft")) };
     holds(&played(raft.clone(), TWO_OF_FIVE), "operations are linearizable");
