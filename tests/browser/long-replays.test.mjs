@@ -4,6 +4,7 @@ import { test } from "node:test";
 import { ELEMENT, opened, stateOf, useHost, visit } from "./host.mjs";
 import { state } from "./internals.mjs";
 import { STILL, browser, server } from "./lib.mjs";
+import { holdReplays } from "./time.mjs";
 
 useHost();
 
@@ -22,6 +23,7 @@ async function stop(page) {
 
 test("a costly link is stopped, and the run so far opens", async () => {
   const page = await browser.newPage(STILL);
+  await page.addInitScript(holdReplays);
   await page.goto(`${server.address}#${SLOW}`);
   await stop(page);
   await page.getByText("The replay was stopped.").waitFor();
@@ -39,7 +41,8 @@ test("a costly link is stopped, and the run so far opens", async () => {
 });
 
 test("the page around a costly embedded run answers, and the reader stops it", async () => {
-  const { page, calm } = await visit("costly", `<${ELEMENT} scenario="${SLOW}"></${ELEMENT}>`, STILL);
+  const head = `<script>(${holdReplays})()</script>`;
+  const { page, calm } = await visit("costly", `<${ELEMENT} scenario="${SLOW}"></${ELEMENT}>`, { ...STILL, head });
   await stop(page);
   await opened(page);
   const { length, words } = await stateOf(page);

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { act, openScenario, openText, ready } from "./internals.mjs";
 import { browser, open, openGallery, server, showPanel, STILL, useBrowser, works } from "./lib.mjs";
+import { holdReplays } from "./time.mjs";
 
 useBrowser();
 
@@ -82,6 +83,7 @@ test("a costly draft is saved before it runs, shown when it is opened again, and
   await first.close();
   const page = await tab(context, "");
   await openSaved(page);
+  await page.evaluate(holdReplays);
   await edit(page);
   await line(page, "range(1000)").waitFor();
   await page.getByRole("button", { name: "Stop" }).click();

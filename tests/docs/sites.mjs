@@ -66,6 +66,7 @@ export async function visit(folder, options = {}) {
   });
   await serve(page, HOST, SITE);
   await serve(page, DOCS, join(BUILT, folder));
+  await page.addInitScript(holdClockForVue);
   await page.goto(DOCS);
   const calm = () =>
     assert.deepEqual(
@@ -87,4 +88,14 @@ export async function openAll(page, expected) {
     (name) => [...document.querySelectorAll(name)].map(({ state }) => `${state.protocol} ${state.length > 5}`),
     ELEMENT,
   );
+}
+
+/** Runs in a page. `auto.js` waits ten seconds for VitePress to start, so the clock stops short of that until it has. */
+function holdClockForVue() {
+  const now = performance.now.bind(performance);
+  performance.now = () => {
+    const root = document.getElementById("app");
+    const isStarting = root && !("__vue_app__" in root) && root.querySelector("div.language-consensus");
+    return isStarting ? Math.min(now(), 9000) : now();
+  };
 }
