@@ -7,7 +7,7 @@
 use std::cell::Cell;
 
 use serde::ser::{Serialize, SerializeStruct, Serializer};
-use stdx::{worded, wording};
+use stdx::{Phrase, worded, wording};
 
 use super::view::Field;
 
@@ -123,6 +123,19 @@ pub(crate) fn key(key: &str) -> String {
     worded!("{0}", key)
 }
 
+/// A text that no released type holds. A sentence brings its own template, so the side table is not needed.
+#[inline(never)]
+pub(crate) fn phrase<S: Serializer>(phrase: &Phrase, serializer: S) -> Result<S::Ok, S::Error> {
+    let english = phrase.to_text();
+    if !AS_PHRASES.get() || matches!(phrase, Phrase::Plain(_)) {
+        return one(&english, serializer);
+    }
+    let mut text = serializer.serialize_struct("Text", 2)?;
+    text.serialize_field("english", &&*english)?;
+    text.serialize_field("phrase", phrase)?;
+    text.end()
+}
+
 /// A text, which may be a client's key or value.
 #[inline(never)]
 pub(crate) fn one<S: Serializer>(text: &str, serializer: S) -> Result<S::Ok, S::Error> {
@@ -190,6 +203,7 @@ mod tests {
     use serde_json::{Value, json};
 
     use super::*;
+    use crate::model::picture::Journey;
     use crate::model::view::NodeView;
 
     fn as_phrases(view: impl Serialize) -> Value {
@@ -211,6 +225,19 @@ mod tests {
         assert_eq!(phrased["data"], json!([{"name": name, "value": "leader"}]));
         assert_eq!(json!(view)["role"], "leader");
         assert_eq!(json!(view)["data"], json!([{"name": "lock x", "value": "leader"}]));
+    }
+
+    #[test]
+    fn a_phrase_bypasses_the_side_table() {
+        wording::record();
+        let view = Journey { note: stdx::phrase!("lost before {0}", "n2"), ..Journey::default() };
+        let phrase = json!({"template": "lost before {0}", "values": ["n2"]});
+        assert_eq!(
+            as_phrases(&view)["note"],
+            json!({"english": "lost before n2", "phrase": phrase})
+        );
+        assert_eq!(json!(view)["note"], "lost before n2");
+        assert!(wording::of("lost before n2").is_empty());
     }
 
     #[test]

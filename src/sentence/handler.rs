@@ -125,9 +125,9 @@ fn report(
     };
     let main = &changes[changes.len().saturating_sub(1)..];
     let mut body = compose(changes, false);
-    let reserved = shortage(transition.after, step, wording).map_or(0, |it| it.english().len());
+    let reserved = shortage(transition.after, step, wording).map_or(0, |it| it.to_text().len());
     for shown in [changes, main] {
-        if body.english().chars().count() + reserved >= CHARS_MAX {
+        if body.to_text().chars().count() + reserved >= CHARS_MAX {
             body = compose(shown, true);
         }
     }

@@ -35,7 +35,7 @@ impl Phrase {
     /// Joins a few phrases by commas. The list stays translatable where a member has commas of its own.
     pub fn list(members: &[impl Say]) -> Phrase {
         match members {
-            [] => Phrase::Plain(String::new()),
+            [] => Phrase::default(),
             [only] => only.said(),
             _ => {
                 let (front, back) = members.split_at(members.len() / 2);
@@ -53,6 +53,22 @@ impl Phrase {
                 wording::filled(template, values.iter().map(Phrase::english).collect())
             }
         }
+    }
+
+    /// The phrase in English, for measuring or comparing. [`wording::of`] cannot undo this conversion.
+    pub fn to_text(&self) -> String {
+        match self {
+            Phrase::Plain(text) => text.clone(),
+            Phrase::Sentence { template, values } => {
+                wording::substituted(template, &Vec::from_iter(values.iter().map(Phrase::to_text)))
+            }
+        }
+    }
+}
+
+impl Default for Phrase {
+    fn default() -> Self {
+        Phrase::Plain(String::new())
     }
 }
 
@@ -132,6 +148,7 @@ mod tests {
         wording::record();
         let who = phrase!("client {0}", 'A');
         let phrase = phrase!("{1} takes {0} from {1}.", 3, who);
+        assert_eq!(phrase.to_text(), "client A takes 3 from client A.");
         assert!(wording::of("client A").is_empty());
         let text = phrase.english();
         assert_eq!(text, "client A takes 3 from client A.");

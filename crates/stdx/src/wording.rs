@@ -72,6 +72,17 @@ pub fn of(english: &str) -> Vec<String> {
 /// key of a translation, has the plural: `{0} nodes are`.
 #[inline(never)]
 pub fn filled(template: &str, values: Vec<String>) -> String {
+    let english = substituted(template, &values);
+    NOTES.with_borrow_mut(|notes| {
+        if let Some(notes) = notes {
+            notes.add(&english, &plural(template), values);
+        }
+    });
+    english
+}
+
+/// Like [`filled`], without a note.
+pub(crate) fn substituted(template: &str, values: &[String]) -> String {
     let own = inflected(template, &|number| values.get(number).is_some_and(|value| value == "1"));
     let (mut english, mut from) = (String::new(), 0);
     for at in 0..own.len() {
@@ -82,11 +93,6 @@ pub fn filled(template: &str, values: Vec<String>) -> String {
         }
     }
     english.push_str(&own[from..]);
-    NOTES.with_borrow_mut(|notes| {
-        if let Some(notes) = notes {
-            notes.add(&english, &plural(template), values);
-        }
-    });
     english
 }
 

@@ -126,7 +126,7 @@ impl Experiment {
         let narration = words::narration(&self.plan, *fault, &trial);
         let mut texts = narration.iter().enumerate().map(|(index, english)| {
             let translation = chinese.get(index).map(|text| (Language::Zh, (*text).to_owned()));
-            [(Language::En, english.english())].into_iter().chain(translation)
+            [(Language::En, english.to_text())].into_iter().chain(translation)
         });
         let mut scenario = Scenario { open_at: trial.telling_step, ..run.scenario };
         for (language, title) in texts.next().into_iter().flatten() {

@@ -1,5 +1,7 @@
 //! The parts that have an area of their own beside the nodes.
 
+use stdx::Phrase;
+
 use super::{CellState, Link};
 use crate::model::text;
 
@@ -108,10 +110,12 @@ picture_types! {
         /// The hops between which the token has skipped nodes.
         pub gaps: Vec<Link>,
         pub is_stopped: bool,
-        #[serde(serialize_with = "text::one")]
-        pub text: String,
-        #[serde(serialize_with = "text::one")]
-        pub note: String,
+        #[serde(serialize_with = "text::phrase")]
+        #[cfg_attr(test, ts(as = "String"))]
+        pub text: Phrase,
+        #[serde(serialize_with = "text::phrase")]
+        #[cfg_attr(test, ts(as = "String"))]
+        pub note: Phrase,
         pub colour: u64,
     }
 

@@ -119,9 +119,9 @@ impl Session {
     }
 
     /// The next action in a few words; empty if none is recorded or due.
-    pub(crate) fn upcoming(&self) -> String {
+    pub(crate) fn upcoming(&self) -> Phrase {
         let next = self.timeline.next();
-        next.map(|it| upcoming::upcoming(self.world(), &it.kind).english()).unwrap_or_default()
+        next.map(|it| upcoming::upcoming(self.world(), &it.kind)).unwrap_or_default()
     }
 
     fn world_after(&self, index: u64, earlier: Option<&World>) -> World {
@@ -176,9 +176,9 @@ impl Session {
         })?;
         let [old, new] = self.last_two_pictures()?;
         let mut found = differences(&old, &new, node);
-        if let Some(marked) = marked.map(Phrase::english).filter(|_| found.len() > 1) {
+        if let Some(marked) = marked.map(Phrase::to_text).filter(|_| found.len() > 1) {
             let score = |it: &Difference| {
-                shared_letters(&format!("{} {}", it.name, it.new.english()), &marked)
+                shared_letters(&format!("{} {}", it.name, it.new.to_text()), &marked)
             };
             let best = found.iter().map(score).max().filter(|best| *best > 0)?;
             let main = found.iter().position(|it| score(it) == best)?;

@@ -45,7 +45,7 @@ impl Playground {
     /// The action that comes next, in a few words.
     #[wasm_bindgen(js_name = nextClause, skip_typescript)]
     pub fn next_clause(&self) -> Result<JsValue, JsValue> {
-        super::texts::one(&self.session.upcoming())
+        super::texts::phrase(&self.session.upcoming())
     }
 
     /// The recorded action that comes next, in one line.

@@ -1,5 +1,6 @@
 //! The calls of the page's translator.
 
+use stdx::Phrase;
 use wasm_bindgen::prelude::*;
 
 use super::{Playground, plain};
@@ -21,6 +22,11 @@ pub(super) fn each(texts: &[String]) -> Result<JsValue, JsValue> {
 /// An answer that is a text for people.
 pub(super) fn one(english: &str) -> Result<JsValue, JsValue> {
     plain(&text::Text::new(english))
+}
+
+/// Like [`one`], for a text that no released type holds.
+pub(super) fn phrase(phrase: &Phrase) -> Result<JsValue, JsValue> {
+    Ok(text::phrase(phrase, &serde_wasm_bindgen::Serializer::json_compatible())?)
 }
 
 #[wasm_bindgen]

@@ -9,7 +9,7 @@ use crate::model::picture::{
     CellState, Chip, FormerOwner, Journey, Key, Link, Matrix, MatrixCell, MatrixRow, NodeRing,
     Part, Ring, RingMember, Tick, Tile,
 };
-use stdx::worded;
+use stdx::{Say, phrase, worded};
 
 const TICKS_MAX: usize = 32;
 /// The most keys that are drawn. All are counted.
@@ -168,14 +168,14 @@ pub fn node_ring(sources: &Sources<'_>, tiles: &[Tile]) -> NodeRing {
             let has_gap = row.state == CellState::Open;
             journey.gaps.extend(has_gap.then_some(Link { from: journey.hops, to: hops }));
             (journey.hops, journey.is_stopped) = (hops, row.state == CellState::Bad);
-            (journey.text, journey.note) = (row.text.clone(), row.note.clone());
+            (journey.text, journey.note) = (row.text.said(), row.note.said());
         }
         let is_under_way = !journey.is_stopped && journey.hops < count;
         if is_under_way && losses.contains(&(journey.colour, node_at(journey.hops + 1))) {
-            journey.note = worded!("lost before {0}", node_at(journey.hops + 1));
+            journey.note = phrase!("lost before {0}", node_at(journey.hops + 1));
             if journey.hops == 0 {
                 (journey.hops, journey.is_stopped) = (1, true);
-                journey.text = worded!("id {0}", from);
+                journey.text = phrase!("id {0}", from);
             }
         }
         (journey.hops > 0).then_some(journey)
