@@ -321,7 +321,8 @@ def changes(kind, before):
     if my.view > before.view and not has_voted:
         steps.append(("enters view {} with {node} as its leader", my.view, getLeader(my.view)))
     if my.genericQC != before.genericQC and kind == "Vote":
-        steps.append(("forms a QC for block {} from {} votes", height(my.genericQC), QUORUM))
+        words = "forms a QC for block {} from {} votes" if QUORUM > 1 else "forms a QC for block {} from {} vote"
+        steps.append((words, height(my.genericQC), QUORUM))
     elif my.genericQC != before.genericQC:
         steps.append(("has a QC for block {}", height(my.genericQC)))
     if has_voted and kind != "Generic":

@@ -167,6 +167,8 @@ def sentence(event, before):
     if step % 2:
         return {"says": ("{node} has the report {} from a majority, so it proposes {}", me, value, value)}
     votes = ("{node} has the proposal {} from {} of {} nodes", me, value, heard.count(value), node_count())
+    if node_count() == 1:
+        votes = ("{node} has its own proposal {}", me, value)
     if my.decided is not None:
         return {"says": ("{}, so it decides {}", votes, value), "rule": "majority-decides"}
     if value in heard:

@@ -126,6 +126,8 @@ def sentence(event, before):
     if kind in ["crash", "start"]:
         return "keeps its term and its vote on its disk" if kind == "crash" else "waits for a leader"
     if my.role == "leader" and before.role != "leader":
+        if node_count() == 1:
+            return ("wins term {} with its own vote", my.term)
         return ("wins term {} with {} of {} votes", my.term, len(my.votes), node_count())
     if kind == "timeout_election":
         failed = [("has not won term {}", before.term)] * (before.role == "candidate")

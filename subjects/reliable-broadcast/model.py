@@ -188,6 +188,8 @@ def sentence(event, before):
     steps = []
     if my.ready != before.ready and kind == "Ready":
         steps = [("joins f + 1 = {} ready nodes", liars() + 1)]
+    elif my.ready != before.ready and node_count() == 1:
+        steps = ["becomes ready on its own echo"]
     elif my.ready != before.ready:
         steps = [("becomes ready on {} of {} echoes", enough(), node_count())]
     if my.delivered != before.delivered:

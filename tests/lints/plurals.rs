@@ -6,7 +6,7 @@ use super::sources;
 const NOUNS: &str = "acceptances acceptors actions addresses arguments backups bytes characters \
     clients copies deliveries disks entries events executions faults fields futures \
     histories ids items keys lines links logs members messages nodes operations \
-    others outcomes processes replicas requests rounds rules runs seeds servers \
+    others outcomes pre-votes processes replicas replies requests rounds rules runs seeds servers \
     sites states steps threads timers transactions updates values votes";
 const ADJECTIVES: [&str; 4] = ["more", "other", "random", "client"];
 /// A count near one of these is a fixed limit.
@@ -34,7 +34,7 @@ fn has_bare_plural(line: &str) -> bool {
         let is_placeholder = line[..at]
             .trim_end_matches(|it: char| it.is_alphanumeric() || it == '_')
             .ends_with('{');
-        let mut words = line[at + end.len()..].split(|it: char| !it.is_alphabetic());
+        let mut words = line[at + end.len()..].split(|it: char| !it.is_alphabetic() && it != '-');
         let noun = words.find(|word| !ADJECTIVES.contains(word));
         is_placeholder && NOUNS.split(' ').any(|known| Some(known) == noun)
     })
@@ -43,6 +43,7 @@ fn has_bare_plural(line: &str) -> bool {
 #[test]
 fn a_counted_noun_has_a_singular() {
     assert!(has_bare_plural("{1} nodes,") && has_bare_plural("{count} more steps"));
+    assert!(has_bare_plural("{0} of the {1} pre-votes"));
     assert!(!has_bare_plural("{1|node|nodes} runs") && !has_bare_plural("{0} leads"));
     let mut wrong = Vec::new();
     for source in sources() {

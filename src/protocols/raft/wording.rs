@@ -215,7 +215,7 @@ fn tally(node: &Node, is_pre_vote: bool, granted: NodeSet) -> Phrase {
         (granted.intersection(configuration.voters).len(), configuration.voters.len() / 2 + 1);
     match is_pre_vote {
         _ if configuration.is_joint() || count >= needed => phrase!("has no quorum yet"),
-        true => phrase!("has {0} of the {1} pre-votes that it needs", count, needed),
+        true => phrase!("has {0} of the {1|pre-vote|pre-votes} that it needs", count, needed),
         false => phrase!("has {0} of the {1|vote|votes} that it needs", count, needed),
     }
 }

@@ -1,0 +1,62 @@
+// No Python subject says “1 votes”. Its source chooses the singular itself, so a lint cannot see a missing one.
+import assert from "node:assert/strict";
+import { existsSync, readdirSync } from "node:fs";
+import { test } from "node:test";
+import { Playground } from "../../pkg/node.js";
+import { inEnglish } from "../../www/core/phrase.js";
+import { IS_ALL } from "./tier.mjs";
+
+const SUBJECTS = new URL("../../subjects/", import.meta.url);
+const [SIZES, STEPS] = IS_ALL ? [[1, 2, 3], 150] : [[1], 20];
+const NOUNS = `answers calls coins copies echoes entries logs markers messages nodes ops proposals records replicas
+  replies reports rows tags things transactions votes`.split(/\s+/);
+const ADJECTIVES = ["in-sync", "matching", "needed", "ready", "required"];
+const ONE_WITH_PLURAL = new RegExp(`(?<!\\+ |[\\w.])1( (${ADJECTIVES.join("|")}))* (${NOUNS.join("|")})\\b`);
+
+/** Null if the core refuses the text: not every subject has every size, or takes every action. */
+function opened(text) {
+  try {
+    return Playground.fromText(text);
+  } catch (error) {
+    if (error instanceof Error) throw error;
+    return null;
+  }
+}
+
+/** A run with lost messages, each operation and command that is accepted, and a restart. */
+function exercised(subject, nodes) {
+  let text = `protocol written ${subject}\nnodes ${nodes}\nnetwork delay 10..30 loss 10%\nrun 400\n`;
+  let playground = opened(text);
+  if (!playground) return null;
+  const { operations, commands } = playground.sheet();
+  const requests = operations.map(({ name, parts }) => `invoke A ${name}${" 7".repeat(parts.length)}`);
+  const orders = commands.flatMap(({ name }) => [`command n1 ${name}`, `command n1 ${name} n${nodes}`]);
+  for (const action of [...requests, ...orders, "crash n1", "restart n1"]) {
+    const longerText = `${text}${action}\nrun 200\n`;
+    const longer = opened(longerText);
+    if (!longer) continue;
+    playground.free();
+    [playground, text] = [longer, longerText];
+  }
+  playground.seek(0, 0);
+  return playground;
+}
+
+test("a count of one has the singular in the smallest clusters", () => {
+  assert.match("has 0 of the 1 matching replies", ONE_WITH_PLURAL);
+  assert.doesNotMatch("n1 votes with 11 votes of 2f + 1 nodes", ONE_WITH_PLURAL);
+  const [wrong, played] = [new Set(), new Set()];
+  for (const subject of readdirSync(SUBJECTS).filter((name) => existsSync(new URL(`${name}/model.py`, SUBJECTS)))) {
+    for (const playground of SIZES.flatMap((nodes) => exercised(subject, nodes) ?? [])) {
+      for (let step = 1; step <= STEPS && playground.forward(); step++) {
+        const shown = `${inEnglish(playground.sentence(step).text)} ${JSON.stringify(playground.picture())}`;
+        const found = shown.match(ONE_WITH_PLURAL);
+        if (found) wrong.add(`${subject}: ${found[0]}`);
+        played.add(subject);
+      }
+      playground.free();
+    }
+  }
+  assert.deepEqual([...wrong], []);
+  assert.ok(played.size >= 20, `${played.size} subjects`);
+});
