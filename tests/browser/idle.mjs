@@ -236,7 +236,9 @@ function installTracker(shortTimerMs) {
       if (!probe.isAnyPlaying && !exceptWorkers) return [...now(), ...justEnded].map(({ name }) => name);
       // A run or a search asks for frames and timers without end, so wait once more: for those that the earlier ones asked for.
       await drain();
-      return now().flatMap(({ name, isRecurring }) => (isRecurring ? [] : [name]));
+      // A playing run may ask a worker in every frame, so only the pending requests count.
+      const lastEnded = (await workEndedDuring(observersRun())).filter(({ name }) => !name.includes("worker"));
+      return [...now(), ...lastEnded].flatMap(({ name, isRecurring }) => (isRecurring ? [] : [name]));
     },
   };
 }

@@ -28,17 +28,20 @@ const STEPS = {
 
 useBrowser();
 
-for (const [name, step] of Object.entries(STEPS)) {
-  test(`idle waits for ${name}`, async () => {
-    const page = await browser.newPage();
-    await page.route("**/empty.html", (route) => route.fulfill({ contentType: "text/html", body: "" }));
-    await page.goto(`${server.address}empty.html`);
-    // The first round loads the module.
-    await page.evaluate(step);
-    await page.evaluate(`void (async () => {
-      for (globalThis.rounds = 0; rounds < ${ROUNDS}; rounds++) await (${step})();
-    })()`);
-    await idle(page);
-    assert.equal(await page.evaluate(() => globalThis.rounds), ROUNDS);
-  });
+async function assertWaits(step, options) {
+  const page = await browser.newPage();
+  await page.route("**/empty.html", (route) => route.fulfill({ contentType: "text/html", body: "" }));
+  await page.goto(`${server.address}empty.html`);
+  // The first round loads the module.
+  await page.evaluate(step);
+  await page.evaluate(`void (async () => {
+    for (globalThis.rounds = 0; rounds < ${ROUNDS}; rounds++) await (${step})();
+  })()`);
+  await idle(page, options);
+  assert.equal(await page.evaluate(() => globalThis.rounds), ROUNDS);
 }
+
+for (const [name, step] of Object.entries(STEPS)) test(`idle waits for ${name}`, () => assertWaits(step));
+
+test("beside endless work, idle waits for an import between two fetches", () =>
+  assertWaits(() => fetch("empty.html").then(() => import("data:text/javascript,")), { exceptWorkers: true }));
