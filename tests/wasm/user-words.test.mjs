@@ -4,7 +4,7 @@ import { readFileSync, readdirSync } from "node:fs";
 import { test } from "node:test";
 import { Judging, Playground, addModule, wordingOf } from "../../pkg/node.js";
 import { Translator, tableOf } from "../../www/i18n/messages.js";
-import { sample } from "./tier.mjs";
+import { LARGE, sample } from "./tier.mjs";
 
 const root = new URL("../../", import.meta.url);
 const read = (path) => readFileSync(new URL(path, root), "utf8");
@@ -98,6 +98,48 @@ test("a name that an edit adds to an example stays, and the example's own names 
   assert.match(text, /"name":"leader","value":"yes"/);
   assert.match(text, /"name":"heard_from","value":"no leader"/);
   assert.doesNotMatch(text, /"name":"holder"/);
+});
+
+test("a sentence that an edit adds to an example stays, although another example has it", async () => {
+  const sentence = "each node counts only once";
+  assert.notEqual((await translatorFor("written")).say(sentence), sentence);
+  const source = read("subjects/lease/model.py").replace("memory(", `memory(kiwi = "${sentence}", `);
+  const text = await shown(Playground.fromText(`protocol written\nprogram\n${source}`));
+  assert.match(text, new RegExp(`"name":"kiwi","value":"${sentence}"`));
+});
+
+/** Fails if a name or string of an example's source loses its translation. */
+function assertTranslated(translator, playground, name) {
+  const own = translator.forRun(playground);
+  const kept = playground.sourceWords(0).filter((word) => own.say(word) !== translator.say(word));
+  assert.deepEqual(kept, [], `${name}: ${kept}`);
+  assert.deepEqual(own.call("sheet", []).names, translator.names, name);
+}
+
+test("no text of an unedited example is taken for a user's", async () => {
+  const translator = await translatorFor("written");
+  for (const subject of [...subjects].filter((line) => line.startsWith("protocol written "))) {
+    const playground = Playground.fromText(`${subject}\n`);
+    assertTranslated(translator, playground, subject);
+    playground.free();
+  }
+});
+
+test("no text of an example in a released link is taken for a user's", LARGE, async () => {
+  const translator = await translatorFor("written");
+  const files = readdirSync(new URL("tests/links/runs/", root)).filter((name) => name.endsWith(".txt"));
+  const sources = new Set();
+  for (const line of files.flatMap((file) => read(`tests/links/runs/${file}`).match(/^written.*/gm) ?? [])) {
+    const [name, link] = line.split("\t");
+    const playground = Playground.fromLink(link);
+    const [source, docstring] = [playground.program(), playground.sheet().source];
+    if (!sources.has(source) && translator.say(docstring) !== docstring) {
+      assertTranslated(translator, playground, name);
+      sources.add(source);
+    }
+    playground.free();
+  }
+  assert.ok(sources.size >= 60, `${sources.size} sources`);
 });
 
 test("the words of a user's module stay, and those of the shipped modules are translated", async () => {

@@ -10,8 +10,8 @@
  * @typedef {object} Table
  * @property {Record<string, string>} names for the ids of invariants, settings, commands and rules
  * @property {Record<string, string>} words for sentences and words
- * @property {Record<string, string>} [sources] by the docstring of each Python example, its translated terms, separated
- *   by commas
+ * @property {Record<string, string>} [sources] by the docstring of each Python example, its translated names and
+ *   strings, separated by commas; all as checksums
  * @property {string} [includes] a table to fall back on
  */
 
@@ -22,6 +22,7 @@
 /**
  * @typedef {object} Text a text for people; where a plain string stands in for one, it is never looked up
  * @property {string} [english]
+ * @property {Phrase} [phrase] replaces the following properties, in a text that no released type holds
  * @property {string} [template]
  * @property {string} [separator] between the values of a list, which has no template
  * @property {(Text | string)[]} [values]
@@ -41,8 +42,6 @@ const FIELD = "{0} {1}";
 /** The separators of lists, the outer one first, with their Chinese. @type {Record<string, string>} */
 const SEPARATORS = { " · ": " · ", ", ": "，" };
 const LETTER = /[a-z]/i;
-/** A name or a value of up to three words. A longer text with a translation is one of the playground's sentences. */
-const TERM = /^[a-z]+( [a-z]+){0,2}$/i;
 
 /** Between the pieces of a text, in both languages. A shorter form of the text may be one piece. */
 const PIECES = / · |: |：/;
@@ -69,6 +68,13 @@ const englishOf = (text) => (typeof text === "string" ? text : (text.english ?? 
 
 /** Python source names its holes, and the core numbers them. @param {string} template */
 const withBareHoles = (template) => template.replace(/\{\w+\}/g, "{}");
+
+/** Equals `checksum` in xtask/src/subjects/translations.rs. @param {string} text */
+const checksum = (text) =>
+  new TextEncoder()
+    .encode(text)
+    .reduce((sum, byte) => (sum * 251 + byte) % 16_777_213, 0)
+    .toString(16);
 
 /** @typedef {(template: string, hole: number) => boolean} IsData says whether a single word in a hole is a user's */
 
@@ -130,14 +136,14 @@ export class Translator {
     const words = core.sourceWords(this.#run.sourceWordsRead);
     if (words.length === 0) return;
     this.#run.sourceWordsRead += words.length;
-    // An example is recognised by its docstring. Its own terms are translated, and terms that an edit added are not.
+    // An example is recognised by its docstring. Its own texts are translated, and texts that an edit added are not.
     const docstring = core.sheet().source;
     const isExample = this.#sources && this.#words.has(docstring);
-    const original = isExample ? this.#sources?.[docstring]?.split(",") : undefined;
+    const original = isExample ? this.#sources?.[checksum(docstring)]?.split(",") : undefined;
     const isAdded = (/** @type {string} */ word) => {
       const term = word.replace(/[_-]/g, " ");
       const translation = this.#entry(word) ?? this.names[term.replaceAll(" ", "-")];
-      return translation && TERM.test(term) && original?.includes(term) === false;
+      return translation && original?.includes(checksum(term)) === false;
     };
     const isUsers = isExample ? isAdded : (/** @type {string} */ word) => LETTER.test(word);
     for (const word of words.map(withBareHoles).filter(isUsers)) this.#run.source.add(word);
@@ -175,7 +181,7 @@ export class Translator {
    */
   view(view) {
     if (typeof view !== "object" || view === null || ArrayBuffer.isView(view)) return view;
-    if ("english" in view) return this.#text(view);
+    if ("english" in view) return view.phrase ? this.phrase(view.phrase) : this.#text(view);
     for (const key of Object.keys(view)) view[key] = this.view(view[key]);
     return view;
   }

@@ -6,6 +6,7 @@ use anyhow::{Result, ensure};
 use serde::Deserialize;
 use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
+use std::iter::successors;
 use xshell::Shell;
 
 use super::{Subject, WRITTEN, notice, read_json};
@@ -44,38 +45,58 @@ pub fn tables(shell: &Shell, subjects: &[Subject]) -> Result<Files> {
             table["includes"] = json!(base);
         }
         if protocol == WRITTEN {
-            let tables = [&words, &names, &common.words, &common.names, &sentences.words];
-            table["sources"] = json!(vocabularies(shell, subjects, &tables)?);
+            let sections = [&words, &names, &common.words, &common.names, &sentences.words];
+            table["sources"] = json!(vocabularies(shell, subjects, &tables, &sections)?);
         }
         files.insert(format!("words/zh/{protocol}.json"), format!("{table:#}\n").into());
     }
     Ok(files)
 }
 
-/// The translated terms in the code of each Python model, by its docstring. In an edited copy, any other term
-/// is the user's. The text is scanned instead of compiled, so that a subject's update needs no build.
-fn vocabularies(shell: &Shell, subjects: &[Subject], tables: &[&Entries]) -> Result<Entries> {
-    let keys = tables.iter().flat_map(|table| table.keys());
-    let translated = BTreeSet::from_iter(keys.map(|key| key.replace(['_', '-'], " ")));
+/// The translated names and strings of each Python model, by its docstring, all as checksums. In an edited
+/// copy, any other text is the user's.
+fn vocabularies(
+    shell: &Shell,
+    subjects: &[Subject],
+    own_tables: &BTreeMap<String, Table>,
+    sections: &[&Entries],
+) -> Result<Entries> {
+    let keys = sections.iter().flat_map(|section| section.keys());
+    let translated = BTreeSet::from_iter(keys.map(|key| spaced(key)));
     let mut vocabularies = BTreeMap::<String, BTreeSet<String>>::new();
     for subject in subjects.iter().filter(|subject| subject.is_python()) {
         let source = shell.read_file(subject.path("model.py"))?;
         let docstring = source.split(r#"""""#).nth(1).unwrap_or_default();
-        let lines = source.split(r#"""""#).step_by(2).flat_map(str::lines);
-        let terms = lines.filter_map(|line| line.split("# ").next()).flat_map(terms_of);
-        let key = Vec::from_iter(docstring.split_whitespace()).join(" ");
-        vocabularies.entry(key).or_default().extend(terms.filter(|it| translated.contains(it)));
+        let key = checksum(&Vec::from_iter(docstring.split_whitespace()).join(" "));
+        // The subject's table also has the texts of earlier versions, which links still carry.
+        let own =
+            own_tables.get(&subject.path("zh.json")).into_iter().flat_map(|it| it.words.keys());
+        let own = own.map(String::as_str).filter(|text| !text.contains('{'));
+        let texts = texts_of(&source).chain(own).map(spaced).filter(|it| translated.contains(it));
+        vocabularies.entry(key).or_default().extend(texts.map(|it| checksum(&it)));
     }
-    Ok(vocabularies
-        .into_iter()
-        .map(|(docstring, terms)| (docstring, Vec::from_iter(terms).join(",")))
-        .collect())
+    Ok(vocabularies.into_iter().map(|(key, sums)| (key, Vec::from_iter(sums).join(","))).collect())
 }
 
-/// Every sequence of one to three words in a line, as `TERM` in www/i18n/messages.js matches them.
-fn terms_of(line: &str) -> Vec<String> {
-    let words = Vec::from_iter(line.split(|it: char| !it.is_ascii_alphabetic()));
-    (1..=3).flat_map(|length| words.windows(length)).map(|term| term.join(" ")).collect()
+/// The strings of a source, and its identifiers with and without prefixes such as `always_`. The source is
+/// scanned instead of compiled, so that a subject's update needs no build.
+fn texts_of(source: &str) -> impl Iterator<Item = &str> {
+    let lines = source.split(r#"""""#).step_by(2).flat_map(str::lines);
+    let code = lines.filter_map(|line| line.split("# ").next());
+    code.flat_map(|line| line.split(|it: char| !it.is_alphanumeric() && it != '_'))
+        .flat_map(|name| successors(Some(name), |name| Some(name.split_once('_')?.1)))
+        .chain(source.split('"'))
+        .chain(source.split('\''))
+}
+
+fn spaced(text: &str) -> String {
+    text.replace(['_', '-'], " ")
+}
+
+/// Equals `checksum` in www/i18n/messages.js. The texts themselves would enlarge the table's download.
+fn checksum(text: &str) -> String {
+    const PRIME: u32 = 16_777_213;
+    format!("{:x}", text.bytes().fold(0, |sum, byte| (sum * 251 + u32::from(byte)) % PRIME))
 }
 
 /// One section of all tables. Two translations of one text are an error, since one would silently win.
