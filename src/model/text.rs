@@ -123,7 +123,7 @@ pub(crate) fn key(key: &str) -> String {
     worded!("{0}", key)
 }
 
-/// A text that no released type holds. A sentence brings its own template, so the side table is not needed.
+/// A text that no released type holds. Only its plain strings are looked up in the side table.
 #[inline(never)]
 pub(crate) fn phrase<S: Serializer>(phrase: &Phrase, serializer: S) -> Result<S::Ok, S::Error> {
     let english = phrase.to_text();

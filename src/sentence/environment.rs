@@ -12,7 +12,9 @@ pub(super) fn sentence(transition: Transition<'_>) -> Phrase {
     let Transition { before, action, after } = transition;
     let event = event(before, action);
     let consequence = match action {
-        ActionKind::Wait => return phrase!("{0} ms pass", after.now_ms() - before.now_ms()),
+        ActionKind::Wait => {
+            return phrase!("{0|ms passes|ms pass}", after.now_ms() - before.now_ms());
+        }
         ActionKind::Drop(id) => before.message(*id).and_then(|it| reason_for_loss(before, &it)),
         ActionKind::Pause(_) => {
             Some(phrase!("it keeps its memory, but incoming messages and timers wait"))

@@ -142,6 +142,8 @@ def sentence(event, before):
         return ("adopts the decision {}", my.decided)
     if len(my.said) == step and kind != "Said":
         words = ("{node} times out and sends its latest value to all others, in case they lack it", me)
+        if node_count() == 1:
+            words = ("{node} times out, and has no other node to tell", me)
         return {"routine": my.decided is not None or step > 1, "says": words,
                 "quorum": majority() if my.decided is None else None}
     if before.decided is not None:

@@ -1,4 +1,4 @@
-// No Python subject says “1 votes”. Its source chooses the singular itself, so a lint cannot see a missing one.
+// Looks for texts like “1 votes” in small runs. A Python model chooses the singular itself, which a lint cannot see.
 import assert from "node:assert/strict";
 import { existsSync, readdirSync } from "node:fs";
 import { test } from "node:test";
@@ -59,4 +59,17 @@ test("a count of one has the singular in the smallest clusters", () => {
   }
   assert.deepEqual([...wrong], []);
   assert.ok(played.size >= 20, `${played.size} subjects`);
+});
+
+test("a verb agrees with a time of one millisecond", () => {
+  const playground = Playground.fromText("protocol raft\nrun 1\nrun 2\n");
+  const texts = [1, 2].map((step) => inEnglish(playground.sentence(step).text));
+  assert.deepEqual(texts, ["1 ms passes.", "2 ms pass."]);
+  playground.free();
+});
+
+test("a refused setting counts one node or acceptor in the singular", () => {
+  const openWith = (setting) => () => Playground.fromText(`protocol paxos\nnodes 1\nset ${setting} 2\n`);
+  assert.throws(openWith("acceptors"), { message: /there is only 1 node\b/ });
+  assert.throws(openWith("phase-1-quorum"), { message: /there is only 1 acceptor\b/ });
 });

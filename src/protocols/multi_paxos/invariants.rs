@@ -307,7 +307,7 @@ fn check_decided(
                 DECIDED_BY_A_QUORUM,
                 phrase!(
                     "{0} takes “{1}” for decided in slot {2}, but in no ballot did more than \
-                     {3|node|nodes} accept it; {4} are needed.",
+                     {3|node|nodes} accept it; {4|is|are} needed.",
                     id,
                     command,
                     slot,

@@ -297,7 +297,7 @@ fn check_learned(ghost: &Ghost, sizes: Sizes, id: NodeId, node: &Node, report: R
         LEARNED_ONLY_IF_CHOSEN,
         phrase!(
             "{0} takes “{1}” for chosen, but in no ballot did more than {2|acceptor|acceptors} accept it; \
-             {3} are needed.",
+             {3|is|are} needed.",
             id,
             value,
             most,

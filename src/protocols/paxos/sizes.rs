@@ -75,7 +75,11 @@ pub fn refuses(nodes: u16, settings: &[u32]) -> Option<String> {
     ];
     let (wanted, there, what, of) =
         too_many.into_iter().find(|(wanted, there, ..)| wanted > there)?;
-    Some(worded!("{0} {1} are asked for, but there are only {2} {3}", wanted, what, there, of))
+    Some(match (there, of) {
+        (1, "nodes") => worded!("{0} {1} are asked for, but there is only 1 node", wanted, what),
+        (1, _) => worded!("{0} {1} are asked for, but there is only 1 acceptor", wanted, what),
+        _ => worded!("{0} {1} are asked for, but there are only {2} {3}", wanted, what, there, of),
+    })
 }
 
 /// |Q1| + |Q2| > n, and n ≥ 2f + 1.

@@ -298,8 +298,8 @@ fn check_answers(
             report(
                 ACKNOWLEDGED_IS_ON_BACKUPS,
                 phrase!(
-                    "{0} answers “{1}” at index {2}, but only {3|backup|backups} of view {4} have \
-                     it; {5} should.",
+                    "{0} answers “{1}” at index {2}, but in view {4} only \
+                     {3|backup has|backups have} it; {5} should.",
                     id,
                     update.request.operation,
                     place,
