@@ -4093,7 +4093,7 @@ function __wbg_get_imports() {
             const ret = BigInt.asUintN(64, arg0);
             return ret;
         },
-        build_3a4e9f99014265e71d853ffe4: function() {
+        build_26172584c717b22859ba3f744: function() {
             const table = wasm.__wbindgen_externrefs;
             table.set(0, undefined);
             table.set(1024, undefined);
