@@ -43,8 +43,7 @@ pub fn verdict(conclusion: &Conclusion) {
         output::raw(format_args!("{}\n", shown(&json!({ "conclusion": conclusion }).to_string())));
     } else if mode.is_quiet || !mode.is_data {
         let (style, word) = (style(outcome), outcome.word());
-        let summary = conclusion.summary().lines().next().unwrap_or_default();
-        output::raw(format_args!("{style}{word}{style:#}: {}\n", shown(summary)));
+        output::raw(format_args!("{style}{word}{style:#}: {}\n", shown(&conclusion.statement())));
     }
 }
 

@@ -1,7 +1,8 @@
 //! The result of any check: holds, violated or inconclusive, with reasons.
 //!
 //! A checker records what it saw in [`Findings`]. [`Findings::conclude`] is the only way to a [`Conclusion`],
-//! so a checker that records nothing is inconclusive.
+//! so a checker that records nothing is inconclusive. Whatever a check leaves out is a *gap*, which rules
+//! out a pass, or an *omission*, which stays with the verdict wherever it is shown.
 //!
 //! ```
 //! use stdx::conclusion::{Findings, Outcome};
@@ -25,7 +26,13 @@ pub const NOTHING_CHECKED: &str = "nothing-checked";
 pub const LIMIT: &str = "limit";
 /// The kind of reason for a check that the user or the system stopped.
 pub const INTERRUPTED: &str = "interrupted";
+/// The kind of omission for files, rows or columns that a reader did not use.
+pub const IGNORED: &str = "ignored";
+/// The kind of omission for runs that a declared bound cut off.
+pub const BOUND: &str = "bound";
 const EVIDENCE: &str = "evidence";
+/// The number of omissions that the line of a verdict spells out.
+const OMISSIONS_IN_LINE: usize = 4;
 
 /// The verdict of a [`Conclusion`], without its reasons.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -68,6 +75,7 @@ pub struct Findings {
     evidence: Vec<Reason>,
     gaps: Vec<Reason>,
     violations: Vec<Reason>,
+    omitted: Vec<Reason>,
 }
 
 impl Findings {
@@ -86,6 +94,12 @@ impl Findings {
         self
     }
 
+    /// Records something that was left out for a stated reason, and that does not change the verdict.
+    pub fn omission(&mut self, kind: &str, text: impl Into<String>) -> &mut Self {
+        self.omitted.push(Reason { kind: kind.to_owned(), text: text.into() });
+        self
+    }
+
     /// Records a violation.
     pub fn violation(&mut self, kind: &str, text: impl Into<String>) -> &mut Self {
         self.violations.push(Reason { kind: kind.to_owned(), text: text.into() });
@@ -96,6 +110,7 @@ impl Findings {
     pub fn include(&mut self, part: &Conclusion) -> &mut Self {
         self.checked = self.checked.saturating_add(part.checked);
         self.reasons_for(part.verdict).extend_from_slice(&part.reasons);
+        self.omitted.extend_from_slice(&part.omitted);
         self
     }
 
@@ -116,10 +131,11 @@ impl Findings {
         } else if self.checked > 0 && !self.evidence.is_empty() {
             (Outcome::Holds, &self.evidence)
         } else {
-            return Conclusion::inconclusive(NOTHING_CHECKED, "There was nothing to check.");
+            return self.clone().gap(NOTHING_CHECKED, "There was nothing to check.").conclude();
         };
         let summary = reasons[0].text.clone();
-        Conclusion { verdict, summary, checked: self.checked, reasons: reasons.clone() }
+        let (reasons, omitted) = (reasons.clone(), self.omitted.clone());
+        Conclusion { verdict, summary, checked: self.checked, reasons, omitted }
     }
 }
 
@@ -132,6 +148,7 @@ pub struct Conclusion {
     summary: String,
     checked: u64,
     reasons: Vec<Reason>,
+    omitted: Vec<Reason>,
 }
 
 impl Conclusion {
@@ -153,6 +170,12 @@ impl Conclusion {
     /// Replaces the summary, where the first reason does not speak for the others.
     pub fn with_summary(self, summary: impl Into<String>) -> Self {
         Conclusion { summary: summary.into(), ..self }
+    }
+
+    /// Adds omissions of one kind, as [`Findings::omission`] does.
+    pub fn omitting(mut self, kind: &str, texts: impl IntoIterator<Item = String>) -> Self {
+        self.omitted.extend(texts.into_iter().map(|text| Reason { kind: kind.to_owned(), text }));
+        self
     }
 
     /// The verdict.
@@ -179,11 +202,28 @@ impl Conclusion {
     pub fn reasons(&self) -> &[Reason] {
         &self.reasons
     }
+
+    /// The input and the runs that the verdict does not cover.
+    pub fn omitted(&self) -> &[Reason] {
+        &self.omitted
+    }
+
+    /// The first line of the summary, followed by the omissions.
+    pub fn statement(&self) -> String {
+        let mut line = self.summary.lines().next().unwrap_or_default().to_owned();
+        for omission in self.omitted.iter().take(OMISSIONS_IN_LINE) {
+            line = format!("{line} {}", omission.text);
+        }
+        match self.omitted.len().saturating_sub(OMISSIONS_IN_LINE) {
+            0 => line,
+            more => format!("{line} Further omissions: {more} (--json lists them)."),
+        }
+    }
 }
 
 impl fmt::Display for Conclusion {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(formatter, "{}: {}", self.verdict.word(), self.summary)
+        write!(formatter, "{}: {}", self.verdict.word(), self.statement())
     }
 }
 
@@ -194,11 +234,13 @@ struct Serialised {
     summary: String,
     checked: u64,
     reasons: Vec<Reason>,
+    #[serde(default)]
+    omitted: Vec<Reason>,
 }
 
 impl From<Serialised> for Conclusion {
-    fn from(Serialised { verdict, summary, checked, reasons }: Serialised) -> Self {
-        let mut findings = Findings { checked, ..Findings::default() };
+    fn from(Serialised { verdict, summary, checked, reasons, omitted }: Serialised) -> Self {
+        let mut findings = Findings { checked, omitted, ..Findings::default() };
         *findings.reasons_for(verdict) = reasons;
         let conclusion = findings.conclude();
         if conclusion.verdict == verdict { conclusion.with_summary(summary) } else { conclusion }
@@ -223,10 +265,27 @@ mod tests {
     }
 
     #[test]
+    fn an_omission_stays_with_every_verdict() {
+        let part =
+            Findings::default().evidence(1, "Fine.").omission(IGNORED, "No row 2.").conclude();
+        assert_eq!(part.to_string(), "holds: Fine. No row 2.");
+        let whole = Conclusion::of_all([&part, &Conclusion::violated("invariant", "Wrong.")]);
+        assert_eq!(
+            whole.with_summary("One failure.").to_string(),
+            "violated: One failure. No row 2."
+        );
+        let empty = Findings::default().omission(IGNORED, "No row 2.").conclude();
+        assert_eq!(empty.to_string(), "inconclusive: There was nothing to check. No row 2.");
+        let many = Conclusion::of_all([&part; 6]);
+        assert!(many.to_string().ends_with("No row 2. Further omissions: 2 (--json lists them)."));
+        assert_eq!(many.omitted().len(), 6);
+    }
+
+    #[test]
     fn nothing_holds_without_evidence() {
         let reasons = vec![Reason { kind: EVIDENCE.to_owned(), text: "Fine.".to_owned() }];
-        let claimed =
-            Serialised { verdict: Outcome::Holds, summary: String::new(), checked: 0, reasons };
+        let (summary, omitted) = (String::new(), Vec::new());
+        let claimed = Serialised { verdict: Outcome::Holds, summary, checked: 0, reasons, omitted };
         let zero = Findings::default().evidence(0, "Fine.").conclude();
         for conclusion in [Conclusion::of_all([]), zero, claimed.into()] {
             assert_eq!(conclusion.to_string(), "inconclusive: There was nothing to check.");
