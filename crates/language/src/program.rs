@@ -3,7 +3,9 @@
 mod assumptions;
 mod classes;
 mod counting;
+mod declared;
 mod design;
+mod effects;
 mod fairness;
 mod handlers;
 mod labels;
@@ -100,6 +102,11 @@ pub struct Program {
     /// What `node_count()` is while the source is read.
     pub(crate) usual_nodes: u16,
     design: Design,
+    /// Kept if a value is more than a literal.
+    declared: Option<declared::Declared>,
+    variants: OnceLock<Box<declared::Variant>>,
+    /// The functions that `cluster(constraint=…)` can name.
+    constraints: Vec<Handler>,
     assumptions: assumptions::Assumptions,
     kinds_with_identity: OnceLock<Kinds>,
     projection: OnceLock<projection::Projection>,
@@ -180,7 +187,7 @@ impl Program {
         problems.all
     }
 
-    /// What the text declares for a search.
+    /// What the text declares for a search, with its own settings; see [`Program::design_for`].
     pub fn design(&self) -> &Design {
         &self.design
     }

@@ -8,6 +8,7 @@
 //! record belongs to the thread, because [`Value::number`] has no other place for it.
 
 mod constraints;
+mod moments;
 mod solver;
 mod term;
 
@@ -17,6 +18,7 @@ use std::cmp::Ordering;
 use crate::tree::{Callee, Expression, Operator};
 use crate::value::Value;
 pub use constraints::Constraints;
+pub use moments::{Horizon, solution_of};
 pub use solver::TooHard;
 pub use term::Term;
 

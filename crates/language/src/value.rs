@@ -72,9 +72,29 @@ impl Graph {
                 (*value, has_any) = (map(&term, number), true);
             }
         };
-        graph.roots.iter_mut().for_each(&mut replace);
-        graph.objects.iter_mut().for_each(|object| Arc::make_mut(object).each_mut(&mut replace));
+        graph.each_mut(&mut replace);
         has_any.then_some(graph)
+    }
+
+    /// True if this graph equals an earlier one, except that some numbers are greater by `shift`.
+    #[doc(hidden)]
+    pub fn is_shifted(&self, earlier: &Graph, shift: i64) -> bool {
+        let (mut numbers, mut graph) = (Vec::new(), self.clone());
+        earlier.clone().each_mut(&mut |value| numbers.push(value.clone()));
+        let mut numbers = numbers.into_iter();
+        graph.each_mut(&mut |value| {
+            if let (Some(Value::Int(before)), Value::Int(number)) = (numbers.next(), value)
+                && before.checked_add(shift) == Some(*number)
+            {
+                *number = before;
+            }
+        });
+        graph == *earlier
+    }
+
+    fn each_mut(&mut self, mut visit: &mut dyn FnMut(&mut Value)) {
+        self.roots.iter_mut().for_each(&mut visit);
+        self.objects.iter_mut().for_each(|object| Arc::make_mut(object).each_mut(&mut visit));
     }
 
     /// The number of values in it.

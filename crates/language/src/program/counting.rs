@@ -1,6 +1,7 @@
 //! Whether a property can count the copies of a message. If it cannot, a search may let one copy stand for
 //! many. The analysis knows the usual ways to ask whether a message exists; any other use counts.
 
+use super::effects::changed_in;
 use super::{Handler, Program};
 use crate::tree::{
     Block, Builtin, Callee, Comparison, Expression, Input, Place, Shape, Statement, Target,
@@ -15,15 +16,15 @@ impl Program {
     pub fn counts_messages(&self, property: &Handler) -> bool {
         let input = property.given.iter().position(|it| *it == Input::Messages);
         let body = &self.functions[usize::from(property.function)].body;
-        input.is_some_and(|input| Messages(Place::Local(input as u16)).is_counted_in(body))
+        input.is_some_and(|input| Messages(self, Place::Local(input as u16)).is_counted_in(body))
     }
 }
 
 /// The variable that holds the messages.
 #[derive(Clone, Copy)]
-struct Messages(Place);
+struct Messages<'a>(&'a Program, Place);
 
-impl Messages {
+impl Messages<'_> {
     fn is_counted_in(self, block: &Block) -> bool {
         block.iter().any(|(_, statement)| match statement {
             Statement::Return(value) => self.is_counted(value, true, 0),
@@ -51,8 +52,13 @@ impl Messages {
         let operands = |ignores| expression.operands().into_iter().any(|it| counts(it, ignores));
         match expression {
             _ if nesting == NESTING_MAX => true,
-            E::Name(name) => name.place == self.0 && !ignores_repeats,
+            E::Name(name) => name.place == self.1 && !ignores_repeats,
+            // A side effect can carry a count from one message to the next.
             E::Walrus(..) => true,
+            _ if nesting == 0 && !changed_in(expression).is_empty() => true,
+            E::Call(call) if matches!(call.callee, Callee::Function(it) if self.0.has_side_effects(it)) => {
+                true
+            }
             E::Not(_) => operands(true),
             E::Both(..) | E::Any(..) => operands(ignores_repeats),
             E::Compare(Comparison::In | Comparison::NotIn, item, items, _) => {
@@ -118,9 +124,24 @@ mod tests {
             ("others = messages or []\n  return len(others) < 2", true),
             ("n = 0\n  for m in messages: n = n + 1\n  return n < 4", true),
             ("return all(messages.count(m) < 3 for m in messages)", true),
+            (
+                "seen = []\n  return not any(seen.append(1) or len(seen) > 5 for m in messages)",
+                true,
+            ),
+            ("seen = []\n  return all(appends(seen) for m in messages)", true),
+            ("seen = []\n  return all(extends(seen) for m in messages)", true),
+            (
+                "s = [0]\n  for m in messages:\n    if not adds(s): return False\n  return True",
+                true,
+            ),
+            ("return all(is_pure(m.n) for m in messages)", false),
         ] {
+            let helpers = "def appends(seen):\n  seen.append(1)\n  return len(seen) < 5
+def extends(seen):\n  alias = seen\n  alias += [1]\n  return len(seen) < 5
+def adds(seen): return add(seen)\ndef add(seen):\n  seen[0] += 1\n  return seen[0] < 5
+def is_pure(n):\n  own = []\n  own.append(n)\n  return own != [3]";
             let source = format!(
-                "cluster(nodes=1)\ndef on_Job(sender, n): pass\ndef always_x(nodes, messages):\n  {body}"
+                "cluster(nodes=1)\n{helpers}\ndef on_Job(sender, n): pass\ndef always_x(nodes, messages):\n  {body}"
             );
             let program = Program::read(&source).unwrap();
             assert_eq!(program.counts_messages(&program.invariants[0]), counts, "{body}");

@@ -3,9 +3,9 @@
 use std::sync::Arc;
 
 use super::{Handler, Program};
-use crate::problem::{Checked, Problems, Spot, problem};
+use crate::problem::{Checked, Spot, problem};
 use crate::resolve::unknown_keyword;
-use crate::tree::{Builtin, Function, Name};
+use crate::tree::{Builtin, Name};
 use crate::value::{Graph, Heap, Object, Value};
 use stdx::worded;
 
@@ -13,7 +13,7 @@ use stdx::worded;
 const NODES_MAX: u16 = 1000;
 /// The longest name of a role, in characters.
 const ROLE_MAX: usize = 40;
-const CLUSTER: [&str; 9] = [
+const CLUSTER: [&str; 10] = [
     "nodes",
     "ordered",
     "may_crash",
@@ -23,6 +23,7 @@ const CLUSTER: [&str; 9] = [
     "timers",
     "messages_outrun_timers",
     "max_copies",
+    "constraint",
 ];
 
 /// The declarations of a design that is to be checked.
@@ -75,6 +76,8 @@ pub struct Design {
     has_fair_choices: bool,
     messages_outrun_timers: bool,
     max_copies: Option<u8>,
+    /// The value of `constraint`, and its place.
+    pub(super) constraint: Option<(Arc<str>, Spot)>,
 }
 
 impl Program {
@@ -95,36 +98,40 @@ impl Program {
             || self.goals.iter().any(|it| it.name.starts_with("always_"))
             || self.mentions.iter().any(|it| it.has_implied_field);
     }
-
-    pub(super) fn take_budget(&mut self, name: &Name, value: &Function) -> Checked<()> {
-        let Value::Int(number) = self.outside(value)?.roots[0] else {
-            return expected(name, "0, 1, 2, …");
-        };
-        self.design.budget.get_or_insert_default().push((
-            Arc::clone(&name.text),
-            number,
-            name.spot,
-        ));
-        Ok(())
-    }
-
-    pub(super) fn take_cluster(&mut self, given: &[(Name, Function)], problems: &mut Problems) {
-        if self.design.is_declared {
-            self.usual_nodes = 3;
-        }
-        // `may_crash` needs the roles.
-        let (nodes, others): (Vec<_>, Vec<_>) = given.iter().partition(|it| *it.0.text == *"nodes");
-        for (name, value) in nodes.into_iter().chain(others) {
-            let taken = self.outside(value).and_then(|value| self.design.take(name, &value));
-            if problems.note(taken).is_none() && *name.text == *"nodes" {
-                return;
-            }
-            self.usual_nodes = self.design.nodes.unwrap_or(self.usual_nodes);
-        }
-    }
 }
 
 impl Design {
+    /// The design before `cluster(…)`, `budget(…)` and `fairness(…)` are taken.
+    pub(super) fn without_declarations(&self) -> Design {
+        Design {
+            is_declared: self.is_declared,
+            field_spots: self.field_spots.clone(),
+            budget: self.budget.as_ref().map(|_| Vec::new()),
+            actions: self.actions,
+            sometimes: self.sometimes.clone(),
+            has_asserts: self.has_asserts,
+            has_choices: self.has_choices,
+            reads_clock: self.reads_clock,
+            detects_failures: self.detects_failures,
+            ghost: self.ghost.clone(),
+            ghost_fields: self.ghost_fields.clone(),
+            largest_number: self.largest_number,
+            has_fair_choices: self.has_fair_choices,
+            ..Design::default()
+        }
+    }
+
+    pub(super) fn take_budget(&mut self, name: &Name, value: &Graph) -> Checked<()> {
+        let Value::Int(number) = value.roots[0] else { return expected(name, "0, 1, 2, …") };
+        self.budget.get_or_insert_default().push((Arc::clone(&name.text), number, name.spot));
+        Ok(())
+    }
+
+    /// The name of the function that bounds the states of a search.
+    pub fn constraint(&self) -> Option<&str> {
+        self.constraint.as_ref().map(|(name, _)| &**name)
+    }
+
     /// True if a link between nodes loses only a suffix of its messages, as a TCP connection does.
     pub fn is_stream(&self) -> bool {
         self.is_stream
@@ -145,13 +152,14 @@ impl Design {
         self.max_copies
     }
 
-    fn take(&mut self, name: &Name, graph: &Graph) -> Checked<()> {
+    /// Takes a keyword of `cluster(…)`, for a cluster of so many nodes.
+    pub(super) fn take(&mut self, name: &Name, graph: &Graph, nodes: u16) -> Checked<()> {
         match (&*name.text, &graph.roots[0]) {
             ("nodes", _) if self.take_nodes(graph).is_some() => {}
             ("nodes", _) => {
                 return expected(name, &format!("1 … {NODES_MAX}, [\"db\", \"cache\", …]"));
             }
-            ("may_crash", _) => self.take_may_crash(name, graph)?,
+            ("may_crash", _) => self.take_may_crash(name, graph, nodes)?,
             ("ordered", Value::Bool(value)) => self.is_ordered = *value,
             ("symmetric", Value::Bool(value)) => self.symmetric = value.then_some(name.spot),
             ("ordered", Value::Text(word)) if **word == *"stream" => {
@@ -165,6 +173,11 @@ impl Design {
             ("messages_outrun_timers", Value::Bool(value)) => self.messages_outrun_timers = *value,
             ("max_copies", Value::Int(count @ 1..=99)) => self.max_copies = Some(*count as u8),
             ("max_copies", _) => return expected(name, "1 … 99"),
+            ("constraint", Value::Text(function)) => {
+                self.constraint = Some((Arc::clone(function), name.spot))
+            }
+            ("constraint", Value::None) => {}
+            ("constraint", _) => return expected(name, "\"function\", None"),
             ("timers", Value::Text(word)) if ["in-order", "any-order"].contains(&&**word) => {
                 self.has_ordered_timers = **word == *"in-order"
             }
@@ -201,8 +214,8 @@ impl Design {
         Some(())
     }
 
-    fn take_may_crash(&mut self, name: &Name, graph: &Graph) -> Checked<()> {
-        let nodes = 0..self.nodes.unwrap_or(NODES_MAX);
+    fn take_may_crash(&mut self, name: &Name, graph: &Graph, count: u16) -> Checked<()> {
+        let nodes = 0..self.nodes.unwrap_or(NODES_MAX).max(count);
         let means = |member: &Value, node: u16| match member {
             Value::Text(role) => self.roles.get(usize::from(node)) == Some(role),
             other => *other == Value::Int(node.into()),
@@ -233,6 +246,6 @@ fn members(graph: &Graph) -> Option<Vec<Value>> {
     fits.then(|| heap.members(number))
 }
 
-pub(super) fn expected(name: &Name, values: &str) -> Checked<()> {
+pub(super) fn expected<T>(name: &Name, values: &str) -> Checked<T> {
     problem(name.spot, worded!("“{0}” takes one of these: {1}", name.text, values))
 }

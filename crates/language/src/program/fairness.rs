@@ -2,8 +2,8 @@
 
 use super::{Design, Program};
 use crate::problem::{Checked, perhaps, problem};
-use crate::tree::{Function, Name};
-use crate::value::Value;
+use crate::tree::Name;
+use crate::value::{Graph, Value};
 use stdx::worded;
 
 /// The fairness of an action, which holds for each node separately.
@@ -27,7 +27,12 @@ impl Design {
 }
 
 impl Program {
-    pub(super) fn take_fairness(&mut self, name: &Name, value: &Function) -> Checked<()> {
+    /// The index of the action that a keyword of `fairness(…)` names, and its fairness.
+    pub(super) fn fairness_of(
+        &self,
+        name: &Name,
+        value: &dyn Fn() -> Checked<Graph>,
+    ) -> Checked<(usize, Fairness)> {
         let first = self.commands.len() - self.design.actions;
         let mut actions = self.commands[first..].iter().map(|it| &*it.name);
         let near = perhaps(name.text.trim_start_matches("action_"), actions.clone());
@@ -38,13 +43,12 @@ impl Program {
             );
             return problem(name.spot, near.after(text));
         };
-        let fairness = match &self.outside(value)?.roots[0] {
+        let fairness = match &value()?.roots[0] {
             Value::Text(word) if **word == *"none" => Fairness::None,
             Value::Text(word) if **word == *"weak" => Fairness::Weak,
             Value::Text(word) if **word == *"strong" => Fairness::Strong,
             _ => return super::design::expected(name, "\"none\", \"weak\", \"strong\""),
         };
-        self.design.fairness.push((first + index, fairness));
-        Ok(())
+        Ok((first + index, fairness))
     }
 }

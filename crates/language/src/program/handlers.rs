@@ -136,9 +136,13 @@ impl Program {
         self.commands.iter().any(Handler::reads_everyone)
     }
 
-    /// All `always_`, `eventually_` and `sometimes_` functions.
+    /// All `always_`, `eventually_` and `sometimes_` functions, and the constraints.
     pub fn properties(&self) -> impl Iterator<Item = &Handler> {
-        self.invariants.iter().chain(&self.goals).chain(&self.design.sometimes)
+        self.invariants
+            .iter()
+            .chain(&self.goals)
+            .chain(&self.design.sometimes)
+            .chain(&self.constraints)
     }
 
     /// The first release gives the running nodes to the one input of a property, whatever its name. That
@@ -160,7 +164,7 @@ impl Program {
         let detecting: Vec<bool> = self.properties().map(detects).collect();
         let properties =
             self.invariants.iter_mut().chain(&mut self.goals).chain(&mut self.design.sometimes);
-        for (property, detects_failures) in properties.zip(detecting) {
+        for (property, detects_failures) in properties.chain(&mut self.constraints).zip(detecting) {
             property.detects_failures = detects_failures;
             if is_released {
                 property.given = vec![Input::Nodes];
@@ -181,6 +185,11 @@ impl Handler {
             given: Vec::new(),
             detects_failures: false,
         })
+    }
+
+    /// A function under its whole name, if it has the inputs of a property.
+    pub(super) fn property(number: u16, function: &Function) -> Option<Self> {
+        Self::of("", number, function)?.into_property(function).ok()
     }
 
     fn into_property(mut self, function: &Function) -> Checked<Self> {

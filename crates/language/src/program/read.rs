@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::mem::take;
 use std::sync::{Arc, OnceLock};
 
+use super::declared::{Declared, NODES_UNDECLARED};
 use super::{ABSENT, Computed, Design, Mentions, NAMES_MAX, NodeField, Program, SOURCE_BYTES_MAX};
 use crate::parse::{Class, DECLARATIONS, DESIGN_DECLARATIONS, FieldDefault, Line, parse};
 use crate::problem::{Checked, Problems, Spot, problem};
@@ -51,7 +52,8 @@ pub(super) fn read(source: &str, problems: &mut Problems) -> Program {
     program.note_features();
 
     program.check_ghosts(problems);
-    program.take_cluster(&reading.cluster, problems);
+    let declared = take(&mut reading.declared);
+    program.take_cluster(&reading, &declared, problems);
     for (place, (name, _)) in reading.constants.iter().enumerate() {
         let result = program.compute(place, name).map_err(|problem| problem.or_at(name.spot));
         if let (None, Some(computed)) = (problems.note(result), &mut program.computed[place]) {
@@ -68,14 +70,9 @@ pub(super) fn read(source: &str, problems: &mut Problems) -> Program {
             !it.may_vary && it.usual.as_ref().is_some_and(|it| it.objects.is_empty())
         });
     }
-    for (name, value) in &reading.budget {
-        problems.note(program.take_budget(name, value));
-    }
-    for (name, value) in &reading.fairness {
-        if problems.unless_doubtful(&format!("action_{}", name.text)).is_ok() {
-            problems.note(program.take_fairness(name, value));
-        }
-    }
+    let mut design = program.design.clone();
+    program.declare_rest(&mut design, &declared, program.usual_nodes, &[], problems);
+    program.design = design;
     let [fields, ghost] = initialisers
         .each_ref()
         .map(|it| problems.note(program.members(it, program.usual_nodes, &[])));
@@ -84,6 +81,7 @@ pub(super) fn read(source: &str, problems: &mut Problems) -> Program {
     program.design.ghost = ghost.filter(|it| !it.roots.is_empty());
     program.initialisers = program.design.is_declared.then_some(initialisers);
     program.check_symmetry(problems);
+    program.declared = Some(declared).filter(|it| !it.is_literal());
     program
 }
 
@@ -132,8 +130,29 @@ impl Program {
             initialisers: None,
             usual_nodes: 1,
             design: Design::default(),
+            declared: None,
+            variants: OnceLock::new(),
+            constraints: Vec::new(),
             assumptions: Default::default(),
         }
+    }
+
+    fn take_cluster(&mut self, reading: &Reading, declared: &Declared, problems: &mut Problems) {
+        if !self.design.is_declared {
+            return;
+        }
+        self.usual_nodes = NODES_UNDECLARED;
+        // Until a setting is computed, its value is the list of its options. Problems are reported later.
+        for (place, (name, value)) in reading.constants[..reading.settings].iter().enumerate() {
+            if self.outside(value).is_ok_and(|it| !it.objects.is_empty()) {
+                let _ = self.compute(place, name);
+            }
+        }
+        self.take_constraints(declared);
+        let mut design = self.design.clone();
+        self.declare_cluster(&mut design, &declared.cluster, None, &[], problems);
+        self.usual_nodes = design.nodes.unwrap_or(NODES_UNDECLARED);
+        self.design = design;
     }
 
     /// Takes the names of everything, and returns the numbers of a node's fields.
@@ -233,8 +252,8 @@ impl Program {
         }
         let mut initialisers = [&mut reading.fields, &mut reading.ghost]
             .map(|all| Function::of(Expression::Tuple(all.drain(..).map(|it| it.1).collect())));
-        let declared = reading.cluster.iter_mut().chain(&mut reading.budget);
-        let declared = declared.chain(&mut reading.fairness).map(|it| &mut it.1);
+        let Declared { cluster, budget, fairness } = &mut reading.declared;
+        let declared = cluster.iter_mut().chain(budget).chain(fairness).map(|it| &mut it.1);
         let declared = declared.chain(reading.requirements.iter_mut().flatten());
         declared.chain(&mut initialisers).for_each(|function| resolve(function, &mut known));
         if let Some(rule) = known.rules.first() {
@@ -334,9 +353,7 @@ struct Reading {
     /// The first `settings` ones are settings.
     constants: Vec<(Name, Function)>,
     settings: usize,
-    cluster: Vec<(Name, Function)>,
-    budget: Vec<(Name, Function)>,
-    fairness: Vec<(Name, Function)>,
+    declared: Declared,
     requirements: Vec<[Function; 2]>,
     tolerated: Vec<(Name, Expression)>,
     aliases: Vec<(Name, Expression)>,
@@ -405,9 +422,9 @@ impl Reading {
                     "ghost" => self.ghost.push((name, value)),
                     "tolerates" => self.tolerated.push((name, value)),
                     "aliases" => self.aliases.push((name, value)),
-                    "budget" => self.budget.push((name, Function::of(value))),
-                    "fairness" => self.fairness.push((name, Function::of(value))),
-                    _ => self.cluster.push((name, Function::of(value))),
+                    "budget" => self.declared.budget.push((name, Function::of(value))),
+                    "fairness" => self.declared.fairness.push((name, Function::of(value))),
+                    _ => self.declared.cluster.push((name, Function::of(value))),
                 }
             }
         }

@@ -40,7 +40,8 @@ impl Program {
         has_ordered_links: bool,
     ) -> Result<Symmetry, Vec<Problem>> {
         let _meter = stdx::meter::Meter::start(crate::WORK_MAX);
-        let (design, mut problems) = (&self.design, Problems::default());
+        let numbers: Vec<u32> = settings.iter().map(|it| *it as u32).collect();
+        let (design, mut problems) = (self.design_for(nodes, &numbers), Problems::default());
         let spot = design.symmetric.unwrap_or_default();
         let refusal = |text: &str| Err(vec![Problem { spot, text: text.to_owned() }]);
         if design.roles.iter().any(|role| *role != design.roles[0]) {

@@ -64,7 +64,7 @@ impl Program {
 }
 
 /// The statements that the source has in a function, at any depth.
-fn statements(function: &Function) -> Vec<&Statement> {
+pub(super) fn statements(function: &Function) -> Vec<&Statement> {
     fn of(block: &Block) -> impl Iterator<Item = &Statement> {
         block.iter().map(|it| &it.1)
     }

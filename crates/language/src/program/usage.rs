@@ -20,6 +20,8 @@ pub(crate) struct Mentions {
     pub ghosts: Vec<Arc<str>>,
     /// A bit for each built-in function.
     pub builtins: u64,
+    /// A bit for each kind of message that it builds.
+    pub messages: u64,
     pub has_fair_choice: bool,
     /// The first lines of its statements.
     pub lines: Vec<u32>,

@@ -38,11 +38,15 @@ impl Scope<'_, '_> {
         {
             call.callee =
                 if program.is_message(kind) { Callee::Message(kind) } else { Callee::Record(kind) };
+            if program.is_message(kind) {
+                self.known.mentions.messages |= 1_u64.unbounded_shl(u32::from(kind) - 1);
+            }
             return self.bind(call, signature, 0);
         }
         let messages = &program.messages;
         if let Some(place) = messages.iter().position(|kind| kind.name == *name) {
             call.callee = Callee::Message(place as u16 + 1);
+            self.known.mentions.messages |= 1_u64.unbounded_shl(place as u32);
             return self.bind(call, messages[place].function.into(), 1);
         }
         if let Some(place) = self.known.functions.iter().position(|it| it.name == *name) {

@@ -19,7 +19,17 @@ impl Program {
 
     /// The value of an expression, as the one root of a graph.
     pub(crate) fn outside(&self, function: &Function) -> Checked<Graph> {
-        self.run_outside(function, self.usual_nodes, &[], |run, value| run.graph_of(value))
+        self.value_in(function, self.usual_nodes, &[])
+    }
+
+    /// The same for these nodes and settings.
+    pub(crate) fn value_in(
+        &self,
+        function: &Function,
+        nodes: u16,
+        settings: &[i64],
+    ) -> Checked<Graph> {
+        self.run_outside(function, nodes, settings, |run, value| run.graph_of(value))
     }
 
     /// The members of a tuple, a root each.

@@ -136,6 +136,9 @@ impl<O: Observer> Run<'_, O> {
         }
         if self.environment.names_options {
             self.name_options(number, place, spot);
+        } else if self.environment.traces_lines {
+            let line = spot.line;
+            self.trace.choices.push(Choice { line, value: String::new(), options: Vec::new() });
         }
         Ok(self.heap.at(number, place))
     }

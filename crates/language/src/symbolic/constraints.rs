@@ -7,8 +7,8 @@ use super::term::{Atom, Bound, Term};
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Constraints {
     /// Sorted, and none follows from the others, so that different runs arrive at equal lists.
-    terms: Vec<Term>,
-    solution: Vec<i128>,
+    pub(super) terms: Vec<Term>,
+    pub(super) solution: Vec<i128>,
 }
 
 impl Constraints {

@@ -36,6 +36,37 @@ impl Term {
         Term { multiples: vec![(atom, 1)], constant: 0 }
     }
 
+    /// The variable of this number.
+    pub fn variable(number: usize) -> Self {
+        Term::of(Atom::Variable(number))
+    }
+
+    pub(super) fn last_variable(&self) -> Option<usize> {
+        let last = |(atom, _): &(Atom, i128)| match atom {
+            Atom::Variable(variable) => Some(*variable),
+            Atom::Quotient(term, _) => term.last_variable(),
+        };
+        self.multiples.iter().filter_map(last).max()
+    }
+
+    /// The term with another in place of each variable.
+    #[must_use]
+    pub fn substituted(&self, other: &dyn Fn(usize) -> Term) -> Self {
+        self.multiples.iter().fold(Term::constant(self.constant), |sum, (atom, factor)| {
+            let value = match atom {
+                Atom::Variable(variable) => other(*variable),
+                Atom::Quotient(term, divisor) => term.substituted(other).divided(*divisor),
+            };
+            sum.plus(&value.times(*factor))
+        })
+    }
+
+    /// The term with each variable numbered by its index in an ascending list, which has them all.
+    #[must_use]
+    pub fn restricted_to(&self, variables: &[usize]) -> Self {
+        self.substituted(&|own| Term::variable(variables.partition_point(|it| *it < own)))
+    }
+
     /// The number, if the term has no variable.
     pub fn as_constant(&self) -> Option<i128> {
         self.multiples.is_empty().then_some(self.constant)

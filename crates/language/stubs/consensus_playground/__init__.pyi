@@ -48,6 +48,7 @@ def cluster(
     timers: Literal["any-order", "in-order"] = "any-order",
     messages_outrun_timers: bool = False,
     max_copies: int = ...,
+    constraint: str | None = None,
 ) -> None:
     """Declares the number or the roles of the nodes, and the assumptions about links, crashes and timers."""
 
