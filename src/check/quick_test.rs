@@ -52,8 +52,8 @@ impl QuickTest {
     fn new(conclusion: Conclusion, method: String, caveats: Vec<Caveat>) -> Self {
         let conclusion =
             if conclusion.holds() { conclusion.with_summary(method) } else { conclusion };
-        let notes = caveats.into_iter().filter(|it| !it.inconclusive).map(|it| it.text).collect();
-        QuickTest { conclusion, notes }
+        let notes = caveats.into_iter().filter(|it| !it.inconclusive && !it.is_omission());
+        QuickTest { conclusion, notes: notes.map(|it| it.text).collect() }
     }
 }
 
@@ -88,14 +88,11 @@ fn search_design(scenario: &Scenario, deadline: Deadline<'_>) -> Tested {
     let is_cut = search.advance(0) != Progress::Exhausted;
     let cut =
         is_cut.then(|| (LIMIT, format!("Nothing failed in {states}; `explore` searches on.")));
-    let method = format!(
+    let facts = SearchFacts::of(&*search).cut_short(cut);
+    let method = facts.with_completeness(&format!(
         "A complete search of {states} within the budget found no violation; `explore` prints the report."
-    );
-    Ok(QuickTest::new(
-        SearchFacts::of(&*search).cut_short(cut).conclusion(),
-        method,
-        search.caveats(),
-    ))
+    ));
+    Ok(QuickTest::new(facts.conclusion(), method, search.caveats()))
 }
 
 fn sweep_seeds(scenario: &Scenario, keeps_cluster: bool, deadline: Deadline<'_>) -> Tested {
@@ -145,7 +142,7 @@ fn run_without_faults(scenario: &Scenario, deadline: Deadline<'_>) -> Tested {
     let method =
         format!("The {what} were checked in {how}; `explore` tries every run within a budget.");
     let mut findings = Findings::default();
-    Caveat::record_gaps(&caveats, &mut findings);
+    Caveat::record_all(&caveats, &mut findings);
     let states = end.step() + 1;
     Ok(QuickTest::new(findings.evidence(states, &method).conclude(), method, caveats))
 }

@@ -2,14 +2,14 @@
 
 use std::cell::OnceCell;
 
-use stdx::conclusion::{Conclusion, Findings, NOTHING_CHECKED};
+use stdx::conclusion::{Conclusion, Findings, LIMIT, NOTHING_CHECKED};
 use stdx::wording::counted;
 
 use crate::scenario::link::Recorded;
 use crate::scenario::run::StepError;
 use crate::scenario::transcript::{self, Cause, Report};
 use crate::scenario::{Expectation, Scenario};
-use crate::timeline::{BranchId, OpenError, Timeline};
+use crate::timeline::{OpenError, Timeline};
 use crate::why::ShownViolation;
 use crate::world::{Coverage, Refusal};
 
@@ -24,14 +24,15 @@ pub struct Replay<'a> {
     report: Report,
     /// The cause of each of the report's failures.
     causes: Vec<Cause>,
+    coverage: Coverage,
     timeline: OnceCell<Result<Timeline, OpenError>>,
 }
 
 impl<'a> Replay<'a> {
     /// Runs a scenario, and compares the run with the record of its link.
     pub fn of(scenario: &'a Scenario, recorded: Option<&Recorded>) -> Self {
-        let (report, causes) = transcript::report_with_causes(scenario);
-        let mut replay = Replay { scenario, report, causes, timeline: OnceCell::new() };
+        let (report, causes, coverage) = transcript::report_with_causes(scenario);
+        let mut replay = Replay { scenario, report, causes, coverage, timeline: OnceCell::new() };
         // A run that ended early would take as long again, and differ anyway.
         if let Some(recorded) = recorded
             && !replay.causes.iter().any(|cause| matches!(cause, Cause::Impossible(..)))
@@ -81,6 +82,18 @@ impl<'a> Replay<'a> {
 
     /// The verdict on the expectations, the invariants, the protocol's consistency model, and liveness.
     pub fn conclusion(&self) -> Conclusion {
+        let (conclusion, limits) = (self.ignoring_limits(), self.coverage.reached_limits());
+        if !conclusion.holds() {
+            return conclusion.omitting(LIMIT, limits);
+        }
+        let mut findings = Findings::default();
+        for limit in limits {
+            findings.gap(LIMIT, limit);
+        }
+        findings.include(&conclusion).conclude()
+    }
+
+    fn ignoring_limits(&self) -> Conclusion {
         let failures: Vec<Conclusion> = self.failures().map(|(_, failure)| failure).collect();
         let whole = Conclusion::of_all(&failures);
         if let Some(first) = failures.iter().find(|it| it.outcome() == whole.outcome()) {
@@ -90,7 +103,6 @@ impl<'a> Replay<'a> {
             Ok(timeline) => timeline,
             Err(error) => return Conclusion::inconclusive(RUN_LIMIT, error.to_string()),
         };
-        let end = timeline.world_at(BranchId(0), timeline.length(BranchId(0)));
         let Report { expectations, actions, .. } = self.report;
         if let Some(violation) = ShownViolation::of(timeline) {
             let ShownViolation { property, reason, is_expected } = &violation;
@@ -104,7 +116,7 @@ impl<'a> Replay<'a> {
         let invariants = format!("violated no invariant in {}.", counted(actions, "action"));
         let is_trivial =
             |it: &Expectation| matches!(it, Expectation::AllHold | Expectation::Invariant(..));
-        if end.coverage().is_idle() && timeline.expected().all(|(_, it)| is_trivial(it)) {
+        if self.coverage.is_idle() && timeline.expected().all(|(_, it)| is_trivial(it)) {
             return Conclusion::inconclusive(NOTHING_CHECKED, Coverage::IDLE);
         }
         let text = match expectations {
@@ -120,7 +132,8 @@ impl<'a> Replay<'a> {
         match conclusion.reasons()[0].kind == REPRODUCED {
             true => Findings::default()
                 .evidence(1, "The run shows what its scenario expects.")
-                .conclude(),
+                .conclude()
+                .omitting(LIMIT, self.coverage.reached_limits()),
             false => conclusion,
         }
     }

@@ -81,7 +81,6 @@ impl ClusterOptions {
         }
         let (sheet, original) = (run.scenario.sheet(), run.scenario.clone());
         let config = &mut run.scenario.config;
-        config.nodes = self.nodes.unwrap_or(config.nodes);
         for name in &self.without {
             config.rules.remove(rule(sheet, name)?);
         }
@@ -91,9 +90,10 @@ impl ClusterOptions {
                 || suggest::unknown("setting", name, sheet.settings.iter().map(|it| it.id));
             let index = usize::from(sheet.setting(name).ok_or_else(unknown)?);
             let parsed = sheet.settings[index].parse(value);
-            config.settings[index] =
-                parsed.map_err(|expected| format!("--set {name}: expected {expected}"))?;
+            let value = parsed.map_err(|expected| format!("--set {name}: expected {expected}"))?;
+            config.change_setting(index, value);
         }
+        config.nodes = self.nodes.unwrap_or(config.nodes);
         validate(&run.scenario)?;
         run.blocks = run.blocks.carried_over(&original, &run.scenario);
         // The record is that of another cluster.

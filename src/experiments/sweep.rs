@@ -106,7 +106,7 @@ pub fn conclusion<'a>(
         // The words before the colon name the property.
         seeds.push((seed, why.split(':').next().unwrap_or(why)));
     }
-    Caveat::record_gaps(caveats, &mut findings);
+    Caveat::record_all(caveats, &mut findings);
     let text = format!(
         "No property was violated in random runs of {} in all.",
         counted(actions, "action")
@@ -252,6 +252,9 @@ fn run_seed(sweep: &mut Sweep<'_>, seed: u64) -> Result<SweepRun, String> {
                 sweep.limit.get_or_insert(format!("A limit ended a run of seed {seed}: {bound}."));
                 failure.filter(|why| !why.starts_with(NO_PROGRESS))
             }
+            _ if end.coverage().cutoffs.has_limit() => {
+                failure.filter(|why| !why.starts_with(NO_PROGRESS))
+            }
             _ => failure,
         };
         sweep.coverage.add(timeline.world().coverage());
@@ -356,6 +359,9 @@ fn setting_out(sweep: &Sweep<'_>, chaos: &mut Chaos) -> Scenario {
             config.settings[place] = chaos.below(words.len() as u64) as u32;
         }
     }
+    if sweep.keeps_settings {
+        config.settings.clone_from(&sweep.scenario.config.settings);
+    }
     design::restrict(config);
     if sweep.scenario.config.has_sites() {
         sites::keep_deployment(config, &sweep.scenario.config);
@@ -366,7 +372,7 @@ fn setting_out(sweep: &Sweep<'_>, chaos: &mut Chaos) -> Scenario {
     let is_refused = || {
         entry.refuses(config.nodes, &config.settings).is_some() || config.source_refusal().is_some()
     };
-    if sweep.keeps_settings || sweep.keeps_nodes && is_refused() {
+    if sweep.keeps_nodes && is_refused() {
         config.settings.clone_from(&sweep.scenario.config.settings);
     }
     // The nearest size that the source code accepts.

@@ -41,6 +41,8 @@ pub use request::{
     SearchOptions, UNREPAIRED, WAIT_MS, goal_of, hunt, hunts, options,
 };
 pub(crate) use request::{LIVENESS, leads, surprise_of};
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) use result::dead_end_run;
 pub use result::{
     After, Caption, Exploration, ExplorationView, FoundRun, PRUNED, Story, add_second_client,
     after, minimise, open, run_caveats, run_of, search_caveats, searchable, tell, tell_with,

@@ -134,6 +134,11 @@ impl Budget {
         self
     }
 
+    /// The budget with only the kinds that a test accepts.
+    pub(crate) fn retained(self, is_kept: impl Fn(Surprise) -> bool) -> Self {
+        Surprise::all().filter(|kind| !is_kept(*kind)).fold(self, |rest, kind| rest.with(kind, 0))
+    }
+
     /// The budget of these numbers, in the order of [`Budget::words`]; missing ones are zero.
     pub fn of_numbers(numbers: &[u8]) -> Self {
         let mut budget = Budget::default();

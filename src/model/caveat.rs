@@ -1,7 +1,7 @@
 //! What a checker says beside its verdict: what it did not check, and what the verdict assumes.
 
 use serde::Serialize;
-use stdx::conclusion::Findings;
+use stdx::conclusion::{BOUND, Findings};
 
 use crate::model::text;
 
@@ -20,11 +20,20 @@ pub struct Caveat {
 }
 
 impl Caveat {
-    /// Records the inconclusive caveats as gaps.
-    pub(crate) fn record_gaps(caveats: &[Caveat], findings: &mut Findings) {
-        for caveat in caveats.iter().filter(|caveat| caveat.inconclusive) {
-            findings.gap(caveat.kind, &caveat.text);
+    /// Records the inconclusive caveats as gaps, and the bounds that cut off runs as omissions.
+    pub(crate) fn record_all(caveats: &[Caveat], findings: &mut Findings) {
+        for caveat in caveats {
+            if caveat.inconclusive {
+                findings.gap(caveat.kind, &caveat.text);
+            } else if caveat.is_omission() {
+                findings.omission(BOUND, &caveat.text);
+            }
         }
+    }
+
+    /// True if the line of the verdict states this note.
+    pub(crate) fn is_omission(&self) -> bool {
+        self.kind == BOUND
     }
 
     /// A limit within which the verdict stands.

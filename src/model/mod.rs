@@ -5,6 +5,7 @@ pub mod budget;
 pub mod card;
 pub mod caveat;
 pub mod command;
+pub(crate) mod cutoff;
 pub mod figure;
 pub mod history;
 pub mod ids;

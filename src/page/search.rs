@@ -310,7 +310,9 @@ impl SearchForm {
                 Ladder::new(budget).up_to_target().into_iter().map(|level| (level, None)).collect()
             }
         };
+        let whole = budget;
         let level = |(budget, seed): &(Budget, Option<u32>)| {
+            let widen = if *budget == whole && !is_known { "\nwiden" } else { "" };
             let seed_line = seed.map_or(String::new(), |seed| format!("seed {seed}\n"));
             // An offer would bring its budget to a level that has none of its kind.
             let is_kept = |line: &&str| {
@@ -323,7 +325,7 @@ impl SearchForm {
             BudgetLevel {
                 budget: by_kind(*budget),
                 seed: *seed,
-                request: format!("{lines}\n{seed_line}budget {budget}"),
+                request: format!("{lines}\n{seed_line}budget {budget}{widen}"),
                 covers: covered.map(|(index, _)| index).collect(),
             }
         };

@@ -55,7 +55,7 @@ const CONCLUSION: &str = r#"export type Conclusion = {
   summary: string;
   checked: number;
   reasons: { kind: string; text: string }[];
-  omitted: { kind: string; text: string }[];
+  omitted?: { kind: string; text: string }[];
 };"#;
 
 /// The key of the last panic's message in a place outside the module's memory, which is lost.

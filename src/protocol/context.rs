@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use super::draws::Draws;
 use super::{Answer, Execution, Opaque, Protocol, Reply, Request, choice, source_code};
+use crate::model::cutoff::{Cutoff, Cutoffs};
 use crate::model::ids::{ClientId, NodeId, RuleId, RuleSet, TimerId};
 use crate::model::operation::Text;
 use stdx::Phrase;
@@ -21,6 +22,7 @@ pub(crate) struct Effects {
     pub(crate) applied: RuleSet,
     pub(crate) missed: RuleSet,
     pub(crate) witnessed: u16,
+    pub(crate) cutoffs: Cutoffs,
     pub(crate) refused: Option<Phrase>,
     pub(crate) outcomes_used: usize,
     pub(crate) peers: Vec<source_code::Peer>,
@@ -150,6 +152,14 @@ impl<'a, P: Protocol> Context<'a, P> {
     /// Records that this node has won an election. A built-in protocol with a timer `election` must call it.
     pub(crate) fn witness_election(&mut self) {
         self.witness(u16::MAX);
+    }
+
+    /// Records a limit of the simulator if it is reached, and returns whether it is.
+    pub(crate) fn reaches(&mut self, limit: Cutoff, is_reached: bool) -> bool {
+        if is_reached {
+            self.effects.cutoffs.insert(limit);
+        }
+        is_reached
     }
 
     /// A setting's value.

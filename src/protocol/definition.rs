@@ -5,7 +5,6 @@ use std::sync::Arc;
 
 use serde::Serialize;
 
-use crate::model::budget::Budget;
 use crate::model::operation::Text;
 use crate::protocol::Opaque;
 use crate::protocol::Sheet;
@@ -47,15 +46,12 @@ pub(crate) struct Declarations {
     pub module: Option<Arc<dyn NodeModule>>,
     /// Only in the copy of a world in which a step is traced.
     pub debugger: Option<Arc<dyn Debugger>>,
-    /// The value of `budget(…)`.
-    pub budget: Option<Budget>,
     /// True if a property has the input `messages`.
     pub reads_messages: bool,
     /// True if a property has the input `before`.
     pub reads_before: bool,
     /// True if it calls `now`.
     pub reads_clock: bool,
-    pub has_streams: bool,
     /// True if it calls `is_up`.
     pub detects_failures: bool,
     /// True if an action has the input `everyone`.
@@ -125,7 +121,7 @@ impl Definition {
         self.sheet
     }
 
-    /// The declarations of the source code; `None` for a protocol in Rust.
+    /// The declarations of the source code with its own settings; `None` for a protocol in Rust.
     pub fn design(&self) -> Option<&language::Design> {
         Some(self.declarations.code.as_ref()?.program().design())
     }

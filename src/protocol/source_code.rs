@@ -104,6 +104,15 @@ pub(crate) trait SourceCode: Send + Sync {
     fn present_name<'a>(&'a self, name: &'a str) -> &'a str;
     /// See [`Program::refusal`].
     fn refusal(&self, nodes: u16, settings: &[u32]) -> Option<String>;
+
+    /// The value of `budget(…)` for these nodes and settings.
+    fn budget(&self, nodes: u16, settings: &[u32]) -> Option<crate::model::budget::Budget>;
+
+    /// The first declaration that is invalid for these nodes and settings.
+    fn invalid_declaration(&self, nodes: u16, settings: &[u32]) -> Option<super::Fault>;
+
+    /// True if a node, a message or the ghost variables are as earlier, but for numbers greater by `shift`.
+    fn is_shifted(&self, later: &Opaque, earlier: &Opaque, shift: i64) -> bool;
     /// See [`Program::symmetry`]. The error is a line that tells nodes apart.
     fn renamer(
         &self,

@@ -94,6 +94,7 @@ fn parse_of(
         }
     };
     let sheet = scenario.sheet();
+    declare_by_settings(text, &mut scenario);
     super::sites::read(text, &mut scenario)?;
     let sites = scenario.config.sites();
     let mut places = HeaderPlaces::default();
@@ -141,6 +142,20 @@ fn parse_of(
     }
     finish(&scenario, places)?;
     Ok((scenario, step_lines))
+}
+
+/// Gives a design the cluster that it declares for the scenario's settings, which other lines then override.
+/// The header reports wrong `set` lines.
+fn declare_by_settings(text: &str, scenario: &mut Scenario) {
+    let (sheet, is_design) = (scenario.sheet(), scenario.config.is_design());
+    for mut line in super::sites::lines_of(text, "set").take_while(|_| is_design) {
+        if let Some(index) = line.word("").ok().and_then(|name| sheet.setting(name))
+            && let Some(Ok(value)) =
+                line.peek().map(|it| sheet.settings[usize::from(index)].parse(it))
+        {
+            scenario.config.change_setting(index.into(), value);
+        }
+    }
 }
 
 /// Checks that a scenario can have the steps of this line, with which it has `count`.

@@ -30,6 +30,7 @@ pub fn print(scenario: &Scenario) -> String {
 
 fn header(scenario: &Scenario, sheet: &Sheet, sites: &Sites) -> Vec<String> {
     let (config, mut default) = (&scenario.config, scenario.defaults());
+    default.nodes = config.design().and_then(|design| design.nodes).unwrap_or(default.nodes);
     super::sites::count_members(sites, &mut default);
     let mut lines = vec![format!("protocol {}", sheet.id)];
     if let Some(module) = config.module().and(config.definition.as_ref()) {

@@ -36,7 +36,7 @@ pub(super) fn read(text: &str, scenario: &mut Scenario) -> Parsed<()> {
 }
 
 /// The lines with this keyword, read up to the word after it.
-fn lines_of<'a>(text: &'a str, keyword: &'a str) -> impl Iterator<Item = Line<'a>> {
+pub(super) fn lines_of<'a>(text: &'a str, keyword: &'a str) -> impl Iterator<Item = Line<'a>> {
     let mut blocks = BlockScanner::default();
     (1..).zip(text.lines()).filter_map(move |(number, text)| {
         let mut line = Line::new(number, text);

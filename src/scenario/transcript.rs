@@ -11,6 +11,7 @@ use super::{Language, Scenario, Step, expect, text};
 use crate::model::action::{Action, ActionKind};
 use crate::model::command::Command;
 use crate::model::ids::{Endpoint, MessageId, NodeId};
+use crate::world::Coverage;
 use crate::world::Refusal;
 use crate::world::World;
 use crate::world::bounds::ACTION_WORK_MAX;
@@ -232,7 +233,7 @@ pub fn report(scenario: &Scenario) -> Report {
 /// As [`report`]. If a step is impossible, also its place among the steps and that of its failure among the
 /// failures, both from zero.
 pub fn report_with_end(scenario: &Scenario) -> (Report, Option<(usize, usize)>) {
-    let (report, causes) = report_with_causes(scenario);
+    let (report, causes, _) = report_with_causes(scenario);
     let end = causes.iter().enumerate().find_map(|(index, cause)| match cause {
         Cause::Impossible(step, _) => Some((*step, index)),
         _ => None,
@@ -255,14 +256,14 @@ pub(crate) enum Cause {
 }
 
 /// As [`report`], with the cause of each failure.
-pub(crate) fn report_with_causes(scenario: &Scenario) -> (Report, Vec<Cause>) {
+pub(crate) fn report_with_causes(scenario: &Scenario) -> (Report, Vec<Cause>, Coverage) {
     let (mut report, mut causes) = (Report::default(), Vec::new());
     let entry = scenario.entry();
     let sim = match entry.world(scenario.config.clone()) {
         Ok(sim) => sim,
         Err(error) => {
             report.failures.push(error.to_string());
-            return (report, vec![Cause::Replay]);
+            return (report, vec![Cause::Replay], Coverage::default());
         }
     };
     let sheet = scenario.sheet();
@@ -318,7 +319,7 @@ pub(crate) fn report_with_causes(scenario: &Scenario) -> (Report, Vec<Cause>) {
         sim.fingerprint()
     ));
     report.lines = escaped(lines);
-    (report, causes)
+    (report, causes, sim.coverage())
 }
 
 /// The transcript of some steps of a scenario, such as those that a search has added. It has all changed

@@ -101,9 +101,9 @@ pub struct Timeline {
     digest: Option<Digest>,
     /// The rest of the step at which the opening was interrupted.
     unfolding: Option<Unfolding>,
-    /// The number of actions up to the scenario's `loop`, that one included, and the cluster's fingerprint
-    /// there. `None` if the run does not end in that state.
-    loop_start: Option<(u64, u64)>,
+    /// The number of actions up to the scenario's `loop`, that one included. `None` if the run does not
+    /// end in the state that it has there.
+    loop_start: Option<u64>,
     /// True while a manual run continues by itself at its end.
     is_continuing: bool,
     /// For each branch, the number of actions that `new_user_words` has read.
@@ -492,7 +492,7 @@ impl Timeline {
     pub(crate) fn loop_of(&self, branch: BranchId) -> Option<(u64, u64)> {
         let end = self.own_length();
         let start = self.loop_start.filter(|_| branch == BranchId(0) && self.length(branch) == end);
-        Some((start?.0, end))
+        Some((start?, end))
     }
 
     fn present_statuses(&self) -> Vec<Status> {

@@ -149,13 +149,14 @@ impl Timeline {
             }
             self.ranges.push((self.own_length(), self.cursor.index));
             if matches!(&step, Step::Act(kind) if Command::of(kind) == Some(Command::Loop)) {
-                self.loop_start = Some((self.cursor.index, self.world.cluster_fingerprint()));
+                self.loop_start = Some(self.cursor.index);
             }
             if let Step::Expect(expectation) = step {
                 self.expectations.add(number, self.cursor.index, expectation);
             }
         }
-        self.loop_start.take_if(|(_, state)| *state != self.world.cluster_fingerprint());
+        let repeats = |start: &u64| self.world.repeats(&self.world_at(BranchId(0), *start));
+        self.loop_start = self.loop_start.filter(repeats);
         if let Some(digest) = &mut self.digest {
             digest.last = Some((self.cursor.index, (digest.fingerprint)(&self.world)));
         }

@@ -12,6 +12,7 @@ use super::refusal::{changes_something, within};
 use super::{Refusal, World};
 use crate::model::action::{Action, ActionKind};
 use crate::model::command::Command;
+use crate::model::cutoff::Cutoff;
 use crate::model::history::Completion;
 use crate::model::ids::{ClientId, Endpoint, MessageId, NodeId, NodeSet, TimerId};
 use crate::model::operation::Operation;
@@ -428,6 +429,9 @@ impl World {
             operation: operation.clone(),
         };
         let operation_id = self.history.call(id, client.session, operation, self.now_ms, self.step);
+        if self.history.records().len() >= OPERATIONS_MAX {
+            self.coverage.cutoffs.insert(Cutoff::Operations);
+        }
         client.open = Some(OpenOperation {
             id: operation_id,
             request,

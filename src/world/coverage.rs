@@ -4,12 +4,15 @@ use std::hash::Hasher;
 
 use serde::{Deserialize, Serialize};
 
+use super::bounds::{MESSAGES_MAX, OPERATIONS_MAX, RECEIVER_MESSAGES_MAX};
 use super::{Config, World};
 use crate::model::caveat::Caveat;
 use crate::model::command::Command;
+use crate::model::cutoff::{Cutoff, Cutoffs};
 use crate::model::ids::{NodeId, RuleSet};
 use crate::protocol::Sheet;
 use crate::protocol::machine::Input;
+use stdx::conclusion::LIMIT;
 use stdx::stable_hash::StableHasher;
 use stdx::worded;
 
@@ -25,6 +28,8 @@ pub struct Coverage {
     missed: u64,
     /// The invariants for which a module has reported facts; all, once a built-in protocol has a leader.
     pub(super) witnessed: u16,
+    /// The limits of the simulator that were reached.
+    pub(crate) cutoffs: Cutoffs,
 }
 
 /// Commands beyond the last bit share it.
@@ -49,6 +54,9 @@ impl World {
         let idle = self.coverage.is_idle().then(|| Coverage::IDLE.to_owned());
         if let Some(doubt) = self.config.single_run_doubt().or(idle) {
             findings.gap(NOTHING_CHECKED, doubt);
+        }
+        for limit in self.coverage.reached_limits() {
+            findings.gap(LIMIT, limit);
         }
         findings.evidence(self.step, "No invariant is violated so far.").conclude()
     }
@@ -110,6 +118,33 @@ impl Coverage {
         self.operations |= other.operations;
         self.missed |= other.missed;
         self.witnessed |= other.witnessed;
+        self.cutoffs.add(other.cutoffs);
+    }
+
+    /// A sentence for each limit of the simulator that was reached. No option lifts these limits.
+    pub(crate) fn reached_limits(&self) -> Vec<String> {
+        let mut limits = Vec::new();
+        if self.cutoffs.contains(Cutoff::Network) {
+            limits.push(worded!(
+                "The simulator lost messages at its limit of {0} in flight, or {1} to one receiver. Send \
+                 fewer, or deliver them sooner.",
+                MESSAGES_MAX,
+                RECEIVER_MESSAGES_MAX
+            ));
+        }
+        if self.cutoffs.contains(Cutoff::Operations) {
+            limits.push(worded!(
+                "The clients stopped at the simulator's limit of {0} operations. Shorten the run, or slow \
+                 the workload down.",
+                OPERATIONS_MAX
+            ));
+        }
+        if self.cutoffs.contains(Cutoff::Log) {
+            let text =
+                "A log reached the simulator's limit, and took no more requests. Shorten the run.";
+            limits.push(text.to_owned());
+        }
+        limits
     }
 
     /// True if a node has received a message or a request.
@@ -190,6 +225,7 @@ impl Coverage {
     /// What runs with this coverage say nothing about. `off` are the rules that were switched off in them.
     pub fn caveats(&self, sheet: &Sheet, config: &Config, off: RuleSet) -> Vec<Caveat> {
         let mut caveats = config.source_caveats();
+        caveats.extend(self.reached_limits().into_iter().map(|text| Caveat::gap(LIMIT, text)));
         caveats.extend(self.fact_caveat(sheet, config));
         // In the user's code, this is the sign that no election or replication has begun.
         let is_local =
@@ -291,6 +327,17 @@ impl Config {
                 declared.misnamed.join(", ")
             );
             caveats.push(Caveat::gap("misnamed", text));
+        }
+        if let Some(fault) =
+            self.code().and_then(|code| code.invalid_declaration(self.nodes, &self.settings))
+        {
+            let text = worded!(
+                "With these nodes and settings, the declaration in line {0} is invalid, so the source's own \
+                 settings decided the cluster and the budget: {1}.",
+                fault.line,
+                fault.message
+            );
+            caveats.push(Caveat::gap("declarations", text));
         }
         for (line, kind) in &declared.unsent {
             let text = worded!(

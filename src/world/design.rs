@@ -6,6 +6,7 @@ use language::{Design, Fairness, Handler};
 
 use super::{Config, Refusal, Status, World};
 use crate::model::action::ActionKind;
+use crate::model::budget::Budget;
 use crate::model::command::{Command, OUTCOMES_MAX};
 use crate::model::ids::NodeId;
 use crate::model::schedule::Schedule;
@@ -30,7 +31,31 @@ impl Config {
 
     /// The declarations of the source code, if that defines the protocol.
     pub fn design(&self) -> Option<&Design> {
-        Some(self.code()?.program().design())
+        Some(self.code()?.program().design_for(self.nodes, &self.settings))
+    }
+
+    /// The value of `budget(…)` in the source code.
+    pub(crate) fn declared_budget(&self) -> Option<Budget> {
+        self.code()?.budget(self.nodes, &self.settings)
+    }
+
+    /// The function of `cluster(constraint=…)`.
+    pub(crate) fn constraint(&self) -> Option<&Handler> {
+        self.code()?.program().constraint(self.design()?)
+    }
+
+    /// Changes a setting. The number of nodes and the order of links follow, where they were as declared.
+    pub(crate) fn change_setting(&mut self, index: usize, value: u32) {
+        let declared = |config: &Config| config.design().map(|it| (it.nodes, it.is_ordered));
+        let former = declared(self);
+        self.settings[index] = value;
+        let Some(((nodes, is_ordered), new)) = former.zip(declared(self)) else { return };
+        if nodes == Some(self.nodes) && !self.has_sites() {
+            self.nodes = new.0.unwrap_or(self.nodes);
+        }
+        if is_ordered == self.network.ordered {
+            self.network.ordered = new.1;
+        }
     }
 
     /// True if source code uses anything that only a design has.
@@ -109,6 +134,12 @@ impl World {
 
     pub(crate) fn record(&self) -> Option<&Record> {
         self.record.as_deref()
+    }
+
+    /// The index of a message's kind, unless it is a request or a reply.
+    pub(crate) fn protocol_kind(&self, message: &super::Envelope) -> Option<u8> {
+        let super::Payload::Protocol(content) = &message.payload else { return None };
+        Some(self.machine.message_kind(content))
     }
 
     /// The ghost variables of source code.

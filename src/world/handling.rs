@@ -12,6 +12,7 @@ use super::network::{Envelope, Payload};
 use super::node::{ArmedTimer, Status};
 use super::ruled::kept;
 use super::{Violation, World};
+use crate::model::cutoff::Cutoff;
 use crate::model::ids::{ClientId, Endpoint, MessageId, NodeId};
 use crate::protocol::Opaque;
 use crate::protocol::choice::Oracle;
@@ -129,6 +130,7 @@ impl World {
         self.last.missed.0 |= effects.missed.0;
         self.coverage.miss(effects.missed);
         self.coverage.witnessed |= effects.witnessed;
+        self.coverage.cutoffs.add(effects.cutoffs);
         effects.applied = Default::default();
         effects.missed = Default::default();
         self.last.refusal = effects.refused.take();
@@ -264,8 +266,9 @@ impl World {
 
     pub(super) fn put_under_way(&mut self, mut envelope: Envelope) {
         self.enter_stream(&mut envelope);
-        if let Some(id) = self.network.insert(envelope) {
-            self.last.sent.push(id);
+        match self.network.insert(envelope) {
+            Some(id) => self.last.sent.push(id),
+            None => self.coverage.cutoffs.insert(Cutoff::Network),
         }
     }
 

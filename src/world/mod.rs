@@ -26,6 +26,7 @@ mod node_step;
 mod observed;
 mod refusal;
 pub mod repair;
+mod repetition;
 mod ruled;
 mod schedule;
 mod shared_actions;

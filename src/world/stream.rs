@@ -52,7 +52,7 @@ impl Envelope {
 
 impl Config {
     pub(crate) fn has_streams(&self) -> bool {
-        self.declares(|it| it.has_streams)
+        self.design().is_some_and(|design| design.is_stream())
     }
 
     /// The link of a message, if that is a stream.

@@ -27,7 +27,9 @@ fn concluded(status: i32, line: &str, input: &str) -> String {
     let output = |options: &str| ends(status, &words(&format!("{line}{options}")), Some(input));
     let conclusion = json(&output(" --json --quiet"))["conclusion"].take();
     let text = |value: &Value| value.as_str().unwrap().to_owned();
-    let last_line = format!("{}: {}\n", text(&conclusion["verdict"]), text(&conclusion["summary"]));
+    let omitted = conclusion["omitted"].as_array().unwrap().iter().map(|it| text(&it["text"]));
+    let sentences = Vec::from_iter([text(&conclusion["summary"])].into_iter().chain(omitted));
+    let last_line = format!("{}: {}\n", text(&conclusion["verdict"]), sentences.join(" "));
     assert_eq!(output(" --quiet"), last_line, "{line}");
     assert!(output("").ends_with(&last_line), "{line}");
     if !line.starts_with("check") && !line.starts_with("trace") {

@@ -320,7 +320,7 @@ fn a_property_that_returns_a_collection_or_nothing_is_told_so() {
         let found = source(1, "explore", &format!("{start}{body}\n"), "");
         assert!(why(&found).contains(words) && found["length"] == length, "{found}");
     }
-    source(0, "explore", &format!("{start}return [a for a in nodes if a.n < 9]\n"), "");
+    source(0, "explore", &format!("{start}return [a for a in nodes if a.n < 99]\n"), "");
 }
 
 #[test]

@@ -177,7 +177,7 @@ fn what_is_broken_where_a_search_begins_is_told_and_not_found_again() {
     let text = run["scenario"].as_str();
     let on = ["explore", "-", "--budget", "timers=0"];
     let output = ends(3, &on, text);
-    let line = "\ninconclusive: Already violated at the start, so ignored: election-safety.\n";
+    let line = "\ninconclusive: Already violated at the start, so ignored: election-safety. ";
     assert!(output.contains(line), "{output}");
     let value = json(&ends(3, &[&on[..], &["--json"]].concat(), text));
     assert_eq!(value["alreadyViolated"], object!(["election-safety"]));

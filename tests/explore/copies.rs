@@ -55,7 +55,7 @@ fn a_polling_ring_is_decided_if_messages_outrun_timers() {
     assert_eq!(search(&ring.replace("not rule", "rule"), "states 5000").verdict(), "violated");
     let undeclared = search(&ring.replace("timers=True", "timers=False"), "states 5000");
     assert_eq!(undeclared.verdict(), "undecided");
-    assert!(undeclared.caveat("delay").text.contains("messages_outrun_timers=True"));
+    assert!(undeclared.conclusion.summary().contains("messages_outrun_timers=True"));
 }
 
 #[test]

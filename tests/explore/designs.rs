@@ -1,16 +1,21 @@
 //! The meaning of each declaration of a design, shown by a pair of sources that differ in it alone.
 
 use consensus_playground::experiments::sweep::sweep_seed_of;
-use consensus_playground::explore::{self, Progress, SearchReport};
+use consensus_playground::explore::{self, Progress, SearchFacts, SearchReport};
 use consensus_playground::model::caveat::Caveat;
 use consensus_playground::scenario::{text, transcript};
 use consensus_playground::timeline::{BranchId, Timeline};
+use consensus_playground::why::violated_property;
+use stdx::conclusion::Conclusion;
 
 pub struct Searched {
     pub states: u64,
     pub report: SearchReport,
     pub caveats: Vec<Caveat>,
     pub lines: Vec<String>,
+    pub conclusion: Conclusion,
+    /// The steps of the run to a dead end.
+    pub dead_end: Option<Vec<String>>,
 }
 
 impl Searched {
@@ -30,7 +35,13 @@ impl Searched {
 
 /// Searches, and checks that a counterexample replays from its text, and that its loop is one.
 pub fn search(source: &str, request: &str) -> Searched {
-    let scenario = text::parse(&format!("protocol written\nprogram\n{source}")).expect(source);
+    search_with("", source, request)
+}
+
+/// The same with these lines in the scenario's header.
+pub fn search_with(header: &str, source: &str, request: &str) -> Searched {
+    let scenario =
+        text::parse(&format!("protocol written\n{header}\nprogram\n{source}")).expect(source);
     let mut search = explore::open(&scenario, request).unwrap();
     while search.advance(1000) == Progress::Running {}
     let mut lines = Vec::new();
@@ -48,7 +59,14 @@ pub fn search(source: &str, request: &str) -> Searched {
         }
         match first {
             Some(first) => {
-                assert_eq!(first, world.cluster_fingerprint(), "{}", story.text);
+                // Stored times move on in a loop. The replay has to recognise it all the same.
+                let replay = Timeline::open(story.scenario.clone()).unwrap();
+                assert!(violated_property(&replay).is_some(), "{}", story.text);
+                assert!(
+                    source.contains("now()") || first == world.cluster_fingerprint(),
+                    "{}",
+                    story.text
+                );
                 assert!(world.awaited().is_some(), "{}", story.text);
             }
             None => assert!(!world.violations().is_empty(), "{}", story.text),
@@ -62,6 +80,10 @@ pub fn search(source: &str, request: &str) -> Searched {
         report: search.report().unwrap(),
         caveats: search.caveats(),
         lines,
+        conclusion: SearchFacts::of(&*search).conclusion(),
+        dead_end: search
+            .dead_end()
+            .map(|run| explore::tell(search.scenario(), &run).unwrap().lines),
     }
 }
 

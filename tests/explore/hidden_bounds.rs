@@ -14,7 +14,7 @@ use crate::explore::designs::search;
 use crate::explore::generated_designs::outcomes;
 
 /// Replaces each `<<a|b|c>>` by one of its options, and each `#` by one to three units of time, `U`.
-fn generate(template: &str, seed: u64) -> String {
+pub fn generate(template: &str, seed: u64) -> String {
     let (mut source, mut draws) = (template.replace('#', "(<<1|2|3>> * U)"), 0_u64);
     while let Some((before, rest)) = source.rsplit_once("<<") {
         let (options, after) = rest.split_once(">>").unwrap();
@@ -45,7 +45,8 @@ def always_so(nodes):
   return a.hits + b.hits < 2 or <<a.at != b.at + #|now() > a.at + #|now() - b.at != #|a.at < #>>\n";
 
 /// A sender repeats a request by a timer or by an action, and may give up.
-const RETRIES: &str = "cluster(nodes=2, ordered=<<False|True|'stream'>>, timers=<<'in-order'|'any-order'>>)
+pub const RETRIES: &str =
+    "cluster(nodes=2, ordered=<<False|True|'stream'>>, timers=<<'in-order'|'any-order'>>)
 budget(timers=1, drops=1)\nmemory(tries=0, got=0, done=False)
 def on_start():\n  if me == 0: timeout_t()
 def timeout_t():
@@ -61,7 +62,7 @@ def on_Ack(sender):
 def <<eventually_so(nodes): return nodes[0].done is True|always_so(nodes): return nodes[1].got < <<2|4>>>>\n";
 
 /// A lease ends by the clock or by a timer, and progress depends on its end.
-const LEASES: &str = "cluster(nodes=2, timers=<<'in-order'|'any-order'>>)\nbudget(timers=1, waits=1)
+pub const LEASES: &str = "cluster(nodes=2, timers=<<'in-order'|'any-order'>>)\nbudget(timers=1, waits=1)
 memory(until=None, done=False)
 def on_start():\n  if me == 0: send(1, Grant())
 def on_Grant(sender):\n  my.until = now() + #\n  set_timer('t', <<#|U, 3 * U>>)

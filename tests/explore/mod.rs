@@ -1,9 +1,11 @@
 //! Searches: their counts and ways, the runs they find, and that what they leave out changes nothing.
 
 mod against;
+mod bounds;
 mod chain;
 mod copies;
 mod counts;
+mod declarations;
 mod designs;
 mod ends;
 mod fairness;
@@ -15,6 +17,7 @@ mod hunts;
 mod liars;
 mod modes;
 mod pbft;
+mod polling;
 mod reductions;
 mod ring;
 mod shared_actions;
@@ -25,5 +28,6 @@ mod sweeps;
 mod symmetric_designs;
 mod symmetry;
 mod time;
+mod unearned_passes;
 mod why;
 mod why_designs;

@@ -28,7 +28,7 @@ fn scenario(steps: &str, source: &str) -> Scenario {
 #[test]
 fn a_gap_needs_a_new_connection() {
     for (assumptions, budget, verdict) in [
-        ("", "drops=2", "holds"),
+        ("", "drops=1", "violated"),
         ("crash_loses_messages=True, restarts=False", "crashes=1", "holds"),
         ("crash_loses_messages=True, may_crash=[0]", "crashes=1", "violated"),
         ("may_crash=[0]", "crashes=1, drops=1", "violated"),
@@ -43,8 +43,11 @@ fn a_gap_needs_a_new_connection() {
 #[test]
 fn earlier_messages_arrive_and_later_ones_are_lost() {
     let source = format!(
-        "cluster(nodes=2, ordered='stream')\nbudget(drops=1)\n{ENTRIES}
-def always_so(nodes, messages): return nodes[0].sent < 3 or [m.n for m in messages] != $"
+        "cluster(nodes=2, ordered='stream')\nbudget(drops=1)\n{}
+def always_so(nodes, messages): return nodes[0].sent < 3 or [m.n for m in messages] != $",
+        ENTRIES
+            .replace("def action_emit():\n  if", "def on_start():\n  while")
+            .replace("assert n ==", "n ==")
     );
     verdicts(&source, &[("[1]", "violated"), ("[1, 3]", "holds")]);
     let report = search(&source.replace('$', "0"), "").report;
@@ -62,13 +65,33 @@ def eventually_always_sent(nodes): return nodes[0].sent == 3"
 }
 
 #[test]
+fn a_liveness_property_does_not_change_the_network() {
+    let source = format!("cluster(nodes=2, ordered='stream')\nbudget(drops=1)\n{ENTRIES}$");
+    verdicts(
+        &source,
+        &[("", "violated"), ("def eventually_so(nodes): return nodes[0].sent == 3", "violated")],
+    );
+}
+
+#[test]
+fn the_verdict_says_that_an_old_connection_never_overtakes() {
+    let source = "cluster(nodes=2, ordered=$, may_crash=[0])\nbudget(crashes=1)\nmemory(v=0)
+def on_start():\n  if me == 0: send(1, Put(2 if is_restart() else 1))
+def on_Put(sender, v):\n  assert v > my.v\n  my.v = v";
+    let stream = search(&source.replace('$', "'stream'"), "").conclusion;
+    assert!(stream.holds() && stream.to_string().contains("old connection"), "{stream}");
+    verdicts(source, &[("False", "violated")]);
+}
+
+#[test]
 fn a_sweep_keeps_to_streams() {
     let fails = |source: &str| {
         (1..6)
             .any(|seed| sweep_seed_of(&scenario("", source), seed, &[]).unwrap().failure.is_some())
     };
     assert!(fails(&format!("cluster(nodes=2, ordered=True)\nbudget(drops=1)\n{ENTRIES}")));
-    assert!(!fails(&format!("cluster(nodes=2, ordered='stream')\nbudget(drops=1)\n{ENTRIES}")));
+    let at_once = ENTRIES.replace("def action_emit():\n  if", "def on_start():\n  while");
+    assert!(!fails(&format!("cluster(nodes=2, ordered='stream')\nbudget(drops=1)\n{at_once}")));
     assert!(!fails(&RETRANSMITTING.replace('$', "set_timer('t', 50)")));
     assert!(fails(&RETRANSMITTING.replace('$', "pass")));
 }

@@ -43,7 +43,7 @@ fn an_early_grant_is_found_however_the_server_compares() {
 
 #[test]
 fn a_time_may_be_compared_long_after_it_was_read() {
-    let source = "cluster(nodes=1)\ndef on_start(): send(0, A())
+    let source = "cluster(nodes=1)\nbudget()\ndef on_start(): send(0, A())
 def on_A(sender): send(0, B([now()]))
 def on_B(sender, times): send(0, C(times + [now()]))
 def on_C(sender, times): assert not (times[0] % 1000 == 123 and times[1] == $)";

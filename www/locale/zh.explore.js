@@ -211,6 +211,7 @@ export default {
   "report.notTried": "未尝试",
   "report.handlers": "各处理函数的运行次数",
   "report.never": "从未运行",
+  "report.deadEnd": "打开一次这样的运行",
   "report.lines": "从未到达的行：",
   "report.kind.invariant": "不变式",
   "report.kind.reachability": "可达性",

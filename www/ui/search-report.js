@@ -1,6 +1,7 @@
 // The report of a search, for the editor and the explorer: each property with its verdict, what was assumed and what
 // was not tried, and how much of the source ran.
 
+import { pageAddress } from "../lib/root.js";
 import { addStyles } from "../lib/workers.js";
 import { heading, icon, joined, link } from "./components.js";
 import { html } from "./html.js";
@@ -19,8 +20,10 @@ export const ROUTINE = ["cluster", "budget", "liveness", "obsolete"];
 export function caveatList(app, search) {
   const isOpen = search.reported?.report?.properties.some((it) => it.kind === "liveness" && it.verdict === "undecided");
   const shown = search.caveats.filter(({ kind }) => !ROUTINE.includes(kind) || (isOpen && kind === "liveness"));
-  const item = (/** @type {(typeof shown)[number]} */ { text, inconclusive }) =>
-    html`<li class=${inconclusive ? "warn" : ""}>${app.say(text)}</li>`;
+  const deadEnd = search.reported?.deadEnd;
+  const toDeadEnd = deadEnd && html`<a href=${pageAddress() + deadEnd} target="_blank">${app.t("report.deadEnd")}</a>`;
+  const item = (/** @type {(typeof shown)[number]} */ { kind, text, inconclusive }) =>
+    html`<li class=${inconclusive ? "warn" : ""}>${app.say(text)} ${kind === "dead-end" && toDeadEnd}</li>`;
   return shown.length > 0 && html`<ul class="explore-caveats">${shown.map(item)}</ul>`;
 }
 

@@ -14,7 +14,12 @@ pub(super) fn changed(outline: &Scenario, answer: &Scenario) -> Option<String> {
             .budget
             .as_ref()
             .map(|kinds| kinds.iter().map(|(kind, number, _)| (kind, number)).collect::<Vec<_>>());
-        let network = (it.is_ordered, it.is_stream(), it.messages_outrun_timers(), it.max_copies());
+        let network = (
+            it.is_ordered,
+            it.is_stream(),
+            it.messages_outrun_timers(),
+            (it.max_copies(), it.constraint()),
+        );
         ((it.nodes, network, it.has_ordered_timers, faults), budget)
     });
     let shares_state = |scenario: &Scenario| scenario.config.declares(|it| it.has_shared_actions);

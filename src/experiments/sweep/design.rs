@@ -12,7 +12,7 @@ use crate::world::{Config, Status, World};
 
 /// The declared budget for a kind of event; `None` without `budget(…)`.
 pub(super) fn budget(config: &Config, kind: Surprise) -> Option<u8> {
-    Some(config.source()?.declarations.budget?.of(kind))
+    Some(config.declared_budget()?.of(kind))
 }
 
 /// The words that mark the text of a failure.
@@ -20,7 +20,7 @@ pub(super) const BEYOND_BUDGET: &str = " Beyond the budget: the reduced run has 
 
 /// The sentence for a failing run that exceeds the declared budget even when it is reduced.
 pub(super) fn beyond_budget(run: &Scenario) -> Option<String> {
-    let declared = run.config.source()?.declarations.budget?;
+    let declared = run.config.declared_budget()?;
     let needed = needed_budget(run, declared.of(Surprise::Cut) > 0)?;
     let [has, allows] = [needed, declared].map(|budget: Budget| {
         let exceeded = Surprise::all().filter(|kind| needed.of(*kind) > declared.of(*kind));
@@ -33,6 +33,7 @@ pub(super) fn beyond_budget(run: &Scenario) -> Option<String> {
 /// Takes back what a seed has chosen against the declarations.
 pub(super) fn restrict(config: &mut Config) {
     config.nodes = config.design().and_then(|design| design.nodes).unwrap_or(config.nodes);
+    config.network.ordered = config.design().is_some_and(|design| design.is_ordered);
     // Chance would go on breaking streams after the repairs, so only the walks lose their messages.
     if budget(config, Surprise::Drop) == Some(0) || config.has_streams() {
         config.network.loss_permille = 0;

@@ -27,7 +27,7 @@ pub(super) fn walk(
         plan.budget = plan.budget.with(Surprise::Crash, 0);
     }
     let mut search = explore::begin(
-        explore::worlds_after(&scenario, plan)?,
+        explore::worlds_after(&scenario, plan)?.for_walks(),
         Way { strategy: Strategy::Swarm, seed: run.seed },
         Limits { states: STEPS_MAX.min(WORK / step_work.max(1)), ..Limits::default() },
     );

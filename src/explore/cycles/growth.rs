@@ -1,8 +1,6 @@
 //! Values that seem to grow without bound, so that no state repeats and a search cannot end. This is a guess
 //! from one long run. It only ever explains why there is no verdict.
 
-use std::sync::atomic::Ordering::Relaxed;
-
 use crate::explore::states::{Situation, Worlds};
 use stdx::fingerprint_table::FingerprintTable;
 use stdx::sorted_map::SortedMap;
@@ -55,13 +53,16 @@ fn long_run(
         let last = run.last().filter(|it| !it.is_fair() || !worlds.has_time_stalled())?;
         if run.len() == RUN_STEPS
             || worlds.solver_calls() > solver_calls_max
-            || last.message_count() > MESSAGES_MAX << worlds.copies.doublings.load(Relaxed)
+            || last.message_count() > MESSAGES_MAX << worlds.variant.doublings
         {
             return Some(run);
         }
         let mut next = None;
         worlds.transitions(last, &mut |_, fingerprint, make| {
-            next = seen.insert(fingerprint, ()).then(make).filter(is_followed);
+            next = seen
+                .insert(fingerprint, ())
+                .then(make)
+                .filter(|it| is_followed(it) && worlds.is_within_constraint(it));
             next.is_none()
         });
         match next {

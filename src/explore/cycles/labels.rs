@@ -3,7 +3,7 @@
 use language::Fairness;
 
 use super::graph::{Condition, Graph, Label};
-use crate::explore::states::{Move, Transition};
+use crate::explore::states::{Move, PROGRESS, Transition};
 use crate::model::action::ActionKind;
 use crate::protocol::TimerChange;
 use stdx::fingerprint_table::FingerprintTable;
@@ -62,6 +62,8 @@ fn conditions(transition: &Transition, all: &[Transition]) -> (Vec<u64>, Vec<u64
             satisfies.push(Move::Act(ActionKind::Fire { node, timer }).key());
         }
     }
+
+    satisfies.extend(transition.is_progress.then_some(PROGRESS));
 
     // A summary stands for finitely many copies, so a cycle can only take extra copies that it also sends.
     let new_copy = |message: u64| scramble(!message);

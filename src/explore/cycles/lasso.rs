@@ -2,8 +2,8 @@
 //!
 //! The search goes breadth-first through the states within the budget. The faults may end in each repaired
 //! state; the states from there on are the vertices of the graph. For `eventually_`, a run leaves the graph
-//! when the property is true. The graph is examined whenever it has grown enough, so a cycle is found in an
-//! infinite graph too.
+//! when the property is true. In the whole graph the run goes on, but no cycle leads through such a state.
+//! The graph is examined whenever it has grown enough, so a cycle is found in an infinite graph too.
 
 use std::collections::VecDeque;
 
@@ -15,7 +15,7 @@ use super::growth::{RUN_STEPS, growing};
 use super::labels::Labeller;
 use crate::explore::search::{Finding, Space, Visited};
 use crate::explore::states::{
-    END_OF_FAULTS, Move, Situation, Verdict, Worlds, is_stability, loop_mark,
+    END_OF_FAULTS, Extent, Move, Situation, Verdict, Worlds, is_stability, loop_mark,
 };
 use stdx::fingerprint_table::FingerprintTable;
 
@@ -43,6 +43,9 @@ pub(super) struct LassoSearch {
     goal: Handler,
     /// True if the goal has no verdict in a state with a summary.
     counts_messages: bool,
+    is_whole: bool,
+    /// True if a run of the whole graph was not followed to its end.
+    is_incomplete: bool,
     limit: StateLimit,
     /// The states within the budget.
     prefixes: Visited,
@@ -69,6 +72,8 @@ impl LassoSearch {
         let mut search = LassoSearch {
             goal: goal.clone(),
             counts_messages: code.is_some_and(|code| code.program().counts_messages(goal)),
+            is_whole: worlds.variant.extent == Extent::WholeGraph,
+            is_incomplete: false,
             limit,
             prefixes: Visited::default(),
             frontier: VecDeque::new(),
@@ -115,8 +120,9 @@ impl LassoSearch {
         let is_hopeless =
             |most| self.growing.is_some() && (states >= most || self.depth >= 2 * RUN_STEPS);
         let is_full = states > self.limit.states || self.limit.if_growing.is_some_and(is_hopeless);
-        // With summaries, values can grow even within the budget.
-        let is_abstract_prefix = |state: &Situation| !state.is_fair() && state.has_summary();
+        // With summaries or free events, values can grow even before the end of faults.
+        let is_widened = worlds.variant.extent == Extent::Widened;
+        let is_abstract_prefix = |it: &Situation| !it.is_fair() && (is_widened || it.has_summary());
         let size = if is_abstract_prefix(&state) { states as usize } else { self.graph.len() };
         if self.violation.is_some() || (!is_full && size < self.examined_at) {
             return None;
@@ -149,7 +155,7 @@ impl LassoSearch {
     }
 
     fn is_vertex(&self, worlds: &Worlds, state: &Situation) -> bool {
-        is_stability(&self.goal) || self.may_be_false(worlds, state)
+        self.is_whole || is_stability(&self.goal) || self.may_be_false(worlds, state)
     }
 
     fn visit_prefix(&mut self, worlds: &Worlds, [own, parent]: [u64; 2], make: Make<'_>) {
@@ -171,9 +177,12 @@ impl LassoSearch {
         }
         let (state, mut vertex) = (make(), OUTSIDE);
         if let Some(finding) = worlds.late_violation(&state) {
-            self.violation.get_or_insert(Violation::Invariant([own, parent], finding));
-        }
-        if self.is_vertex(worlds, &state) {
+            // An invariant may rely on the declared budget, which the whole graph exceeds.
+            self.is_incomplete |= self.is_whole;
+            if !self.is_whole {
+                self.violation.get_or_insert(Violation::Invariant([own, parent], finding));
+            }
+        } else if self.is_vertex(worlds, &state) && worlds.is_within_constraint(&state) {
             vertex = self.tree.len() as u32;
             self.tree.push([own, parent]);
             self.frontier.push_back((own, state));
@@ -189,6 +198,9 @@ impl LassoSearch {
             successors.push((step.key(), self.visit_vertex(worlds, [fingerprint, own], make)));
             true
         });
+        if self.is_whole && !self.may_be_false(worlds, state) {
+            return self.graph.end_vertex(false);
+        }
         let mut successors = successors.into_iter();
         for transition in &transitions {
             let successor = transition.is_taken.then(|| successors.next()).flatten();
@@ -206,6 +218,7 @@ impl LassoSearch {
     /// The verdict if the graph were complete.
     fn examine(&mut self) -> Verdict {
         match fair_cycle(&self.graph) {
+            Cycle::None if self.is_incomplete => Verdict::Incomplete,
             Cycle::None => Verdict::Holds,
             Cycle::Blocked => Verdict::Blocked,
             Cycle::Found(first, steps) => {
@@ -229,6 +242,12 @@ impl LassoSearch {
             let step;
             (step, _, state) = worlds.successor(&state, &mut |step, _| step.key() == *key)?;
             steps.push(step);
+        }
+        // The times of the first round may differ from those of all later ones.
+        let mark = steps.len() - cycle.len() - 1;
+        if worlds.has_relative_time() && worlds.closes_loop(&steps) == Some(false) {
+            let round = steps[mark + 1..].to_vec();
+            steps.splice(mark..mark, round);
         }
         Some((steps, worlds.liveness_violation(&self.goal, &state, cycle.is_empty())))
     }

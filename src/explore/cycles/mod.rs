@@ -1,17 +1,25 @@
 //! The searches that follow the first one, in whatever order and on however many workers that ran: for fair
-//! cycles that violate an `eventually_` function, and for runs beyond the bound on message copies.
+//! cycles that violate an `eventually_` function, for runs beyond the bounds that nobody declared, and for
+//! the way to a dead end.
 
 mod fair_cycle;
 mod graph;
 mod growth;
+mod inquiry;
 mod labels;
 mod lasso;
 mod refinement;
 
-use crate::explore::search::{Counts, Finding, Limits, Progress, Search, Space};
-use crate::explore::states::{Move, Situation, Worlds};
+use std::collections::VecDeque;
+
+use crate::explore::search::{
+    Counts, Finding, Limits, Progress, Search, Space, Strategy, Way, begin,
+};
+use crate::explore::states::{Extent, Move, Situation, TimeModel, Variant, Verdict, Worlds};
+use crate::model::cutoff::Cutoff;
+use inquiry::{Inquiry, Question};
 use lasso::StateLimit;
-use refinement::{Question, Refinement};
+use refinement::Refinement;
 
 /// The number of states at which a search is probed for values that grow without bound.
 const PROBED_AT: u64 = 1_000_000;
@@ -19,16 +27,28 @@ const PROBED_AT: u64 = 1_000_000;
 const GROWING_STATES_MAX: u64 = 50_000;
 /// Source code that declares no design has been checked on one schedule already, and gets a short search.
 const UNDECLARED_STATES_MAX: u64 = 5_000;
+/// A search beyond the budget has this fraction of the limit of states, and so many for each state within it.
+const BEYOND_DIVISOR: u64 = 50;
+const BEYOND_FACTOR: u64 = 16;
+/// A state in relative time takes about as long as so many others.
+const RELATIVE_COST: u64 = 25;
+/// A breadth-first search for the shortest way to a dead end has so many states. A depth-first one follows.
+const DEAD_END_STATES: u64 = 5_000;
 
 /// A search that goes on with fair cycles when it has found nothing else.
 pub fn with_cycles(search: Box<dyn Search<Worlds>>, limits: Limits) -> Box<dyn Search<Worlds>> {
-    let worlds = search.space();
-    if worlds.origin().config().design().is_none() {
+    if search.space().origin().config().design().is_none() {
         return search;
     }
-    let questions = worlds.goals().iter().rev().cloned().map(Question::Liveness).collect();
-    let mut search =
-        Cycles { first: search, limits, ended: None, questions, present: None, found: None };
+    let mut search = Cycles {
+        first: search,
+        limits,
+        ended: None,
+        inquiries: VecDeque::new(),
+        present: None,
+        dead_end: None,
+        found: None,
+    };
     search.watch_first();
     Box::new(search)
 }
@@ -53,9 +73,10 @@ struct Cycles {
     limits: Limits,
     /// The end of the first search.
     ended: Option<Progress>,
-    /// The remaining questions, the next one last.
-    questions: Vec<Question>,
+    inquiries: VecDeque<Inquiry>,
     present: Option<Refinement>,
+    /// The search for the way to a dead end, which comes last.
+    dead_end: Option<Box<dyn Search<Worlds>>>,
     found: Option<(Vec<Move>, Finding)>,
 }
 
@@ -68,46 +89,120 @@ impl Cycles {
             Progress::Running => Progress::StatesReached,
             progress => progress,
         };
-        match progress {
-            Progress::Exhausted => {
-                self.questions.extend(worlds.copies.has_blocked().then_some(Question::Safety))
-            }
-            Progress::StatesReached if growing_within_budget(worlds).is_some() => {}
-            _ => self.questions.clear(),
+        let is_complete = progress == Progress::Exhausted;
+        let within_budget = |question| Inquiry::new(worlds, question, Extent::Budget);
+        if is_complete && worlds.copies.has_blocked() {
+            self.inquiries.push_back(within_budget(Question::Safety));
         }
-        worlds.end_first_search(progress == Progress::Exhausted);
+        if is_complete
+            || progress == Progress::StatesReached && growing_within_budget(worlds).is_some()
+        {
+            let goals = worlds.goals().iter().cloned();
+            self.inquiries.extend(goals.map(Question::Liveness).map(within_budget));
+        }
+        if is_complete {
+            self.inquiries.extend(Inquiry::beyond_budget(worlds));
+        }
+        if self.inquiries.iter().any(is_widened) {
+            worlds.cycle_evidence().widened = Some(Verdict::Incomplete);
+        }
+        if is_complete && worlds.has_dead_end() && worlds.plan().goal.is_empty() {
+            self.dead_end = Some(seek_dead_end(worlds, Strategy::Breadth, DEAD_END_STATES));
+        }
+        worlds.end_first_search(is_complete);
         self.ended = Some(progress);
     }
 
-    fn state_limit(&self) -> StateLimit {
-        let beyond = |more: u64| more + 2 * self.first.counts().distinct;
-        let states = match (self.ended, self.space().is_design()) {
-            (Some(Progress::Exhausted), true) => u64::from(u32::MAX / 2),
-            (Some(Progress::Exhausted), false) => beyond(UNDECLARED_STATES_MAX),
-            _ => GROWING_STATES_MAX,
+    fn state_limit(&self, variant: Variant) -> StateLimit {
+        let (distinct, usual) = (self.first.counts().distinct, Limits::default().states);
+        let beyond = |more: u64| more + 2 * distinct;
+        let share = self.limits.states.max(usual) / BEYOND_DIVISOR;
+        let is_relative = variant.time != TimeModel::Absolute;
+        let states = match (self.space().is_design(), variant.extent) {
+            _ if self.ended != Some(Progress::Exhausted) => GROWING_STATES_MAX,
+            (false, Extent::Budget) => beyond(UNDECLARED_STATES_MAX),
+            (false, _) => UNDECLARED_STATES_MAX,
+            // A pass stands without the whole graph, so few states must do.
+            (true, Extent::WholeGraph) if is_relative => share,
+            (true, Extent::Budget) if !is_relative => u64::from(u32::MAX / 2),
+            (true, _) => share + BEYOND_FACTOR * distinct,
         };
-        let if_growing =
-            (self.limits.states <= Limits::default().states).then(|| beyond(GROWING_STATES_MAX));
-        StateLimit { states: states.min(self.limits.states), if_growing }
+        let states = (states / if is_relative { RELATIVE_COST } else { 1 }).min(self.limits.states);
+        let if_growing = (self.limits.states <= usual).then(|| beyond(GROWING_STATES_MAX));
+        StateLimit { states, if_growing }
     }
 
-    fn refine(&mut self) {
+    /// Expands a state of the present later search.
+    fn follow_up(&mut self) {
         let worlds = self.first.space();
         if self.present.is_none() {
-            let limit = self.state_limit();
-            self.present = self.questions.pop().map(|it| Refinement::new(worlds, it, limit));
+            let Some(inquiry) = self.inquiries.pop_front() else { return self.seek_dead_end() };
+            let limit = self.state_limit(inquiry.variant);
+            self.present = Some(Refinement::new(worlds, inquiry, limit));
         }
-        let Some(present) = &mut self.present else { return };
-        let Some(verdict) = present.go_on(worlds) else { return };
-        self.found = present.counterexample.take();
-        match present.question {
-            // The finding names the violated property, which may be another.
+        let Some(verdict) = self.present.as_mut().and_then(|it| it.go_on(worlds)) else { return };
+        let Some(Refinement { inquiry, counterexample, .. }) = self.present.take() else { return };
+        // The finding names the violated property, which may be another than the question's.
+        self.found = counterexample;
+        match inquiry.retried(worlds, &verdict) {
             _ if self.found.is_some() => {}
-            Question::Safety => worlds.cycle_evidence().safety = Some(verdict),
-            Question::Liveness(_) => worlds.cycle_evidence().verdicts.push(verdict),
+            Some(again) => self.inquiries.push_front(again),
+            None if verdict == Verdict::Holds => self.record(&inquiry, verdict),
+            None => self.record(&inquiry, inquiry.earlier.clone().unwrap_or(verdict)),
         }
-        self.present = None;
     }
+
+    fn record(&mut self, inquiry: &Inquiry, mut verdict: Verdict) {
+        let worlds = self.first.space();
+        match (inquiry.variant.extent, &inquiry.question) {
+            (Extent::Budget, Question::Liveness(goal)) => {
+                if verdict == Verdict::Holds
+                    && worlds.cutoffs().contains(Cutoff::Constraint)
+                    && !worlds.liveness_evidence().true_goals.contains(&goal.line)
+                {
+                    verdict = Verdict::Constrained;
+                }
+                self.inquiries.retain(|it| verdict == Verdict::Holds || !it.is_about(goal));
+                worlds.cycle_evidence().verdicts.push(verdict);
+            }
+            (Extent::Budget, Question::Safety) => worlds.cycle_evidence().safety = Some(verdict),
+            (Extent::WholeGraph, Question::Liveness(goal)) => worlds
+                .cycle_evidence()
+                .unfollowed
+                .extend((verdict != Verdict::Holds).then_some(goal.line)),
+            _ if verdict == Verdict::Holds && self.inquiries.iter().any(is_widened) => {}
+            _ => {
+                self.inquiries.retain(|it| !is_widened(it));
+                // A complete wider search has covered the whole graph, unless a declared bound cut it off.
+                let is_covered = verdict == Verdict::Holds && !Inquiry::leaves_states_out(worlds);
+                self.inquiries.retain(|_| !is_covered);
+                worlds.cycle_evidence().widened = Some(verdict);
+            }
+        }
+    }
+
+    fn seek_dead_end(&mut self) {
+        let (worlds, Some(search)) = (self.first.space(), &mut self.dead_end) else { return };
+        self.dead_end = match search.advance(1) {
+            Progress::Running => return,
+            Progress::StatesReached => Some(seek_dead_end(worlds, Strategy::Depth, u64::MAX)),
+            _ => {
+                if let Some((_, steps)) = search.run() {
+                    worlds.dead_end_steps.get_or_init(|| steps);
+                }
+                None
+            }
+        };
+    }
+}
+
+fn is_widened(inquiry: &Inquiry) -> bool {
+    inquiry.variant.extent == Extent::Widened
+}
+
+fn seek_dead_end(worlds: &Worlds, strategy: Strategy, states: u64) -> Box<dyn Search<Worlds>> {
+    let space = worlds.bounded(Variant { extent: Extent::DeadEnds, ..Variant::default() });
+    begin(space, Way { strategy, ..Way::default() }, Limits { states, ..Limits::default() })
 }
 
 impl Search<Worlds> for Cycles {
@@ -118,7 +213,7 @@ impl Search<Worlds> for Cycles {
     fn advance(&mut self, mut states: u64) -> Progress {
         while states > 0 && self.progress() == Progress::Running {
             if self.ended.is_some() {
-                self.refine();
+                self.follow_up();
                 states -= 1;
             } else {
                 let slice = states.min(growth::RUN_STEPS as u64);
@@ -133,7 +228,13 @@ impl Search<Worlds> for Cycles {
     fn progress(&self) -> Progress {
         match self.ended {
             _ if self.found.is_some() => Progress::Found,
-            Some(ended) if self.questions.is_empty() && self.present.is_none() => ended,
+            Some(ended)
+                if self.inquiries.is_empty()
+                    && self.present.is_none()
+                    && self.dead_end.is_none() =>
+            {
+                ended
+            }
             _ => Progress::Running,
         }
     }
@@ -156,7 +257,7 @@ impl Search<Worlds> for Cycles {
 
     fn run(&self) -> Option<(Situation, Vec<Move>)> {
         match &self.found {
-            Some((steps, _)) => Some((self.space().initial().pop()?, steps.clone())),
+            Some((steps, _)) => Some((self.space().of_finding().initial().pop()?, steps.clone())),
             None => self.first.run(),
         }
     }

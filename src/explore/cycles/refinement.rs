@@ -4,14 +4,11 @@
 //! covers all runs, and is a proof if it finds nothing. If neither decides, the bound and the threshold of
 //! the abstraction are doubled. Each round has at most half the states of the last.
 
-use std::sync::atomic::Ordering::Relaxed;
-
-use language::Handler;
-
+use super::inquiry::{Inquiry, Question};
 use super::is_endless;
 use super::lasso::{LassoSearch, StateLimit};
 use crate::explore::search::{Breadth, Finding, Limits, Progress};
-use crate::explore::states::{DOUBLINGS_MAX, Move, Verdict, Worlds};
+use crate::explore::states::{DOUBLINGS_MAX, Extent, Move, TimeModel, Variant, Verdict, Worlds};
 
 /// A larger bounded search pauses for the abstract one, which is often smaller.
 const BOUNDED_STATES_FIRST: u64 = 50_000;
@@ -22,12 +19,8 @@ const SOLVER_CALLS_MAX: usize = 2_000;
 /// States with many copies are slow, so the second round gets only these and a sixteenth of the limit.
 const WIDENED_STATES: u64 = 100_000;
 
-#[derive(Clone)]
-pub(super) enum Question {
-    /// Would the first search have found more with more copies?
-    Safety,
-    Liveness(Handler),
-}
+/// A horizon that has grown so often is taken to grow without end.
+const RESTARTS_MAX: u32 = 24;
 
 /// One search, in a state space of its own.
 enum Pass {
@@ -56,7 +49,20 @@ impl Pass {
         }
     }
 
+    /// Expands a state. A search that has met a limit proves nothing.
     fn go_on(&mut self) -> Option<Verdict> {
+        let verdict = self.expand();
+        let worlds = self.worlds();
+        let is_optional = worlds.variant.extent != Extent::Budget || worlds.has_relative_time();
+        let is_incomplete =
+            verdict != Some(Verdict::Violated) && is_optional && worlds.cutoffs().has_limit();
+        match worlds.outgrown_time().is_some() || is_incomplete {
+            true => Some(Verdict::Incomplete),
+            false => verdict,
+        }
+    }
+
+    fn expand(&mut self) -> Option<Verdict> {
         let search = match self {
             Pass::Liveness(worlds, search) => {
                 let verdict = search.go_on(worlds);
@@ -82,11 +88,16 @@ impl Pass {
         }
     }
 
+    /// `None` if the run may be unfair, or has no real times before the end of the clock.
     fn counterexample(&self) -> Option<(Vec<Move>, Finding)> {
-        match self {
-            Pass::Safety(search) => Some((search.run()?.1, search.finding()?.clone())),
+        let run = match self {
+            Pass::Safety(search) => search.run().map(|it| it.1).zip(search.finding().cloned()),
+            Pass::Liveness(worlds, _) if worlds.has_split_draw() => return None,
             Pass::Liveness(worlds, search) => search.counterexample(worlds),
-        }
+        };
+        assert!(run.is_some(), "the transitions of a state never change");
+        let worlds = self.worlds();
+        run.filter(|(steps, _)| !worlds.has_relative_time() || worlds.closes_loop(steps).is_some())
     }
 
     fn is_large_and_incomplete(&self) -> bool {
@@ -98,9 +109,12 @@ impl Pass {
 }
 
 pub(super) struct Refinement {
-    pub question: Question,
+    pub inquiry: Inquiry,
+    /// The limit of the first round, and that of the present one.
+    first_limit: StateLimit,
     limit: StateLimit,
     doublings: u32,
+    restarts: u32,
     /// The searches of this round that are under way.
     bounded: Option<Pass>,
     proof: Option<Pass>,
@@ -113,14 +127,17 @@ pub(super) struct Refinement {
 }
 
 impl Refinement {
-    pub fn new(worlds: &Worlds, question: Question, limit: StateLimit) -> Self {
-        // For safety, the first search was the first bounded one.
-        let bounded = matches!(question, Question::Liveness(_))
-            .then(|| Pass::new(&question, worlds.bounded(0), limit));
+    pub fn new(worlds: &Worlds, inquiry: Inquiry, limit: StateLimit) -> Self {
+        let Inquiry { question, variant, .. } = &inquiry;
+        // For safety within the budget, the first search was the first bounded one.
+        let is_new = matches!(question, Question::Liveness(_)) || variant.extent != Extent::Budget;
+        let bounded = is_new.then(|| Pass::new(question, worlds.bounded(*variant), limit));
         Refinement {
-            question,
+            inquiry,
+            first_limit: limit,
             limit,
             doublings: 0,
+            restarts: 0,
             bounded,
             proof: None,
             has_tried_proof: false,
@@ -128,6 +145,24 @@ impl Refinement {
             growing: None,
             counterexample: None,
         }
+    }
+
+    fn variant(&self) -> Variant {
+        Variant { doublings: self.doublings, ..self.inquiry.variant }
+    }
+
+    /// Starts again after a search that has met a limit, if a greater horizon helps. Cycles need a horizon.
+    fn restart(&mut self, worlds: &Worlds, ended: &Pass) -> Option<Verdict> {
+        let time = match ended.worlds().outgrown_time() {
+            Some(time) if self.restarts < RESTARTS_MAX => time,
+            Some(_) => TimeModel::Relative(None),
+            None => return Some(Verdict::Incomplete),
+        };
+        let mut inquiry = self.inquiry.clone();
+        inquiry.variant.time = time;
+        let restarts = self.restarts + 1;
+        *self = Refinement { restarts, ..Refinement::new(worlds, inquiry, self.first_limit) };
+        None
     }
 
     pub fn frontier(&self) -> u64 {
@@ -141,14 +176,18 @@ impl Refinement {
     /// Expands a state. Returns the verdict once there is one. `worlds` is the space of the first search,
     /// which collects the evidence.
     pub fn go_on(&mut self, worlds: &Worlds) -> Option<Verdict> {
+        let Inquiry { question, variant, .. } = &self.inquiry;
+        if matches!(question, Question::Liveness(_)) && variant.time == TimeModel::Relative(None) {
+            return Some(Verdict::Incomplete);
+        }
         if self.proof.is_some() {
             return self.go_on_proving(worlds);
         }
         if !self.has_tried_proof && self.bounded.as_ref().is_none_or(Pass::is_large_and_incomplete)
         {
             self.has_tried_proof = true;
-            let space = worlds.abstracted(self.doublings);
-            self.proof = Some(Pass::new(&self.question, space, self.limit));
+            let space = worlds.abstracted(self.variant());
+            self.proof = Some(Pass::new(&self.inquiry.question, space, self.limit));
             return None;
         }
         match self.bounded {
@@ -163,6 +202,9 @@ impl Refinement {
     fn go_on_proving(&mut self, worlds: &Worlds) -> Option<Verdict> {
         let verdict = self.proof.as_mut()?.go_on()?;
         let proof = self.proof.take()?;
+        if proof.worlds().outgrown_time().is_some() {
+            return self.restart(worlds, &proof);
+        }
         if let Verdict::Unbounded(growing) = &verdict {
             self.growing = Some(growing.clone());
         }
@@ -180,16 +222,20 @@ impl Refinement {
     fn go_on_bounded(&mut self, worlds: &Worlds) -> Option<Verdict> {
         let verdict = self.bounded.as_mut()?.go_on()?;
         let bounded = self.bounded.take()?;
+        if verdict == Verdict::Incomplete {
+            return self.restart(worlds, &bounded);
+        }
         worlds.absorb(bounded.worlds());
         match verdict {
             Verdict::Violated => {
                 self.counterexample = bounded.counterexample();
-                assert!(self.counterexample.is_some(), "the transitions of a state never change");
-                // The counterexample is replayed in the first space.
-                worlds.copies.doublings.store(self.doublings, Relaxed);
+                if self.counterexample.is_none() {
+                    return Some(Verdict::Incomplete);
+                }
+                worlds.set_finding_in(self.variant());
             }
             // The abstraction forgets the due times of repeating timers.
-            Verdict::Unbounded(ref growing) if growing.ends_with("now()") => {
+            Verdict::Unbounded(_) if verdict.blames_clock() => {
                 self.exhaustion = Some(verdict);
                 return None;
             }
@@ -216,7 +262,8 @@ impl Refinement {
             _ => states / 2,
         };
         self.doublings += 1;
-        self.bounded = Some(Pass::new(&self.question, worlds.bounded(self.doublings), self.limit));
+        self.bounded =
+            Some(Pass::new(&self.inquiry.question, worlds.bounded(self.variant()), self.limit));
         self.has_tried_proof = false;
         None
     }

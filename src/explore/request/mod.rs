@@ -11,14 +11,19 @@
 //! scenario writes it (`timeout n1 election`, `crash n1 n2`, `command n1 add-server n4`), which excludes
 //! all other events of its kind. It brings its budget, unless a budget names that kind.
 //!
+//! A kind of event that only a default bounds is [widened](defaults). After a `budget`, `widen` makes those
+//! numbers defaults again that equal the default, as in a form that nobody has changed.
+//!
 //! A search checks all that the protocol declares. `property` adds to that; with `only` it replaces it.
 
+mod defaults;
 mod known_counterexamples;
 pub(super) mod liveness;
 mod options;
 mod plan;
 mod properties;
 
+pub(crate) use defaults::Defaults;
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) use known_counterexamples::all_known;
 pub use known_counterexamples::{Hunt, hunt, hunts};
@@ -30,6 +35,7 @@ pub use properties::{ANSWERED, CONVERGED, Properties, UNREPAIRED};
 pub(super) use properties::{Judged, history_sum};
 
 use crate::explore::search::{Limits, Strategy, Way};
+use crate::explore::{Worlds, worlds_after};
 use crate::history::judge_is_ready;
 use crate::model::budget::{Budget, Surprise};
 use crate::model::caveat::Caveat;
@@ -51,6 +57,8 @@ pub struct Request {
     budget: Budget,
     /// Not zero for the kinds whose number somebody chose.
     chosen: Budget,
+    /// The bounds that nobody chose.
+    defaults: Defaults,
     /// The properties that options name.
     named: Properties,
     /// True if no others are checked.
@@ -69,6 +77,14 @@ impl Request {
             offers_are_usual: true,
             budget: scenario.budget.unwrap_or_else(|| plan::usual_budget(scenario)),
             chosen: scenario.budget.unwrap_or_default(),
+            defaults: Defaults {
+                budget: match scenario.budget {
+                    Some(_) => Budget::default(),
+                    None => defaults::undeclared_budget(scenario),
+                },
+                widens_crashes: scenario.config.is_design(),
+                is_jump_unbounded: true,
+            },
             named: Properties::NONE,
             is_only: false,
             derived: (Budget::default(), Properties::NONE),
@@ -102,13 +118,39 @@ impl Request {
         self.budget = self.budget.changed_by(text)?;
         let kept = if Budget::is_addition(text) { self.chosen } else { Budget::default() };
         self.chosen = kept.with_named(text);
+        let is_default = |kind| Budget::is_addition(text) && self.chosen.of(kind) == 0;
+        self.defaults.budget = self.defaults.budget.retained(is_default);
         Ok(())
+    }
+
+    /// The bounds of the plan that are still defaults.
+    pub(crate) fn defaults(&self) -> Defaults {
+        let Request { plan, defaults, .. } = self;
+        let is_default =
+            |kind| plan.budget.of(kind) == defaults.budget.of(kind) && !plan.is_narrowed(kind);
+        Defaults { budget: defaults.budget.retained(is_default), ..*defaults }
+    }
+
+    /// The state space of the request, from the end of a scenario's steps.
+    pub(crate) fn worlds(&self, scenario: &Scenario) -> Result<Worlds, String> {
+        let mut worlds = worlds_after(scenario, self.plan.clone())?;
+        worlds.defaults = self.defaults();
+        let is_walk = matches!(self.way.strategy, Strategy::Random | Strategy::Swarm);
+        Ok(if is_walk { worlds.for_walks() } else { worlds })
+    }
+
+    /// The same request within another budget, which counts as declared.
+    #[cfg(not(target_arch = "wasm32"))]
+    pub(crate) fn within(&self, budget: Budget) -> Self {
+        let mut request = self.clone();
+        (request.plan.budget, request.defaults.budget) = (budget, Budget::default());
+        request
     }
 
     /// A note on the kinds of event that a scenario or its source code budgets for, and that the option
     /// `budget` has removed without naming them.
     pub fn dropped_budget(&self, scenario: &Scenario) -> Option<Caveat> {
-        let declared = scenario.budget.or_else(|| scenario.config.source()?.declarations.budget)?;
+        let declared = scenario.budget.or_else(|| scenario.config.declared_budget())?;
         let kept =
             Surprise::all().filter(|it| self.plan.budget.of(*it) > 0 || self.chosen.of(*it) > 0);
         let dropped = kept.fold(declared, |rest, kind| rest.with(kind, 0));
@@ -176,7 +218,14 @@ impl Request {
                 plan.is_timely = true;
                 Ok(())
             }
-            "wait" => number(value, "milliseconds").map(|wait_ms| plan.wait_ms = wait_ms),
+            "widen" => {
+                self.defaults.budget = defaults::undeclared_budget(scenario);
+                Ok(())
+            }
+            "wait" => {
+                self.defaults.is_jump_unbounded = false;
+                number(value, "milliseconds").map(|wait_ms| plan.wait_ms = wait_ms)
+            }
             "goal" => goal_in(value, scenario).map(|goal| plan.goal.push(goal)),
             "property" => add_property(&mut self.named, value),
             "only" => {
@@ -212,8 +261,9 @@ impl Request {
 }
 
 /// The options.
-const OPTIONS: [&str; 15] = [
+const OPTIONS: [&str; 16] = [
     "budget",
+    "widen",
     "allow",
     "silent",
     "ask-leaders",

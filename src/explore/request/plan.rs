@@ -272,10 +272,10 @@ pub(super) fn usual_budget(scenario: &Scenario) -> Budget {
         return (Budget::usual().with(Surprise::Command, has_commands.into()))
             .with(Surprise::Wait, reads_clock.into());
     }
-    let (Some(source), Some(design)) = (scenario.config.source(), scenario.config.design()) else {
+    let Some(design) = scenario.config.design() else {
         return Budget::usual();
     };
-    if let Some(declared) = source.declarations.budget {
+    if let Some(declared) = scenario.config.declared_budget() {
         return declared;
     }
     let sheet = scenario.sheet();

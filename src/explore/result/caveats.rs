@@ -4,11 +4,12 @@ use super::counterexample::FoundRun;
 use super::undecided::{open_copies, open_liveness, slow_message};
 use crate::explore::request::{Goal, LIVENESS, Plan, Properties, surprise_of};
 use crate::explore::search::Finding;
-use crate::explore::states::{Evidence, TimeGap, Worlds};
+use crate::explore::states::{Evidence, Extent, STARTS_MAX, Worlds};
 use crate::model::action::ActionKind;
 use crate::model::budget::{Budget, Surprise};
 use crate::model::caveat::Caveat;
 use crate::model::command::OUTCOMES_MAX;
+use crate::model::cutoff::Cutoff;
 use crate::model::ids::{NodeId, RuleSet, TimerId};
 use crate::protocol::choice::RANDOM_OUTCOMES_MAX;
 use crate::scenario::{Expectation, Step, text};
@@ -44,6 +45,13 @@ pub fn search_caveats(worlds: &Worlds, evidence: &Evidence) -> Vec<Caveat> {
     caveats.extend(idle_offers(origin, plan, evidence.offers));
     caveats.extend(assumptions(origin, plan));
     caveats.extend(abstractions(origin, plan, evidence));
+    caveats.extend(failed_constraint(origin, evidence));
+    caveats.extend(super::bounds::caveats(worlds, evidence));
+    if worlds.dead_end_steps.get().is_some() {
+        let text = "Some runs reach a dead end, where nothing can happen any more. That is a deadlock, \
+                    unless the work is done there.";
+        caveats.push(Caveat::note("dead-end", text.to_owned()));
+    }
     caveats
 }
 
@@ -179,6 +187,14 @@ fn unreached(origin: &World, evidence: &Evidence) -> Vec<Caveat> {
     all.filter(|property| !evidence.reached.contains(&property.line)).map(caveat).collect()
 }
 
+/// A constraint that fails is false, and so would cut off runs that the user wanted.
+fn failed_constraint(origin: &World, evidence: &Evidence) -> Option<Caveat> {
+    let constraint = origin.config().constraint()?;
+    let (_, why) = evidence.failures.iter().find(|(line, _)| *line == constraint.line)?;
+    let text = worded!("The constraint {0} failed in some states: {1}.", constraint.name, why);
+    Some(Caveat::gap("constraint", text))
+}
+
 /// Where the search took a finite part of infinitely many, or of too many, possibilities.
 fn abstractions(origin: &World, plan: &Plan, evidence: &Evidence) -> Vec<Caveat> {
     let mut caveats = Vec::new();
@@ -186,17 +202,18 @@ fn abstractions(origin: &World, plan: &Plan, evidence: &Evidence) -> Vec<Caveat>
     if let Some(growing) = &evidence.cycles.growing {
         let text = worded!(
             "The search cannot end: no state repeats in some runs, since these seem to grow without bound: \
-             {0}. Bound them to get a verdict.",
+             {0}. Bound them, or declare cluster(constraint=…), to get a verdict.",
             growing
         );
         caveats.push(Caveat::gap("unbounded", text));
     }
-    if evidence.has_large_choice {
+    if evidence.cutoffs().contains(Cutoff::Outcomes) {
         let text = worded!(
-            "A range was too large to try every outcome. The limits are {0} outcomes of a random draw, and \
-             {1} of all choices in one step.",
+            "A range was too large to try every outcome. The limits are {0} outcomes of a random draw, \
+             {1} of all choices in one step, and {2} initial states. Choose in several steps.",
             RANDOM_OUTCOMES_MAX,
-            OUTCOMES_MAX
+            OUTCOMES_MAX,
+            STARTS_MAX
         );
         caveats.push(Caveat {
             kind: "sampled",
@@ -226,24 +243,26 @@ fn clock(origin: &World, plan: &Plan, evidence: &Evidence) -> Vec<Caveat> {
         );
         return vec![Caveat::note("clock", text)];
     }
-    let text = |gap: &TimeGap| match gap {
-        TimeGap::ExactValue => worded!(
+    let text = |gap: Cutoff| match gap {
+        Cutoff::ExactTime => worded!(
             "The code needs the exact value of a time, as in a text, a reply, an index or a product of \
              times. Only the earliest moment and one {0} ms later were tried; --wait tries another.",
             plan.wait_ms
         ),
-        TimeGap::TooComplex => worded!(
+        Cutoff::ComplexTime => worded!(
             "The comparisons with now() have too many cases, so some times were not tried. Bound the loops \
              that depend on a time, or give the budget fewer than {0} waits.",
             plan.budget.of(Surprise::Wait).max(1)
         ),
-        TimeGap::TooLate => worded!(
+        _ => worded!(
             "A comparison with now() changes only after {0} ms, where the clock ends. Use shorter times, or \
              None for “never”.",
             crate::world::bounds::CLOCK_MS_MAX
         ),
     };
-    evidence.time_gaps.iter().map(|gap| Caveat::gap("clock", text(gap))).collect()
+    let gaps = [Cutoff::ExactTime, Cutoff::ComplexTime, Cutoff::LateTime].into_iter();
+    let gaps = gaps.filter(|gap| evidence.cutoffs().contains(*gap));
+    gaps.map(|gap| Caveat::gap("clock", text(gap))).collect()
 }
 
 pub(super) fn cluster_size(origin: &World) -> String {
@@ -298,6 +317,7 @@ pub fn run_caveats(worlds: &Worlds, run: &FoundRun) -> Vec<Caveat> {
     };
     caveats.extend(world.config().ignored_directives());
     let (mut left, mut has_slow_message) = (Some(worlds.plan().budget), false);
+    let is_widened = worlds.of_finding().variant.extent == Extent::Widened;
     // The running timers, in the order in which they were started.
     let mut started: Vec<(NodeId, TimerId)> = Vec::new();
     for action in &run.actions {
@@ -312,7 +332,7 @@ pub fn run_caveats(worlds: &Worlds, run: &FoundRun) -> Vec<Caveat> {
         }
         if let ActionKind::Fire { node, timer } = action.kind {
             left = left.and_then(|left| left.less(Surprise::Timer));
-            has_slow_message |= left.is_none() && world.envelopes().next().is_some();
+            has_slow_message |= left.is_none() && !is_widened && world.envelopes().next().is_some();
             if caveats.is_empty() && !program.design().has_ordered_timers {
                 caveats.extend(overtaken_timer(&world, &started, (node, timer)));
             }
@@ -327,18 +347,29 @@ pub fn run_caveats(worlds: &Worlds, run: &FoundRun) -> Vec<Caveat> {
         .filter(|node| world.status(*node) == Status::Down)
         .map(|node| node.to_string())
         .collect();
-    if left.is_none() && worlds.is_design() && run.loop_start().is_none() {
-        let text = "This run has more timers than the budget: the check of liveness came upon it.";
-        caveats.push(Caveat::note("beyond-budget", text.to_owned()));
-    }
+    let beyond = match worlds.of_finding().variant.extent {
+        Extent::Widened => Some(worded!(
+            "This run goes beyond the default budget ({0}). To assume such a bound, declare it in budget(…) \
+             or with --budget.",
+            worlds.defaults.budget.in_words()
+        )),
+        Extent::WholeGraph => Some(
+            "This run goes beyond the budget: after the faults, timers and waits cost nothing, and an \
+             eventually_ function must become true again and again."
+                .to_owned(),
+        ),
+        _ => (left.is_none() && worlds.is_design() && run.loop_start().is_none()).then(|| {
+            "This run has more timers than the budget: the check of liveness came upon it.".to_owned()
+        }),
+    };
+    caveats.extend(beyond.map(|text| Caveat::note("beyond-budget", text)));
     let heals = run.actions.iter().any(|action| action.kind == ActionKind::HealAll);
     if heals
         && world.config().has_streams()
         && !worlds.origin().has_cuts()
         && worlds.plan().budget.of(Surprise::Cut) == 0
     {
-        let text = "At “heal” the faults end and a broken stream reconnects, \
-                    as the check of liveness assumes.";
+        let text = "At “heal” a broken stream reconnects, which costs nothing, like every repair.";
         caveats.push(Caveat::note("beyond-budget", text.to_owned()));
     }
     caveats.extend(slow_message(worlds).filter(|_| has_slow_message));

@@ -85,8 +85,8 @@ impl SearchFacts {
         for caveat in self.report.iter().flat_map(|report| report.unreached(&self.caveats)) {
             findings.violation(caveat.kind, &caveat.text);
         }
-        Caveat::record_gaps(&self.caveats, &mut findings);
-        findings.evidence(self.states, self.scope()).conclude()
+        Caveat::record_all(&self.caveats, &mut findings);
+        findings.evidence(self.states, self.with_completeness(self.scope())).conclude()
     }
 
     /// Whether some run reaches the goal, as a task demands.
@@ -97,6 +97,17 @@ impl SearchFacts {
                 .conclude(),
             Progress::Exhausted => Conclusion::violated(GOAL, "no run reaches it"),
             _ => self.incompleteness().conclude(),
+        }
+    }
+
+    /// The summary of a pass. It says if no bound cut off a run; otherwise the omissions name the bounds.
+    pub(crate) fn with_completeness(&self, summary: &str) -> String {
+        let has_all_runs = self.report.as_ref().is_some_and(|report| {
+            !report.is_sampled && report.properties.iter().all(|it| it.verdict != "undecided")
+        });
+        match has_all_runs && !self.caveats.iter().any(Caveat::is_omission) {
+            true => worded!("{0} No bound cut off a run.", summary),
+            false => summary.to_owned(),
         }
     }
 

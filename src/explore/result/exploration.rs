@@ -13,7 +13,7 @@ use serde::Serialize;
 
 use super::caveats::{run_caveats, search_caveats};
 use super::counterexample::{FoundRun, searchable};
-use super::found::run_of;
+use super::found::{dead_end_run, run_of};
 use super::report::{SearchReport, search_report};
 use crate::explore::cycles::with_cycles;
 use crate::explore::request::Plan;
@@ -50,6 +50,11 @@ pub trait Exploration {
 
     /// The verdicts so far, and what they rest on.
     fn report(&self) -> Option<SearchReport> {
+        None
+    }
+
+    /// A run to a state in which nothing can happen any more, if a complete search has met one.
+    fn dead_end(&self) -> Option<FoundRun> {
         None
     }
 }
@@ -105,9 +110,10 @@ struct WorldsExploration {
 /// The wrong option of the request, or why the scenario cannot be carried out.
 pub fn open(scenario: &Scenario, request: &str) -> Result<Box<dyn Exploration>, String> {
     let mut scenario = searchable(scenario);
-    let Request { plan, way, limits, .. } = Request::parse(&scenario, request)?;
-    scenario.budget = Some(plan.budget).filter(|budget| !budget.is_empty());
-    let worlds = worlds_after(&scenario, plan)?;
+    let request = Request::parse(&scenario, request)?;
+    let Request { way, limits, .. } = request;
+    scenario.budget = Some(request.plan.budget).filter(|budget| !budget.is_empty());
+    let worlds = request.worlds(&scenario)?;
     let strategy = way.strategy.word();
     let search = with_cycles(begin(worlds, way, limits), limits);
     Ok(Box::new(WorldsExploration { search, strategy, scenario, found: OnceCell::new() }))
@@ -181,6 +187,10 @@ impl Exploration for WorldsExploration {
     fn report(&self) -> Option<SearchReport> {
         let (search, worlds) = (&self.search, self.search.space());
         Some(search_report(worlds, &worlds.evidence(), search.progress(), search.finding()))
+    }
+
+    fn dead_end(&self) -> Option<FoundRun> {
+        dead_end_run(self.search.space())
     }
 
     fn scenario(&self) -> &Scenario {

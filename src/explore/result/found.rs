@@ -4,7 +4,7 @@ use super::counterexample::FoundRun;
 use super::minimise::{Named, fewer_steps, minimise};
 use crate::explore::request::UNREPAIRED;
 use crate::explore::request::liveness::is_liveness;
-use crate::explore::search::{Finding, Search};
+use crate::explore::search::{Finding, Search, Space};
 use crate::explore::states::{END_OF_FAULTS, Move, Situation, Worlds, loop_mark, violated_goal};
 use crate::model::action::Action;
 use crate::world::repair::repairs;
@@ -31,7 +31,7 @@ fn repeated_run(search: &dyn Search<Worlds>) -> Result<Option<FoundRun>, String>
     let (Some((initial, mut steps)), Some(finding)) = (search.run(), search.finding()) else {
         return Ok(None);
     };
-    let worlds = search.space();
+    let worlds = search.space().of_finding();
     let mut finding = finding.clone();
     if worlds.is_design() && !steps.contains(&END_OF_FAULTS) {
         steps = fewer_steps(worlds, &initial, steps, &finding);
@@ -63,6 +63,14 @@ fn repeated_run(search: &dyn Search<Worlds>) -> Result<Option<FoundRun>, String>
     let trusted = || world.config().module().is_none().then(|| finding.clone());
     let finding = worlds.finding_in(&world).or_else(trusted).ok_or(UNREPEATABLE)?;
     Ok(Some(FoundRun { actions, finding, goal: worlds.plan().goal.clone() }))
+}
+
+/// A run to a state in which nothing can happen any more, if a complete search has met one.
+pub(crate) fn dead_end_run(worlds: &Worlds) -> Option<FoundRun> {
+    let (worlds, steps) = worlds.way_to_dead_end()?;
+    let steps = fewer_steps(&worlds, &worlds.initial().pop()?, steps, &Finding::Goal);
+    let actions = worlds.actions(&steps)?;
+    Some(FoundRun { actions, finding: Finding::Goal, goal: Vec::new() })
 }
 
 pub(super) fn world_after(worlds: &Worlds, actions: &[Action]) -> Option<World> {

@@ -76,6 +76,13 @@ pub(super) fn fewer_steps(
 ) -> Vec<Move> {
     /// Each attempt replays the run.
     const ATTEMPTS_MAX: usize = 400;
+    // No run can do without its start, and finding that among many takes long.
+    if initial.is_unstarted()
+        && let Some((first, _, started)) =
+            worlds.successor(initial, &mut |it, _| Some(it) == steps.first())
+    {
+        return [vec![first], fewer_steps(worlds, &started, steps.split_off(1), finding)].concat();
+    }
     let without = |steps: &[Move], chunk: Range<usize>| {
         let (mut state, mut taken) = (initial.clone(), Vec::new());
         for step in steps[..chunk.start].iter().chain(&steps[chunk.end..]) {

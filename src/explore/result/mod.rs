@@ -1,6 +1,7 @@
 //! The result of a search: its progress, the run that it found, made as short as it can be and told as a
 //! scenario, and a look one action ahead.
 
+mod bounds;
 mod caveats;
 mod conclusion;
 mod counterexample;
@@ -17,6 +18,8 @@ pub use counterexample::{
     Caption, FoundRun, Story, add_second_client, searchable, tell, tell_with,
 };
 pub use exploration::{Exploration, ExplorationView, PRUNED, open, worlds_after};
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) use found::dead_end_run;
 pub use found::run_of;
 pub use minimise::minimise;
 pub use preview::{After, after};

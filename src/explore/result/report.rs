@@ -1,6 +1,6 @@
 //! The report of a search: each property with its verdict, and what the verdicts rest on.
 
-use language::{Fairness, Handler, Program};
+use language::{Design, Fairness, Handler, Program};
 use serde::Serialize;
 
 use super::caveats::{UNREACHED, absent_in_words, absent_kinds, cluster_size};
@@ -11,6 +11,7 @@ use crate::explore::states::{Evidence, Verdict, Worlds, violated_goal};
 use crate::model::budget::{Budget, Surprise};
 use crate::model::caveat::Caveat;
 use crate::model::ids::NodeId;
+use crate::world::bounds::SPAN_MS_MAX;
 use stdx::worded;
 
 /// What a search has checked.
@@ -103,7 +104,10 @@ pub fn search_report(
         properties: properties(
             worlds,
             evidence,
-            is_complete && !evidence.lacks_outcomes(origin) && !evidence.lacks_copies(),
+            is_complete
+                && !evidence.lacks_outcomes(origin)
+                && !evidence.lacks_copies()
+                && !evidence.lacks_widening(origin),
             finding,
         ),
         assumptions: assumptions(worlds),
@@ -233,22 +237,17 @@ fn assumptions(worlds: &Worlds) -> Vec<String> {
     let is_in_order = design.is_some_and(|it| it.has_ordered_timers);
     let reads_clock = design.is_some_and(|it| it.reads_clock);
     if reads_clock && budget.of(Surprise::Jump) > 0 && !worlds.plan().is_narrowed(Surprise::Jump) {
-        all.push(worded!(
-            "A jump sets a clock ahead by up to {0} ms (--wait).",
-            worlds.plan().wait_ms
-        ));
+        let most =
+            if worlds.defaults.is_jump_unbounded { SPAN_MS_MAX } else { worlds.plan().wait_ms };
+        all.push(worded!("A jump sets a clock ahead by up to {0} ms (--wait).", most));
     }
     let sentences = [
         (!origin.keeps_order(), "Messages take any time, and arrive in any order."),
         (origin.keeps_order(), "Messages take any time, and keep their order on an ordered link."),
         (
             origin.keeps_order() && config.has_streams(),
-            "A link between nodes is a stream: after a loss it loses all later messages, until either end \
-             restarts or a partition heals. --budget +cuts=1 tries such a reconnection.",
-        ),
-        (
-            origin.keeps_order() && config.has_streams() && !worlds.goals().is_empty(),
-            "For liveness, a broken stream also reconnects when the faults end.",
+            "A link between nodes is a stream: after a loss it loses all later messages until it reconnects, \
+             which it may do at any time. The old connection's messages arrive before the new one's.",
         ),
         (
             reads_clock,
@@ -270,19 +269,24 @@ fn assumptions(worlds: &Worlds) -> Vec<String> {
     all.extend(worlds.symmetry_in_words());
     if let Some(copies) = design.and_then(|it| it.max_copies()) {
         all.push(worded!(
-            "A retransmission waits while its message has max_copies={0} in flight, or another has more.",
+            "A retransmission waits while its message has max_copies={0} in flight, or an answer has more.",
             copies
         ));
     }
-    if let Some(code) = config.code().filter(|_| !worlds.goals().is_empty()) {
-        all.extend(fairness(code.program()));
+    if let Some(name) = design.and_then(|it| it.constraint()) {
+        all.push(worded!(
+            "No run goes on from a state in which the constraint {0} is false.",
+            name
+        ));
+    }
+    if let Some((code, design)) = config.code().zip(design).filter(|_| !worlds.goals().is_empty()) {
+        all.extend(fairness(code.program(), design));
     }
     all
 }
 
 /// The assumptions about a run after the end of faults.
-fn fairness(program: &Program) -> Vec<String> {
-    let design = program.design();
+fn fairness(program: &Program, design: &Design) -> Vec<String> {
     let actions = |fairness| {
         let all = program.commands.iter().enumerate().skip(program.commands.len() - design.actions);
         let names: Vec<&str> =
@@ -304,6 +308,9 @@ fn fairness(program: &Program) -> Vec<String> {
         }),
         actions(Fairness::None).map(|it| worded!("Actions that need not happen: {0}.", it)),
         design.has_choices.then(|| choices.into()),
+        (design.has_choices && design.actions > 0).then(|| {
+            "An outcome with which an action has no effect is no step, and cannot repeat for ever.".into()
+        }),
         design.messages_outrun_timers().then(|| {
             "After the faults end, messages outrun timers: none fires while a message can arrive.".into()
         }),

@@ -7,13 +7,29 @@ use stdx::worded;
 
 /// The `eventually_` functions without a verdict.
 pub(super) fn open_liveness(worlds: &Worlds, evidence: &Evidence) -> Vec<Caveat> {
-    let (mut caveats, mut is_too_large) = (Vec::new(), false);
+    let mut caveats = Vec::new();
     for (index, goal) in worlds.goals().iter().enumerate() {
         let verdict = evidence.cycles.verdicts.get(index);
-        let Some(text) = reason(&format!("eventually_{}", goal.name), verdict) else { continue };
+        let Some(mut text) = reason(&format!("eventually_{}", goal.name), verdict) else {
+            continue;
+        };
         let grows = matches!(verdict, Some(Verdict::Unbounded(_) | Verdict::GrowsWithDelay(_)));
-        is_too_large |= evidence.cycles.follows_complete_search
-            && !matches!(verdict, Some(Verdict::Unbounded(names)) if !names.contains("len(messages)"));
+        let may_fill_network = match verdict {
+            Some(it @ Verdict::Unbounded(names)) => {
+                names.contains("len(messages)") || it.blames_clock()
+            }
+            other => other != Some(&Verdict::Constrained),
+        };
+        if evidence.cycles.follows_complete_search
+            && may_fill_network
+            && may_assume_fast_messages(worlds)
+        {
+            text = worded!(
+                "{0} If messages outrun timers once faults have ended, declare \
+                 cluster(messages_outrun_timers=True): the search for cycles then has fewer states.",
+                text
+            );
+        }
         let kind = if grows { "unbounded" } else { "cycles" };
         caveats.push(Caveat { kind, text, inconclusive: worlds.is_design() });
     }
@@ -24,29 +40,26 @@ pub(super) fn open_liveness(worlds: &Worlds, evidence: &Evidence) -> Vec<Caveat>
                     was enough.";
         caveats.push(Caveat::note("liveness", text.to_owned()));
     }
-    if is_too_large && may_assume_fast_messages(worlds) {
-        let text = "If messages outrun timers once faults have ended, declare \
-                    cluster(messages_outrun_timers=True): the search for cycles then has fewer states.";
-        caveats.push(Caveat::note("delay", text.to_owned()));
-    }
     caveats
 }
 
 fn reason(name: &str, verdict: Option<&Verdict>) -> Option<String> {
     Some(match verdict {
         Some(Verdict::Holds | Verdict::Violated) => return None,
-        Some(Verdict::Unbounded(growing) | Verdict::GrowsWithDelay(growing))
-            if growing.ends_with("now()") =>
-        {
+        Some(verdict) if verdict.blames_clock() => worded!(
+            "{0} is undecided: too few states repeat while now() grows. Raise --states, or compare only \
+             differences of times with constants.",
+            name
+        ),
+        Some(Verdict::Constrained) => {
             worded!(
-                "{0} is undecided: no state repeats in some runs, since now() grows without bound. Use \
-             timers for deadlines to get a verdict.",
+                "{0} is undecided: it was true in no state within the constraint. Widen the constraint.",
                 name
             )
         }
         Some(Verdict::Unbounded(growing)) => worded!(
             "{0} is undecided: no state repeats in some runs, since these seem to grow without \
-             bound: {1}. Bound them to get a verdict.",
+             bound: {1}. Bound them, or declare cluster(constraint=…), to get a verdict.",
             name,
             growing
         ),
@@ -79,7 +92,9 @@ fn reason(name: &str, verdict: Option<&Verdict>) -> Option<String> {
              block a timer or an action for ever.",
             name
         ),
-        None => worded!("{0} is undecided: no search for cycles was completed.", name),
+        Some(Verdict::Incomplete) | None => {
+            worded!("{0} is undecided: no search for cycles was completed.", name)
+        }
     })
 }
 

@@ -4,6 +4,7 @@
 use super::evidence::Evidence;
 use super::moves::Move;
 use crate::model::command::OUTCOMES_MAX;
+use crate::model::cutoff::Cutoff;
 use crate::model::ids::NodeId;
 use crate::protocol::TimerChange;
 use crate::protocol::choice::{Record, next_outcomes};
@@ -50,12 +51,17 @@ impl Branch {
 /// Enumerates the branches of a move. Running a branch reveals its choices, and so the next branch.
 pub(super) struct Branches {
     next: Option<Vec<(NodeId, u16)>>,
-    count: u16,
+    /// The number of branches that may still run.
+    left: u32,
 }
 
 impl Branches {
     pub fn new() -> Self {
-        Branches { next: Some(Vec::new()), count: 0 }
+        Branches::up_to(OUTCOMES_MAX.into())
+    }
+
+    pub fn up_to(most: u32) -> Self {
+        Branches { next: Some(Vec::new()), left: most }
     }
 
     /// The outcomes to set for the next branch.
@@ -72,10 +78,10 @@ impl Branches {
     ) -> Branch {
         if let Some(record) = record {
             evidence.add_record(record);
-            self.count += 1;
+            self.left = self.left.saturating_sub(1);
             self.next = record.choices.get(fixed..).and_then(next_outcomes);
-            if self.count == OUTCOMES_MAX && self.next.take().is_some() {
-                evidence.has_large_choice = true;
+            if self.left == 0 && self.next.take().is_some() {
+                evidence.coverage.cutoffs.insert(Cutoff::Outcomes);
             }
         }
         Branch::new(record, fixed)

@@ -5,11 +5,12 @@
 //! nothing, unless the design declares the bound: see [`super::abstraction`].
 
 use std::sync::Arc;
-use std::sync::atomic::{AtomicBool, AtomicU32, Ordering::Relaxed};
+use std::sync::atomic::{AtomicBool, Ordering::Relaxed};
 
+use super::follow_up::{Extent, Variant};
 use super::moves::Move;
 use super::symmetry::InFlight;
-use super::worlds::Situation;
+use super::worlds::{Situation, Worlds};
 use crate::world::Config;
 use crate::world::bounds::RECEIVER_MESSAGES_MAX;
 
@@ -20,51 +21,97 @@ pub(in crate::explore) const DOUBLINGS_MAX: u32 = RECEIVER_MESSAGES_MAX.ilog2();
 #[derive(Default)]
 pub(in crate::explore) struct CopyBound {
     declared: Option<usize>,
-    pub doublings: AtomicU32,
+    doublings: u32,
+    /// True if timers and other events may cost nothing before the end of faults too.
+    is_widened: bool,
+    /// With a declared bound: for each kind of message, the kinds that its handler sends.
+    answers: Vec<u64>,
     /// The flags ignore a declared bound, which is part of the model.
     pub has_blocked_within_budget: AtomicBool,
     pub has_blocked_after_faults: AtomicBool,
 }
 
-impl CopyBound {
-    pub(super) fn new(config: &Config) -> Self {
-        let declared = config.design().and_then(|design| design.max_copies()).map(usize::from);
-        CopyBound { declared, ..CopyBound::default() }
-    }
+/// The bound that blocks a transition.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum Blocker {
+    Declared,
+    Default,
+}
 
-    /// True if a move sends a message that has too many copies in flight, or sends anything while other
-    /// messages, such as the answers, pile up.
+impl Worlds {
+    /// The bound that blocks a move, because it sends a message that has too many copies in flight, or sends
+    /// anything while other messages pile up. A declared bound covers only piles of its own answers.
     #[inline]
-    pub(super) fn blocks(
+    pub(super) fn blocker(
         &self,
         state: &Situation,
         step: &Move,
         sent: &[Arc<InFlight>],
         changes_node: bool,
-    ) -> bool {
+    ) -> Option<Blocker> {
+        let (copy_bound, messages) = (&self.copies, &*state.messages);
         let first_bound = match step {
-            _ if sent.is_empty() => return false,
+            _ if sent.is_empty() => return None,
             Move::Act(_) if step.is_action() && !changes_node => 2,
             // A timer that changes its node may be counting attempts.
-            Move::Act(_) if state.is_fair && !step.is_action() => 1 + usize::from(changes_node),
-            _ => return false,
+            Move::Act(_) if (state.is_fair || copy_bound.is_widened) && !step.is_action() => {
+                1 + usize::from(changes_node)
+            }
+            _ => return None,
         };
-        let bound = self.declared.unwrap_or(first_bound << self.doublings.load(Relaxed));
-        let messages = &*state.messages;
+        let is_repeated = |bound| sent.iter().any(|it| copies(messages, it.hash) >= bound);
+        let piles = |bound: usize| {
+            let firsts = (0..messages.len().saturating_sub(bound))
+                .filter(|index| is_first_copy(messages, *index));
+            firsts.map(|index| &messages[index]).filter(move |it| copies(messages, it.hash) > bound)
+        };
+        let is_answer = |pile: &Arc<InFlight>| sent.iter().any(|it| self.may_cause(it, pile));
+        // The declaration is about actions, and about timers after the end of faults.
+        let declared = copy_bound.declared.filter(|_| state.is_fair || step.is_action());
+        if declared.is_some_and(|bound| is_repeated(bound) || piles(bound).any(is_answer)) {
+            return Some(Blocker::Declared);
+        }
+        let bound = declared.unwrap_or(first_bound) << copy_bound.doublings;
         let is_full = messages.len() + sent.len() > RECEIVER_MESSAGES_MAX;
-        (is_full && self.declared.is_none())
-            || sent.iter().any(|it| copies(messages, it.hash) >= bound)
-            || (0..messages.len().saturating_sub(bound)).any(|index| {
-                is_first_copy(messages, index) && copies(messages, messages[index].hash) > bound
-            })
+        (is_full || is_repeated(bound) || piles(bound).next().is_some()).then_some(Blocker::Default)
     }
 
+    /// True if the delivery of one message can lead to another, directly or through further messages.
+    fn may_cause(&self, cause: &InFlight, effect: &InFlight) -> bool {
+        let kind = |it: &InFlight| self.origin().protocol_kind(&it.envelope);
+        let (Some(first), Some(last)) = (kind(cause), kind(effect)) else { return true };
+        let answers = &self.copies.answers;
+        let further = |kinds: u64| {
+            let senders = answers.iter().enumerate().filter(|(kind, _)| kinds >> kind & 1 == 1);
+            senders.fold(0, |all, (_, sent)| all | sent)
+        };
+        let direct = answers[usize::from(first)];
+        let indirect = answers.iter().fold(further(direct), |kinds, _| kinds | further(kinds));
+        (direct >> last & 1 == 1 && effect.from == cause.to) || indirect >> last & 1 == 1
+    }
+}
+
+impl CopyBound {
+    pub(super) fn new(config: &Config, variant: Variant) -> Self {
+        let declared = config.design().and_then(|design| design.max_copies()).map(usize::from);
+        let program = config.code().map(|code| code.program()).filter(|_| declared.is_some());
+        let answers = program.map(|it| (0..it.messages.len()).map(|kind| it.kinds_sent_by(kind)));
+        CopyBound {
+            declared,
+            doublings: variant.doublings,
+            is_widened: variant.extent == Extent::Widened,
+            answers: answers.into_iter().flatten().collect(),
+            ..CopyBound::default()
+        }
+    }
+
+    /// Records that the default bound has blocked a transition.
     pub(super) fn note_blocked(&self, state: &Situation) {
         match state.is_fair {
             true => &self.has_blocked_after_faults,
             false => &self.has_blocked_within_budget,
         }
-        .store(self.declared.is_none(), Relaxed);
+        .store(true, Relaxed);
     }
 
     pub fn has_blocked(&self) -> bool {

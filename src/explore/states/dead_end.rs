@@ -1,9 +1,12 @@
 //! Dead ends: states in which a fair run may stay for ever, because fairness demands no transition. One state
 //! is enough to violate liveness there, so every search can judge it.
 
+use std::sync::atomic::Ordering::Relaxed;
+
 use language::Handler;
 
 use super::expand::Scope;
+use super::follow_up::Extent;
 use super::worlds::{Situation, Worlds};
 use crate::explore::request::{CONVERGED, LIVENESS};
 use crate::explore::search::{Finding, Visit};
@@ -24,9 +27,33 @@ impl Worlds {
                 && (is_stability(goal) || !self.is_true(goal, state))
         };
         let goal = self.goals().iter().find(is_false)?;
-        let is_dead_end =
-            !self.has_successor(state, Scope::FairActions) && !self.has_time_stalled();
+        let is_dead_end = !self.has_successor(state, Scope::FairActions)
+            && !self.has_time_stalled()
+            && self.is_within_constraint(state);
         is_dead_end.then(|| self.liveness_violation(goal, state, true))
+    }
+
+    /// True if nothing but a fault can ever happen in a state. Clients and operators could always act.
+    pub(super) fn is_dead_end(&self, state: &Situation) -> bool {
+        let (sheet, design) = (self.origin().sheet(), self.origin().config().design());
+        design.is_some_and(|it| it.is_declared && sheet.commands.len() == it.actions)
+            && sheet.operations.is_empty()
+            && self.is_repaired(state)
+            && state.base.enabled(&self.bases, self.plan()).fair.iter().all(|it| it.0.is_action())
+            && !self.has_successor(state, Scope::All)
+            && !self.has_time_stalled()
+    }
+
+    /// Takes a state in which no message and no action had a transition.
+    pub(super) fn note_if_dead_end(&self, state: &Situation) {
+        let is_first_search = self.variant.extent == Extent::Budget && self.abstraction.is_none();
+        if is_first_search && !self.has_dead_end() && self.is_dead_end(state) {
+            self.has_dead_end.store(true, Relaxed);
+        }
+    }
+
+    pub(in crate::explore) fn has_dead_end(&self) -> bool {
+        self.has_dead_end.load(Relaxed)
     }
 
     /// True if a transition is enabled after the end of faults.

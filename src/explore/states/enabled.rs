@@ -7,6 +7,7 @@ use crate::explore::request::{Plan, surprise_of};
 use crate::model::action::ActionKind;
 use crate::model::budget::Surprise;
 use crate::model::command::Command;
+use crate::model::cutoff::Cutoffs;
 use crate::model::ids::{ClientId, Endpoint, NodeId, NodeSet};
 use crate::world::{SplitWorld, Status, World};
 
@@ -28,6 +29,8 @@ pub(super) struct EnabledMoves {
     pub equal: u64,
     /// The number of moves that the plan never allows.
     pub never: u64,
+    /// The kinds among them that are no faults, in source code.
+    pub refused: Cutoffs,
     /// True if every message could arrive.
     pub is_whole: bool,
     /// True if all worlds of the same outline have these moves.
@@ -38,6 +41,7 @@ struct MoveList<'a> {
     plan: &'a Plan,
     moves: Vec<(Move, Option<Surprise>, u32)>,
     never: u64,
+    refused: Cutoffs,
     fair: Vec<ActionKind>,
     is_repaired: bool,
 }
@@ -46,6 +50,7 @@ impl MoveList<'_> {
     fn surprise(&mut self, surprise: Surprise, step: Move) {
         if self.plan.budget.of(surprise) == 0 || self.plan.is_narrowed(surprise) {
             self.never += 1;
+            self.refused.refuse(surprise);
         } else {
             self.moves.push((step, Some(surprise), 0));
         }
@@ -100,6 +105,9 @@ impl MoveList<'_> {
         let is_narrowed = self.plan.is_narrowed(Surprise::Command);
         if self.plan.budget.of(Surprise::Command) == 0 || is_narrowed {
             self.never += 1;
+            if config.design().is_some_and(|it| it.actions < commands.len()) {
+                self.refused.refuse(Surprise::Command);
+            }
             return;
         }
         for index in commands {
@@ -141,8 +149,14 @@ impl EnabledMoves {
     }
 
     pub fn of(world: &World, plan: &Plan, claims: Claims) -> Self {
-        let mut listed =
-            MoveList { plan, moves: Vec::new(), never: 0, fair: Vec::new(), is_repaired: true };
+        let mut listed = MoveList {
+            plan,
+            moves: Vec::new(),
+            never: 0,
+            refused: Cutoffs::default(),
+            fair: Vec::new(),
+            is_repaired: true,
+        };
         let (mut callers, mut equal, mut is_first_fresh) = (Vec::new(), 0, true);
         for client in (0..world.config().clients).map(ClientId) {
             if !world.is_idle(client) {
@@ -177,7 +191,15 @@ impl EnabledMoves {
         }
         listed.surprise(Surprise::Wait, Move::Wait);
         listed.offered(world);
+        let mut refused = Cutoffs::default();
+        let applies = |kind: &Surprise| match kind {
+            Surprise::Wait => world.config().declares(|it| it.reads_clock),
+            _ => world.config().source().is_some() && !kind.is_fault(),
+        };
+        let kinds = Surprise::all().filter(|kind| listed.refused.has_refused(*kind));
+        kinds.filter(applies).for_each(|kind| refused.refuse(kind));
         EnabledMoves {
+            refused,
             moves: listed.moves.into(),
             fair: listed.fair.into_iter().map(Move::Act).map(|it| (it.clone(), it.key())).collect(),
             is_repaired: listed.is_repaired,

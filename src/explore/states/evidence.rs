@@ -2,9 +2,9 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::time::TimeGap;
 use crate::explore::request::liveness::Outlook;
 use crate::model::budget::Surprise;
+use crate::model::cutoff::{Cutoff, Cutoffs};
 use crate::protocol::Opaque;
 use crate::protocol::choice::Record;
 use crate::protocol::node_module::DigestCheck;
@@ -36,12 +36,14 @@ pub struct Evidence {
     pub(in crate::explore) reached: Vec<u32>,
     /// The first failure of each property's function, by its line.
     pub(in crate::explore) failures: Vec<(u32, String)>,
-    /// True if a choice had too many outcomes to try them all.
-    pub(in crate::explore) has_large_choice: bool,
+    /// The lines of the `eventually_` functions that were true in some state.
+    pub(in crate::explore) true_goals: Vec<u32>,
+    /// The line of the last `choose` in a branch of a fair action, and whether that branch had an effect.
+    pub(super) choices: Vec<(u32, bool)>,
+    pub(in crate::explore) has_dead_end: bool,
     /// True if the bound on copies blocked an action within the budget.
     pub(in crate::explore) has_blocked_action: bool,
     pub(in crate::explore) has_time_passed: bool,
-    pub(in crate::explore) time_gaps: Vec<TimeGap>,
     pub(in crate::explore) cycles: CycleEvidence,
     #[serde(skip)]
     pub(super) module_steps: SortedMap<u64, Opaque>,
@@ -59,6 +61,10 @@ pub(in crate::explore) struct CycleEvidence {
     pub safety: Option<Verdict>,
     /// The verdicts on the first `eventually_` functions, as far as the search came.
     pub verdicts: Vec<Verdict>,
+    /// The verdict on all properties without the default bounds, if those cut off a run.
+    pub widened: Option<Verdict>,
+    /// The lines of the `eventually_` functions whose whole fault-free graph was too large.
+    pub unfollowed: Vec<u32>,
     /// As [`Evidence::handlers`].
     pub handlers: Vec<u64>,
 }
@@ -80,6 +86,17 @@ pub(in crate::explore) enum Verdict {
     FewCopies,
     /// Only the runs whose messages fit into a world were decided.
     NetworkFull,
+    /// The declared constraint ended every run before the property was true.
+    Constrained,
+    /// Another limit cut off runs.
+    Incomplete,
+}
+
+impl Verdict {
+    /// True if no state repeated because the clock went on.
+    pub fn blames_clock(&self) -> bool {
+        matches!(self, Verdict::Unbounded(names) | Verdict::GrowsWithDelay(names) if names.ends_with("now()"))
+    }
 }
 
 impl Evidence {
@@ -101,27 +118,46 @@ impl Evidence {
         self.reached.extend(other.reached);
         other.failures.into_iter().for_each(|(line, why)| self.add_failure(line, why));
 
-        self.has_large_choice |= other.has_large_choice;
+        self.true_goals.extend(other.true_goals);
+        other.choices.into_iter().for_each(|choice| self.add_choice(choice));
+        self.has_dead_end |= other.has_dead_end;
         self.has_blocked_action |= other.has_blocked_action;
         self.has_time_passed |= other.has_time_passed;
-        other.time_gaps.into_iter().for_each(|gap| self.add_time_gap(gap));
         if other.cycles != CycleEvidence::default() {
             self.cycles = other.cycles;
         }
     }
 
     pub(super) fn add_record(&mut self, record: &Record) {
-        self.has_large_choice |= record.has_large_choice;
+        if record.has_large_choice {
+            self.coverage.cutoffs.insert(Cutoff::Outcomes);
+        }
         self.add_lines(&record.lines);
         if self.module_steps.len() < MODULE_STEPS_MAX {
             self.module_steps.extend(record.module_step.clone());
         }
     }
 
-    pub(super) fn add_time_gap(&mut self, gap: TimeGap) {
-        if !self.time_gaps.contains(&gap) {
-            self.time_gaps.push(gap);
+    /// The bounds that have cut off a run.
+    pub(in crate::explore) fn cutoffs(&self) -> Cutoffs {
+        self.coverage.cutoffs
+    }
+
+    pub(super) fn add_choice(&mut self, choice: (u32, bool)) {
+        if let Err(index) = self.choices.binary_search(&choice) {
+            self.choices.insert(index, choice);
         }
+    }
+
+    /// The lines of the choices that decide whether a fair action has an effect.
+    pub(in crate::explore) fn idle_choices(&self) -> impl Iterator<Item = u32> {
+        self.choices.windows(2).filter(|pair| pair[0].0 == pair[1].0).map(|pair| pair[0].0)
+    }
+
+    /// True if default bounds may hide runs of a design. Other source code keeps its released default.
+    pub(in crate::explore) fn lacks_widening(&self, origin: &World) -> bool {
+        self.cycles.widened.as_ref().is_some_and(|it| *it != Verdict::Holds)
+            && origin.config().is_design()
     }
 
     fn add_lines(&mut self, lines: &[u32]) {
@@ -151,7 +187,7 @@ impl Evidence {
     /// True if some outcomes of a choice were not tried. A program's own protocol draws without naming any.
     pub(in crate::explore) fn is_sampled(&self, origin: &World) -> bool {
         let is_native = origin.config().definition.is_some() && origin.config().source().is_none();
-        self.has_large_choice || (is_native && origin.is_randomised())
+        self.cutoffs().contains(Cutoff::Outcomes) || (is_native && origin.is_randomised())
     }
 
     pub(crate) fn coverage(&self) -> Coverage {

@@ -1,5 +1,6 @@
 //! The successor function. Transitions come in a fixed order: messages, client calls, lies, other moves.
 
+mod network;
 mod network_change;
 mod timed;
 
@@ -9,18 +10,20 @@ use language::Fairness;
 
 use super::base_state::BaseState;
 use super::branch::Branch;
+use super::copies::Blocker;
 use super::effect::{EffectView, LostMessages, SuccessorCache};
 use super::enabled::EnabledMoves;
 use super::lies::Lie;
 use super::local_cache::LocalCache;
 use super::moves::Move;
-use super::symmetry::{InFlight, Sums};
+use super::symmetry::Sums;
 use super::worlds::{Situation, Worlds};
 use crate::explore::request::Plan;
 use crate::explore::search::{Pruned, Visit};
 use crate::model::budget::{Budget, Surprise};
+use crate::model::cutoff::{Cutoff, Cutoffs};
 use crate::model::ids::{ClientId, Endpoint, NodeId};
-use crate::world::{Envelope, Status};
+use crate::world::Envelope;
 use network_change::NetworkChange;
 
 /// A transition in detail, for the search for fair cycles and for replays.
@@ -38,6 +41,8 @@ pub(in crate::explore) struct Transition {
     /// messages whose summaries gain copies.
     pub takes_extra_copy: bool,
     pub merged: Vec<u64>,
+    /// In [relative time](super::time): true if the transition shows that time passes.
+    pub is_progress: bool,
 }
 
 /// The transitions that an expansion generates.
@@ -61,6 +66,9 @@ pub(super) struct Expansion<'a> {
     budget: Sums,
     visit: Visit<'a, Worlds>,
     pruned: Pruned,
+    cutoffs: Cutoffs,
+    /// True once a message or a move without cost has had a transition.
+    has_moved: bool,
     goes_on: bool,
     /// Collects the details of the transitions, if the caller wants them.
     transitions: Option<&'a mut Vec<Transition>>,
@@ -105,6 +113,8 @@ impl<'a> Expansion<'a> {
             budget,
             visit,
             pruned: Pruned::default(),
+            cutoffs: Cutoffs::default(),
+            has_moved: false,
             goes_on: true,
             transitions,
         }
@@ -130,6 +140,7 @@ impl<'a> Expansion<'a> {
         }
         self.calls(caches);
         self.lies(caches);
+        self.cutoffs.add(self.enabled.refused);
         self.pruned.equal += self.enabled.equal;
         self.pruned.budget += self.enabled.never;
         let moves = &self.enabled.moves;
@@ -151,13 +162,24 @@ impl<'a> Expansion<'a> {
                 self.act(caches, &Step { step, key: index as u64, message: None, left, called });
             }
         }
+        self.reconnect();
+        self.space.add_cutoffs(self.cutoffs);
+        if !self.has_moved && self.goes_on {
+            self.space.note_if_dead_end(self.state);
+        }
         self.pruned
     }
 
     /// The budget after an event; `None` if the event is pruned for lack of budget.
     fn spend(&mut self, surprise: Surprise) -> Option<Budget> {
+        if self.space.is_free(surprise) {
+            return Some(self.state.left);
+        }
         let left = self.state.left.less(surprise);
-        self.pruned.budget += u64::from(left.is_none());
+        if left.is_none() {
+            self.pruned.budget += 1;
+            self.cutoffs.refuse(surprise);
+        }
         left
     }
 
@@ -297,9 +319,16 @@ impl<'a> Expansion<'a> {
         let is_same_base = sums[0] == state.base.sums[0];
         let after_retry;
         let mut left = step.left;
-        if space.copies.blocks(state, acts_as, sent, !is_same_base) && space.abstraction.is_none() {
-            let Some(less) = self.spend(Surprise::Retry) else {
-                space.copies.note_blocked(state);
+        self.has_moved |= std::ptr::eq(step.left, &state.left);
+        if let Some(blocker) = space.blocker(state, acts_as, sent, !is_same_base)
+            && space.abstraction.is_none()
+        {
+            let Some(less) = step.left.less(Surprise::Retry) else {
+                self.pruned.budget += 1;
+                match blocker {
+                    Blocker::Declared => space.cut_off(Cutoff::Copies),
+                    Blocker::Default => space.copies.note_blocked(state),
+                }
                 return self.record(step, branch, false);
             };
             after_retry = less;
@@ -351,72 +380,6 @@ impl<'a> Expansion<'a> {
         );
     }
 
-    fn messages(&mut self, caches: &mut Caches<'_>) {
-        let (state, plan) = (self.state, self.space.plan());
-        let copied = state.left.less(Surprise::Duplicate);
-        let dropped = state.left.less(Surprise::Drop);
-        for (index, message) in state.messages.iter().enumerate() {
-            let envelope = &message.envelope;
-            let before = &state.messages[..index];
-            let is_ordered = message.is_ordered;
-            let equal = || before.iter().filter(|other| other.hash == message.hash);
-            if plan.reductions.equal && !is_ordered && equal().next().is_some() {
-                self.pruned.equal += 1;
-                continue;
-            }
-            let (hash, called) = (message.hash, state.called);
-            let stream = || self.space.origin().config().stream_of(envelope);
-            if let Some(left) = copied.as_ref().filter(|_| stream().is_none()) {
-                let step =
-                    Step { step: &Move::Duplicate(hash), key: hash, message: None, left, called };
-                if !is_ordered {
-                    let sent = [Arc::clone(message)];
-                    self.change_network(
-                        &step,
-                        &NetworkChange { consumed: None, lost: Vec::new(), sent: &sent },
-                    );
-                } else if self.can_arrive(envelope, before) {
-                    self.act_as(caches, &step, &Move::Deliver(hash), Some(envelope));
-                }
-            }
-            // As in a run by time, a crash or a cut loses messages. Elsewhere that equals never arriving.
-            let is_free = !self.enabled.is_whole
-                && (is_ordered || plan.needs_messages())
-                && (state.base.split.is_undeliverable(envelope) || is_orphan(state, envelope));
-            if let Some(left) = if is_free { Some(&state.left) } else { dropped.as_ref() } {
-                let suffix = |link| {
-                    (index + 1..state.messages.len())
-                        .filter(|later| state.messages[*later].envelope.link() == Some(link))
-                        .collect()
-                };
-                let change = NetworkChange {
-                    consumed: Some(index),
-                    lost: stream().map_or_else(Vec::new, suffix),
-                    sent: &[],
-                };
-                let older = if is_ordered { equal().count() as u64 } else { 0 };
-                let step = &Move::Drop(hash.wrapping_add(older));
-                self.change_network(
-                    &Step { step, key: hash, message: None, left, called },
-                    &change,
-                );
-            }
-            self.deliver(caches, index);
-        }
-    }
-
-    #[inline(always)]
-    fn deliver(&mut self, caches: &mut Caches<'_>, index: usize) {
-        let &Situation { ref messages, ref left, called, .. } = self.state;
-        if self.can_arrive(&messages[index].envelope, &messages[..index]) {
-            let key = messages[index].hash;
-            self.act(
-                caches,
-                &Step { step: &Move::Deliver(key), key, message: Some(index), left, called },
-            );
-        }
-    }
-
     /// The guard of `messages_outrun_timers`: no time passes while a message could arrive.
     #[inline]
     fn waits_for_messages(&self, step: &Move) -> bool {
@@ -450,16 +413,6 @@ impl<'a> Expansion<'a> {
         self.transitions = Some(all);
     }
 
-    /// True if a message can arrive while these older ones are in flight.
-    fn can_arrive(&self, envelope: &Envelope, before: &[Arc<InFlight>]) -> bool {
-        // On a link that keeps the order only the oldest can arrive.
-        let is_behind = self.space.keeps_order()
-            && before
-                .iter()
-                .any(|it| it.is_ordered && (it.from, it.to) == (envelope.from, envelope.to));
-        !is_behind && (self.enabled.is_whole || self.state.base.split.could_arrive(envelope))
-    }
-
     fn lies(&mut self, caches: &mut Caches<'_>) {
         let Situation { base, messages, left, called, .. } = self.state;
         for Lie { step, envelope } in &self.enabled.lies {
@@ -478,28 +431,13 @@ impl<'a> Expansion<'a> {
         }
     }
 
-    /// Visits a successor that has the same base state.
-    fn change_network(&mut self, step: &Step<'_>, change: &NetworkChange<'_>) {
-        if !self.goes_on {
-            return;
-        }
-        let state = self.state;
-        self.space.note_transition(state, step.left);
-        let budget = self.space.bases.renamings.budget(step.left, step.called);
-        let least = change.least_sum(state, [&self.network, &budget], &state.base.sums);
-        let (base, branch) = (&state.base, &Branch::default());
-        let extension = self.space.extension_after(state, step.step, branch);
-        let fingerprint = state.fingerprint(least.wrapping_add(order(self, change)), &extension);
-        let mut make = || {
-            change.situation(state, Arc::clone(base), *step.left, step.called, extension.clone())
-        };
-        self.record(step, branch, true);
-        self.goes_on = (self.visit)(step.step, fingerprint, &mut make);
-    }
-
     fn calls(&mut self, caches: &mut Caches<'_>) {
+        let offers = self.space.plan().offers.len() as u32;
         for client in &self.enabled.callers {
             if let Some(left) = self.spend(Surprise::Operation) {
+                if self.state.called.trailing_ones() >= offers && offers > 0 {
+                    self.cutoffs.insert(Cutoff::Offers);
+                }
                 self.call(caches, *client, &left);
             }
         }
@@ -526,14 +464,6 @@ impl<'a> Expansion<'a> {
         let is_left = |other: usize| self.state.called & 1 << other == 0;
         (0..offer).any(|other| offers[other] == offers[offer] && is_left(other))
     }
-}
-
-/// True if a message may be lost because its sender has crashed.
-fn is_orphan(state: &Situation, envelope: &Envelope) -> bool {
-    let world = &state.base.split;
-    !state.is_fair
-        && world.config().crash_loses_messages() == Some(true)
-        && envelope.from.node().is_some_and(|node| world.status(node) == Status::Down)
 }
 
 /// The hash of the successor's message order on ordered links.

@@ -7,14 +7,16 @@ use language::symbolic::Term;
 use super::base_state::BaseState;
 use super::branch::Branch;
 use super::moves::{Move, is_key_of};
-use super::time::Timing;
+use super::time::{Derivation, Timing};
 use super::worlds::{Situation, Worlds};
 use super::zone::Zone;
 use crate::model::action::ActionKind;
+use crate::model::budget::Surprise;
+use crate::model::cutoff::Cutoff;
 use crate::model::ids::NodeId;
 use crate::protocol::TimerChange;
 use crate::protocol::symmetry::Renaming;
-use crate::world::{BrokenLinks, World};
+use crate::world::{BrokenLinks, Envelope, World};
 use stdx::stable_hash::hash_of;
 
 type TimerChanges<'a> = &'a [(NodeId, TimerChange)];
@@ -28,6 +30,8 @@ pub(super) struct Extension {
     zone: Option<Zone>,
     /// For code that reads the clock.
     pub timing: Option<Timing>,
+    /// In relative time, the origin of the timing's variables. No part of the state.
+    pub derivation: Option<Arc<Derivation>>,
     pub broken_links: BrokenLinks,
     /// The predecessor, if a property that the search evaluates for each state has the input `before`.
     pub before: Option<Arc<BaseState>>,
@@ -45,7 +49,15 @@ impl Extension {
     /// The hash with the nodes renamed. [`super::orbits`] renames `before`.
     pub fn renamed_hash(&self, names: &Renaming) -> u64 {
         // Code that reads the clock gets no symmetry reduction.
-        let Extension { is_unstarted, zone, broken_links, timing: _, before: _, hash: _ } = self;
+        let Extension {
+            is_unstarted,
+            zone,
+            broken_links,
+            timing: _,
+            derivation: _,
+            before: _,
+            hash: _,
+        } = self;
         let links =
             broken_links.iter().map(|(from, to)| hash_of(&(names.node(from), names.node(to))));
         let zone = zone.as_ref().map(|zone| zone.renamed_hash(names));
@@ -103,10 +115,16 @@ impl Extension {
 
     /// The extension at the end of faults, when all connections reopen.
     pub fn without_faults(self: Arc<Self>) -> Arc<Self> {
-        match self.broken_links.is_empty() {
-            true => self,
-            false => Extension { broken_links: BrokenLinks::default(), ..(*self).clone() }.hashed(),
+        if self.broken_links.is_empty() && !self.has_waited() {
+            return self;
         }
+        let mut extension = Extension { broken_links: BrokenLinks::default(), ..(*self).clone() };
+        extension.timing.iter_mut().for_each(|timing| timing.has_waited = false);
+        extension.hashed()
+    }
+
+    fn has_waited(&self) -> bool {
+        self.timing.as_ref().is_some_and(|timing| timing.has_waited)
     }
 }
 
@@ -120,7 +138,8 @@ impl Worlds {
         branch: &Branch,
     ) -> Option<Arc<Extension>> {
         let extension = state.extension.as_ref()?;
-        let is_plain = matches!(step, Move::Deliver(_)) || step.is_action();
+        let is_plain =
+            (matches!(step, Move::Deliver(_)) || step.is_action()) && !extension.has_waited();
         Some(match is_plain && branch.timers.is_empty() && extension.before.is_none() {
             true => Arc::clone(extension),
             false => self.updated(extension, state, step, branch),
@@ -147,9 +166,16 @@ impl Worlds {
             update_zone(zone, &branch.timers, self.origin());
         }
         if let Some(timing) = &mut extension.timing {
+            let are_waits_free = self.is_free(Surprise::Wait) && !state.is_fair;
+            timing.has_waited = are_waits_free && *step == Move::Wait;
+            if state.is_fair && self.has_relative_time() {
+                timing.watch_progress(fired.is_some(), &branch.timers);
+            }
             timing.remove_timers(|timer| fired == Some(timer) || stops(timer.0));
             update_timing(timing, &branch.timers, self.delays(state, step, branch), self.origin());
-            let widens = state.is_fair && self.abstraction.as_ref().is_some_and(|it| it.is_coarse);
+            let widens = state.is_fair
+                && self.abstraction.as_ref().is_some_and(|it| it.is_coarse)
+                && !self.has_relative_time();
             for &(node, change) in branch.timers.iter().filter(|_| widens) {
                 if let TimerChange::Arm { timer, .. } = change {
                     timing.widen((node, timer), fired == Some((node, timer)));
@@ -157,7 +183,20 @@ impl Worlds {
             }
         }
         match step {
-            Move::Act(action) => extension.broken_links.reopen(action),
+            Move::Act(action) => {
+                extension.broken_links.reopen(action);
+                let is_old = |message: &Envelope| {
+                    let Some((sender, _)) = self.origin().config().stream_of(message) else {
+                        return false;
+                    };
+                    *action == ActionKind::Restart(sender)
+                        || former.broken_links.lose(message)
+                            && !extension.broken_links.lose(message)
+                };
+                if state.messages.iter().any(|it| is_old(&it.envelope)) {
+                    self.cut_off(Cutoff::OldConnection);
+                }
+            }
             Move::Drop(key) => {
                 let lost = state.messages.iter().find(|it| is_key_of(*key, it.hash));
                 if let Some(link) =

@@ -5,30 +5,71 @@ use std::sync::atomic::Ordering::Relaxed;
 use super::abstraction::Abstraction;
 use super::base_state::locked;
 use super::evidence::Evidence;
+use super::moves::Move;
+use super::time::TimeModel;
 use super::worlds::Worlds;
 use crate::explore::request::Goal;
 
+/// The runs that a space has.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub(in crate::explore) enum Extent {
+    /// The runs within the budget.
+    #[default]
+    Budget,
+    /// Events that only a default bounds cost nothing.
+    Widened,
+    /// As `Budget`, but after the end of faults a run goes on where an `eventually_` function is true.
+    WholeGraph,
+    /// As `Budget`, and the only finding is a dead end.
+    DeadEnds,
+}
+
+/// The differences between a space and that of the first search.
+#[derive(Clone, Copy, Debug, Default)]
+pub(in crate::explore) struct Variant {
+    pub extent: Extent,
+    pub time: TimeModel,
+    /// How often the bound on copies has been doubled.
+    pub doublings: u32,
+}
+
 impl Worlds {
-    /// The same model with a wider bound on copies. Symmetry is off, because fairness tells nodes apart.
-    pub(in crate::explore) fn bounded(&self, doublings: u32) -> Worlds {
+    /// A variant of the same model. Symmetry is off, because fairness tells nodes apart.
+    pub(in crate::explore) fn bounded(&self, variant: Variant) -> Worlds {
         let mut plan = self.plan().clone();
         plan.reductions.symmetry = false;
-        let worlds = Worlds::new(self.origin().clone(), plan);
-        worlds.copies.doublings.store(doublings, Relaxed);
+        Worlds::of_variant(self.origin().clone(), plan, variant, self.defaults)
+    }
+
+    /// The same with any number of copies, in the [abstraction](super::abstraction).
+    pub(in crate::explore) fn abstracted(&self, variant: Variant) -> Worlds {
+        let mut worlds = self.bounded(variant);
+        locked(&worlds.bases.evidence).reached = self.evidence().reached;
+        worlds.abstraction = Some(Abstraction::new(variant.doublings));
         worlds
     }
 
-    /// The same model with any number of copies, in the [abstraction](super::abstraction).
-    pub(in crate::explore) fn abstracted(&self, doublings: u32) -> Worlds {
-        let mut worlds = self.bounded(doublings);
-        locked(&worlds.bases.evidence).reached = self.evidence().reached;
-        worlds.abstraction = Some(Abstraction::new(doublings));
-        worlds
+    /// The space in which the steps to the finding have their meaning.
+    pub(in crate::explore) fn of_finding(&self) -> &Worlds {
+        self.later_finding.get().map_or(self, |later| later)
+    }
+
+    /// Records that a later search has the finding.
+    pub(in crate::explore) fn set_finding_in(&self, variant: Variant) {
+        self.later_finding.get_or_init(|| Box::new(self.bounded(variant)));
+    }
+
+    /// The steps to a dead end, if a search has found one, and the space that they belong to.
+    pub(in crate::explore) fn way_to_dead_end(&self) -> Option<(Worlds, Vec<Move>)> {
+        let steps = self.dead_end_steps.get()?.clone();
+        Some((self.bounded(Variant { extent: Extent::DeadEnds, ..Variant::default() }), steps))
     }
 
     /// Takes over from other workers that made the first search, before [`crate::explore::with_cycles`].
     pub fn take_over(&self, evidence: &Evidence) {
         self.copies.has_blocked_within_budget.fetch_or(evidence.has_blocked_action, Relaxed);
+        self.has_dead_end.fetch_or(evidence.has_dead_end, Relaxed);
+        self.add_cutoffs(evidence.cutoffs());
         locked(&self.bases.evidence).reached.extend(&evidence.reached);
     }
 
@@ -38,12 +79,14 @@ impl Worlds {
         if later.abstraction.is_some() {
             // The code may have run in a spurious state.
             (evidence.coverage, evidence.lines, evidence.failures) = Default::default();
+            evidence.true_goals.clear();
         } else {
             evidence.reached = later.verdicts.reached();
             for ([_, count], more) in self.handlers.iter().zip(&later.handlers) {
                 count.fetch_add(more.iter().map(|it| it.load(Relaxed)).sum(), Relaxed);
             }
         }
+        self.add_cutoffs(later.cutoffs());
         locked(&self.bases.evidence).add(evidence);
     }
 

@@ -4,6 +4,8 @@
 use std::cell::{Cell, OnceCell};
 use std::sync::Arc;
 
+use language::Fairness;
+
 use super::action_cache::ActionCache;
 use super::base_state::{BaseState, BaseStates, locked};
 use super::branch::{Branch, Branches};
@@ -199,7 +201,19 @@ impl Call<'_> {
             world.handled(self.key, self.stimulus, outcomes, wants_footprint, nodes)?;
         let (record, fixed) = (handled.record.take(), world.outcomes_set(handled.node));
         let branch = branches.ran(record.as_deref(), fixed, &mut locked(&self.bases.evidence));
-        Some((self.local(handled, branch, self.bases.intern(sent)), record))
+        let local = self.local(handled, branch, self.bases.intern(sent));
+        if let Some(line) = record.as_deref().and_then(|record| self.unfair_choice(record)) {
+            locked(&self.bases.evidence).add_choice((line, local.has_effect()));
+        }
+        Some((local, record))
+    }
+
+    /// The line of the last `choose` of a fair action, unless a choice is fair itself.
+    fn unfair_choice(&self, record: &Record) -> Option<u32> {
+        let Move::Act(action) = self.step else { return None };
+        let last = record.choices.iter().rfind(|choice| !choice.is_random)?;
+        let is_fair = self.base.split.config().fairness(action) != Fairness::None;
+        (self.step.is_action() && is_fair && record.fair_choices.is_empty()).then_some(last.line)
     }
 
     pub fn local(
@@ -218,12 +232,18 @@ impl Call<'_> {
     /// Adds a branch to the evidence. A branch of an action is disabled if it has no effect.
     pub fn if_enabled(&self, local: LocalTransition) -> Option<LocalTransition> {
         let (evidence, coverage) = (&mut *locked(&self.bases.evidence), local.handled.coverage);
-        if local.is_idle && local.branch.timers.is_empty() && self.step.is_action() {
+        if !local.has_effect() && self.step.is_action() {
             evidence.coverage.miss(coverage.missed());
             return None;
         }
         evidence.coverage.add(coverage);
         evidence.offers |= self.step.offers(self.plan);
         Some(local)
+    }
+}
+
+impl LocalTransition {
+    fn has_effect(&self) -> bool {
+        !self.is_idle || !self.branch.timers.is_empty()
     }
 }

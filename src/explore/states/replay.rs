@@ -2,7 +2,6 @@
 
 use super::expand::Transition;
 use super::moves::Move;
-use super::time::solutions;
 use super::worlds::{Situation, Worlds};
 use crate::explore::search::Space;
 use crate::model::action::{Action, ActionKind};
@@ -76,8 +75,13 @@ impl Worlds {
 
     /// A run as the actions that repeat it in the world that it begins in.
     pub fn actions(&self, steps: &[Move]) -> Option<Vec<Action>> {
+        self.of_finding().own_actions(steps)
+    }
+
+    pub(in crate::explore) fn own_actions(&self, steps: &[Move]) -> Option<Vec<Action>> {
         let (transitions, states) = self.path(steps);
-        let (solutions, mut is_fair) = (solutions(&states), false);
+        let loop_start = steps.iter().position(|step| *step == loop_mark());
+        let (solutions, mut is_fair) = (self.solutions(&states, loop_start)?, false);
         let mut replay = Replay { world: self.origin().clone(), actions: Vec::new() };
         replay.drop_all(self.origin().severed_messages())?;
         for (index, Transition { mut step, branch, .. }) in transitions.into_iter().enumerate() {
@@ -89,9 +93,9 @@ impl Worlds {
             }
             let target = states.get(index + 1);
             if let Some(target) = target {
+                let values = [&*solutions[index], &solutions[index + 1]];
                 let at_ms;
-                (at_ms, step) =
-                    self.concrete([&states[index], target], step, &solutions[index + 1]);
+                (at_ms, step) = self.concrete([&states[index], target], step, values);
                 if at_ms > replay.world.now_ms() {
                     replay.apply(ActionKind::Wait.at(at_ms))?;
                 }
@@ -116,6 +120,18 @@ impl Worlds {
             }
         }
         Some(replay.actions)
+    }
+
+    /// False if a replay would not recognise a run's loop; `None` if the run cannot be repeated.
+    pub(in crate::explore) fn closes_loop(&self, steps: &[Move]) -> Option<bool> {
+        let (mut world, mut start) = (self.origin().clone(), None);
+        for action in self.own_actions(steps)? {
+            world.apply(&action).ok()?;
+            if Command::of(&action.kind) == Some(Command::Loop) {
+                start = Some(world.clone());
+            }
+        }
+        Some(start.is_none_or(|start| world.repeats(&start)))
     }
 
     /// The action that removes a message which the search has left out, if there is one.

@@ -47,9 +47,8 @@ impl Verdicts {
 impl Worlds {
     /// The verdict of a property. A function that fails is false.
     pub(in crate::explore) fn is_true(&self, property: &Handler, state: &Situation) -> bool {
-        if self.goals().iter().any(|goal| goal.line == property.line)
-            && self.has_open_verdicts(state)
-        {
+        let is_goal = self.goals().iter().any(|goal| goal.line == property.line);
+        if is_goal && self.has_open_verdicts(state) {
             // The goal is judged in the cases of the state.
             return false;
         }
@@ -62,8 +61,13 @@ impl Worlds {
         key = scramble(key ^ self.order_of(&[messages]));
         *locked(&self.verdicts.known).get_or_make_within(KNOWN_MAX, key, || {
             let messages: Vec<&Envelope> = messages.iter().map(|it| &*it.envelope).collect();
-            state.base.split.is_true(property, before, &messages).unwrap_or_else(|why| {
-                locked(&self.bases.evidence).add_failure(property.line, why);
+            let verdict = state.base.split.is_true(property, before, &messages);
+            let evidence = &mut *locked(&self.bases.evidence);
+            if verdict == Ok(true) && is_goal && !evidence.true_goals.contains(&property.line) {
+                evidence.true_goals.push(property.line);
+            }
+            verdict.unwrap_or_else(|why| {
+                evidence.add_failure(property.line, why);
                 false
             })
         })

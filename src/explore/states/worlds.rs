@@ -13,30 +13,32 @@
 //! Liveness and ordered links can tell delay from loss. There a drop is a transition, which costs budget
 //! unless the receiver is down or cut off.
 
-use std::sync::atomic::{AtomicBool, AtomicU16, AtomicU64, Ordering::Relaxed};
+use std::sync::atomic::{AtomicBool, AtomicU16, AtomicU32, AtomicU64, Ordering::Relaxed};
 use std::sync::{Arc, Mutex, MutexGuard, OnceLock};
 
 use language::Handler;
 
 use super::abstraction::Abstraction;
 use super::base_state::{BaseState, BaseStates, locked};
-use super::branch::{Branch, Branches};
 use super::copies::CopyBound;
 use super::evidence::{CycleEvidence, Evidence};
 use super::expand::{Caches, Expansion, Scope, Transition};
 use super::extension::Extension;
+use super::follow_up::{Extent, Variant};
 use super::local_cache::LocalCache;
 use super::moves::Move;
 use super::orbits::Orbits;
+use super::starts::STARTS_MAX;
 use super::symmetry::{InFlight, Renamings, Sums};
 use super::time::Time;
 use super::verdicts::Verdicts;
 use crate::explore::request::Judged;
 use crate::explore::request::liveness;
-use crate::explore::request::{Goal, Plan};
+use crate::explore::request::{Defaults, Goal, Plan};
 use crate::explore::search::{Finding, Pruned, Space, Visit};
 use crate::history::promise::is_telling;
-use crate::model::budget::Budget;
+use crate::model::budget::{Budget, Surprise};
+use crate::model::cutoff::{Cutoff, Cutoffs};
 use crate::model::ids::{Endpoint, NodeId};
 use crate::protocol::Sheet;
 use crate::protocol::node_module::DigestCheck;
@@ -78,7 +80,7 @@ impl Situation {
         Some(&self.extension.as_ref()?.before.as_ref()?.split)
     }
 
-    fn is_unstarted(&self) -> bool {
+    pub(in crate::explore) fn is_unstarted(&self) -> bool {
         self.extension.as_ref().is_some_and(|extension| extension.is_unstarted)
     }
 
@@ -127,6 +129,18 @@ pub struct Worlds {
     origin: World,
     plan: Plan,
     keeps_order: bool,
+    pub(in crate::explore) variant: Variant,
+    pub(in crate::explore) defaults: Defaults,
+    /// A bit for each kind of event that costs nothing.
+    free: u16,
+    pub(super) starts_max: u32,
+    pub(super) constraint: Option<Handler>,
+    /// The [`Cutoffs`] that expansions have recorded.
+    cutoffs: AtomicU32,
+    pub(super) has_dead_end: AtomicBool,
+    pub(in crate::explore) dead_end_steps: OnceLock<Vec<Move>>,
+    /// The space of the later search that has the finding.
+    pub(super) later_finding: OnceLock<Box<Worlds>>,
     pub(super) bases: BaseStates,
     /// The reduction of a symmetric design, or why it does not apply.
     pub(super) orbits: Option<Result<Orbits, String>>,
@@ -159,6 +173,20 @@ pub struct Worlds {
 impl Worlds {
     /// The worlds that can be reached from `origin`.
     pub fn new(origin: World, plan: Plan) -> Self {
+        Worlds::of_variant(origin, plan, Variant::default(), Defaults::default())
+    }
+
+    pub(super) fn of_variant(
+        origin: World,
+        plan: Plan,
+        variant: Variant,
+        defaults: Defaults,
+    ) -> Self {
+        let free = defaults.widened().filter(|kind| match variant.extent {
+            // Free waits give fewer states than counted ones.
+            Extent::WholeGraph => *kind == Surprise::Wait,
+            extent => extent == Extent::Widened,
+        });
         let plan = plan.sound(&origin);
         // The client history is part of a state if a consistency model or a goal reads it.
         let tells = plan.properties.has_models() || plan.goal.iter().any(Goal::tells_of_history);
@@ -182,7 +210,16 @@ impl Worlds {
             has_transition: AtomicBool::new(false),
             cycles: Mutex::default(),
             growing: OnceLock::new(),
-            copies: CopyBound::new(origin.config()),
+            copies: CopyBound::new(origin.config(), variant),
+            free: free.fold(0, |bits, kind| bits | 1 << kind as u8),
+            starts_max: STARTS_MAX,
+            constraint: origin.config().constraint().cloned(),
+            cutoffs: AtomicU32::new(0),
+            has_dead_end: AtomicBool::new(false),
+            dead_end_steps: OnceLock::new(),
+            later_finding: OnceLock::new(),
+            variant,
+            defaults,
             abstraction: None,
             nested_locals: Mutex::default(),
             time: Time::default(),
@@ -219,11 +256,24 @@ impl Worlds {
 
     /// True if the faults can end in a state.
     pub(in crate::explore) fn is_repaired(&self, state: &Situation) -> bool {
-        !state.is_unstarted() && state.base.enabled(&self.bases, &self.plan).is_repaired
+        !state.is_unstarted()
+            && !self.must_wait(state)
+            && state.base.enabled(&self.bases, &self.plan).is_repaired
     }
 
     /// As [`Space::successors`], with the details of each transition.
     pub(in crate::explore) fn transitions(
+        &self,
+        state: &Situation,
+        visit: Visit<'_, Self>,
+    ) -> Vec<Transition> {
+        match self.has_relative_time() && !state.is_unstarted() {
+            true => self.relative_transitions(state, visit),
+            false => self.absolute_transitions(state, visit),
+        }
+    }
+
+    pub(super) fn absolute_transitions(
         &self,
         state: &Situation,
         visit: Visit<'_, Self>,
@@ -242,21 +292,10 @@ impl Worlds {
         state: &Situation,
         scope: Scope,
         visit: Visit<'_, Self>,
-        mut transitions: Option<&mut Vec<Transition>>,
+        transitions: Option<&mut Vec<Transition>>,
     ) -> Pruned {
         if state.is_unstarted() {
-            let mut branches = Branches::new();
-            while let Some((world, branch)) = self.start(&mut branches) {
-                let (next, step) = (self.first(world, Some(&branch)), branch.step(&Move::Wait));
-                if let Some(all) = &mut transitions {
-                    all.push(Transition { branch, is_taken: true, ..Transition::default() });
-                }
-                if !step
-                    .is_some_and(|step| visit(&step, self.fingerprint(&next), &mut || next.clone()))
-                {
-                    break;
-                }
-            }
+            self.visit_starts(visit, transitions);
             return Pruned::default();
         }
         // If the caches are in use by another state, work without them.
@@ -283,24 +322,44 @@ impl Worlds {
             .run(&mut Caches { successors, locals }, scope)
     }
 
-    /// The next branch of the first start of source code.
-    fn start(&self, branches: &mut Branches) -> Option<(World, Branch)> {
-        let outcomes = branches.take().filter(|_| self.origin.config().code().is_some())?;
-        let mut world = self.origin.clone().searched();
-        world.start_anew(&outcomes);
-        let evidence = &mut *locked(&self.bases.evidence);
-        evidence.coverage.add(world.coverage());
-        let branch = branches.ran(world.record(), 0, evidence);
-        Some((world, branch))
+    /// The successors, whether or not the constraint excludes them.
+    pub(super) fn all_successors(&self, state: &Situation, visit: Visit<'_, Self>) -> Pruned {
+        if self.abstraction.is_some() || self.has_relative_time() {
+            self.transitions(state, visit);
+            return Pruned::default();
+        }
+        if let Some(Ok(_)) = &self.orbits {
+            let visit: Visit<'_, Self> = &mut |step, _, make| {
+                let next = make();
+                visit(step, self.fingerprint(&next), &mut || next.clone())
+            };
+            return self.expand_exactly(state, Scope::All, visit, None);
+        }
+        self.expand_exactly(state, Scope::All, visit, None)
     }
 
-    /// An initial state.
-    fn first(&self, world: World, start: Option<&Branch>) -> Situation {
-        let mut searched = world.clone().searched();
-        searched.forget_broken_links();
-        let (base, messages) = self.bases.of(searched, &self.plan);
-        let extension = Extension::first(&world, &base, start);
-        Situation { base, messages, left: self.plan.budget, called: 0, extension, is_fair: false }
+    #[inline]
+    pub(super) fn is_free(&self, kind: Surprise) -> bool {
+        self.free >> kind as u8 & 1 == 1
+    }
+
+    /// Records that a bound has cut off a run.
+    pub(super) fn cut_off(&self, cutoff: Cutoff) {
+        let mut cutoffs = Cutoffs::default();
+        cutoffs.insert(cutoff);
+        self.add_cutoffs(cutoffs);
+    }
+
+    #[inline]
+    pub(super) fn add_cutoffs(&self, cutoffs: Cutoffs) {
+        self.cutoffs.store(self.cutoffs.load(Relaxed) | cutoffs.to_bits(), Relaxed);
+    }
+
+    /// The bounds that have cut off a run so far.
+    pub(in crate::explore) fn cutoffs(&self) -> Cutoffs {
+        let mut cutoffs = Cutoffs::from_bits(self.cutoffs.load(Relaxed));
+        cutoffs.add(locked(&self.bases.evidence).cutoffs());
+        cutoffs
     }
 
     /// Counts a transition of a handler. Each worker has a space of its own, so nothing races.
@@ -340,6 +399,7 @@ impl Worlds {
         if !evidence.cycles.follows_complete_search {
             evidence.cycles.growing = self.growing.get().cloned().flatten();
         }
+        evidence.has_dead_end = self.has_dead_end.load(Relaxed);
         evidence.events = self.events.load(Relaxed);
         evidence.has_transition = self.has_transition.load(Relaxed);
         evidence.has_blocked_action = self.copies.has_blocked_within_budget.load(Relaxed);
@@ -354,6 +414,7 @@ impl Worlds {
                     self.handlers.iter().map(|[_, it]| it.load(Relaxed)).collect()
             }
         }
+        evidence.coverage.cutoffs = self.cutoffs();
         evidence
     }
 
@@ -464,28 +525,14 @@ impl Space for Worlds {
     type Step = Move;
 
     fn initial(&self) -> Vec<Situation> {
-        let start =
-            self.start(&mut Branches::new()).filter(|_| self.origin.step() == 0).map(|(_, it)| it);
-        let mut first = self.first(self.origin.clone(), start.as_ref());
-        if start.is_some_and(|start| !start.outcomes.is_empty()) {
-            first.extension = Some(Extension::unstarted());
-        }
-        vec![first]
+        vec![self.initial_state()]
     }
 
     fn successors(&self, state: &Situation, visit: Visit<'_, Self>) -> Pruned {
-        if let Some(abstraction) = &self.abstraction {
-            abstraction.expand(self, state, visit);
-            return Pruned::default();
+        match self.constraint {
+            Some(_) => self.constrained_successors(state, visit),
+            None => self.all_successors(state, visit),
         }
-        if let Some(Ok(_)) = &self.orbits {
-            let visit: Visit<'_, Self> = &mut |step, _, make| {
-                let next = make();
-                visit(step, self.fingerprint(&next), &mut || next.clone())
-            };
-            return self.expand_exactly(state, Scope::All, visit, None);
-        }
-        self.expand_exactly(state, Scope::All, visit, None)
     }
 
     fn prefetch(&self, states: &[(u64, Situation)]) {
@@ -519,6 +566,9 @@ impl Space for Worlds {
     }
 
     fn finding(&self, state: &Situation) -> Option<Finding> {
+        if self.variant.extent == Extent::DeadEnds {
+            return self.is_dead_end(state).then_some(Finding::Goal);
+        }
         self.safety_finding(state).or_else(|| match self.abstraction {
             None => self.dead_end(state),
             // Without a verdict on this state, the abstraction proves nothing.

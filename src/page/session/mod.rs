@@ -421,20 +421,7 @@ impl Session {
 
     /// The bounds that were reached, in words.
     pub fn bounds(&self) -> Vec<String> {
-        use crate::world::bounds::{MESSAGES_MAX, OPERATIONS_MAX};
-        let mut reached = Vec::new();
-        let world = self.world();
-        if world.overflow() > 0 {
-            let lost = world.overflow();
-            reached.push(worded!(
-                "{0} messages in flight: {1|more was|more were} lost",
-                MESSAGES_MAX,
-                lost
-            ));
-        }
-        if world.history().records().len() >= OPERATIONS_MAX {
-            reached.push(worded!("{0} client operations: no more are taken", OPERATIONS_MAX));
-        }
+        let mut reached = self.world().coverage().reached_limits();
         if self.timeline.cursor().index >= crate::scenario::bounds::ACTIONS_MAX {
             reached.push(format!("{} actions", crate::scenario::bounds::ACTIONS_MAX));
         }

@@ -185,6 +185,13 @@ impl Explorer {
         plain(&self.exploration.caveats())
     }
 
+    /// The link of a run to a dead end, if the search has met one.
+    #[wasm_bindgen(js_name = deadEndLink)]
+    pub fn dead_end_link(&self) -> Option<String> {
+        let run = self.exploration.dead_end()?;
+        Some(explore::tell(self.exploration.scenario(), &run).ok()?.link)
+    }
+
     /// The run to what was found, under a title and with a note at its end if both are given, in English or
     /// in the language of these letters; null where nothing was found.
     #[wasm_bindgen(unchecked_return_type = "Story | null")]

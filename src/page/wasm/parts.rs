@@ -17,6 +17,7 @@ pub(crate) const PARTS: &[Part] = &[
             "addModule",
             "benchmarkActions",
             "exampleOf",
+            "explorer_deadEndLink",
             "explorer_story",
             "playground_beginLink",
             "playground_beginRewriting",

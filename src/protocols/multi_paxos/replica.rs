@@ -7,6 +7,7 @@ use super::message::Message;
 use super::pvalue::Command;
 use super::state::{Leader, Node, Role};
 use super::{Ctx, leader, rules};
+use crate::model::cutoff::Cutoff;
 use crate::model::ids::NodeId;
 use crate::protocol::{Answer, Request, SESSION_BEFORE_THE_RUN};
 
@@ -22,7 +23,8 @@ pub fn on_request(context: &mut Ctx<'_>, node: &mut Node, request: &Request) {
     let Role::Leader(leader) = &node.role else {
         return context.reply(request, Answer::Redirect(node.leader));
     };
-    if leader.next > SLOTS_MAX || leader.waiting.len() >= WAITING_MAX {
+    if context.reaches(Cutoff::Log, leader.next > SLOTS_MAX) || leader.waiting.len() >= WAITING_MAX
+    {
         return context.reply(request, Answer::Redirect(None));
     }
     if let Some(outcome) = node.sessions.earlier(request).cloned()

@@ -5,6 +5,7 @@ use super::log::{Command, ENTRIES_MAX};
 use super::replication::{advance_commit, append, send_to_all};
 use super::state::{Node, PendingRead, Role};
 use super::{Raft, membership, reads, rules};
+use crate::model::cutoff::Cutoff;
 use crate::model::ids::NodeId;
 use crate::protocol::{Answer, Context, Request, SESSION_BEFORE_THE_RUN};
 use stdx::added::Added;
@@ -25,7 +26,9 @@ pub fn on_request(context: &mut Ctx<'_>, node: &mut Node, request: &Request) {
         return context.reply(request, Answer::Redirect(node.leader));
     };
     // While leadership is handed over nothing new begins (§3.10); a full log takes nothing either.
-    if leader.transferee.is_some() || node.disk.log.last_index() >= ENTRIES_MAX {
+    if leader.transferee.is_some()
+        || context.reaches(Cutoff::Log, node.disk.log.last_index() >= ENTRIES_MAX)
+    {
         return context.reply(request, Answer::Redirect(None));
     }
     if request.operation.is_read() {

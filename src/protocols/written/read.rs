@@ -3,7 +3,7 @@
 
 use std::sync::{Arc, OnceLock};
 
-use language::{Handler, Problem, Program, Spot, VERSION, perhaps};
+use language::{Design, Handler, Problem, Program, Spot, VERSION, perhaps};
 
 use super::comments::is_word_in;
 use super::examples;
@@ -27,7 +27,7 @@ pub fn faults(text: &str) -> Vec<Fault> {
     Program::problems_with(text, &check).into_iter().map(fault_of).collect()
 }
 
-fn fault_of(Problem { spot, text }: Problem) -> Fault {
+pub(super) fn fault_of(Problem { spot, text }: Problem) -> Fault {
     Fault { line: spot.line.max(1), column: spot.column.max(1), message: text }
 }
 
@@ -65,7 +65,9 @@ pub fn define(source: Source<'_>) -> Result<Definition, Fault> {
 fn misfits(program: &Program, text: &str) -> Vec<Fault> {
     let mut faults: Vec<Fault> =
         program.operations.iter().filter_map(|it| operation(it).err()).collect();
-    faults.extend([promised(program, text).err(), budget(program).err()].into_iter().flatten());
+    faults.extend(
+        [promised(program, text).err(), budget(program.design()).err()].into_iter().flatten(),
+    );
     for kind in &program.messages {
         if ["Request", "Reply"].contains(&&*kind.name) {
             let message = format!(
@@ -96,11 +98,10 @@ fn misfits(program: &Program, text: &str) -> Vec<Fault> {
 }
 
 /// The value of `budget(…)`.
-fn budget(program: &Program) -> Result<Option<Budget>, Fault> {
-    let Some(kinds) = &program.design().budget else { return Ok(None) };
+pub(super) fn budget(design: &Design) -> Result<Option<Budget>, Fault> {
+    let Some(kinds) = &design.budget else { return Ok(None) };
     // Unless time passes, no deadline is ever reached.
-    let mut budget =
-        Budget::default().with(Surprise::Wait, 2 * u8::from(program.design().reads_clock));
+    let mut budget = Budget::default().with(Surprise::Wait, 2 * u8::from(design.reads_clock));
     let mut text = format!("{budget},");
     for (kind, number, spot) in kinds {
         text += &format!("{}={number},", kind.replace('_', "-"));
@@ -120,12 +121,12 @@ fn read(text: &str) -> Result<Definition, Fault> {
     let promised = promised(&program, text)?;
     let source: Arc<str> = text.into();
     let sheet = sheet::of(&program, text, operations, promised);
-    let (names, budget) = (names(&program), budget(&program)?);
+    let names = names(&program);
     let (has_lies, is_randomised) =
         (program.has_lies(), program.is_randomised || program.design().has_choices);
     let cut = program.shown.iter().find(|(way, _)| **way == *"cut").map(|(_, field)| field.clone());
     let code = Arc::new(Code { program, sheet });
-    let declarations = Arc::new(Declarations { budget, ..declarations(&code) });
+    let declarations = Arc::new(declarations(&code));
     let disk = Arc::new(Disk { code: Some(code), ..Disk::default() });
     Ok(Definition {
         source,
@@ -145,13 +146,11 @@ fn read(text: &str) -> Result<Definition, Fault> {
 
 fn declarations(code: &Arc<Code>) -> Declarations {
     let (program, design) = (&code.program, code.program.design());
-    let properties = || program.invariants.iter().chain(&program.goals).chain(&design.sometimes);
     let mut declarations = Declarations {
         code: Some(code.clone()),
-        reads_messages: properties().any(|property| property.reads_messages()),
-        reads_before: properties().any(|property| property.reads_before()),
+        reads_messages: program.properties().any(|property| property.reads_messages()),
+        reads_before: program.properties().any(|property| property.reads_before()),
         reads_clock: design.reads_clock,
-        has_streams: design.is_stream(),
         detects_failures: design.detects_failures,
         has_shared_actions: program.has_shared_actions(),
         has_liveness: !program.goals.is_empty(),

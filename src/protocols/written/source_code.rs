@@ -8,6 +8,7 @@ use language::{Graph, Handler, Object, Program, Value, Verdict};
 use super::changes::changed_parts;
 use super::check::Checked;
 use super::state::{Code, Disk, Message, Node, Setup};
+use crate::model::budget::Budget;
 use crate::model::ids::NodeId;
 use crate::model::operation::Operation;
 use crate::model::schedule::Schedule;
@@ -87,6 +88,29 @@ impl SourceCode for Code {
 
     fn refusal(&self, nodes: u16, settings: &[u32]) -> Option<String> {
         self.program.refusal(nodes, &Setup::new(nodes, settings).settings)
+    }
+
+    fn budget(&self, nodes: u16, settings: &[u32]) -> Option<Budget> {
+        let budget = super::read::budget(self.program.design_for(nodes, settings));
+        budget.or_else(|_| super::read::budget(self.program.design())).ok()?
+    }
+
+    fn invalid_declaration(&self, nodes: u16, settings: &[u32]) -> Option<crate::protocol::Fault> {
+        let problem = self.program.declaration_problem(nodes, settings).cloned();
+        let budget = || super::read::budget(self.program.design_for(nodes, settings)).err();
+        problem.map(super::read::fault_of).or_else(budget)
+    }
+
+    fn is_shifted(&self, later: &Opaque, earlier: &Opaque, shift: i64) -> bool {
+        fn values(state: &dyn Any) -> (Option<u16>, &Graph) {
+            match (state.downcast_ref::<Node>(), state.downcast_ref::<Message>()) {
+                (Some(node), _) => (None, &node.state),
+                (_, Some(Message { held, .. })) => (Some(held.kind.into()), &held.fields),
+                _ => (None, seen(state)),
+            }
+        }
+        let (later, earlier) = (values(&**later), values(&**earlier));
+        later.0 == earlier.0 && later.1.is_shifted(earlier.1, shift)
     }
 
     fn renamer(

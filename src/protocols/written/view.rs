@@ -53,12 +53,6 @@ pub fn role_field(program: &Program) -> Option<&str> {
     first_field(program, "role", ROLES)
 }
 
-/// A node's role in `cluster(…)`. The last one repeats.
-pub fn declared_role(program: &Program, node: usize) -> Option<&str> {
-    let roles = &program.design().roles;
-    roles.get(node).or(roles.last()).map(|role| &**role)
-}
-
 /// The name of the field that is a log.
 pub fn log_field(program: &Program) -> Option<&str> {
     first_field(program, "log", LOGS)

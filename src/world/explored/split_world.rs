@@ -252,7 +252,7 @@ impl SplitWorld {
 }
 
 impl NodeSlot {
-    pub(super) fn outline(&self) -> u64 {
+    pub(in crate::world) fn outline(&self) -> u64 {
         let timers: u64 = self.timers.iter().map(|armed| 1 << armed.timer.0).sum();
         scramble(timers) ^ ((self.status as u64) << 1 | u64::from(self.is_disk_held()))
     }

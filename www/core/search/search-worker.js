@@ -123,7 +123,9 @@ async function explore({ text, isGoal }, request, memory) {
   const grade = isGoal === undefined ? undefined : explorer.grade(isGoal);
   const why = grade === "undecided" ? explorer.doubt(Boolean(isGoal)) : undefined;
   const [conclusion, caveats, report] = [explorer.conclusion(isGoal), explorer.caveats(), explorer.report()];
-  scope.postMessage(withWordings({ kind: "done", story, grade, why, conclusion, caveats, report }));
+  const hasDeadEnd = caveats.some(({ kind }) => kind === "dead-end");
+  const deadEnd = hasDeadEnd ? await callCoreAsync(() => explorer.deadEndLink()) : undefined;
+  scope.postMessage(withWordings({ kind: "done", story, grade, why, conclusion, caveats, report, deadEnd }));
 }
 
 /**

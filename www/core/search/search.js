@@ -17,7 +17,7 @@ import { withModule } from "../user-modules.js";
  * @typedef {{language: string, title: string, note: string}} Caption the words under which a run is sent to others
  * @typedef {"waiting"|"running"|"exhausted"|"covered"|"limited"|"found"|"stopped"|"died"} LevelState
  * @typedef {Plan["levels"][number] & {state: LevelState, view: View | null, searchedMs: number, lane: number, memoryBytes: number, worker: Worker | null,
- *   why: string, caveats: import("../../../src/page/types.js").Caveat[],
+ *   why: string, deadEnd?: string, caveats: import("../../../src/page/types.js").Caveat[],
  *   conclusion?: import("../../../pkg/consensus_playground.js").Conclusion,
  *   report?: import("../../../src/page/types.js").SearchReport | null}} Level lane: several budgets are searched beside each other, a worker each
  * @typedef {{text: string, form: Form, plan: Plan, from: From}} Request
@@ -219,7 +219,8 @@ export class Search {
     } else if (data.kind === "failed") {
       this.#die(level, data.why);
     } else {
-      Object.assign(level, { conclusion: data.conclusion, caveats: data.caveats, report: data.report });
+      const { conclusion, caveats, report, deadEnd } = data;
+      Object.assign(level, { conclusion, caveats, report, deadEnd });
       this.isRandomised ||= Boolean(data.report?.isSampled);
       this.#finish(level, data.story);
     }

@@ -68,11 +68,13 @@ export function create(host, app) {
     const invariants = invariantsOf(app);
     const count = invariants.filter(({ violated }) => violated).length;
     const expectations = readExpectations().map(expectationRow);
-    const bounds = app.run.playground.bounds().map((/** @type {string} */ text) => html`<li class="warn">${text}</li>`);
+    const limits = app.run.playground.bounds();
+    const bounds = limits.map((/** @type {string} */ text) => html`<li class="warn">${text}</li>`);
     const caveats = app.run.playground.caveats();
     const { verdict, summary: english } = app.run.playground.invariantsConclusion();
     const summary = app.say(english);
-    const needsReason = verdict === "inconclusive" && caveats.every(({ text }) => text !== summary);
+    const needsReason =
+      verdict === "inconclusive" && ![...limits, ...caveats.map(({ text }) => text)].includes(summary);
     const allHold = verdict === "holds" ? app.t("checks.allHold") : "";
     const view = html`
       <div class="panel checks">

@@ -225,6 +225,7 @@ impl ExploreArguments {
 }
 
 /// A search of a scenario.
+#[derive(Clone)]
 pub struct Query {
     /// The search begins after its last step.
     pub scenario: Scenario,

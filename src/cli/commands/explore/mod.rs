@@ -15,9 +15,9 @@ use stdx::wording::counted;
 
 use crate::explore::spec::{Model, ModelSpace, PaxosModel, TwoPhaseCommitModel};
 use crate::explore::{
-    Budget, Counts, Evidence, Finding, Hints, Limits, Progress, Request, Search, SearchFacts,
-    SearchReport, Space, Story, Strategy, Way, Worlds, begin, is_endless, run_caveats, run_of,
-    search_caveats, search_report, tell, with_cycles, worlds_after,
+    Counts, Evidence, Finding, Hints, Limits, Progress, Request, Search, SearchFacts, SearchReport,
+    Space, Story, Strategy, Way, Worlds, begin, dead_end_run, is_endless, run_caveats, run_of,
+    search_caveats, search_report, tell, with_cycles,
 };
 use crate::model::caveat::Caveat;
 use crate::scenario::{Scenario, Step, text, transcript};
@@ -62,7 +62,7 @@ pub fn execute(arguments: &ExploreArguments) -> Result<Ending, Diagnostic> {
             let query = query(arguments)?;
             match arguments.until {
                 Some(time) => rising::explore(arguments, &query, time),
-                None => search_worlds(arguments, &query, query.request.plan.budget, None),
+                None => search_worlds(arguments, &query, None),
             }
         }
     }?;
@@ -186,18 +186,17 @@ fn explore_model<M: Model + 'static>(
 fn search_worlds(
     arguments: &ExploreArguments,
     Query { scenario: given, request, hunt }: &Query,
-    budget: Budget,
     deadline: Option<Instant>,
 ) -> Result<Explored, Diagnostic> {
-    let (mut scenario, Request { mut plan, way, .. }) = (given.clone(), request.clone());
-    plan.budget = budget;
+    let (mut scenario, &Request { ref plan, way, .. }) = (given.clone(), request);
+    let (budget, own) = (plan.budget, request.clone());
     // The scenario of a counterexample names the budget that was searched.
     scenario.budget = Some(plan.budget).filter(|budget| !budget.is_empty());
     let properties = plan.properties;
-    worlds_after(&scenario, plan.clone())?;
+    request.worlds(&scenario)?;
     let (identity, origin) = (format!("{}{plan:?}", text::print(&scenario)), scenario.clone());
     let task = Task {
-        space: Box::new(move || worlds_after(&origin, plan.clone()).expect("it was opened before")),
+        space: Box::new(move || own.worlds(&origin).expect("it was opened before")),
         evidence: Worlds::evidence,
         is_endless,
         identity,
@@ -246,6 +245,10 @@ fn search_worlds(
         value["afterwards"] = json!(afterwards(&scenario, story));
         value["link"] = json!(story.link);
         value["scenario"] = json!(story.text);
+    }
+    if let Some(run) = dead_end_run(worlds) {
+        let Story { link, text, lines, .. } = tell(&scenario, &run)?;
+        value["deadEnd"] = json!({ "actions": lines, "link": link, "scenario": text });
     }
     let mut caveats = match &found {
         Some(run) => run_caveats(worlds, run),

@@ -54,6 +54,9 @@ pub(super) fn print(Explored { value, report, transcript, caveats, conclusion, .
     let mut caveats = caveats.clone();
     caveats.retain(|caveat| caveat.inconclusive || !IN_REPORT.contains(&caveat.kind));
     report::caveats(&caveats, conclusion);
+    if let Some(link) = value["deadEnd"]["link"].as_str() {
+        say!("dead end: {}", modules::replay_command(link));
+    }
     if let Some(link) = value["link"].as_str() {
         say!("replay: {}", modules::replay_command(link));
     }

@@ -28,7 +28,8 @@ pub(super) fn explore(
     let (mut levels, mut largest, mut unchanged) = (Vec::new(), None::<Explored>, 0);
     let mut exhausted = None;
     let (mut result, end) = loop {
-        let explored = search_worlds(arguments, query, budget, Some(deadline))?;
+        let level = Query { request: query.request.within(budget), ..query.clone() };
+        let explored = search_worlds(arguments, &level, Some(deadline))?;
         let (end, distinct) = (explored.value["result"].clone(), explored.distinct);
         levels.push(json!({ "budget": budget.to_string(), "result": end, "distinct": distinct }));
         if explored.progress != Progress::Exhausted {

@@ -17,7 +17,17 @@ impl Expansion<'_> {
     pub(super) fn split_or_wait(&mut self, timing: &Timing, scope: Scope) -> bool {
         let &Situation { ref left, called, is_fair, .. } = self.state;
         let wait = &Step { step: &Move::Wait, key: Move::Wait.key(), message: None, left, called };
-        if let Some(cases) = self.space.cases(self.state, None) {
+        if self.space.must_wait(self.state) {
+            if scope != Scope::FirstMessage {
+                let later = self.space.delay(self.state, timing).state();
+                self.visit_later(wait, Some(later.unwrap_or_else(|| self.state.clone())));
+            }
+            return true;
+        }
+        let is_relative = self.space.has_relative_time();
+        if !self.space.splits_lazily(self.state)
+            && let Some(cases) = self.space.cases(self.state, None)
+        {
             // A fair cycle cannot avoid an outcome of a draw for ever, so it cannot stay before a deadline.
             let mut draw = Branch::default();
             draw.draw = 1;
@@ -36,7 +46,7 @@ impl Expansion<'_> {
             Delay::Nothing => {}
             Delay::NewMoment(_) | Delay::Extended(_) if !self.waits_for_messages(wait.step) => {
                 // A wait may take no time. An extension must not be forced, since a split would undo it.
-                let is_forced = matches!(delay, Delay::NewMoment(_));
+                let is_forced = matches!(delay, Delay::NewMoment(_)) && !is_relative;
                 self.visit_later(wait, delay.state());
                 return is_forced;
             }
@@ -45,7 +55,7 @@ impl Expansion<'_> {
         false
     }
 
-    /// Makes a move that advances a clock. Returns false for any other move.
+    /// Makes a move that advances a clock, or that has several cases. Returns false for any other move.
     pub(super) fn act_in_time(
         &mut self,
         caches: &mut Caches<'_>,
@@ -54,12 +64,13 @@ impl Expansion<'_> {
     ) -> bool {
         let (space, state) = (self.space, self.state);
         match *step.step {
+            Move::Wait if timing.has_waited => {}
             Move::Wait => self.visit_later(step, space.delay(state, timing).state()),
             Move::Act(ActionKind::JumpClock { node, ahead_ms }) => {
                 let offers = step.step.offers(space.plan());
                 locked(&space.bases.evidence).offers |= offers;
-                let lengths =
-                    if offers == 0 { [1, ahead_ms.min(SPAN_MS_MAX)] } else { [ahead_ms; 2] };
+                let most = if space.defaults.is_jump_unbounded { SPAN_MS_MAX } else { ahead_ms };
+                let lengths = if offers == 0 { [1, most.min(SPAN_MS_MAX)] } else { [ahead_ms; 2] };
                 self.visit_later(step, space.jumped(state, node, lengths));
             }
             Move::Act(ActionKind::Fire { node, timer }) if !self.waits_for_messages(step.step) => {
@@ -70,26 +81,34 @@ impl Expansion<'_> {
                 let cases = due
                     .into_iter()
                     .flat_map(|due| space.cases(&due, Some(step.step)).unwrap_or(vec![due]));
-                cases.enumerate().for_each(|(index, case)| self.fire(caches, step, index, &case));
+                cases.enumerate().for_each(|(index, case)| self.act_in(caches, step, index, &case));
+            }
+            _ if space.splits_lazily(state)
+                && let Some(cases) = space.cases(state, Some(step.step)) =>
+            {
+                (0..).zip(cases).for_each(|(index, case)| self.act_in(caches, step, index, &case));
             }
             _ => return false,
         }
         true
     }
 
-    /// Fires a timer in one of the states in which it is due.
-    fn fire(&mut self, caches: &mut Caches<'_>, step: &Step<'_>, index: usize, due: &Situation) {
+    /// Makes a move in one of the cases of the state, such as one in which a timer is due.
+    fn act_in(&mut self, caches: &mut Caches<'_>, step: &Step<'_>, index: usize, case: &Situation) {
+        // The times in a message have other values there, so it has another hash.
+        let message = step.message.map(|index| &*case.messages[index].envelope);
+        let acts_as = message.map_or_else(|| step.step.clone(), |it| Move::Deliver(it.hash));
         let visit: Visit<'_, Worlds> =
             &mut |name, fingerprint, make| (self.visit)(&name.in_case(index), fingerprint, make);
-        let mut nested = Expansion::new(self.space, due, visit, self.transitions.as_deref_mut());
+        let mut nested = Expansion::new(self.space, case, visit, self.transitions.as_deref_mut());
         nested.goes_on = self.goes_on;
         let (nodes, locals) = (self.space.origin().config().nodes, &mut *caches.locals);
         locals.enter(nodes);
         nested.act_as(
             &mut Caches { successors: &mut SuccessorCache::default(), locals },
             step,
-            step.step,
-            None,
+            &acts_as,
+            message,
         );
         locals.enter(nodes);
         self.goes_on = nested.goes_on;

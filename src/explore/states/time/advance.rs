@@ -5,10 +5,12 @@ use std::sync::atomic::Ordering::Relaxed;
 use language::Value;
 use language::symbolic::{Constraints, Term};
 
+use super::Timing;
 use super::timing::Timer;
-use super::{TimeGap, Timing};
 use crate::explore::states::base_state::locked;
 use crate::explore::states::worlds::{Situation, Worlds};
+use crate::model::budget::Surprise;
+use crate::model::cutoff::Cutoff;
 use crate::model::ids::NodeId;
 
 /// The most waits, jumps and timers with a range whose lengths one state keeps apart.
@@ -40,10 +42,11 @@ impl Delay {
 impl Worlds {
     /// Lets any time pass, or none.
     pub(in crate::explore::states) fn delay(&self, state: &Situation, timing: &Timing) -> Delay {
-        let unstored = timing.now.as_variable().filter(|it| !is_stored(state, timing, *it));
+        let unstored = timing.now.as_variable().filter(|_| !self.has_relative_time());
+        let unstored = unstored.filter(|it| !is_stored(state, timing, *it));
         if let Some(delayed) = unstored.and_then(|it| timing.constraints.delayed(it)) {
             let next = self.advanced(state, timing, &delayed, timing.now.clone(), Vec::new());
-            let is_too_late = || locked(&self.bases.evidence).time_gaps.contains(&TimeGap::TooLate);
+            let is_too_late = || self.cutoffs().contains(Cutoff::LateTime);
             return match next.filter(|next| next != timing).and_then(|it| self.retimed(state, it)) {
                 Some(next) => Delay::Extended(next),
                 None if state.is_fair && is_too_late() => self.stall(state),
@@ -64,10 +67,18 @@ impl Worlds {
         next.and_then(|it| self.retimed(state, it)).map_or(Delay::Nothing, Delay::NewMoment)
     }
 
+    /// True if a wait is the only transition. Where waits cost nothing, one follows each other event: it may
+    /// take no time, and two in a row would be one.
+    pub(in crate::explore::states) fn must_wait(&self, state: &Situation) -> bool {
+        self.is_free(Surprise::Wait)
+            && !state.is_fair
+            && state.timing().is_some_and(|it| !it.has_waited)
+    }
+
     fn stall(&self, state: &Situation) -> Delay {
         match state.is_fair {
             true => self.time.has_stalled.store(true, Relaxed),
-            false => self.note_gap(TimeGap::TooComplex),
+            false => self.cut_off(Cutoff::ComplexTime),
         }
         Delay::Stalled
     }
@@ -119,7 +130,11 @@ impl Worlds {
             let is_running = self.origin().node_clock(timer.0).rate_permille() > 0;
             return is_running.then(|| state.clone()).into_iter().collect();
         };
-        let moment = if earliest == latest {
+        if timing.has_waited {
+            let is_due = self.assume(&timing.constraints, &[timing.now.minus(&earliest)]);
+            return is_due.and_then(|it| self.narrowed(state, it)).into_iter().collect();
+        }
+        let moment = if earliest == latest && !self.has_relative_time() {
             latest.clone()
         } else if may_add_variable(state, timing) {
             timing.constraints.next_variable()
@@ -143,12 +158,18 @@ fn may_add_variable(state: &Situation, timing: &Timing) -> bool {
 fn is_stored(state: &Situation, timing: &Timing, variable: usize) -> bool {
     let mut is_stored =
         timing.timers.iter().flat_map(|(_, due)| due).any(|it| it.mentions(variable));
+    visit_stored(state, &mut |term| is_stored |= term.mentions(variable));
+    is_stored
+}
+
+/// Visits the symbolic numbers in nodes, ghost variables and messages.
+pub(super) fn visit_stored(state: &Situation, visit: &mut dyn FnMut(&Term)) {
     let visit = &mut |term: &Term, _| {
-        is_stored |= term.mentions(variable);
+        visit(term);
         Value::None
     };
+    state.before().iter().for_each(|before| before.whole().map_symbolic(visit));
     let mut world = state.base.split.whole();
     world.map_symbolic(visit);
     state.messages.iter().for_each(|it| drop(world.map_message(&it.envelope, visit)));
-    is_stored
 }

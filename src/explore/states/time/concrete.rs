@@ -1,14 +1,18 @@
 //! Real times for a symbolic run.
 
+use std::sync::Arc;
+
 use language::Value;
+use language::symbolic::{Term, solution_of};
 
 use crate::explore::states::moves::{Move, is_key_of};
 use crate::explore::states::symmetry::InFlight;
 use crate::explore::states::worlds::{Situation, Worlds};
 use crate::model::action::ActionKind;
+use crate::world::bounds::CLOCK_MS_MAX;
 
 /// The values of the variables in each state of a run, from the solution of its last state.
-pub(in crate::explore::states) fn solutions(run: &[Situation]) -> Vec<Vec<i128>> {
+fn absolute_solutions(run: &[Situation]) -> Vec<Vec<i128>> {
     let last = run.last().and_then(Situation::timing);
     let mut values = last.map_or_else(Vec::new, |timing| timing.constraints.solution().to_vec());
     let mut all = vec![Vec::new(); run.len()];
@@ -23,13 +27,57 @@ pub(in crate::explore::states) fn solutions(run: &[Situation]) -> Vec<Vec<i128>>
     all
 }
 
+/// The same in relative time, from the constraints of all states together. In a loop from the state at
+/// `loop_start` on, each moment stays or moves by the loop's length; `None` if there are no such times.
+fn relative_solutions(run: &[Situation], loop_start: Option<usize>) -> Option<Vec<Vec<i128>>> {
+    // For each state, the numbers of its variables among all moments of the run.
+    let (mut moments, mut count): (Vec<Vec<usize>>, usize) = (Vec::new(), 0);
+    let (mut terms, mut last) = (Vec::new(), None);
+    for state in run {
+        let mut own = moments.last().cloned().unwrap_or_default();
+        let derivation = state.extension.as_ref().and_then(|it| it.derivation.as_ref());
+        if let Some(derivation) = derivation.filter(|it| last != Some(Arc::as_ptr(it))) {
+            let added = derivation.constraints.solution().len() - own.len();
+            own.extend(count..count + added);
+            terms.extend(derivation.constraints.renumbered(&own));
+            own = derivation.kept.iter().map(|it| own[*it]).collect();
+            (count, last) = (count + added, Some(Arc::as_ptr(derivation)));
+        }
+        terms.extend(state.timing().iter().flat_map(|it| it.constraints.renumbered(&own)));
+        moments.push(own);
+    }
+    let mut values = solution_of(&terms, count)?;
+    if let Some((first, last)) = loop_start.map(|it| &moments[it]).zip(moments.last()) {
+        let length = values[*last.last()?] - values[*first.last()?];
+        for (first, last) in first.iter().zip(last).filter(|(first, last)| first != last) {
+            let excess = Term::variable(*last).minus(&Term::variable(*first)).offset(-length);
+            terms.extend([excess.times(-1), excess]);
+        }
+        values = solution_of(&terms, count)?;
+    }
+    let fits = values.iter().all(|it| *it <= CLOCK_MS_MAX.into());
+    fits.then(|| moments.iter().map(|own| own.iter().map(|it| values[*it]).collect()).collect())
+}
+
 impl Worlds {
-    /// The time of a transition at these values, and its move there. A wait needs no move.
+    /// The values of the variables in each state of a run, whose loop begins in the state at `loop_start`.
+    pub(in crate::explore::states) fn solutions(
+        &self,
+        run: &[Situation],
+        loop_start: Option<usize>,
+    ) -> Option<Vec<Vec<i128>>> {
+        match self.has_relative_time() {
+            true => relative_solutions(run, loop_start).or_else(|| relative_solutions(run, None)),
+            false => Some(absolute_solutions(run)),
+        }
+    }
+
+    /// The time of a transition at the values of its two states, and its move there. A wait needs no move.
     pub(in crate::explore::states) fn concrete(
         &self,
         [source, target]: [&Situation; 2],
         step: Option<Move>,
-        values: &[i128],
+        [values, later_values]: [&[i128]; 2],
     ) -> (u64, Option<Move>) {
         let (Some(before), Some(after)) = (source.timing(), target.timing()) else {
             return (0, step);
@@ -56,14 +104,12 @@ impl Worlds {
             Move::Drop(own) => key(own).map(Move::Drop),
             Move::Duplicate(own) => key(own).map(Move::Duplicate),
             Move::Act(ActionKind::JumpClock { node, .. }) => {
-                let length = after.jumps[node.index()].minus(&before.jumps[node.index()]);
-                Some(Move::Act(ActionKind::JumpClock {
-                    node,
-                    ahead_ms: length.value(values) as u32,
-                }))
+                let length = after.jumps[node.index()].value(later_values)
+                    - before.jumps[node.index()].value(values);
+                Some(Move::Act(ActionKind::JumpClock { node, ahead_ms: length as u32 }))
             }
             other => Some(other),
         });
-        (after.now.value(values) as u64, step)
+        (after.now.value(later_values) as u64, step)
     }
 }

@@ -3,10 +3,12 @@
 //!
 //! Code runs on [symbolic numbers](language::symbolic). If the constraints do not decide one of its guards,
 //! the state is [split](split) before any other transition. So each transition is valid for all solutions,
-//! and a solution of a run's last state gives the run its times.
+//! and a solution of a run's last state gives the run its times. Later searches forget the moments that no
+//! longer matter: see [relative].
 
 mod advance;
 mod concrete;
+mod relative;
 mod split;
 mod timing;
 
@@ -15,33 +17,23 @@ use std::sync::{Arc, Mutex};
 
 use language::Value;
 use language::symbolic::{Constraints, Dependencies, Term};
-use serde::{Deserialize, Serialize};
 
 use super::base_state::locked;
 use super::symmetry::InFlight;
 use super::worlds::{Situation, Worlds};
 use crate::model::action::ActionKind;
+use crate::model::cutoff::Cutoff;
 use crate::model::ids::NodeId;
 use crate::world::bounds::CLOCK_MS_MAX;
 pub(super) use advance::Delay;
-pub(super) use concrete::solutions;
+pub(super) use relative::Derivation;
+pub(in crate::explore) use relative::{PROGRESS, TimeModel};
 use stdx::fingerprint_table::FingerprintTable;
 use stdx::stable_hash::hash_of;
 pub(super) use timing::Timing;
 
 /// Ten years. The report states that no run lasts longer, so that code can say “never” by a large number.
 const NEVER_MS: i128 = 3650 * 86_400_000;
-
-/// A reason why some times were not covered.
-#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
-pub(in crate::explore) enum TimeGap {
-    /// The code uses the exact value of a time that has many.
-    ExactValue,
-    /// There are too many variables or cases, or the solver gave up.
-    TooComplex,
-    /// A guard changes later than a world's clock can show.
-    TooLate,
-}
 
 /// The caches of a search.
 #[derive(Default)]
@@ -50,6 +42,7 @@ pub(super) struct Time {
     dependencies: Mutex<FingerprintTable<Arc<Dependencies>>>,
     conjunctions: Mutex<FingerprintTable<Option<Arc<Constraints>>>>,
     has_stalled: AtomicBool,
+    relative: relative::Relative,
 }
 
 impl Situation {
@@ -69,14 +62,10 @@ impl Worlds {
         locked(&self.time.conjunctions).len()
     }
 
-    fn note_gap(&self, gap: TimeGap) {
-        locked(&self.bases.evidence).add_time_gap(gap);
-    }
-
     /// False for a time that no run reaches.
     fn is_reachable(&self, time_ms: i128) -> bool {
         if (i128::from(CLOCK_MS_MAX) + 1..NEVER_MS).contains(&time_ms) {
-            self.note_gap(TimeGap::TooLate);
+            self.cut_off(Cutoff::LateTime);
         }
         time_ms <= CLOCK_MS_MAX.into()
     }
@@ -84,9 +73,10 @@ impl Worlds {
     /// The constraints with more guards `term >= 0`, if a run can satisfy them.
     fn assume(&self, constraints: &Constraints, guards: &[Term]) -> Option<Arc<Constraints>> {
         let solve = || {
+            self.check_horizon(guards);
             let all = constraints
                 .and(guards)
-                .inspect_err(|_| self.note_gap(TimeGap::TooComplex))
+                .inspect_err(|_| self.cut_off(Cutoff::ComplexTime))
                 .ok()??;
             self.is_reachable(all.solution().iter().copied().max().unwrap_or(0))
                 .then(|| Arc::new(all))
@@ -96,10 +86,22 @@ impl Worlds {
 
     /// The state with another timing: all its times are evaluated anew, and the invariants are checked.
     fn retimed(&self, state: &Situation, timing: Timing) -> Option<Situation> {
+        let derivation = state.extension.as_ref()?.derivation.clone();
+        self.renamed(state, timing, &Term::clone, derivation)
+    }
+
+    /// The same, for a timing whose variables have other numbers.
+    fn renamed(
+        &self,
+        state: &Situation,
+        timing: Timing,
+        rename: &dyn Fn(&Term) -> Term,
+        derivation: Option<Arc<Derivation>>,
+    ) -> Option<Situation> {
         let (origin, values) = (self.origin(), timing.constraints.solution());
         let now_ms = Some(timing.now.value(values)).filter(|it| self.is_reachable(*it))? as u64;
         let evaluate = |term: &Term| Value::symbolic(term, term.value(values) as i64);
-        let map = &mut |term: &Term, _| evaluate(term);
+        let map = &mut |term: &Term, _| evaluate(&rename(term));
 
         let mut world = state.base.split.whole();
         world.map_symbolic(map);
@@ -131,7 +133,7 @@ impl Worlds {
             }
         };
         let messages = state.messages.iter().map(retime).collect();
-        extension.timing = Some(timing);
+        (extension.timing, extension.derivation) = (Some(timing), derivation);
         let (base, extension) = (self.bases.of(world, self.plan()).0, Some(extension.hashed()));
         Some(Situation { base, messages, extension, ..*state })
     }

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use language::symbolic::{self, Constraints, Dependencies, Term};
 
-use super::{TimeGap, Timing};
+use super::Timing;
 use crate::explore::states::base_state::locked;
 use crate::explore::states::branch::{Branch, Branches};
 use crate::explore::states::evidence::Evidence;
@@ -14,6 +14,7 @@ use crate::explore::states::moves::Move;
 use crate::explore::states::worlds::{Situation, Worlds};
 use crate::model::action::ActionKind;
 use crate::model::budget::Surprise;
+use crate::model::cutoff::Cutoff;
 use crate::model::ids::NodeId;
 use crate::world::Envelope;
 use stdx::stable_hash::hash_of;
@@ -37,7 +38,7 @@ impl Worlds {
         while let Some(case) = waiting.pop() {
             match self.split(&case, only) {
                 None => cases.push(case),
-                Some(_) if splits == SPLITS_MAX => self.note_gap(TimeGap::TooComplex),
+                Some(_) if splits == SPLITS_MAX => self.cut_off(Cutoff::ComplexTime),
                 Some(parts) => {
                     splits += 1;
                     waiting.extend(parts);
@@ -114,7 +115,7 @@ impl Worlds {
         Timing { constraints, now, .. }: &Timing,
         term: &Term,
     ) -> Vec<Arc<Constraints>> {
-        self.note_gap(TimeGap::ExactValue);
+        self.cut_off(Cutoff::ExactTime);
         let later_ms = now.value(constraints.solution()) + i128::from(self.plan().wait_ms);
         let later = self.assume(constraints, &[now.offset(-later_ms)]);
         later

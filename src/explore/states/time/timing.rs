@@ -5,6 +5,7 @@ use std::sync::Arc;
 use language::symbolic::{Constraints, Term};
 
 use crate::model::ids::{NodeId, TimerId};
+use crate::protocol::TimerChange;
 use crate::world::{SplitWorld, Status, World};
 
 pub(super) type Timer = (NodeId, TimerId);
@@ -20,7 +21,11 @@ pub(in crate::explore::states) struct Timing {
     /// timer without an entry may fire at any time.
     pub(super) timers: Vec<(Timer, [Term; 2])>,
     /// In a proof of liveness, the timers that were set after the end of faults; sorted.
-    repeating: Vec<Timer>,
+    pub(super) repeating: Vec<Timer>,
+    /// Where waits cost nothing: true if the last transition was a wait.
+    pub has_waited: bool,
+    /// In [relative time](super::relative), the moment from which the next tick counts.
+    pub(super) last_tick: Option<Term>,
 }
 
 impl Timing {
@@ -38,6 +43,35 @@ impl Timing {
 
     pub fn variables(&self) -> usize {
         self.constraints.solution().len()
+    }
+
+    pub(super) fn terms(&self) -> impl Iterator<Item = &Term> {
+        let due = self.timers.iter().flat_map(|(_, due)| due);
+        due.chain(&self.jumps).chain(&self.last_tick).chain([&self.now])
+    }
+
+    /// The timing with other terms, and the same constraints.
+    pub(super) fn renamed(&self, rename: &dyn Fn(&Term) -> Term) -> Self {
+        Timing {
+            now: rename(&self.now),
+            jumps: self.jumps.iter().map(rename).collect(),
+            timers: self.timers.iter().map(|(it, due)| (*it, due.each_ref().map(rename))).collect(),
+            last_tick: self.last_tick.as_ref().map(rename),
+            ..self.clone()
+        }
+    }
+
+    /// Ticks are needed once a step ends a running timer without firing it, and until a timer fires.
+    pub fn watch_progress(&mut self, has_fired: bool, changes: &[(NodeId, TimerChange)]) {
+        let ends_timer = |&(node, change): &(NodeId, TimerChange)| {
+            let (TimerChange::Arm { timer, .. } | TimerChange::Disarm(timer)) = change;
+            self.timers.iter().any(|(running, _)| *running == (node, timer))
+        };
+        if has_fired {
+            self.last_tick = None;
+        } else if self.last_tick.is_none() && changes.iter().any(ends_timer) {
+            self.last_tick = Some(self.now.clone());
+        }
     }
 
     /// The reading of a node's clock. Clock rates never change in a search, so `origin` gives them.

@@ -137,7 +137,7 @@ fn label_requests(figure: &mut Picture, seen: &Seen<'_>) {
 
 /// A node whose role stands alone among equals gets the middle lane, so that its messages cross fewer others.
 fn centre_hub(sources: &Sources<'_>, tiles: &mut [Tile]) {
-    let (count, role) = (tiles.len(), |node| view::declared_role(sources.program, node));
+    let (count, role) = (tiles.len(), |node| sources.declared_role(node));
     let odd: Vec<usize> = (0..count).filter(|node| role(*node) != role(count / 2)).collect();
     let (&[hub], 3..) = (&odd[..], count) else { return };
     if (1..count - 1).contains(&hub) {
@@ -165,7 +165,7 @@ fn tile(sources: &Sources<'_>, id: NodeId, arrangement: &str, is_apart: bool) ->
     tile.is_hub = is_row && sources.leads(id);
     tile.activity = computed_role(sources, id);
     tile.editor = tile::editor(sources, id);
-    if let Some(declared) = view::declared_role(sources.program, id.index()) {
+    if let Some(declared) = sources.declared_role(id.index()) {
         let field = || Some(sources.value(view::role_field(sources.program)?, id)?.words(false));
         tile.activity = Some(match tile.activity.take().or_else(field) {
             Some(own) if !own.is_empty() && own != declared => format!("{declared} · {own}"),

@@ -45,6 +45,12 @@ pub struct Sources<'a> {
 }
 
 impl<'a> Sources<'a> {
+    /// A node's role in `cluster(…)`. The last one repeats.
+    pub fn declared_role(&self, node: usize) -> Option<&'a str> {
+        let roles = &self.program.design_for(self.setup.nodes, self.seen.settings()).roles;
+        roles.get(node).or(roles.last()).map(|role| &**role)
+    }
+
     pub fn new(seen: &'a Seen<'a>, program: &'a Program) -> Self {
         let setup = Setup::new(seen.ids().count() as u16, seen.settings());
         let state = |id: NodeId| match seen.node(id) {

@@ -35,7 +35,7 @@ pub fn summary(sources: &Sources<'_>, tiles: &[Tile]) -> String {
         // A role that all share tells less than what they hold.
         let is_telling = roles.len() > 1 || contents.is_empty();
         // Declared roles never change.
-        let are_fixed = !sources.program.design().roles.is_empty();
+        let are_fixed = sources.declared_role(0).is_some();
         sentence(if is_telling && !are_fixed { &roles } else { &contents })
     };
     (running.iter().find_map(failure))

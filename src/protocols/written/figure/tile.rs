@@ -220,7 +220,7 @@ fn design_fields<'a>(sources: &Sources<'a>, id: NodeId, mut fields: Vec<&'a str>
         let mut past = sources.seen.backwards().filter_map(|step| field_at(&step, id, place));
         Some(past.any(|it| it.value != first.value))
     };
-    if !program.design().roles.is_empty() {
+    if sources.declared_role(0).is_some() {
         fields.retain(|name| is_used(name) == Some(true));
     }
     fields.truncate(DESIGN_ROWS);
@@ -234,8 +234,7 @@ pub fn table(sources: &Sources<'_>, id: NodeId) -> Option<Part> {
         call.map_or_else(|| usual_fields(sources, id), |it| it.texts("table").take(9).collect());
     let (mut cells, mut rows) = (Vec::new(), 0);
     let is_design = sources.program.design().is_declared;
-    let is_alone =
-        names.len() == 1 && (call.is_some() || sources.program.design().roles.is_empty());
+    let is_alone = names.len() == 1 && (call.is_some() || sources.declared_role(0).is_none());
     for name in &names {
         let (datum, field) = (sources.last_value(name, id), sources.field(name));
         let last = |datum: &Datum| -> Vec<(Datum, Datum)> {
@@ -271,7 +270,7 @@ pub fn table(sources: &Sources<'_>, id: NodeId) -> Option<Part> {
             }
         }
     }
-    if call.is_none() && !sources.program.design().roles.is_empty() {
+    if call.is_none() && sources.declared_role(0).is_some() {
         if names.is_empty() {
             cells.push(parts::row("as at the start", "", 0, CellState::Missing));
         }

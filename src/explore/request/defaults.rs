@@ -1,0 +1,45 @@
+//! The bounds of a search that nobody has declared. They only give the search a start: no pass rests on them.
+
+use super::plan::usual_budget;
+use crate::model::budget::{Budget, Surprise};
+use crate::protocol::tolerance::FaultKind;
+use crate::scenario::Scenario;
+
+/// The parts of a plan that are defaults.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct Defaults {
+    /// The default number of each kind of event that nobody has bounded; zero for the others.
+    pub budget: Budget,
+    /// True for a design. The invariants of older source code may rely on its one crash.
+    pub widens_crashes: bool,
+    /// True if no option bounds the length of a clock's jump.
+    pub is_jump_unbounded: bool,
+}
+
+impl Defaults {
+    /// The kinds of event that a later search gets in any number. No protocol tolerates any number of
+    /// Byzantine nodes, so that default stays.
+    pub fn widened(&self) -> impl Iterator<Item = Surprise> {
+        let is_widened = |kind: &Surprise| match kind {
+            Surprise::Crash => self.widens_crashes,
+            other => *other != Surprise::Liar,
+        };
+        Surprise::all().filter(|kind| self.budget.of(*kind) > 0).filter(is_widened)
+    }
+}
+
+/// The part of a protocol's usual budget that its source code does not declare.
+pub(super) fn undeclared_budget(scenario: &Scenario) -> Budget {
+    let (config, usual) = (&scenario.config, usual_budget(scenario));
+    match config.design().and_then(|design| design.budget.as_ref()) {
+        Some(named) if named.iter().any(|(kind, ..)| **kind == *"waits") => Budget::default(),
+        Some(_) => Budget::default().with(Surprise::Wait, usual.of(Surprise::Wait)),
+        None => {
+            let program = config.code().map(|code| code.program());
+            match program.and_then(|it| it.tolerated(FaultKind::Crash.word())) {
+                Some(_) => usual.with(Surprise::Crash, 0),
+                None => usual,
+            }
+        }
+    }
+}

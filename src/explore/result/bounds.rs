@@ -1,0 +1,113 @@
+//! The bounds that cut off runs of a search, as caveats. The line of the verdict repeats them.
+
+use stdx::conclusion::BOUND;
+use stdx::worded;
+
+use crate::explore::request::surprise_of;
+use crate::explore::states::{Evidence, Verdict, Worlds};
+use crate::model::budget::Surprise;
+use crate::model::caveat::Caveat;
+use crate::model::cutoff::Cutoff;
+
+/// The kind of caveat for a default bound that no wider search could replace.
+pub(super) const DEFAULT_BUDGET: &str = "default-budget";
+
+pub(super) fn caveats(worlds: &Worlds, evidence: &Evidence) -> Vec<Caveat> {
+    let (cutoffs, mut caveats) = (evidence.cutoffs(), Vec::new());
+    let mut omit = |text: String| caveats.push(Caveat::note(BOUND, text));
+    let declared = declared(worlds, evidence);
+    if !declared.is_empty() {
+        omit(worded!("These declared bounds cut off runs: {0}.", declared.join(", ")));
+    }
+    if cutoffs.contains(Cutoff::Offers) {
+        omit("Each allowed operation was called at most once (--allow).".to_owned());
+    }
+    if cutoffs.contains(Cutoff::OldConnection) {
+        let text = "No message of a stream's old connection arrived after one of its new connection; \
+                    cluster(ordered=False) tries that order.";
+        omit(text.to_owned());
+    }
+    let goals = worlds.goals().iter().filter(|it| evidence.cycles.unfollowed.contains(&it.line));
+    for goal in goals {
+        omit(worded!(
+            "Beyond the budget, not all runs without faults were followed after eventually_{0} became true.",
+            goal.name
+        ));
+    }
+    let lines: Vec<String> = evidence.idle_choices().map(|line| line.to_string()).collect();
+    if !lines.is_empty() && !worlds.goals().is_empty() {
+        omit(worded!(
+            "No run repeats for ever an outcome of choose with which its action has no effect (lines: {0}).",
+            lines.join(", ")
+        ));
+    }
+    caveats.extend(defaults(worlds, evidence));
+    caveats
+}
+
+/// The declared bounds that cut off a run, as they are written.
+fn declared(worlds: &Worlds, evidence: &Evidence) -> Vec<String> {
+    let (plan, cutoffs) = (worlds.plan(), evidence.cutoffs());
+    let kinds = Surprise::all().filter(|kind| worlds.defaults.budget.of(*kind) == 0);
+    let mut all = refused(worlds, evidence, kinds);
+    if let Some(design) = worlds.origin().config().design() {
+        let copies = design.max_copies().filter(|_| cutoffs.contains(Cutoff::Copies));
+        all.extend(copies.map(|copies| format!("max_copies={copies}")));
+        let constraint = design.constraint().filter(|_| cutoffs.contains(Cutoff::Constraint));
+        all.extend(constraint.map(|name| format!("constraint=\"{name}\"")));
+    }
+    let options = [
+        ("--allow", plan.acts.iter().any(|act| surprise_of(act).is_some())),
+        ("--silent", plan.silent_timers != 0),
+        ("--ask-leaders", plan.asks_leaders),
+        ("--drop-stale", plan.is_timely),
+    ];
+    all.extend(options.iter().filter(|it| it.1).map(|it| it.0.to_owned()));
+    all
+}
+
+/// Of these kinds of event, those that the budget has refused, each with its number. A fault that the budget
+/// lacks is no part of the model, and the report lists it as not tried.
+fn refused(
+    worlds: &Worlds,
+    evidence: &Evidence,
+    kinds: impl Iterator<Item = Surprise>,
+) -> Vec<String> {
+    let number = |kind: &Surprise| worlds.plan().budget.of(*kind);
+    let kinds = kinds.filter(|kind| evidence.cutoffs().has_refused(*kind));
+    let kinds = kinds.filter(|kind| match kind {
+        Surprise::Operation => !worlds.plan().offers.is_empty(),
+        _ => number(kind) > 0 || !kind.is_fault(),
+    });
+    kinds.map(|kind| format!("{}={}", kind.name(), number(&kind))).collect()
+}
+
+/// What became of the default bounds that cut off a run.
+fn defaults(worlds: &Worlds, evidence: &Evidence) -> Vec<Caveat> {
+    let widened: Vec<Surprise> = worlds.defaults.widened().collect();
+    let verdict = evidence.cycles.widened.as_ref();
+    let is_covered = |kind: &Surprise| verdict == Some(&Verdict::Holds) && widened.contains(kind);
+    let kinds = || Surprise::all().filter(|kind| worlds.defaults.budget.of(*kind) > 0);
+    let covered: Vec<&str> = kinds().filter(is_covered).map(Surprise::name).collect();
+    let open = refused(worlds, evidence, kinds().filter(|kind| !is_covered(kind))).join(", ");
+    let mut caveats = Vec::new();
+    if !covered.is_empty() {
+        let text = worded!(
+            "No bound is declared for these events, so a further search covered any number of them: {0}.",
+            covered.join(", ")
+        );
+        caveats.push(Caveat::note("widened", text));
+    }
+    if evidence.lacks_widening(worlds.origin()) {
+        let text = worded!(
+            "These default bounds cut off runs, and a search without them did not end: {0}. Declare them in \
+             budget(…) or with --budget, or raise --states.",
+            open
+        );
+        caveats.push(Caveat::gap(DEFAULT_BUDGET, text));
+    } else if !open.is_empty() {
+        let text = worded!("These default bounds cut off runs: {0} (--budget sets others).", open);
+        caveats.push(Caveat::note(BOUND, text));
+    }
+    caveats
+}

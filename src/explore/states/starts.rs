@@ -1,0 +1,75 @@
+//! The initial states: one for each combination of the choices in `on_start`. If there are several, a search
+//! begins in an *unstarted* state, whose successors they are.
+
+use super::base_state::locked;
+use super::branch::{Branch, Branches};
+use super::expand::Transition;
+use super::extension::Extension;
+use super::moves::Move;
+use super::worlds::{Situation, Worlds};
+use crate::explore::search::{Space, Visit};
+use crate::model::command::OUTCOMES_MAX;
+use crate::world::World;
+
+/// The most initial states. They are all made in one expansion, which nothing can interrupt.
+pub(in crate::explore) const STARTS_MAX: u32 = 300_000;
+
+impl Worlds {
+    /// The same space with few initial states, since each random walk makes them all anew.
+    pub(crate) fn for_walks(mut self) -> Self {
+        self.starts_max = OUTCOMES_MAX.into();
+        self
+    }
+
+    pub(super) fn initial_state(&self) -> Situation {
+        let is_new = self.origin().step() == 0;
+        let start = self.start(&mut Branches::new()).filter(|_| is_new).map(|(_, it)| it);
+        let mut first = self.first(self.origin().clone(), start.as_ref());
+        if start.is_some_and(|start| !start.outcomes.is_empty()) {
+            first.extension = Some(Extension::unstarted());
+        }
+        first
+    }
+
+    /// Visits the successors of the unstarted state.
+    pub(super) fn visit_starts(
+        &self,
+        visit: Visit<'_, Self>,
+        mut transitions: Option<&mut Vec<Transition>>,
+    ) {
+        // With far too many combinations, a sample is as inconclusive as the limit, and quicker.
+        let counts = self.origin().choices().iter().map(|choice| u32::from(choice.count));
+        let is_hopeless = counts.fold(1, u32::saturating_mul) / 16 > self.starts_max;
+        let mut branches =
+            Branches::up_to(if is_hopeless { OUTCOMES_MAX.into() } else { self.starts_max });
+        while let Some((world, branch)) = self.start(&mut branches) {
+            let (next, step) = (self.first(world, Some(&branch)), branch.step(&Move::Wait));
+            if let Some(all) = &mut transitions {
+                all.push(Transition { branch, is_taken: true, ..Transition::default() });
+            }
+            if !step.is_some_and(|step| visit(&step, self.fingerprint(&next), &mut || next.clone()))
+            {
+                break;
+            }
+        }
+    }
+
+    /// The next branch of the first start of source code.
+    fn start(&self, branches: &mut Branches) -> Option<(World, Branch)> {
+        let outcomes = branches.take().filter(|_| self.origin().config().code().is_some())?;
+        let mut world = self.origin().clone().searched();
+        world.start_anew(&outcomes);
+        let evidence = &mut *locked(&self.bases.evidence);
+        evidence.coverage.add(world.coverage());
+        let branch = branches.ran(world.record(), 0, evidence);
+        Some((world, branch))
+    }
+
+    fn first(&self, world: World, start: Option<&Branch>) -> Situation {
+        let mut searched = world.clone().searched();
+        searched.forget_broken_links();
+        let (base, messages) = self.bases.of(searched, self.plan());
+        let (left, extension) = (self.plan().budget, Extension::first(&world, &base, start));
+        Situation { base, messages, left, called: 0, extension, is_fair: false }
+    }
+}
