@@ -1,5 +1,6 @@
 // `npx consensus-playground serve`: serves the page and the manual on this machine.
 
+import { createHash } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import { createServer } from "node:http";
 import { extname } from "node:path";
@@ -61,15 +62,26 @@ function listen(port) {
   });
 }
 
+/** Null if the site has no such file. @param {string} path */
+async function read(path) {
+  const isServed = SERVED.test(path) && !isCrateFile(path.slice(1));
+  return isServed ? readFile(new URL(`.${path}`, ROOT)).catch(() => null) : null;
+}
+
 /** @type {import("node:http").RequestListener} */
-async function answer({ method, url = "/" }, response) {
+async function answer({ method, url = "/", headers }, response) {
   if (method !== "GET" && method !== "HEAD")
     return response.writeHead(405, { ...HEADERS, allow: "GET, HEAD" }).end("Only GET and HEAD are answered.\n");
-  const path = url.split("?")[0].replace(/\/$/, "/index.html");
-  const isServed = SERVED.test(path) && !isCrateFile(path.slice(1));
-  const content = isServed && (await readFile(new URL(`.${path}`, ROOT)).catch(() => null));
+  const [requested] = url.split("?");
+  const path = requested.replace(/\/$/, "/index.html");
+  const content = await read(path);
+  // The relative links of a folder's page need the slash.
+  if (!content && (await read(`${path}/index.html`)))
+    return response.writeHead(302, { ...HEADERS, location: `${path}/${url.slice(path.length)}` }).end();
   if (!content) return response.writeHead(404, HEADERS).end("There is no such file.\n");
-  response
-    .writeHead(200, { ...HEADERS, "content-type": TYPES[extname(path)] ?? "application/octet-stream" })
-    .end(content);
+  const etag = `"${createHash("sha256").update(content).digest("base64url")}"`;
+  const fields = { ...HEADERS, etag, "content-type": TYPES[extname(path)] ?? "application/octet-stream" };
+  const known = headers["if-none-match"] ?? "";
+  if (known === "*" || known.includes(etag)) return response.writeHead(304, fields).end();
+  response.writeHead(200, fields).end(content);
 }

@@ -59,6 +59,11 @@ test("npx in a clone serves the site and nothing else, and names a busy port", a
     const response = await new Promise((resolve) => get(address, { path }, resolve));
     assert.equal(response.resume().statusCode, 404, path);
   }
+  const moved = await fetch(`${address}pkg/manual?search=a`, { redirect: "manual" });
+  assert.deepEqual([moved.status, moved.headers.get("location")], [302, "/pkg/manual/?search=a"]);
+  const known = { "if-none-match": (await fetch(`${address}pkg/part_qr.wasm`)).headers.get("etag") };
+  assert.equal((await fetch(`${address}pkg/part_qr.wasm`, { headers: known })).status, 304);
+  assert.equal((await fetch(`${address}pkg/part_play.wasm`, { headers: known })).status, 200);
   assert.equal((await fetch(address, { method: "POST" })).status, 405);
   const second = node(bin[name], "--port", new URL(address).port);
   assert.equal(second.status, 2);

@@ -96,6 +96,20 @@ pub fn file(site: &'static Site, request: &Request) -> Response<Body> {
     if answer.status == 405 {
         response = response.header(header::ALLOW, "GET, HEAD");
     }
-    // All parts are constants of ours, so building the response cannot fail.
+    if answer.status == 302 {
+        let (path, query) = (request.uri().path(), request.uri().query());
+        let query = query.map(|query| format!("?{query}")).unwrap_or_default();
+        response = response.header(header::LOCATION, format!("{path}/{query}"));
+    }
+    if answer.status == 200 {
+        let tag = format!("\"{:x}-{:08x}\"", answer.body.len(), crc32fast::hash(&answer.body));
+        let known = request.headers().get_all(header::IF_NONE_MATCH);
+        let mut known = known.iter().filter_map(|value| value.to_str().ok());
+        response = response.header(header::ETAG, &tag);
+        if known.any(|tags| tags == "*" || tags.contains(&tag)) {
+            return response.status(304).body(Body::empty()).unwrap_or_default();
+        }
+    }
+    // All parts are ours or come from a valid address, so building the response cannot fail.
     response.body(Body::from(answer.body)).unwrap_or_default()
 }

@@ -135,6 +135,10 @@ impl Site {
             Scripts::Sources => self.read_source(&path),
         };
         let Some(body) = content else {
+            // The relative links of a folder's page need the slash.
+            if path.starts_with('/') && self.read(&format!("{path}/index.html")).is_some() {
+                return plain(302, b"The address of a folder ends with a slash.\n");
+            }
             return plain(404, b"There is no such file.\n");
         };
         let media_type = media_type(&path);
