@@ -4,6 +4,8 @@
 use std::fs::read_to_string;
 use std::path::Path;
 
+use super::report;
+
 /// One part in this many stays free, for reallocating a growing list and for printing the result.
 const PARTS: u64 = 5;
 
@@ -12,8 +14,23 @@ pub(super) struct MemoryLimit(Vec<(&'static str, u64)>);
 
 impl MemoryLimit {
     /// The limit given, in megabytes, or four fifths of what is free; and never more than four fifths of what
-    /// the process is allowed (`ulimit -v`, `ulimit -d`). Without `/proc` there is no limit.
+    /// the process is allowed (`ulimit -v`, `ulimit -d`). Without `/proc` there is no limit, and a warning
+    /// says so if one was given.
     pub fn new(megabytes: Option<u64>) -> Self {
+        let status = read_to_string("/proc/self/status").unwrap_or_default();
+        Self::measured_by(&status, megabytes).unwrap_or_else(|| {
+            if megabytes.is_some() {
+                report::warning(
+                    "--memory-limit has no effect on this system; --states bounds the memory too",
+                );
+            }
+            MemoryLimit(Vec::new())
+        })
+    }
+
+    /// `None` if the status of the process does not tell its use of memory.
+    fn measured_by(status: &str, megabytes: Option<u64>) -> Option<Self> {
+        row(status, "VmRSS:")?;
         let asked = megabytes.map(|megabytes| megabytes.saturating_mul(1_000_000));
         let most = asked.or_else(|| available().map(most_of));
         let mut limits: Vec<_> = most.map(|most| ("VmRSS:", most)).into_iter().collect();
@@ -24,7 +41,7 @@ impl MemoryLimit {
             let bytes = row.and_then(|row| row.split_whitespace().next()?.parse().ok());
             limits.extend(bytes.map(|bytes| (used, most_of(bytes))));
         }
-        MemoryLimit(limits)
+        Some(MemoryLimit(limits))
     }
 
     /// The least of what may be used, in bytes.
@@ -84,4 +101,11 @@ fn available() -> Option<u64> {
         Some(number(&most)?.saturating_sub(number(&used).unwrap_or_default()))
     });
     Some(free.fold(machine, u64::min))
+}
+
+#[test]
+fn a_limit_needs_a_measure() {
+    assert!(MemoryLimit::measured_by("", Some(1)).is_none());
+    let limit = MemoryLimit::measured_by("VmRSS: 5 kB", Some(1));
+    assert_eq!(limit.and_then(|limit| limit.bytes()), Some(1_000_000));
 }

@@ -105,7 +105,7 @@ pub struct ExploreArguments {
     pub depth: Option<u32>,
     /// The most memory, in megabytes.
     ///
-    /// The default on Linux is 80% of the free memory; elsewhere there is no limit.
+    /// The default is 80% of the free memory. Memory is measured only on Linux; elsewhere there is no limit.
     #[arg(long, value_name = "MB", value_parser = clap::value_parser!(u64).range(1..), help_heading = LIMITS)]
     pub memory_limit: Option<u64>,
     /// Raise the budget for this long, such as 60s or 5m.
