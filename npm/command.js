@@ -1,5 +1,6 @@
 // What the commands of the npm package share.
 
+import { chmodSync } from "node:fs";
 import { parseArgs } from "node:util";
 
 /**
@@ -26,4 +27,16 @@ export function readArguments(words, options, usage) {
 export function fail(message) {
   console.error(`error: ${message}`);
   process.exit(2);
+}
+
+/**
+ * Gives a new file the mode of the one that it replaces. A mode that is passed to `writeFileSync` is cut by the umask.
+ * @param {string} path @param {number | undefined} mode
+ */
+export function keepMode(path, mode) {
+  try {
+    if (mode !== undefined) chmodSync(path, mode);
+  } catch {
+    // Some file systems have no permissions.
+  }
 }

@@ -5,7 +5,7 @@ import { createHash } from "node:crypto";
 import { lstatSync, mkdirSync, readFileSync, readdirSync, renameSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { dirname, join, posix, relative } from "node:path";
 import { fileURLToPath } from "node:url";
-import { fail, readArguments } from "./command.js";
+import { fail, keepMode, readArguments } from "./command.js";
 import { isCrateFile } from "./crate-files.js";
 
 const ROOT = fileURLToPath(new URL("../", import.meta.url));
@@ -133,5 +133,6 @@ function replace(path, content) {
   mkdirSync(dirname(path), { recursive: true });
   const partial = `${path}.${process.pid}.partial`;
   writeFileSync(partial, content, { flag: "wx" });
+  keepMode(partial, statSync(path, { throwIfNoEntry: false })?.mode);
   renameSync(partial, path);
 }

@@ -3,6 +3,7 @@
 import { randomUUID } from "node:crypto";
 import * as fs from "node:fs";
 import { basename, dirname, extname, join, resolve } from "node:path";
+import { keepMode } from "../command.js";
 import { InputError, located } from "./errors.js";
 import { kindOf } from "./input.js";
 import { isSigned, isUneditedCopy } from "./signature.js";
@@ -27,6 +28,7 @@ export async function writeAll(files, inputs) {
         staged.push({ temporary, target });
         const mode = fs.statSync(target, { throwIfNoEntry: false })?.mode;
         fs.writeFileSync(temporary, file.content, { flag: "wx", mode });
+        keepMode(temporary, mode);
       });
     }
     for (const { temporary, target } of staged) await located(target, () => fs.renameSync(temporary, target));
