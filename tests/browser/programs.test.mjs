@@ -59,6 +59,23 @@ const drop = (page, text) =>
     dispatchEvent(new DragEvent("drop", { dataTransfer }));
   }, text);
 
+test("the verdict states the input that was not used, in both languages", async () => {
+  const cases = [
+    ['x\na {"a":1}\nnoise\ny\nb {"b":1}\n', { en: "Skipped 1 line that is no event", zh: "已跳过 1 行" }],
+    ['{"trace":1,"nodes":["a"]}\n{"at":0,"do":"sing"}\n', { en: "Skipped 1 event", zh: "1 个未知类型的事件" }],
+  ];
+  for (const language of ["en", "zh"]) {
+    const { page, calm } = await visit(`${server.address}programs.html?lang=${language}`);
+    await page.locator("body.ready").waitFor();
+    for (const [text, words] of cases) {
+      await drop(page, text);
+      await page.locator(".verdict", { hasText: words[language] }).waitFor();
+    }
+    calm();
+    await page.close();
+  }
+});
+
 test("a slow click in the list counts while the run goes on", async (context) => {
   const run = await watched("200");
   context.after(run.stop);

@@ -80,6 +80,7 @@ export default {
   "programs.saveEarlier": "Save the earlier run",
   "programs.mermaidHint": "Saves a sequence diagram from the time shown; at the end of the run, from its start.",
   "programs.noDiagram": "The diagram could not be made: {why}",
+  "programs.unknownEvents": "Skipped {count|event|events} of an unknown kind.",
   "programs.unread": "{name} could not be read",
   "programs.expression": "If it is a ShiViz log, enter its regular expression:",
   "programs.read": "Read with this expression",

@@ -1,6 +1,7 @@
 //! The conclusion of a run, from the events of its verdict. So a run and its recording have the same one.
 
-use stdx::conclusion::{Conclusion, Findings, INTERRUPTED, LIMIT, NOTHING_CHECKED};
+use stdx::conclusion::{Conclusion, Findings, IGNORED, INTERRUPTED, LIMIT, NOTHING_CHECKED};
+use stdx::wording::counted;
 
 use crate::trace::{Event, Kind, NOTE, Trace};
 
@@ -25,8 +26,16 @@ pub fn conclude(events: &[Event]) -> Conclusion {
 }
 
 impl Trace {
-    /// The conclusion of the recorded run.
+    /// The conclusion of the recorded run, with the input that its reader did not use.
     pub fn conclusion(&self) -> Conclusion {
+        let omitted = self.events.iter().filter(|event| event.is_omission()).map(full_sentence);
+        let unknown = self.events.iter().filter(|event| event.kind == Kind::Other).count();
+        let unknown = (unknown > 0)
+            .then(|| format!("Skipped {} of an unknown kind.", counted(unknown, "event")));
+        self.stated_conclusion().omitting(IGNORED, omitted.chain(unknown))
+    }
+
+    fn stated_conclusion(&self) -> Conclusion {
         if self.events.iter().any(is_reason) {
             conclude(&self.events)
         } else if self.header.source.is_empty() && !self.header.workload.is_empty() {

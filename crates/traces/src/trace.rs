@@ -222,6 +222,11 @@ impl Event {
         Event { text: Some(text), phrase, ..self }
     }
 
+    /// True for a sentence on input that a reader did not use.
+    pub fn is_omission(&self) -> bool {
+        self.kind == Kind::Remark && self.why.as_deref() == Some(stdx::conclusion::IGNORED)
+    }
+
     /// The result of a verdict: true for a pass, `None` where it is undecided. The earliest recordings have
     /// neither `holds` nor a phrase, and only their words tell.
     pub fn result(&self) -> Option<bool> {

@@ -163,11 +163,14 @@ const DOES = {
   },
   view: (state, { node, body }) => void (nodeOf(state, node).view = body ?? null),
   remark(state, event) {
-    const { node, text = "" } = event;
+    const { node, text = "", why } = event;
+    if (why === "ignored") return;
     state.told = event;
     if (node && nodeOf(state, node).status === "down") nodeOf(state, node).why = text;
   },
   step: (state, event) => tell(state, { ...event, text: event.text?.replace(/^at \d+ /, "") }),
+  "lose-disk": () => {},
+  differs: () => {},
   late: tell,
   replay: tell,
   replayed: tell,
@@ -210,6 +213,10 @@ export class Recording {
   steps = "";
   /** The moments at which a replay differs from the earlier run. @type {number[]} */
   differences = [];
+  /** The sentences on input that the reader of another format did not use. @type {Event[]} */
+  omissions = [];
+  /** The number of events of a kind that this version does not know. */
+  unknown = 0;
   /** True until a replay has reached its moment. */
   isReplaying = false;
 
@@ -270,6 +277,8 @@ export class Recording {
       const lifetime = this.lifetimes.get(event.msg);
       if (lifetime && (event.do === "arrive" || event.do === "lost")) lifetime.ended = index;
     }
+    if (event.do === "remark" && event.why === "ignored") this.omissions.push(event);
+    if (!Object.hasOwn(DOES, event.do)) this.unknown++;
     if (event.do === "step") this.steps += `${event.text}\n`;
     if (event.do === "differs") this.differences.push(index);
     if (event.do === "replay" || event.do === "replayed") this.isReplaying = event.do === "replay";

@@ -106,7 +106,7 @@ export class OwnRun extends Page {
     const { events } = recording;
     const results = events.map(resultOf);
     const verdict = results.lastIndexOf("failed") + 1 || results.lastIndexOf("undecided") + 1;
-    this.seek(verdict || events.findIndex((event) => event.do !== "start"));
+    this.seek(verdict || events.findIndex((event) => event.do !== "start" && event.why !== "ignored"));
     this.emit("replaced");
     this.emit("open", {});
     this.emit("play");

@@ -24,6 +24,9 @@ export function createStatus(host, run) {
     const result = events.length > 0 ? worstOf(events) : "unchecked";
     const sentences =
       events.length > 0 ? events.map((event) => fullSentenceOf(run, event)) : [run.t("programs.nothingChecked")];
+    const { omissions, unknown } = run.recording;
+    sentences.push(...omissions.map((event) => fullSentenceOf(run, event)));
+    if (unknown > 0) sentences.push(run.t("programs.unknownEvents", { count: unknown }));
     const head = result && html`<b>${icon(SIGNS[result], 18)}${run.t(`programs.${result}`)}</b> `;
     return html`<span class="verdict ${result}">${head}${paragraph(sentences)}</span>`;
   }

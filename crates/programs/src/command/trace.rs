@@ -88,6 +88,7 @@ impl TraceArguments {
             if conclusion.reasons().len() == 1 {
                 drop_closing_verdict(&mut trace);
             }
+            trace.events.retain(|event| !event.is_omission());
             picture::lines(&trace, times, say);
         }
         Ok(conclusion)

@@ -3,8 +3,8 @@
 use serde::Deserialize;
 use serde_json::{Value, json};
 
-use super::marked;
 use super::observation::{Action, Observation, Packet, STEP_MS, merge, name};
+use super::{marked, omit};
 use crate::message::Body;
 use crate::raft::{Checker, Step};
 use crate::trace::Trace;
@@ -24,7 +24,8 @@ struct Line {
 
 pub(super) fn read(text: &str) -> Result<Trace, String> {
     let lines: Vec<(usize, Line)> = marked(text, MARK, SOURCE).collect::<Result<_, _>>()?;
-    let untimed = lines.iter().any(|(_, line)| !line.ts.is_number());
+    let timeless = lines.iter().find(|(_, line)| !line.ts.is_number());
+    let untimed = timeless.is_some();
     let observe = |(number, line): &(usize, Line)| {
         let at = line.ts.as_f64().filter(|_| !untimed).map(|seconds| seconds * 1000.0);
         observation(at.unwrap_or(*number as f64 * STEP_MS), &line.event)
@@ -32,13 +33,18 @@ pub(super) fn read(text: &str) -> Result<Trace, String> {
     let mut merged = merge(SOURCE, &lines.iter().map(observe).collect::<Vec<_>>())?;
     merged.trace.header.untimed = untimed;
     let mut checker = Checker::default();
-    for (place, events) in std::mem::take(&mut merged.order) {
+    let violation = std::mem::take(&mut merged.order).into_iter().find_map(|(place, events)| {
         let (number, line) = &lines[place];
-        if let Err(violation) = checker.step(&line.event) {
-            return Ok(merged.with_verdict(violation.verdict(*number), Some(events)));
-        }
+        Some((checker.step(&line.event).err()?.verdict(*number), Some(events)))
+    });
+    let (verdict, after) = violation.unwrap_or_else(|| (checker.verdict(), None));
+    let mut trace = merged.with_verdict(verdict, after);
+    if let Some((line, _)) = timeless.filter(|_| lines.iter().any(|(_, line)| !line.ts.is_null())) {
+        let template =
+            "The order of the lines replaces the times, since line {line} has no number as ts.";
+        omit(&mut trace, "untimed", template, &[("line", line)]);
     }
-    Ok(merged.with_verdict(checker.verdict(), None))
+    Ok(trace)
 }
 
 fn observation(at: f64, step: &Step) -> Observation {

@@ -7,7 +7,10 @@ mod shiviz;
 #[cfg(test)]
 mod tests;
 
+use std::fmt::Display;
+
 use serde::de::DeserializeOwned;
+use stdx::conclusion::IGNORED;
 
 use crate::message::shortened;
 use crate::trace::{self, Event, Kind, Trace};
@@ -48,6 +51,10 @@ fn read_whole(text: &str, expression: Option<&str>) -> Result<Trace, String> {
         return Err("the file is empty; expected a recorded run".to_owned());
     };
     let is_ours = first.parse::<serde_json::Value>().is_ok_and(|line| line["trace"].is_number());
+    let with_unmarked = |mut trace: Trace, mark: &str| {
+        omit_lines(&mut trace, text, |_, line| line.contains(mark));
+        trace
+    };
     if is_ours && expression.is_none() {
         trace::read(text.as_bytes())
     } else if text.len() > BYTES_MAX {
@@ -56,15 +63,34 @@ fn read_whole(text: &str, expression: Option<&str>) -> Result<Trace, String> {
         // Before the others, whose marks may occur in the text of its events.
         shiviz::read(text, expression)
     } else if text.contains(etcd::MARK) {
-        etcd::read(text)
+        etcd::read(text).map(|trace| with_unmarked(trace, etcd::MARK))
     } else if text.contains(ccf::MARK) {
-        ccf::read(text)
+        ccf::read(text).map(|trace| with_unmarked(trace, ccf::MARK))
     } else {
         Err(format!(
             "line 1: expected the first line of a recorded run, a trace of etcd/raft or CCF, or a ShiViz \
              log with its expression; found {}",
             shortened(first)
         ))
+    }
+}
+
+/// Puts a sentence on input that was not used at the start of a trace, where a converted file keeps it.
+fn omit(trace: &mut Trace, key: &str, template: &str, values: &[(&str, &dyn Display)]) {
+    let event = Event { why: Some(IGNORED.to_owned()), ..Event::new(0.0, Kind::Remark) };
+    let earlier = trace.events.iter().take_while(|event| event.is_omission()).count();
+    trace.events.insert(earlier, event.saying(key, template, values));
+}
+
+/// Records the lines that no event came from. Empty lines do not count.
+fn omit_lines(trace: &mut Trace, text: &str, is_used: impl Fn(usize, &str) -> bool) {
+    let lines = (1..).zip(text.lines());
+    let mut unused =
+        lines.filter(|(number, line)| !line.trim().is_empty() && !is_used(*number, line));
+    if let Some((first, _)) = unused.next() {
+        let template =
+            "Skipped {count|1 line that is no event|# lines that are no events}, from line {line}.";
+        omit(trace, "skipped", template, &[("count", &(1 + unused.count())), ("line", &first)]);
     }
 }
 

@@ -3,13 +3,15 @@
 //! Such a log names no messages. One is drawn wherever a clock learns of another host's event directly.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::ops::RangeInclusive;
 
 use regex_lite::{Regex, RegexBuilder};
 use serde_json::json;
 
 use super::observation::{Action, Observation, Packet, STEP_MS, check_nodes, merge, name};
+use super::{omit, omit_lines};
 use crate::message::{Body, shortened};
-use crate::trace::{Event, Kind, Trace};
+use crate::trace::Trace;
 
 const EVENT_FIRST: &str = r"(?<event>.*)\n(?<host>\S*) (?<clock>{.*})";
 const CLOCK_FIRST: &str = r"(?<host>\S*) (?<clock>{.*})[ \t]*\n(?<event>.*)";
@@ -17,7 +19,10 @@ const CLOCK_FIRST: &str = r"(?<host>\S*) (?<clock>{.*})[ \t]*\n(?<event>.*)";
 type Clock = BTreeMap<String, u64>;
 
 struct Entry {
+    /// The line of the clock.
     line: usize,
+    /// All lines that the expression matched.
+    lines: RangeInclusive<usize>,
     host: String,
     clock: Clock,
     text: String,
@@ -107,8 +112,12 @@ fn entries(text: &str, expression: &str) -> Result<Vec<Entry>, String> {
                 shortened(written)
             )
         })?;
+        let whole = found.get(0).map_or(start..start, |whole| whole.range());
+        let breaks = |part: Option<&str>| part.unwrap_or_default().matches('\n').count();
+        let after = text.get(start..whole.end).map(|part| part.trim_end_matches('\n'));
+        let lines = line - breaks(text.get(whole.start..start))..=line + breaks(after);
         let text = group("event").trim().to_owned();
-        entries.push(Entry { line, host: host.to_owned(), clock, text });
+        entries.push(Entry { line, lines, host: host.to_owned(), clock, text });
     }
     if entries.is_empty() {
         return Err(format!("the expression {} matches nothing", shortened(expression)));
@@ -151,16 +160,24 @@ fn senders(entries: &[Entry]) -> Result<Vec<Vec<usize>>, String> {
     entries.iter().enumerate().map(senders_of).collect()
 }
 
+/// The expression for the lines between executions, which may be the log's second line.
+fn own_separator(text: &str) -> Result<Option<Regex>, String> {
+    let own = text.trim_start().lines().nth(1).filter(|line| line.contains("(?<trace>"));
+    own.map(|line| compile(line.trim())).transpose()
+}
+
+fn is_separator(own: Option<&Regex>, line: &str) -> bool {
+    own.map_or_else(|| is_heading(line), |own| own.is_match(line))
+}
+
 /// Keeps the entries of the first execution, and counts the executions. A log has several only if an event's
-/// number repeats. Its second line may be the expression for the lines between them.
+/// number repeats.
 fn keep_first_execution(text: &str, entries: &mut Vec<Entry>) -> Result<usize, String> {
     if entries.iter().map(Entry::id).collect::<BTreeSet<_>>().len() == entries.len() {
         return Ok(1);
     }
-    let own = text.trim_start().lines().nth(1).filter(|line| line.contains("(?<trace>"));
-    let own = own.map(|line| compile(line.trim())).transpose()?;
-    let is_between = |line| own.as_ref().map_or_else(|| is_heading(line), |own| own.is_match(line));
-    let between = (1..).zip(text.lines()).filter(|(_, line)| is_between(line));
+    let own = own_separator(text)?;
+    let between = (1..).zip(text.lines()).filter(|(_, line)| is_separator(own.as_ref(), line));
     let between: Vec<usize> = between.map(|(number, _)| number).collect();
     let execution = |entry: &Entry| between.partition_point(|line| *line < entry.line);
     let executions: BTreeSet<usize> = entries.iter().map(execution).collect();
@@ -170,6 +187,7 @@ fn keep_first_execution(text: &str, entries: &mut Vec<Entry>) -> Result<usize, S
 
 pub(super) fn read(text: &str, expression: &str) -> Result<Trace, String> {
     let mut entries = entries(text, expression)?;
+    let matched: BTreeSet<usize> = entries.iter().flat_map(|entry| entry.lines.clone()).collect();
     let executions = keep_first_execution(text, &mut entries)?;
     check_nodes(entries.iter().map(|entry| &entry.host).collect::<BTreeSet<_>>().len())?;
     // The sum of a clock is larger than that of every event before it.
@@ -197,9 +215,14 @@ pub(super) fn read(text: &str, expression: &str) -> Result<Trace, String> {
     trace.header.untimed = true;
     if executions > 1 {
         let template = "The log has {count} executions. The first is shown.";
-        let remark =
-            Event::new(0.0, Kind::Remark).saying("executions", template, &[("count", &executions)]);
-        trace.events.insert(0, remark);
+        omit(&mut trace, "executions", template, &[("count", &executions)]);
     }
+    let own = own_separator(text).ok().flatten();
+    omit_lines(&mut trace, text, |number, line| {
+        matched.contains(&number)
+            || is_expression(line)
+            || line.contains("(?<trace>")
+            || is_separator(own.as_ref(), line)
+    });
     Ok(trace)
 }

@@ -7,9 +7,10 @@ use crate::picture;
 
 /// The lines about arrivals, losses and the verdict.
 fn told(text: &str, expression: Option<&str>) -> Vec<String> {
-    let trace = read(text, expression).unwrap();
+    let mut trace = read(text, expression).unwrap();
     assert!(trace.events.is_sorted_by(|one, other| one.at <= other.at));
     assert_eq!(read(&trace.lines().collect::<Vec<_>>().join("\n"), None).unwrap(), trace);
+    trace.events.retain(|event| !event.is_omission());
     let mut lines = Vec::new();
     picture::lines(&trace, 0.0..=f64::INFINITY, &mut |line| lines.push(line[12..].to_owned()));
     lines
@@ -174,5 +175,44 @@ fn the_text_of_an_event_does_not_decide_the_format() {
     for text in [r#"saw {"nid": 3}"#, r#"{"current_view": 3}"#, "{"] {
         let log = format!("a {{\"a\":1}}\nstart\nb {{\"b\":1}}\n{text}");
         assert_eq!(read(&log, None).unwrap().header.source, "ShiViz");
+    }
+}
+
+#[test]
+fn the_conclusion_states_all_input_that_was_not_used() {
+    let leader = etcd(1.0, "BecomeLeader", "1", "StateLeader", None);
+    let rival = etcd(2.0, "BecomeLeader", "2", "StateLeader", None);
+    let one_line = "Skipped 1 line that is no event, from line 2.";
+    for (text, omitted) in [
+        (format!("{leader}\n"), ""),
+        (leader.clone() + &rival.replace("\"nid\":", "\"nid\" :"), one_line),
+        (
+            format!("up\n\n{leader}{rival}down\n"),
+            "Skipped 2 lines that are no events, from line 1.",
+        ),
+        (
+            leader.clone() + &rival.replace("2.0", "\"noon\""),
+            "The order of the lines replaces the times, since line 2 has no number as ts.",
+        ),
+        ("=== one ===\na {\"a\":1}\nx\nb {\"b\":1}\ny\n".to_owned(), ""),
+        (
+            "x\na {\"a\":1}\nnoise\ny\nb {\"b\":1}\n".to_owned(),
+            "Skipped 1 line that is no event, from line 3.",
+        ),
+        (
+            "a {\"a\":1}\nx\n=== two ===\na {\"a\":1}\nx\n".to_owned(),
+            "The log has 2 executions. The first is shown.",
+        ),
+        (
+            "{\"trace\":1,\"nodes\":[]}\n{\"at\":1,\"do\":\"verdct\"}\n".to_owned(),
+            "Skipped 1 event of an unknown kind.",
+        ),
+    ] {
+        let trace = read(&text, None).unwrap();
+        let converted = read(&trace.lines().collect::<Vec<_>>().join("\n"), None).unwrap();
+        for conclusion in [trace.conclusion(), converted.conclusion()] {
+            let texts: Vec<&str> = conclusion.omitted().iter().map(|it| &*it.text).collect();
+            assert_eq!(texts.join(" "), omitted, "{text}");
+        }
     }
 }
