@@ -59,6 +59,10 @@ impl RunOptions {
         self.cluster.apply(argument.into_run()?)
     }
 
+    pub fn outputs(&self) -> Outputs {
+        Outputs::new(&self.input)
+    }
+
     /// Reserves the one output file of a command, if its option is given.
     pub fn reserve(
         &self,
@@ -66,7 +70,7 @@ impl RunOptions {
         path: Option<&Path>,
         kind: Kind,
     ) -> Result<Option<Output>, Diagnostic> {
-        path.map(|path| Outputs::new(&self.input).reserve(option, path, kind)).transpose()
+        path.map(|path| self.outputs().reserve(option, path, kind)).transpose()
     }
 }
 

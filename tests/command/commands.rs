@@ -199,7 +199,10 @@ fn a_run_writes_the_history_that_others_can_judge() {
     let transcript = ends(0, &run, None);
     assert_eq!(ends(0, &run[..2], None), transcript, "the rest is as before");
     let lines = std::fs::read_to_string(file.path()).unwrap();
-    assert!(lines.starts_with("{\"history\":1,\"object\":\"kv\"}\n{\"client\":\"A\","), "{lines}");
+    assert!(lines.starts_with("{\"history\":1,\"object\":\"kv\",\"checksum\":"), "{lines}");
+    assert!(lines.contains("}\n{\"client\":\"A\","), "{lines}");
+    let checked = ends(1, &["history", file.path()], None);
+    assert!(!checked.contains("checksum"), "the reader knows the writer's field: {checked}");
     let judged = ends(1, &["history", file.path()], None);
     assert!(judged.contains(": not linearizable: client ") && judged.contains("JSON lines"));
     let nothing = complains(&["run", "-", "--history", file.path()], b"protocol raft\n");

@@ -126,3 +126,35 @@ fn a_full_disk_is_an_error_and_a_closed_pipe_is_silent() {
     let (status, _, errors) = folder.shell("$P run raft/figure-8 --history /dev/full");
     assert!(status == 2 && errors.contains("--history /dev/full: could not write"), "{errors}");
 }
+
+#[test]
+fn a_history_or_a_recording_that_the_user_wrote_or_edited_stays() {
+    let history = "$P run run.txt -q --history out";
+    let record = "$P nodes --record out -- cat";
+    let own = r#"{"history":1,"object":"kv"}\n{"client":"A","call":0,"return":3,"do":"read"}\n"#;
+    for (preparation, command) in [
+        (format!("printf '{own}' >out"), history),
+        (format!("printf '{own}' >out"), "$P nodes -w lin-kv --history out -- cat"),
+        (format!(r#"{history}; echo '{{"client":"Z","call":9,"do":"read"}}' >>out"#), history),
+        (r#"echo '{"trace":1,"nodes":["a"]}' >out"#.to_owned(), record),
+        (r#"echo '{"trace":1,"nodes":["a"],"seed":0,"source":"ShiViz"}' >out"#.to_owned(), record),
+    ] {
+        let folder = folder();
+        folder.shell(&preparation);
+        let before = folder.read("out");
+        let (status, _, errors) = folder.shell(command);
+        assert!(status == 2 && errors.contains("may be yours"), "{preparation}: {errors}");
+        assert_eq!(folder.read("out"), before);
+    }
+}
+
+#[test]
+fn a_history_is_replaced_by_another_run_or_without_a_checksum_by_the_same() {
+    for line in [
+        "$P run abd/new-old-inversion -q --history out; sed -i 's/$/\\r/' out",
+        "$P run run.txt -q --history out; sed -i 's/,\"checksum\":\"[0-9a-f]*\"//' out",
+    ] {
+        let (_, _, errors) = folder().shell(&format!("{line}; $P run run.txt -q --history out"));
+        assert_eq!(errors, "", "{line}");
+    }
+}

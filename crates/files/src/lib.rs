@@ -1,5 +1,7 @@
 //! The one classifier, reader and writer of files. [`classify`] is pure; only native targets read and write.
 
+#[cfg(not(target_arch = "wasm32"))]
+mod authorship;
 mod diagnostic;
 mod kind;
 #[cfg(not(target_arch = "wasm32"))]

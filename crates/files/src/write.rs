@@ -11,6 +11,7 @@ use std::sync::OnceLock;
 use same_file::Handle;
 use tempfile::NamedTempFile;
 
+use crate::authorship::{is_earlier_output, signed_history};
 use crate::read::GZIP;
 use crate::{Diagnostic, Kind, kind_of};
 
@@ -29,6 +30,7 @@ pub fn is_stdout_reserved() -> bool {
 pub struct Outputs {
     inputs: Vec<PathBuf>,
     reserved: Vec<(String, PathBuf)>,
+    expected: Option<Vec<u8>>,
 }
 
 /// A checked path. Dropping it changes nothing on disk.
@@ -37,6 +39,7 @@ pub struct Output {
     /// The option and the path, for messages.
     label: String,
     target: Target,
+    kind: Kind,
 }
 
 #[derive(Debug)]
@@ -53,13 +56,20 @@ impl Outputs {
     /// Starts with the command's inputs. `-` is standard input; a word that names no file is ignored.
     pub fn new(inputs: impl IntoIterator<Item: AsRef<Path>>) -> Self {
         let inputs = inputs.into_iter().map(|path| path.as_ref().to_owned()).collect();
-        Outputs { inputs, reserved: Vec::new() }
+        Outputs { inputs, reserved: Vec::new(), expected: None }
+    }
+
+    /// Also accepts a file that already has this content, whoever wrote it.
+    #[must_use]
+    pub fn expecting(self, content: impl AsRef<[u8]>) -> Self {
+        Outputs { expected: Some(content.as_ref().to_owned()), ..self }
     }
 
     /// Checks the path that `option` names for content of this kind.
     ///
     /// # Errors
-    /// The path cannot be written, is an input or another output, or holds content of another kind.
+    /// The path cannot be written, is an input or another output, or holds anything but an earlier output of
+    /// this kind.
     pub fn reserve(&mut self, option: &str, path: &Path, kind: Kind) -> Result<Output, Diagnostic> {
         let label = format!("{option} {}", path.display());
         let target = Target::of(path).map_err(|error| unwritable(&label, &error))?;
@@ -79,7 +89,7 @@ impl Outputs {
             check_permission(file).map_err(|error| unwritable(&label, &error))?;
             self.reserved.push((option.to_owned(), file.clone()));
         }
-        Ok(Output { label, target })
+        Ok(Output { label, target, kind })
     }
 
     fn conflict(&self, file: &Path, kind: Kind) -> Option<String> {
@@ -95,9 +105,16 @@ impl Outputs {
             return Some("standard output goes to the same file".to_owned());
         }
         fs::metadata(file).ok().filter(|it| it.len() > 0)?;
+        if self.expected.is_some() && fs::read(file).ok() == self.expected {
+            return None;
+        }
         let found = match kind_of(file) {
             _ if is_gzip(file) => "compressed data",
-            found if found == kind => return None,
+            found if found == kind && is_earlier_output(file, kind) => return None,
+            found if found == kind => {
+                let found = found.description();
+                return Some(format!("this file holds {found} that may be yours, or was edited"));
+            }
             found => found.description(),
         };
         Some(format!("this file holds {found}, and would be replaced by {}", kind.description()))
@@ -125,12 +142,15 @@ impl Target {
 }
 
 impl Output {
-    /// Replaces the file atomically.
+    /// Replaces the file atomically. A history gets a checksum, by which a later command recognises it.
     ///
     /// # Errors
     /// The content could not be written; an earlier file is then unchanged.
     pub fn replace(&self, content: impl AsRef<[u8]>) -> Result<(), Diagnostic> {
-        let written = self.open(content.as_ref()).and_then(|mut file| file.flush());
+        let signed =
+            (self.kind == Kind::History).then(|| signed_history(content.as_ref())).flatten();
+        let content = signed.as_ref().map_or(content.as_ref(), String::as_bytes);
+        let written = self.open(content).and_then(|mut file| file.flush());
         self.check(written)
     }
 

@@ -45,11 +45,12 @@ pub struct RunArguments {
 }
 
 pub fn execute(arguments: &RunArguments) -> Result<Ending, Diagnostic> {
-    let history_file =
-        arguments.run.reserve("--history", arguments.history.as_deref(), Kind::History)?;
     let run = arguments.run.read()?;
-    if let Some(file) = history_file {
-        file.replace(history(&run)?)?;
+    if let Some(path) = &arguments.history {
+        let history = history(&run)?;
+        // Earlier releases wrote the same text, without the checksum that marks a history as ours.
+        let mut outputs = arguments.run.outputs().expecting(&history);
+        outputs.reserve("--history", path, Kind::History)?.replace(history)?;
     }
     let scenario = run.playable();
     let replay = Replay::of(&scenario, run.recorded.as_ref());

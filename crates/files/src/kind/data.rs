@@ -7,7 +7,7 @@ pub(super) fn kind(text: &str, named: Option<Kind>) -> Option<Kind> {
     let first = lines.next()?;
     let is_json = text.starts_with(['{', '['])
         && text.trim_start_matches(['{', '[', ' ', '\t', '\r', '\n']).starts_with('"');
-    // Only the exact spelling of our writers counts, because these two kinds may be replaced.
+    // Only the exact spelling of our writers counts, because the writer looks closer at these two kinds.
     if first.starts_with("{\"history\":1,\"") || first == "{\"history\":1}" {
         const RECORD: &str = "{\"client\":";
         let is_ours = |line: &str| match line.strip_prefix(RECORD) {
