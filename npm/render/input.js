@@ -5,12 +5,12 @@ import { fileKind, renderFile, renderName } from "../../pkg/consensus_playground
 import { callCoreAsync, scenarioText } from "../../www/core/engine.js";
 import { scenarioList } from "../../www/core/json-files.js";
 import { addModuleBytes } from "../../www/core/user-modules.js";
-import { encodingOf, unpacked } from "../../www/lib/file-text.js";
-import { InputError } from "./errors.js";
+import { decode, unpacked } from "../../www/lib/file-text.js";
+import { InputError, warn } from "./errors.js";
 
 /**
  * @import { DocumentRun, Subject } from "../../src/page/render.js"
- * @typedef {{document: DocumentRun[], bytes: Buffer, encoding: string}} Markdown
+ * @typedef {{document: DocumentRun[], bytes: Buffer, encoding: string, text: string}} Markdown
  */
 
 const BYTES_MAX = 256 << 20;
@@ -26,10 +26,26 @@ export async function readInput(argument) {
   if (instead) return instead;
   const [name, bytes] = [argument.replace(/\.gz$/i, ""), await readBytes(argument)];
   const kind = await kindOf(name, bytes);
-  const encoding = encodingOf(bytes);
-  const content = kind === "module" ? await addModuleBytes(bytes) : new TextDecoder(encoding).decode(bytes);
+  if (kind === "spreadsheet") throw new InputError("expected a run, a protocol or Markdown, found a spreadsheet");
   const named = kind === "unknown" ? await builtIn() : null;
-  return named ?? { ...(await callCoreAsync(() => renderFile(name, content, kind === "module"))), bytes, encoding };
+  if (named) return named;
+  if (kind !== "module") return readText(name, bytes);
+  const scenario = await addModuleBytes(bytes);
+  return { ...(await callCoreAsync(() => renderFile(name, scenario, true))), bytes, encoding: "utf-8", text: scenario };
+}
+
+/** @param {string} name @param {Buffer} bytes @returns {Promise<{subject: Subject} | Markdown>} */
+async function readText(name, bytes) {
+  const { text, encoding, guess, damage } = decode(bytes);
+  const found = damage?.isBinary ? "binary data" : "a damaged character; save the file as UTF-8";
+  const refusal = damage && Object.assign(new InputError(`expected UTF-8 text, found ${found}`), damage);
+  if (refusal?.isBinary) throw refusal;
+  if (guess) warn(`${name} is not UTF-8, and was read as ${guess}; if letters look wrong, save it as UTF-8`);
+  const input = await callCoreAsync(() => renderFile(name, text, false));
+  if (refusal && !("document" in input)) throw refusal;
+  // The copy of a document keeps the damaged bytes.
+  if (refusal) warn(`${name}:${refusal.line}:${refusal.column}: ${refusal.message}`);
+  return { ...input, bytes, encoding, text };
 }
 
 /** @param {string} name @returns {Promise<{subject: Subject}>} */

@@ -3,6 +3,7 @@
 import { existsSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { escapeText } from "../../www/drawing/backends/svg.js";
+import { decodeAs } from "../../www/lib/file-text.js";
 import { SITE } from "../../www/lib/root.js";
 import { InputError, located, warn } from "./errors.js";
 import { draw } from "./formats.js";
@@ -31,7 +32,7 @@ export async function copyWithPictures(markdown, options, format) {
   // PDF is for LaTeX, whose converters drop HTML.
   const keepsHtml = options.format !== "pdf";
   const isMdx = [input, output].some((path) => /\.mdx$/i.test(path));
-  const original = new TextDecoder(markdown.encoding).decode(markdown.bytes);
+  const original = markdown.text;
   const runs = markdown.document.filter((run) => !(keepsHtml && run.isElement && run.posterAt === null));
   const [files, edits, errors] = [[], [], []];
   for (const [index, run] of runs.entries()) {
@@ -54,7 +55,7 @@ export async function copyWithPictures(markdown, options, format) {
   if (runs.length === 0) warn(`${input} has no \`consensus\` block, element or frame that needs a picture`);
   else if (site === LOCAL_SITE) warn(`the pictures link to ${site}; name a public playground with \`--site URL\``);
   const copy = edited(markdown, edits);
-  const signature = encoded(documentSignature(new TextDecoder(markdown.encoding).decode(copy)), markdown.encoding);
+  const signature = encoded(documentSignature(decodeAs(copy, markdown.encoding)), markdown.encoding);
   return [...files, { path: output, content: Buffer.concat([copy, signature]), isDocument: true }];
 }
 

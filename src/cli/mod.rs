@@ -99,6 +99,7 @@ fn execute() -> Result<u8, clap::Error> {
     let (name, command) =
         (matches.subcommand_name().unwrap_or_default(), command.unwrap_or(Command::Serve(serve)));
     output::configure(&matches);
+    files::report_guesses(report::warning);
     Ok(match modules::load_named(&matches).and_then(|()| command.execute()) {
         Ok(Ending::Done) => 0,
         Ok(Ending::Delegated(status)) => status,

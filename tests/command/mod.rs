@@ -6,6 +6,7 @@ mod commands;
 mod conclusions;
 mod designs;
 mod documents;
+mod encodings;
 mod explore;
 mod failures;
 mod glossary;

@@ -44,6 +44,7 @@ export default {
   "file.document": "{name} is a document, not a single run. Check its runs with the command check.",
   "file.report": "{name} is the report on a history. Open it in a browser tab, or drop the history itself.",
   "file.picture": "{name} is a picture. To open its run, drop a link or the exported JSON.",
+  "file.spreadsheet": "{name} is a spreadsheet. Save it as CSV, and open that file.",
   "file.unknown": "{name} is no scenario, source code, module, link, exported run, history or recording.",
   "file.asHistory": "Read it as a history",
   "file.tooLarge": "{name} is larger than {most} MB.",

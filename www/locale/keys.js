@@ -13,6 +13,7 @@
  *   | keyof typeof import("./en.embed.js").default
  *   | keyof typeof import("./en.explore.js").default
  *   | keyof typeof import("./en.failures.js").default
+ *   | keyof typeof import("./en.files.js").default
  *   | keyof typeof import("./en.forms.js").default
  *   | keyof typeof import("./en.js").default
  *   | keyof typeof import("./en.history.js").default

@@ -44,6 +44,7 @@ export default {
   "file.document": "{name} 是文档，不是单个运行。请使用命令 check 检查其中的运行。",
   "file.report": "{name} 是历史的检查报告。请在浏览器标签页中打开，或拖入历史文件本身。",
   "file.picture": "{name} 是图片。要打开对应的运行，请拖入链接或导出的 JSON。",
+  "file.spreadsheet": "{name} 是电子表格。请另存为 CSV 后再打开。",
   "file.unknown": "{name} 不是场景、源代码、模块、链接、导出的运行、历史或已记录的运行。",
   "file.asHistory": "按历史读取",
   "file.tooLarge": "{name} 超过 {most} MB。",

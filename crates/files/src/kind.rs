@@ -3,6 +3,7 @@
 mod code;
 mod data;
 mod link;
+pub(crate) mod office;
 #[cfg(test)]
 mod tests;
 
@@ -10,6 +11,7 @@ use stdx::text_file;
 
 pub use code::{has_task_directive, opens_scenario};
 pub use link::is_packed_run;
+pub use office::is_spreadsheet;
 
 /// The part of an input that decides its kind.
 pub(crate) const HEAD_BYTES: usize = 1 << 18;
@@ -26,7 +28,7 @@ pub enum Kind {
     Task,
     /// A chapter of a course.
     Chapter,
-    /// Markdown, HTML, reStructuredText, or other text with links.
+    /// Markdown, HTML, reStructuredText, a notebook, or other text with links.
     Document,
     /// A client history in the JSON lines that `--history` writes.
     History,
@@ -86,6 +88,7 @@ pub fn classify(name: &str, head: &[u8]) -> Kind {
     let text = text_file::plain(&decoded);
     let named = by_name(name);
     let found = markup(text.trim_start())
+        .or_else(|| data::is_notebook(text.trim_start()).then_some(Kind::Document))
         .or_else(|| code::kind(&text, named))
         .or_else(|| data::kind(text.trim_start(), named))
         .or_else(|| link::is_one_link(&text, named).then_some(Kind::Link))
@@ -107,7 +110,7 @@ fn by_name(name: &str) -> Option<Kind> {
         "wasm" => Kind::Module,
         "scenario" => Kind::Scenario,
         "edn" | "jsonl" | "ndjson" => Kind::ForeignHistory,
-        "md" | "markdown" | "mdx" | "qmd" | "html" | "htm" | "xhtml" | "rst" | "rest" => {
+        "md" | "markdown" | "mdx" | "qmd" | "html" | "htm" | "xhtml" | "rst" | "rest" | "ipynb" => {
             Kind::Document
         }
         _ => return None,

@@ -2,6 +2,8 @@
 
 #[cfg(not(target_arch = "wasm32"))]
 mod authorship;
+#[cfg(not(target_arch = "wasm32"))]
+mod decode;
 mod diagnostic;
 mod kind;
 #[cfg(not(target_arch = "wasm32"))]
@@ -12,9 +14,9 @@ mod scratch;
 mod write;
 
 pub use diagnostic::{Diagnostic, Position};
-pub use kind::{Kind, classify, has_task_directive, is_packed_run, opens_scenario};
+pub use kind::{Kind, classify, has_task_directive, is_packed_run, is_spreadsheet, opens_scenario};
 #[cfg(not(target_arch = "wasm32"))]
-pub use read::{Input, kind_of};
+pub use read::{Input, kind_of, report_guesses};
 #[cfg(not(target_arch = "wasm32"))]
 pub use scratch::Scratch;
 #[cfg(not(target_arch = "wasm32"))]

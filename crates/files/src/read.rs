@@ -3,16 +3,17 @@
 use std::fs::File;
 use std::io::{self, Cursor, ErrorKind, Read};
 use std::path::Path;
+use std::sync::OnceLock;
 
 use flate2::read::MultiGzDecoder;
-use stdx::text_file;
 
+use crate::decode::{Decoded, decode};
+use crate::kind::office;
 use crate::{Diagnostic, Kind, classify};
 
 /// The part of an input that is read before its kind, and so its limit, is known.
 const HEAD_BYTES: u64 = crate::kind::HEAD_BYTES as u64;
 pub(crate) const GZIP: &[u8] = b"\x1f\x8b";
-const NOT_UTF8: &str = "expected UTF-8 text; save the file as UTF-8";
 const OTHER_COMPRESSIONS: [(&[u8], &str); 5] = [
     (b"PK\x03\x04", "zip"),
     (b"BZh9", "bzip2"),
@@ -20,6 +21,13 @@ const OTHER_COMPRESSIONS: [(&[u8], &str); 5] = [
     (b"\x28\xb5\x2f\xfd", "zstd"),
     (b"7z\xbc\xaf", "7z"),
 ];
+
+static GUESS_REPORTER: OnceLock<fn(&str)> = OnceLock::new();
+
+/// Names the function that gets a message whenever an encoding is guessed, so that no reader can omit it.
+pub fn report_guesses(report: fn(&str)) {
+    GUESS_REPORTER.get_or_init(|| report);
+}
 
 /// An open input whose kind is known.
 pub struct Input {
@@ -38,7 +46,7 @@ impl Input {
     /// Opens a file, or standard input for `-`.
     ///
     /// # Errors
-    /// The file cannot be read, or has a compression other than gzip.
+    /// The file cannot be read, is an office file, or has a compression other than gzip.
     pub fn open(path: &Path) -> Result<Self, Diagnostic> {
         let name = path.display().to_string();
         let failed = |error| unreadable(&name, &error);
@@ -50,6 +58,9 @@ impl Input {
         if head.starts_with(GZIP) {
             rest = Box::new(MultiGzDecoder::new(Cursor::new(head).chain(rest)));
             head = read_head(&mut rest).map_err(failed)?;
+        }
+        if let Some(why) = office::refusal(&name, &head) {
+            return Err(format!("{name}: {why}").into());
         }
         if let Some((_, method)) = OTHER_COMPRESSIONS.iter().find(|it| head.starts_with(it.0)) {
             return Err(
@@ -85,16 +96,16 @@ impl Input {
         Ok(bytes)
     }
 
-    /// The content as text. `what` names it in the error about the limit, as in "a scenario".
+    /// The content as text. `what` names it in the error about the limit, as in "a scenario". The
+    /// encoding of content that is not Unicode is guessed; different characters stay different.
     ///
     /// # Errors
     /// The file cannot be read or decoded, or has more than `bytes_max` bytes in UTF-8.
     pub fn text(self, bytes_max: usize, what: &str) -> Result<String, Diagnostic> {
-        self.text_or_legacy(bytes_max, what, |_| false)
+        self.text_or_legacy(bytes_max, what, |_| true)
     }
 
-    /// Like [`Input::text`], but content that is not Unicode is read as Latin-1 if `accepts` says so of the
-    /// result. That may show letters of other code pages wrongly, but keeps different texts different.
+    /// Like [`Input::text`], but a guessed encoding counts only if `accepts` says so of the result.
     ///
     /// # Errors
     /// As for [`Input::text`].
@@ -104,6 +115,28 @@ impl Input {
         what: &str,
         accepts: fn(&str) -> bool,
     ) -> Result<String, Diagnostic> {
+        self.decoded(bytes_max, what, |name, bytes| decode(name, bytes, accepts))
+    }
+
+    /// Like [`Input::text`], for a log whose writer may have been stopped within a character.
+    ///
+    /// # Errors
+    /// As for [`Input::text`].
+    pub fn log(self, bytes_max: usize, what: &str) -> Result<String, Diagnostic> {
+        self.decoded(bytes_max, what, |name, mut bytes| {
+            if let Some(cut) = str::from_utf8(&bytes).err().filter(|it| it.error_len().is_none()) {
+                bytes.truncate(cut.valid_up_to());
+            }
+            decode(name, bytes, |_| true)
+        })
+    }
+
+    fn decoded(
+        self,
+        bytes_max: usize,
+        what: &str,
+        decode: impl FnOnce(&str, Vec<u8>) -> Result<Decoded, Diagnostic>,
+    ) -> Result<String, Diagnostic> {
         // UTF-16 takes twice the bytes, and a byte-order mark. One more byte shows that the file is too long.
         let limit = 2 * bytes_max as u64 + 3;
         let name = self.name.clone();
@@ -112,27 +145,17 @@ impl Input {
         if bytes.len() as u64 == limit {
             return Err(too_long());
         }
-        let text = match String::from_utf8(bytes) {
-            Ok(text) => text_file::decode(text.into_bytes())
-                .map_err(|line| format!("{name}:{line}: {NOT_UTF8}"))?,
-            Err(error) => decode_other(&name, error.as_bytes(), accepts)?,
-        };
-        if text.len() > bytes_max { Err(too_long()) } else { Ok(text) }
-    }
-}
-
-fn decode_other(name: &str, bytes: &[u8], accepts: fn(&str) -> bool) -> Result<String, Diagnostic> {
-    text_file::decode(bytes.to_vec()).or_else(|line| {
-        let legacy: String = bytes.iter().copied().map(char::from).collect();
-        let legacy = text_file::plain(&legacy);
-        if accepts(&legacy) {
-            return Ok(legacy.into_owned());
+        let Decoded { text, guess } = decode(&name, bytes)?;
+        if text.len() > bytes_max {
+            return Err(too_long());
         }
-        let text = text_file::decode_lossy(bytes);
-        let wrong = text.lines().nth(line as usize - 1).unwrap_or_default();
-        let column = wrong.chars().take_while(|c| *c != char::REPLACEMENT_CHARACTER).count();
-        Err(Diagnostic::new(NOT_UTF8).at(name, &text, line, column as u32 + 1))
-    })
+        if let Some((report, encoding)) = GUESS_REPORTER.get().zip(guess) {
+            report(&format!(
+                "{name} is not UTF-8, and was read as {encoding}; if letters look wrong, save it as UTF-8"
+            ));
+        }
+        Ok(text)
+    }
 }
 
 fn read_head(source: &mut dyn Read) -> io::Result<Vec<u8>> {

@@ -9,6 +9,9 @@ use crate::page::session::SessionError;
 /// The kind of a file, from its name and its first 256 KiB.
 #[wasm_bindgen(js_name = fileKind)]
 pub fn file_kind(name: &str, head: &[u8]) -> String {
+    if files::is_spreadsheet(name, head) {
+        return "spreadsheet".to_owned();
+    }
     input::word(files::classify(name, head)).to_owned()
 }
 

@@ -4,10 +4,11 @@ import { assignmentOf, fileKind, routeOf } from "../../../pkg/consensus_playgrou
 import { callCoreAsync } from "../../core/engine.js";
 import { isCoreError, whyOf } from "../../core/errors.js";
 import { closeHistory, FILE_BYTES_MAX, historyIn, openHistory, prepare } from "../../features/history/open.js";
-import { textOf, unpacked } from "../../lib/file-text.js";
+import { unpacked } from "../../lib/file-text.js";
 import { DROPPED, exchange } from "../../lib/handover.js";
 import { pageSettings } from "../../lib/query.js";
 import { SITE } from "../../lib/root.js";
+import { readText } from "../../run/read-text.js";
 import { manualOffer } from "../../ui/manual.js";
 
 /** @typedef {import("../../run/app.js").App} App */
@@ -15,6 +16,7 @@ import { manualOffer } from "../../ui/manual.js";
 const HEAD_BYTES = 1 << 18;
 /** A larger file would not fit in the browser's storage as a draft. */
 const DRAFT_CHARS_MAX = 1 << 18;
+const TEXT_KINDS = new Set(["scenario", "source", "task", "run", "document", "history"]);
 const OWN_PROTOCOL = "protocol written\n";
 
 /** Counts the files: one that is read slowly must not replace a later one. */
@@ -30,33 +32,45 @@ export async function openByKind(app, dropped) {
     const file = await unpacked(packed, FILE_BYTES_MAX);
     const head = new Uint8Array(await file.slice(0, HEAD_BYTES).arrayBuffer());
     const kind = await callCoreAsync(() => fileKind(file.name, head));
-    const isRead = kind !== "module" && kind !== "recording" && file.size <= FILE_BYTES_MAX;
-    const text = isRead ? await textOf(file) : null;
+    const isSmall = file.size <= FILE_BYTES_MAX;
+    const text = isSmall && TEXT_KINDS.has(kind) ? await readText(app, file) : null;
     if (ticket !== opened) return;
     if (kind === "module") await (await import("./modules.js")).openModule(app, file);
     else if (kind === "recording") await openRecording(app, packed);
     else if (kind === "history") openHistory(app, file.name, text);
-    else if (text === null) app.toast(app.t("file.tooLarge", { name, most: FILE_BYTES_MAX >> 20 }), "bad");
+    else if (!isSmall) app.toast(app.t("file.tooLarge", { name, most: FILE_BYTES_MAX >> 20 }), "bad");
+    else if (text === null) refuse(app, kind, file);
     else await openText(app, kind, file.name, text);
   } catch (error) {
-    app.toast(app.t("consistency.unreadable", { name, why: whyOf(app, error) }), "bad");
+    reportUnreadable(app, name, error);
   }
+}
+
+/** @param {App} app @param {string} name @param {unknown} error */
+function reportUnreadable(app, name, error) {
+  app.toast(app.t("consistency.unreadable", { name, why: whyOf(app, error) }), "bad");
+}
+
+/** @param {App} app @param {string} kind @param {File} file */
+function refuse(app, kind, file) {
+  const { name } = file;
+  if (kind === "chapter" || kind === "report" || kind === "picture" || kind === "spreadsheet")
+    return app.toast(app.t(`file.${kind}`, { name }), "bad");
+  // The history's reader names the line at which a damaged file goes wrong.
+  const run = () =>
+    readText(app, file)
+      .then((text) => openHistory(app, name, text))
+      .catch((error) => reportUnreadable(app, name, error));
+  app.toast(app.t("file.unknown", { name }), "bad", { words: app.t("file.asHistory"), run });
 }
 
 /** @param {App} app @param {string} kind @param {string} name @param {string} text */
 async function openText(app, kind, name, text) {
   const hadWork = app.run.isModified;
-  let isOpen = false;
+  let isOpen;
   if (kind === "scenario") isOpen = await openScenario(app, name, text);
   else if (kind === "source" || kind === "task") isOpen = await openSource(app, text, kind === "task");
-  else if (kind === "run" || kind === "document") isOpen = await openRun(app, name, text);
-  else if (kind === "chapter" || kind === "report" || kind === "picture")
-    app.toast(app.t(`file.${kind}`, { name }), "bad");
-  else {
-    // The history's reader names the line at which a damaged file goes wrong.
-    const offer = { words: app.t("file.asHistory"), run: () => openHistory(app, name, text) };
-    app.toast(app.t("file.unknown", { name }), "bad", offer);
-  }
+  else isOpen = await openRun(app, name, text);
   if (!isOpen) return;
   closeHistory();
   if (hadWork) app.savedRuns.offerLatest(app.savedRuns.name);

@@ -1,8 +1,8 @@
 // Recorded runs as files: opening ours and those of other programs, and saving.
 
+import { whyOf } from "../../core/errors.js";
 import { h } from "../../lib/dom.js";
 import { saveFile } from "../../lib/save.js";
-import { textOf, unpacked } from "../../lib/file-text.js";
 import { DONE, inSlices } from "../../run/slices.js";
 import { button, onSubmit } from "../../ui/components.js";
 import { createDialog } from "../../ui/dialog.js";
@@ -43,9 +43,13 @@ export async function openFile(run, file, expression) {
   const ticket = ++opened;
   const isObsolete = () => ticket !== opened;
   try {
+    const [{ unpacked }, { readText }] = await Promise.all([
+      import("../../lib/file-text.js"),
+      import("../../run/read-text.js"),
+    ]);
     const content = await unpacked(file, BYTES_MAX);
     if (content.size > BYTES_MAX) return run.toast(run.t("programs.tooLarge", { name, most: BYTES_MAX >> 20 }), "bad");
-    const text = await textOf(content);
+    const text = await readText(run, content, { mayBeCut: true });
     if (!/\S/.test(text)) return run.toast(run.t("programs.empty", { name }), "bad");
     const isOurs = /^\s*\{\s*"trace":\s*\d/.test(text);
     const lines = isOurs ? withWholeLines(text) : await traces({ name: "convert", text, option: expression });
@@ -60,7 +64,8 @@ export async function openFile(run, file, expression) {
     if (!(await inSlices(run, piece, isObsolete)) || isObsolete()) return;
   } catch (error) {
     if (typeof error === "string") return askForExpression(run, file, error, expression);
-    if (!(error instanceof WrongLine)) return run.toast(`${run.t("programs.unread", { name })}: ${error}`, "bad");
+    if (!(error instanceof WrongLine))
+      return run.toast(`${run.t("programs.unread", { name })}: ${whyOf(run, error)}`, "bad");
     return run.toast(
       run.t("programs.wrong", { name, line: error.line, found: error.found }),
       "bad",

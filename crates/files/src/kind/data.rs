@@ -38,6 +38,11 @@ pub(super) fn kind(text: &str, named: Option<Kind>) -> Option<Kind> {
     is_history.then_some(Kind::ForeignHistory)
 }
 
+/// A Jupyter notebook, whose cells may quote any other kind.
+pub(super) fn is_notebook(text: &str) -> bool {
+    text.starts_with('{') && has_fields(text, &["cells", "cell_type"])
+}
+
 fn has_fields(json: &str, names: &[&str]) -> bool {
     names.iter().all(|name| {
         json.split(&format!("\"{name}\"")).skip(1).any(|rest| rest.trim_start().starts_with(':'))

@@ -31,6 +31,7 @@ const CLEAR: &[(Kind, &str)] = &[
     (ForeignRecording, "{\"event\":{\"nid\":\"1\",\"role\":\"StateLeader\"}}\n"),
     (Export, "{\n \"format\": \"consensus-playground/run\",\n"),
     (Document, "<!doctype html>\n<html lang=\"en\">\n<meta charset=\"utf-8\">\n<p>Mine"),
+    (Document, "{\"cells\": [{\"cell_type\": \"raw\", \"metadata\": {\"type\": 1, \"f\": 2}"),
     (Link, "<https://example.org/?lang=zh&amp;scenario=raft/figure-8>\n"),
 ];
 
@@ -124,5 +125,20 @@ fn one_link_is_a_link_and_more_is_a_document() {
     }
     for anchor in ["v1.2.0", "v2.0-beta", "v1.x", "v1.PodSecurityContext", "v1.10-API"] {
         assert!(!is_packed_run(anchor), "{anchor}");
+    }
+}
+
+#[test]
+fn a_spreadsheet_is_known_by_its_container_and_by_its_name_or_entries() {
+    for (is_one, name, head) in [
+        (true, "a.XLSX", &b"PK\x03\x04"[..]),
+        (true, "a.numbers", b"PK\x03\x04"),
+        (true, "a.xls", b"\xd0\xcf\x11\xe0"),
+        (true, "-", b"PK\x03\x04...xl/workbook.xml"),
+        (true, "a.csv", b"PK\x03\x04mimetypeapplication/vnd.oasis.opendocument.spreadsheet"),
+        (false, "a.xls", b"client\tcall\treturn\tdo\n"),
+        (false, "a.zip", b"PK\x03\x04history.edn"),
+    ] {
+        assert_eq!(is_spreadsheet(name, head), is_one, "{name}");
     }
 }

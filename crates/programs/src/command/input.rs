@@ -3,11 +3,10 @@
 use std::path::Path;
 
 use files::{Diagnostic, Input, Kind};
-use stdx::text_file;
 
 use crate::steps::TEXT_BYTES_MAX;
 
-const RECORDING_BYTES_MAX: u64 = 2 << 30;
+const RECORDING_BYTES_MAX: usize = 2 << 30;
 
 /// A decoded input.
 pub(crate) struct Text {
@@ -27,23 +26,11 @@ impl Text {
     /// Reads a recording, which an interruption may have cut off within a character.
     pub(crate) fn read_recording(input: Input) -> Result<Self, Diagnostic> {
         let (name, kind) = (input.name().to_owned(), input.kind());
-        let mut bytes = input.bytes(RECORDING_BYTES_MAX + 1)?;
-        if bytes.len() as u64 > RECORDING_BYTES_MAX {
-            return Err(format!(
-                "{name}: a recording has at most {} GB",
-                RECORDING_BYTES_MAX >> 30
-            )
-            .into());
-        }
-        if let Some(error) = str::from_utf8(&bytes).err().filter(|it| it.error_len().is_none()) {
-            bytes.truncate(error.valid_up_to());
-        }
+        let what = Kind::Recording.description();
         let text = Text { name, kind, content: String::new() };
-        match text_file::decode(bytes) {
-            Ok(content) => Ok(Text { content: text_file::plain(&content).to_string(), ..text }),
-            Err(line) => Err(text
-                .wrong_kind(Kind::Recording.description())
-                .unwrap_or_else(|| format!("{}:{line}: expected UTF-8 text", text.name).into())),
+        match input.log(RECORDING_BYTES_MAX, what) {
+            Ok(content) => Ok(Text { content, ..text }),
+            Err(error) => Err(text.wrong_kind(what).unwrap_or(error)),
         }
     }
 

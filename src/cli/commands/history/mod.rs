@@ -9,7 +9,7 @@ mod source;
 mod text;
 
 use consistency::checker::{Answered, Checker, Strongest};
-use consistency::formats::{BYTES_MAX, is_table};
+use consistency::formats::BYTES_MAX;
 use consistency::{Invariant, Model};
 use files::{Diagnostic, Input, Kind, Outputs};
 use serde_json::json;
@@ -66,7 +66,7 @@ fn combined(parts: &[Conclusion]) -> Conclusion {
 /// The conclusion on a history with the default options, for `check`.
 pub fn conclusion_of(input: Input) -> Result<Conclusion, Diagnostic> {
     let name = input.name().to_owned();
-    let text = input.text_or_legacy(BYTES_MAX, "a history", is_table)?;
+    let text = input.text(BYTES_MAX, "a history")?;
     history_conclusion(&text, Model::Linearizable.info().id).map_err(|error| {
         let (line, message) = (error.line().unwrap_or(1), error.to_string());
         Diagnostic::new(message.trim_start_matches(&format!("line {line}: ")))

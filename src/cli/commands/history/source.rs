@@ -4,7 +4,7 @@ use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 
 use consistency::Model;
-use consistency::formats::{FileError, HistoryFile, RUN_FILES, history_in, is_table};
+use consistency::formats::{FileError, HistoryFile, RUN_FILES, history_in};
 use files::{Diagnostic, Input, Kind};
 use stdx::conclusion::Conclusion;
 
@@ -116,7 +116,7 @@ impl Source {
 }
 
 fn text_of(input: Input, arguments: &HistoryArguments) -> Result<String, Diagnostic> {
-    input.text_or_legacy(arguments.bytes_max(), "a history", is_table).map_err(|mut error| {
+    input.text(arguments.bytes_max(), "a history").map_err(|mut error| {
         if error.message.ends_with(" bytes") {
             error.message += "; --max-size raises the limit";
         }

@@ -57,9 +57,12 @@ const field = (name, control, about) =>
 const numberInput = (value, commit, [min, max] = [0]) =>
   html`<input type="number" min=${min} max=${max} .value=${live(String(value))} @change=${withValue(commit)}>`;
 
-/** @param {File} file a source, a scenario or a module */
-async function textOf(file) {
-  return file.name.endsWith(".wasm") ? (await addModuleFile(file)).text : file.slice(0, FILE_BYTES_MAX).text();
+/** @param {ComparisonPage} page @param {File} file a source, a scenario or a module */
+async function textOf(page, file) {
+  if (file.name.endsWith(".wasm")) return (await addModuleFile(file)).text;
+  const { readText } = await import("../../../run/read-text.js");
+  const start = new File([file.slice(0, FILE_BYTES_MAX)], file.name);
+  return readText(page, start, { mayBeCut: file.size > FILE_BYTES_MAX });
 }
 
 /** @param {Family["subjects"][number]} subject */
@@ -89,7 +92,7 @@ export function openSideForm(page, anchor, index) {
       field(page.t("compare.protocol"), chooser),
       buttons(
         button(page.t("compare.same"), () => replace("same")),
-        fileButton(page.t("compare.file"), (file) => replace(textOf(file).then((text) => `file ${text}`)), {
+        fileButton(page.t("compare.file"), (file) => replace(textOf(page, file).then((text) => `file ${text}`)), {
           title: page.t("compare.fileHint"),
         }),
       ),
