@@ -1,11 +1,13 @@
 // Turns a figure into the contents of files.
 
+import { roundingNotes } from "../../www/core/rounding.js";
 import { svgDocument } from "../../www/drawing/backends/svg.js";
 import { estimatedText } from "../../www/drawing/font-metrics.js";
 import { altText } from "../../www/drawing/framing.js";
 import { coloursIn } from "../../www/features/share/colours.js";
 import palette from "../../www/ui/palette.css";
 import { canvasFormat } from "./canvas.js";
+import { warn } from "./errors.js";
 import { openFigure } from "./figures.js";
 import { readLook } from "./options.js";
 
@@ -35,6 +37,7 @@ export async function draw(subject, { attributes, isDocument, width, animate, sl
   const colours = coloursIn(palette, look.theme);
   const figure = await openFigure(subject, { ...look, width, measurer });
   try {
+    if (subject.kind === "text") (await roundingNotes(subject.value)).forEach(warn);
     const address = isDocument ? await figure.address() : "";
     if (animate) {
       const { svg, ...about } = await figure.animation(colours);

@@ -11,7 +11,7 @@ use crate::protocols::{self, REGISTRY, wasm};
 use crate::scenario::blocks::Blocks;
 use crate::scenario::bounds::TEXT_BYTES_MAX;
 use crate::scenario::link::{Link, Recorded};
-use crate::scenario::{Scenario, TextError, presets, program, text};
+use crate::scenario::{Scenario, TextError, presets, program, sites, text};
 use crate::timeline::{OpenError, Timeline};
 use files::{Diagnostic, Input, Kind, classify};
 
@@ -177,6 +177,7 @@ impl Text {
                 Ok((scenario, lines)) => {
                     let blocks = Blocks::of_text(&content);
                     validate_blocks(&scenario, &blocks).map_err(located)?;
+                    warn_of_rounding(&name, &content, |line| line);
                     Ok(Run { text: content, lines, blocks, ..Run::new(&name, scenario, false) })
                 }
                 Err(first) if matches!(kind, Kind::Scenario | Kind::Unknown) => Err(located(first)),
@@ -225,6 +226,13 @@ impl Run {
             }
             _ => format!("{}: {error}", self.name).into(),
         })
+    }
+}
+
+/// `line_in_file` places a line of the scenario's text.
+pub fn warn_of_rounding(name: &str, scenario: &str, line_in_file: impl Fn(u32) -> u32) {
+    for (line, note) in sites::rounding_notes(scenario) {
+        report::warning(&format!("{name}:{}: {note}", line_in_file(line)));
     }
 }
 

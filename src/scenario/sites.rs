@@ -11,6 +11,8 @@ use crate::world::Config;
 use crate::world::bounds::SPAN_MS_MAX;
 use stdx::worded;
 
+const ROUND_TRIP: &str = "a round trip in milliseconds";
+
 type Reader = fn(&str, &mut Scenario) -> Parsed<()>;
 
 /// A direct call would bring the reader into the page's first load.
@@ -145,6 +147,43 @@ fn members(
     Ok(members)
 }
 
+/// A round trip with a decimal point, as the simulator takes it.
+struct FractionalMs {
+    rounded: u32,
+    is_exact: bool,
+}
+
+/// Rounds to the nearest millisecond, but not to 0: a message between two sites takes some time.
+fn fractional_ms(word: &str) -> Option<FractionalMs> {
+    let (whole, fraction) = word.strip_suffix("ms").unwrap_or(word).split_once('.')?;
+    if !whole.bytes().chain(fraction.bytes()).all(|byte| byte.is_ascii_digit()) {
+        return None;
+    }
+    let whole: u32 = if whole.is_empty() { 0 } else { whole.parse().ok()? };
+    let is_exact = fraction.bytes().all(|byte| byte == b'0');
+    let rounds_up = fraction.bytes().next()? >= b'5' || whole == 0 && !is_exact;
+    let rounded = whole.saturating_add(rounds_up.into());
+    (rounded <= SPAN_MS_MAX).then_some(FractionalMs { rounded, is_exact })
+}
+
+/// A note for each round trip of a text that is rounded, after the number of its line.
+pub(crate) fn rounding_notes(text: &str) -> Vec<(u32, String)> {
+    let note = |mut line: Line<'_>| {
+        let mut word = || line.word(ROUND_TRIP).ok();
+        let (one, other, written) = (word()?, word()?, word()?.trim_end_matches("ms"));
+        let ms = fractional_ms(written).filter(|ms| !ms.is_exact)?;
+        let note = worded!(
+            "The round trip between {0} and {1} is rounded from {2} to {3} ms.",
+            one,
+            other,
+            written,
+            ms.rounded
+        );
+        Some((line.number_of_line(), note))
+    };
+    lines_of(text, "rtt").filter_map(note).collect()
+}
+
 /// `places` has the place of each site's name.
 fn read_round_trips(text: &str, sites: &mut Sites, places: &[TextError]) -> Parsed<()> {
     let mut given: Vec<Vec<Option<u32>>> =
@@ -152,7 +191,10 @@ fn read_round_trips(text: &str, sites: &mut Sites, places: &[TextError]) -> Pars
     for line in lines_of(text, "rtt") {
         let mut line = line.with_sites(sites);
         let (one, other) = (line.site()?, line.site()?);
-        let ms = line.number("a round trip in milliseconds", 0, SPAN_MS_MAX.into())? as u32;
+        let ms = match line.peek().and_then(fractional_ms) {
+            Some(ms) => line.word(ROUND_TRIP).map(|_| ms.rounded)?,
+            None => line.number(ROUND_TRIP, 0, SPAN_MS_MAX.into())? as u32,
+        };
         let earlier = given[one.max(other)][one.min(other)].replace(ms);
         if let Some(earlier) = earlier.filter(|earlier| *earlier != ms) {
             return line.error(worded!(

@@ -113,6 +113,7 @@ test("histories open from spreadsheets, arrays and gzip, and recordings on their
   for (const [name, content, value] of [
     ["western.csv", table("Müsli"), "Müsli"],
     ["chinese.csv", table("\xc2\xcc\xb2\xe8"), "绿茶"],
+    ["japanese.csv", table("\x97\xce\x92\x83"), "緑茶"],
     ["array.json.gz", [...gzipSync(array)], "oolong"],
   ]) {
     await drop(page, name, content);
@@ -125,11 +126,30 @@ test("histories open from spreadsheets, arrays and gzip, and recordings on their
   await page.close();
 });
 
+test("a guessed encoding, damaged text and a rounded round trip are named, in both languages", async () => {
+  const scenario = (rest) => [...Buffer.from(`protocol raft\n${rest}\n`, "latin1")];
+  const cases = [
+    ["title \xd3\xe0\xb6\xee", { en: "was read as GBK", zh: "已按 GBK 读取" }],
+    ["title \xc3\xa9\xe9", { en: "line 2, column 8: expected UTF-8", zh: "第 2 行第 8 列" }],
+    ["site a n1\nsite b n2 n3\nrtt a b 1.5", { en: "from 1.5 to 2 ms", zh: "从 1.5 毫秒取整为 2 毫秒" }],
+  ];
+  for (const language of ["en", "zh"]) {
+    const { page, calm } = await open(browser, server.address, `${RUN}&lang=${language}`);
+    for (const [rest, words] of cases) {
+      await drop(page, "run.txt", scenario(rest));
+      await toast(page, words[language]);
+    }
+    calm();
+    await page.close();
+  }
+});
+
 test("a file that the page cannot open is named for what it is, in both languages", async () => {
   const cases = [
     ["notes.md", "# Notes", { en: "is a document", zh: "是文档" }],
     ["time.txt", "chapter time\ntitle Time\n", { en: "is a chapter", zh: "是课程章节" }],
     ["photo.png", [0x89, 0x50, 0x4e, 0x47, 0], { en: "is no scenario", zh: "不是场景" }],
+    ["grades.xlsx", [0x50, 0x4b, 3, 4], { en: "is a spreadsheet", zh: "是电子表格" }],
     ["large.gz", [...gzipSync(Buffer.alloc(70 << 20, "a"))], { en: "is larger than 64 MB", zh: "超过 64 MB" }],
   ];
   for (const language of ["en", "zh"]) {

@@ -149,6 +149,44 @@ test("a copy keeps all other bytes in each encoding", (context) => {
   }
 });
 
+test("a guessed encoding and damage are named, and a copy keeps their bytes", (context) => {
+  const bytes = (text) => Buffer.from(text, "latin1");
+  const [japanese, damaged] = ["\x83\x5c\x8e\x63\x8d\x82", "caf\xc3\xa9 caf\xe9"];
+  const { ends, read, refuses, svg } = folderWith(context, {
+    "japanese.md": bytes(`${japanese}\n\n~~~consensus\nprotocol raft\ntitle ${japanese}\n~~~\n${japanese}\n`),
+    "damaged.md": bytes(`${damaged}\n\n~~~consensus\nprotocol raft\n~~~\n${damaged}\n`),
+    "western.txt": bytes("protocol raft\ntitle it\x92s\n"),
+    "damaged.txt": bytes(`protocol raft\ntitle ${damaged}\n`),
+    "a.xlsx": "PK\x03\x04",
+  });
+  for (const [name, kept, warning] of [
+    ["japanese", japanese, /read as Shift_JIS/],
+    ["damaged", damaged, /damaged.md:1:9: expected UTF-8/],
+  ]) {
+    ends(0, `${name}.md -o copy.md`);
+    assert.match(ends(0, `${name}.md -o copy.md`).stderr, warning);
+    const [first, , image, last] = read("copy.md", "latin1")
+      .split("\n")
+      .filter((line, index) => line || index === 1);
+    assert.deepEqual([first, image.slice(0, 3), last], [kept, "[![", kept]);
+  }
+  assert.match(svg("western.txt"), /it’s/);
+  refuses("damaged.txt -o a.svg", /damaged.txt:2:15: expected UTF-8/);
+  refuses("a.xlsx -o a.svg", /found a spreadsheet/);
+});
+
+test("a rounded round trip gives a warning", (context) => {
+  const { ends } = folderWith(context, { "a.txt": "protocol raft\nsite a n1\nsite b n2 n3\nrtt a b 1.5\n" });
+  assert.match(ends(0, "a.txt -o a.svg").stderr, /rounded from 1.5 to 2 ms/);
+});
+
+test("a replaced picture keeps its mode", (context) => {
+  const { path, render } = folderWith(context, { "a.svg": "" });
+  fs.chmodSync(path("a.svg"), 0o666);
+  render("raft -o a.svg");
+  assert.equal(fs.statSync(path("a.svg")).mode & 0o777, 0o666);
+});
+
 test("bad input and options that do not apply write nothing", (context) => {
   const { refuses } = folderWith(context, {
     "a.md": `${BLOCK}\n\n~~~consensus\nprotocol raft\nnonsense\n~~~\n`,

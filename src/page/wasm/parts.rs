@@ -176,7 +176,7 @@ pub(crate) const PARTS: &[Part] = &[
             "playground_writeNote",
         ],
     },
-    Part { id: "sites", exports: &["playground_sites", "sitesLoaded"] },
+    Part { id: "sites", exports: &["playground_sites", "roundingNotes", "sitesLoaded"] },
     Part { id: "texts", exports: &["playground_newUserWords", "playground_sourceWords"] },
     Part { id: "render", exports: &["renderFile", "renderName"] },
 ];

@@ -1,5 +1,6 @@
 // The scenario as text, to read, change and apply. What the user has typed is never overwritten, whatever the run does.
 
+import { noteRounding } from "../../core/rounding.js";
 import { h } from "../../lib/dom.js";
 import { CodeEditor } from "../../ui/code-editor.js";
 import { button, buttons, link } from "../../ui/components.js";
@@ -52,6 +53,7 @@ export function create(host, app) {
         error = null;
         if (app.run.isCut) app.savedRuns.setDraft("scenario", text);
         else app.toast(app.t("scenario.applied"));
+        await noteRounding(app, text);
       }
     } catch (thrown) {
       const { message = String(thrown), line, column } = Object(thrown);

@@ -3,6 +3,7 @@
 import { assignmentOf, fileKind, routeOf } from "../../../pkg/consensus_playground.js";
 import { callCoreAsync } from "../../core/engine.js";
 import { isCoreError, whyOf } from "../../core/errors.js";
+import { noteRounding } from "../../core/rounding.js";
 import { closeHistory, FILE_BYTES_MAX, historyIn, openHistory, prepare } from "../../features/history/open.js";
 import { unpacked } from "../../lib/file-text.js";
 import { DROPPED, exchange } from "../../lib/handover.js";
@@ -79,7 +80,9 @@ async function openText(app, kind, name, text) {
 /** @param {App} app @param {string} name @param {string} text */
 async function openScenario(app, name, text) {
   try {
-    return await app.run.openText(text);
+    const isOpen = await app.run.openText(text);
+    if (isOpen) await noteRounding(app, text);
+    return isOpen;
   } catch (error) {
     if (!isCoreError(error) || !error.line) throw error;
     const message = app.t("history.badScenario", { name, line: error.line, why: app.say(error.message) });

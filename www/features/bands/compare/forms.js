@@ -1,6 +1,7 @@
 // The forms of a comparison: one side's protocol with its settings and rules, and the cluster of both.
 
 import { isCoreError, reasonWords, whyOf } from "../../../core/errors.js";
+import { noteRounding } from "../../../core/rounding.js";
 import { sourceOf, termTable } from "../../../core/search-terms.js";
 import { addModuleFile } from "../../../core/user-modules.js";
 import { button, buttons, details, fileButton, options, verbatim, withValue } from "../../../ui/components.js";
@@ -33,6 +34,7 @@ function openForm(page, anchor, title, fields) {
     try {
       const text = await edit;
       await page.change(page.figure.script, text, undo);
+      if (text.startsWith("cluster ")) await noteRounding(page, text.slice("cluster ".length));
       problem = "";
     } catch (error) {
       if (error instanceof WebAssembly.RuntimeError) page.fail(error);
