@@ -10,6 +10,11 @@ use stdx::meter::Meter;
 
 /// The word before a condition that begins the next stage of a goal.
 pub(super) const THEN: &str = "then";
+/// The units of work between two calls of a [`Stop`].
+const WORK_BETWEEN_STOPS: u64 = 1_000;
+
+/// Returns the reason to end a check early, once there is one.
+pub(crate) type Stop<'a> = &'a dyn Fn() -> Option<String>;
 
 /// Follows a run until a goal is met. A goal has stages, each of which must be met at a later step than the
 /// one before; the conditions of a stage must hold at once.
@@ -102,14 +107,21 @@ impl Tracker {
     }
 
     /// The step that met the goal, after checking all steps up to the present one.
-    pub(super) fn finish(mut self, timeline: &Timeline) -> Result<Option<u64>, String> {
-        self.advance(timeline, u64::MAX)?;
+    pub(super) fn finish(
+        mut self,
+        timeline: &Timeline,
+        stop: Stop<'_>,
+    ) -> Result<Option<u64>, String> {
+        while !self.advance(timeline, WORK_BETWEEN_STOPS)? {
+            stop().map_or(Ok(()), Err)?;
+        }
         Ok(self.reached_at(timeline))
     }
 
     /// The step at which the run of a stored solution meets the goal.
-    pub(super) fn solved_at(self, solution: &Timeline) -> Result<u64, String> {
-        self.finish(solution)?.ok_or_else(|| "the solution does not reach the goal".to_owned())
+    pub(super) fn solved_at(self, solution: &Timeline, stop: Stop<'_>) -> Result<u64, String> {
+        self.finish(solution, stop)?
+            .ok_or_else(|| "the solution does not reach the goal".to_owned())
     }
 }
 
@@ -127,7 +139,8 @@ pub(super) fn switches_rule(timeline: &Timeline, actions: std::ops::Range<u64>) 
 /// # Errors
 /// The goal that cannot be read, and what was expected.
 pub fn reached(timeline: &Timeline, goals: &str, from: u64) -> Result<Option<u64>, String> {
-    let Some(at) = Tracker::new(timeline.scenario(), goals, from)?.finish(timeline)? else {
+    let Some(at) = Tracker::new(timeline.scenario(), goals, from)?.finish(timeline, &|| None)?
+    else {
         return Ok(None);
     };
     let branch = timeline.cursor().branch;

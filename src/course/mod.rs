@@ -33,6 +33,8 @@ pub use quiz::{Quiz, QuizKind, quiz};
 pub use reasons::{StepReason, reasons};
 #[cfg(not(target_arch = "wasm32"))]
 pub use verify::{Complaint, validate_blocks, verify, verify_blocks};
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) use verify::{Finding, verify_challenges, verify_item};
 
 use serde::Serialize;
 

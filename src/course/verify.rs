@@ -2,10 +2,13 @@
 
 use std::fmt;
 
-use super::goal::{Tracker, switches_rule};
+use stdx::conclusion::{Conclusion, LIMIT};
+
+use super::goal::{Stop, Tracker, switches_rule};
 use super::play::{Block, Play};
-use super::{Challenge, Chapter, Exercise, Lesson, Question, Task, assignment};
+use super::{Challenge, Chapter, Exercise, Item, Lesson, Question, Task, assignment};
 use crate::explore::{Goal, goal_of};
+use crate::model::figure::TILED_NODES_MAX;
 use crate::scenario::blocks::Blocks;
 use crate::scenario::{Scenario, TextError, expect, presets, text};
 use crate::timeline::{BranchId, Timeline};
@@ -32,33 +35,60 @@ impl fmt::Display for Complaint {
 /// Everything that is not so: a moment that the run has not, a claim that does not hold, a question of which
 /// not exactly one choice is right, a challenge that is reached at its start or not by its solution.
 pub fn verify(chapter: &Chapter) -> Vec<Complaint> {
-    let mut found = Vec::new();
-    for item in &chapter.items {
-        let mut complain = |line, message: String| {
-            found.push(Complaint { line, message: format!("{}: {message}", item.id) });
+    chapter.items.iter().flat_map(|item| verify_item(item, &|| None)).map(Complaint::from).collect()
+}
+
+/// A claim that is false or was not checked, and its line.
+pub(crate) struct Finding {
+    pub line: u32,
+    pub conclusion: Conclusion,
+}
+
+impl Finding {
+    /// The check was cut short if it `is_stopped`.
+    fn new(line: u32, message: String, is_stopped: bool) -> Self {
+        let conclusion = match is_stopped {
+            true => Conclusion::inconclusive(LIMIT, message),
+            false => Conclusion::violated("expectation", message),
         };
-        match &item.task {
-            Task::Lesson(lesson) => {
-                if let Err(message) = of_lesson(lesson, &mut complain) {
-                    complain(item.line, message);
-                }
+        Finding { line, conclusion }
+    }
+}
+
+impl From<Finding> for Complaint {
+    fn from(Finding { line, conclusion }: Finding) -> Self {
+        Complaint { line, message: conclusion.summary().to_owned() }
+    }
+}
+
+/// Like [`verify`], for one item. Only a challenge can be stopped.
+pub(crate) fn verify_item(item: &Item, stop: Stop<'_>) -> Vec<Finding> {
+    let mut found = Vec::new();
+    let mut complain = |line, message: String| {
+        let is_stopped = matches!(item.task, Task::Challenge(_)) && stop().is_some();
+        found.push(Finding::new(line, format!("{}: {message}", item.id), is_stopped));
+    };
+    match &item.task {
+        Task::Lesson(lesson) => {
+            if let Err(message) = of_lesson(lesson, &mut complain) {
+                complain(item.line, message);
             }
-            Task::Exercise(Exercise { program, program_line }) => {
-                let reviewed = assignment::read(program).and_then(|task| assignment::review(&task));
-                let complaints = reviewed.unwrap_or_else(|wrong| {
-                    vec![Complaint { line: wrong.line, message: wrong.message }]
-                });
-                // The directives from the name on were added by the chapter's reader.
-                let own = program.lines().take_while(|line| !line.starts_with("#: id ")).count();
-                for Complaint { line, message } in complaints {
-                    let is_own = line as usize <= own;
-                    complain(if is_own { program_line + line } else { item.line }, message);
-                }
+        }
+        Task::Exercise(Exercise { program, program_line }) => {
+            let reviewed = assignment::read(program).and_then(|task| assignment::review(&task));
+            let complaints = reviewed.unwrap_or_else(|wrong| {
+                vec![Complaint { line: wrong.line, message: wrong.message }]
+            });
+            // The directives from the name on were added by the chapter's reader.
+            let own = program.lines().take_while(|line| !line.starts_with("#: id ")).count();
+            for Complaint { line, message } in complaints {
+                let is_own = line as usize <= own;
+                complain(if is_own { program_line + line } else { item.line }, message);
             }
-            Task::Challenge(challenge) => {
-                if let Err((line, message)) = of_challenge(challenge) {
-                    complain(line, message);
-                }
+        }
+        Task::Challenge(challenge) => {
+            if let Err((line, message)) = of_challenge(challenge, stop) {
+                complain(line, message);
             }
         }
     }
@@ -116,7 +146,7 @@ fn holds(claim: &str, scenario: &Scenario, world: &World) -> Result<(), String> 
     }
 }
 
-fn of_challenge(challenge: &Challenge) -> Result<(), (u32, String)> {
+fn of_challenge(challenge: &Challenge, stop: Stop<'_>) -> Result<(), (u32, String)> {
     let Challenge { start, start_line, goal, solution, solution_line, .. } = challenge;
     let open = |source: &str| -> Result<Timeline, String> {
         let scenario = text::parse(source).map_err(|error| error.to_string())?;
@@ -136,13 +166,16 @@ fn of_challenge(challenge: &Challenge) -> Result<(), (u32, String)> {
             .map_err(|message| (*start_line, format!("goal: {message}")))
     };
     // Waiting is allowed: a challenge of the course may only ask the student to deliver messages.
-    check_unmet(tracker(&begun)?, begun, 0).map_err(|message| (*start_line, message))?;
+    check_unmet(tracker(&begun)?, begun, 0, stop).map_err(|message| (*start_line, message))?;
     let whole = format!("{start}{solution}");
     let solved = open(&whole).map_err(|message| in_block(solution_line, message))?;
     if switches_rule(&solved, first..solved.own_length()) {
         return Err((*solution_line, "it switches a rule, which does not count".to_owned()));
     }
-    tracker(&solved)?.solved_at(&solved).map(drop).map_err(|message| (*solution_line, message))
+    tracker(&solved)?
+        .solved_at(&solved, stop)
+        .map(drop)
+        .map_err(|message| (*solution_line, message))
 }
 
 /// Checks the syntax of a scenario's blocks.
@@ -153,32 +186,78 @@ pub fn validate_blocks(scenario: &Scenario, blocks: &Blocks) -> Result<(), TextE
     Play::read(scenario, blocks).map(drop)
 }
 
-/// A mistake in the blocks, or else the challenges whose goal is met at the start, is met by waiting, or is
-/// not reached by the solution.
+/// A mistake in the blocks, or else the challenges whose goal is met at the start, is met by waiting, is not
+/// reached by the solution, or is not offered in so large a cluster.
 pub fn verify_blocks(scenario: &Scenario, blocks: &Blocks) -> Vec<Complaint> {
-    let complaint = |TextError { line, message, .. }| Complaint { line, message };
+    verify_challenges(scenario, blocks, &|| None).into_iter().map(Complaint::from).collect()
+}
+
+/// Like [`verify_blocks`], and tells a failure from a challenge that was not checked.
+pub(crate) fn verify_challenges(
+    scenario: &Scenario,
+    blocks: &Blocks,
+    stop: Stop<'_>,
+) -> Vec<Finding> {
     let play = match Play::read(scenario, blocks) {
         Ok(play) => play,
-        Err(mistake) => return vec![complaint(mistake)],
+        Err(TextError { line, message, .. }) => return vec![Finding::new(line, message, false)],
     };
+    let nodes = scenario.config.nodes;
+    let too_large = (nodes > TILED_NODES_MAX).then(|| {
+        format!("not checked: goals are offered with at most {TILED_NODES_MAX} nodes, and here are {nodes}")
+    });
+    let stop = &|| too_large.clone().or_else(stop);
     let verify = |challenge: &Block| {
+        stop().map_or(Ok(()), |why| Err(challenge.error(why)))?;
         let start = play.started(challenge)?;
-        check_unmet(challenge.tracker(start.scenario())?, start, WAITING_ACTIONS)
+        check_unmet(challenge.tracker(start.scenario())?, start, WAITING_ACTIONS, stop)
             .map_err(|why| challenge.error(why))?;
-        play.solution(challenge)
+        play.solution(challenge, stop)
     };
     let errors = play.challenges.iter().filter_map(|challenge| verify(challenge).err());
-    errors.map(complaint).collect()
+    errors
+        .map(|TextError { line, message, .. }| Finding::new(line, message, stop().is_some()))
+        .collect()
 }
 
 /// Checks that a goal is met neither up to the present step, nor by playing on for so many actions.
-fn check_unmet(goal: Tracker, mut timeline: Timeline, actions: u32) -> Result<(), String> {
+fn check_unmet(
+    goal: Tracker,
+    mut timeline: Timeline,
+    actions: u32,
+    stop: Stop<'_>,
+) -> Result<(), String> {
     let start = timeline.cursor().index;
     timeline.set_continuing(true);
-    (0..actions).all(|_| timeline.forward());
-    match goal.finish(&timeline)? {
+    for _ in 0..actions {
+        stop().map_or(Ok(()), Err)?;
+        if !timeline.forward() {
+            break;
+        }
+    }
+    match goal.finish(&timeline, stop)? {
         None => Ok(()),
         Some(at) if at <= start => Err(format!("the goal is met at the start, in step {at}")),
         Some(at) => Err(format!("the goal is met by just waiting, in step {at}")),
+    }
+}
+
+#[test]
+fn a_challenge_is_inconclusive_wherever_its_check_is_stopped() {
+    let source = "protocol raft\nnodes 3\nchallenge down\n  title crash n1\n  goal n1 crashed\n  \
+        solution\n    crash n1\n";
+    let (scenario, blocks) = (text::parse(source).unwrap(), Blocks::of_text(source));
+    let calls = std::cell::Cell::new(0);
+    let verify = |limit: u32| {
+        calls.set(0);
+        let stop = || (calls.replace(calls.get() + 1) >= limit).then(|| "late".to_owned());
+        verify_challenges(&scenario, &blocks, &stop)
+    };
+    assert!(verify(u32::MAX).is_empty());
+    let all = calls.get();
+    for limit in [0, 10, all - 2, all - 1] {
+        let findings = verify(limit);
+        assert_eq!(findings[0].conclusion.reasons()[0].kind, LIMIT, "{limit}");
+        assert!(calls.get() <= limit + 2, "{limit}");
     }
 }

@@ -113,7 +113,7 @@ fn a_foreign_file_is_skipped_in_a_folder_but_is_no_pass_when_it_is_named() {
     ]);
     let printed = ends(0, &["check", &folder.path("")], None);
     assert!(
-        printed.contains("Skipped 2 files") && printed.ends_with("holds: No failure in 1 run.\n"),
+        printed.starts_with("holds: No failure in 1 run. ") && printed.contains("conf.py: Skipped"),
         "{printed}"
     );
     ends(3, &["check", &folder.path("site")], None);

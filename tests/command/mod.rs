@@ -16,6 +16,8 @@ mod known_designs;
 mod modules;
 mod node_files;
 mod nodes;
+#[cfg(unix)]
+mod omissions;
 #[cfg(feature = "parallel")]
 mod parallel;
 mod python;

@@ -178,6 +178,12 @@ impl Conclusion {
         self
     }
 
+    /// Separates the omissions, for a caller that adds them again with the name of their part.
+    pub fn split_omissions(mut self) -> (Self, Vec<Reason>) {
+        let omitted = std::mem::take(&mut self.omitted);
+        (self, omitted)
+    }
+
     /// The verdict.
     pub fn outcome(&self) -> Outcome {
         self.verdict

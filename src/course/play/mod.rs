@@ -7,6 +7,7 @@ mod parse;
 
 use super::Words;
 use super::condition::{Assignment, Evaluator};
+use super::goal::Stop;
 pub(crate) use super::goal::Tracker;
 use super::parse::at_line;
 use crate::scenario::run::Unfolding;
@@ -102,14 +103,15 @@ impl Play {
     ///
     /// # Errors
     /// A step is impossible, or the goal is not reached.
-    pub fn solution(&self, challenge: &Block) -> Result<Scenario, TextError> {
+    pub fn solution(&self, challenge: &Block, stop: Stop<'_>) -> Result<Scenario, TextError> {
         let mut timeline = self.started(challenge)?;
         for (line, step) in &challenge.steps {
-            self.carry_out(&mut timeline, step).map_err(|why| at_line(*line, &[&why]))?;
+            let done = stop().map_or_else(|| self.carry_out(&mut timeline, step), Err);
+            done.map_err(|why| at_line(*line, &[&why]))?;
         }
         let index = challenge
             .tracker(&self.start)?
-            .solved_at(&timeline)
+            .solved_at(&timeline, stop)
             .map_err(|why| challenge.error(why))?;
         let scenario = timeline.export(Moment { branch: BranchId(0), index });
         Ok(Scenario { open_at: timeline.own_length().min(index), ..scenario })

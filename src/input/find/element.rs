@@ -13,8 +13,9 @@ const PREFIXES: [&str; 7] = ["data-", "aria-", "on", "v-", "x-", "hx-", "ng-"];
 pub(super) fn claims(mut attributes: Vec<(String, String)>) -> Vec<Claim> {
     let written = attributes.len();
     // HTML splits an expression in braces at its spaces, and takes the pieces for attributes.
-    let has_pieces =
-        attributes.iter().any(|(_, value)| value.starts_with('{') && !value.ends_with('}'));
+    let has_pieces = attributes
+        .iter()
+        .any(|(_, value)| value.starts_with('{') && !value.ends_with('}') || is_escaped(value));
     attributes.retain(|(name, value)| {
         !is_computed(value) && (ATTRIBUTES.contains(&&**name) || !has_pieces && !is_foreign(name))
     });
@@ -27,6 +28,20 @@ pub(super) fn claims(mut attributes: Vec<(String, String)>) -> Vec<Claim> {
         "the element shows nothing; expected `scenario`, `protocol`, `consistency` or `compare`";
     claims.extend(run(&attributes).or(needs_run.then(|| Claim::Mistake(missing.to_owned()))));
     claims
+}
+
+/// True if a template or a script gives the element its run, or one of our attributes.
+pub(super) fn is_partly_computed(attributes: &[(String, String)]) -> bool {
+    // Frameworks write `:scenario`, `v-bind:scenario` or `[scenario]`.
+    let is_ours = |name: &str| {
+        ATTRIBUTES
+            .contains(&name.rsplit([':', '.', '[']).next().unwrap_or(name).trim_end_matches(']'))
+    };
+    let is_unknown = |(name, value): &(String, String)| {
+        is_ours(name) && (is_computed(value) || is_foreign(name))
+    };
+    attributes.iter().any(is_unknown)
+        || !attributes.is_empty() && claims(attributes.to_vec()).is_empty()
 }
 
 fn run(attributes: &[(String, String)]) -> Option<Claim> {
@@ -60,5 +75,11 @@ fn is_foreign(name: &str) -> bool {
 
 /// True for a value that a template fills in, or that is shortened to talk about it.
 fn is_computed(value: &str) -> bool {
-    !value.contains('\n') && ["{", "<%", "<?", "…"].iter().any(|sign| value.contains(sign))
+    is_escaped(value)
+        || !value.contains('\n') && ["{", "<%", "<?", "…"].iter().any(|sign| value.contains(sign))
+}
+
+/// True for a value in a string of a program or of JSON, whose quotation marks have a backslash.
+fn is_escaped(value: &str) -> bool {
+    value.starts_with("\\\"") || value.starts_with("\\'")
 }

@@ -6,7 +6,7 @@ use std::ops::Range;
 use html5gum::emitters::default::DefaultEmitter;
 use html5gum::{HtmlString, Spanned, Token, Tokenizer};
 
-use super::{Found, Lines, Markup, blank, element};
+use super::{Found, Lines, Markup, Unchecked, blank, element};
 
 const CLASSES: [&str; 2] = ["language-consensus", "consensus"];
 pub(super) const ELEMENT: &str = "consensus-playground";
@@ -74,13 +74,30 @@ fn attribute(attributes: &Attributes, name: &str) -> Option<String> {
     Some(String::from_utf8_lossy(value).trim().to_owned())
 }
 
-pub(super) fn take_elements(rest: &mut String, lines: &Lines<'_>, found: &mut Vec<Found>) {
+/// Returns the elements that are not checked completely, by their lines.
+pub(super) fn take_elements(
+    rest: &mut String,
+    lines: &Lines<'_>,
+    found: &mut Vec<Found>,
+) -> Vec<(usize, Unchecked)> {
+    let mut unchecked = Vec::new();
     for tag in take_tags(rest, ELEMENT) {
+        if element::is_partly_computed(&tag.attributes) {
+            unchecked.push((lines.at(tag.span.start), Unchecked::ComputedElement));
+        }
         found.extend(element::claims(tag.attributes.clone()).into_iter().map(|claim| Found {
             markup: Some(Markup::Element(tag.clone())),
             ..lines.found_at(tag.span.start, claim)
         }));
     }
+    // All whole tags are blank by now.
+    let lower = rest.to_ascii_lowercase();
+    let open = lower
+        .match_indices("<consensus-playground")
+        .map(|(at, tag)| (at, &lower[at + tag.len()..]));
+    let open = open.filter(|(_, after)| after.starts_with(char::is_whitespace));
+    unchecked.extend(open.map(|(at, _)| (lines.at(at), Unchecked::OpenTag)));
+    unchecked
 }
 
 /// A start tag.

@@ -1,4 +1,4 @@
-//! Finds scenarios, embedded runs and links in Markdown, HTML, reStructuredText and plain text.
+//! Finds scenarios, embedded runs and links in Markdown, HTML, reStructuredText, notebooks and plain text.
 //!
 //! All of these formats can hold HTML, so elements and links are searched everywhere. Links that scripts
 //! compute are not found.
@@ -10,6 +10,8 @@ mod links;
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) mod live;
 mod markdown;
+#[cfg(not(target_arch = "wasm32"))]
+mod notebook;
 mod rst;
 #[cfg(test)]
 mod tests;
@@ -57,6 +59,36 @@ pub enum Claim {
     Mistake(String),
 }
 
+/// A part of a document that may hold a run, and that cannot be checked.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Unchecked {
+    /// An element of which a template or a script gives the run, or another attribute.
+    ComputedElement,
+    /// An element whose start tag does not end.
+    OpenTag,
+    /// A directive that includes another file.
+    Include,
+    #[cfg(not(target_arch = "wasm32"))]
+    CodeCell,
+}
+
+/// The claims of a document, and its unchecked parts after their lines.
+#[derive(Default)]
+pub(crate) struct Survey {
+    pub found: Vec<Found>,
+    #[cfg_attr(target_arch = "wasm32", expect(dead_code, reason = "for `check`"))]
+    pub unchecked: Vec<(usize, Unchecked)>,
+}
+
+/// The starts of the directives of Sphinx, MyST, mdBook and MkDocs that include a file.
+const INCLUDES: [&str; 6] = [
+    ".. literalinclude::",
+    ".. include::",
+    "```{literalinclude}",
+    "```{include}",
+    "{{#include ",
+    "--8<--",
+];
 const LANGUAGE: &str = "consensus";
 /// Sphinx's names for a code block.
 const CODE_DIRECTIVES: [&str; 3] = ["code-block", "code", "sourcecode"];
@@ -80,6 +112,19 @@ struct Point {
 
 /// The claims of a document, in its order. The name may be empty.
 pub fn claims(name: &str, document: &str) -> Vec<Found> {
+    survey(name, document).found
+}
+
+/// Like [`claims`], with the parts that cannot be checked.
+pub(crate) fn survey(name: &str, document: &str) -> Survey {
+    #[cfg(not(target_arch = "wasm32"))]
+    if notebook::is_notebook(name, document) {
+        return notebook::survey(document);
+    }
+    survey_text(name, document)
+}
+
+fn survey_text(name: &str, document: &str) -> Survey {
     let lines = Lines::of(document);
     let is_markup = files::classify(name, b"") == Kind::Document;
     let name = name.to_ascii_lowercase();
@@ -97,12 +142,15 @@ pub fn claims(name: &str, document: &str) -> Vec<Found> {
         found.push(Found { markup, ..lines.block_after(opening, text) });
     }
     html::take_code(&mut rest, &lines, &mut found);
-    html::take_elements(&mut rest, &lines, &mut found);
+    let mut unchecked = html::take_elements(&mut rest, &lines, &mut found);
+    let is_include = |line: &str| INCLUDES.iter().any(|start| line.trim_start().starts_with(start));
+    let includes = (1..).zip(rest.lines()).filter(|(_, line)| is_include(line));
+    unchecked.extend(includes.map(|(number, _)| (number, Unchecked::Include)));
     // Recognising links takes the built-in lessons, which WebAssembly lacks.
     #[cfg(not(target_arch = "wasm32"))]
     found.extend(links::addresses(&rest, &lines, !is_markup));
     found.sort_by_key(|one| (one.line, one.column));
-    found
+    Survey { found, unchecked }
 }
 
 /// A document with the offsets of its lines.

@@ -124,7 +124,7 @@ impl Session {
             let challenge = (play.challenges.iter().find(|it| it.id == id))
                 .ok_or_else(|| SessionError::request(format!("there is no challenge “{id}”")))?;
             let (mut scenario, Words { en, zh }) =
-                (play.solution(challenge)?, challenge.title.clone());
+                (play.solution(challenge, &|| None)?, challenge.title.clone());
             scenario.title = Language::ALL.into_iter().zip([en, zh]).collect();
             Ok(session.text_of(&scenario))
         })

@@ -1,21 +1,24 @@
 //! Checks the embedded runs and links of a document, and the lessons and challenges of a chapter.
 
+use std::collections::BTreeMap;
+
 use files::{Diagnostic, Kind};
 use stdx::conclusion::{Conclusion, NOTHING_CHECKED};
+use stdx::wording::counted;
 
-use super::{Checker, task_of};
+use super::{Checker, stop_after, task_of};
 use crate::check::Replay;
-use crate::cli::input::Text;
-use crate::course;
+use crate::cli::input::{Text, warn_of_rounding};
+use crate::course::{self, Finding};
 use crate::input::check_address;
-use crate::input::find::{self, Claim, Found};
+use crate::input::find::{self, Claim, Found, Survey, Unchecked};
 use crate::scenario::blocks::Blocks;
 use crate::scenario::link::Link;
 use crate::scenario::{TextError, program, text};
 
 impl Checker<'_> {
     pub(super) fn document(&mut self, document: &Text) {
-        let found = find::claims(&document.name, &document.content);
+        let Survey { found, unchecked } = find::survey(&document.name, &document.content);
         // A document may lack runs. Other content may be a damaged input.
         if found.is_empty() && document.kind == Kind::Unknown {
             let text = "Nothing was checked: this is no document, scenario, source code, history or \
@@ -23,6 +26,9 @@ impl Checker<'_> {
             self.tally.whole("other file", &Conclusion::inconclusive(NOTHING_CHECKED, text));
         }
         found.iter().for_each(|found| self.claim(document, found));
+        let mut lines: BTreeMap<Unchecked, Vec<usize>> = BTreeMap::new();
+        unchecked.into_iter().for_each(|(line, why)| lines.entry(why).or_default().push(line));
+        lines.into_iter().for_each(|(why, lines)| self.tally.ignore(&omission(why, &lines)));
     }
 
     fn claim(&mut self, document: &Text, found: &Found) {
@@ -45,7 +51,12 @@ impl Checker<'_> {
                 Err(why) => return self.tally.unreadable(&locate(None, &why)),
             },
             Claim::Text { text: source, .. } => match text::parse_with_lines(source) {
-                Ok((scenario, lines)) => (Link { scenario, recorded: None }, lines),
+                Ok((scenario, lines)) => {
+                    let place =
+                        |line| locate(Some((line, 1)), "").position.map_or(first, |it| it.line);
+                    warn_of_rounding(&document.name, source, place);
+                    (Link { scenario, recorded: None }, lines)
+                }
                 Err(first) => {
                     for TextError { line, column, message } in program::all_errors(source, first) {
                         self.tally.unreadable(&locate(Some((line, column)), &message));
@@ -83,13 +94,26 @@ impl Checker<'_> {
                     .unreadable(&Diagnostic::new(message).at(name, content, line, column));
             }
         };
-        chapter.items.iter().for_each(|_| self.tally.valid("course item"));
-        for complaint in course::verify(&chapter) {
-            let failure = Conclusion::violated("expectation", &complaint.message);
-            self.tally.located(
-                &Diagnostic::new(complaint.message).at(name, content, complaint.line, 0),
-                &failure,
-            );
+        for item in &chapter.items {
+            self.tally.valid("course item");
+            for Finding { line, conclusion } in
+                course::verify_item(item, &stop_after(self.time_limit))
+            {
+                let message = Diagnostic::new(conclusion.summary()).at(name, content, line, 0);
+                self.tally.located(&message, &conclusion);
+            }
         }
     }
+}
+
+/// The sentence on the unchecked parts at these lines.
+fn omission(why: Unchecked, lines: &[usize]) -> String {
+    let (noun, reason) = match why {
+        Unchecked::ComputedElement => ("element", "with attributes from a template or a script"),
+        Unchecked::OpenTag => ("element", "whose tag does not end"),
+        Unchecked::Include => ("directive", "to include a file"),
+        Unchecked::CodeCell => ("cell", "of code or its output"),
+    };
+    let from = if lines.len() == 1 { "line" } else { "from line" };
+    format!("Not checked: {} {reason} ({from} {}).", counted(lines.len(), noun), lines[0])
 }

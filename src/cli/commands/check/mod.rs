@@ -4,6 +4,7 @@ mod class;
 mod document;
 mod folder;
 mod grading;
+mod omissions;
 mod tally;
 
 use std::path::{Path, PathBuf};
@@ -11,8 +12,8 @@ use std::time::{Duration, Instant};
 
 use clap::{Args, value_parser};
 use files::Kind;
-use stdx::conclusion::Conclusion;
 
+use self::folder::Entry;
 use self::grading::Graded;
 use self::tally::Tally;
 use super::history;
@@ -20,7 +21,7 @@ use crate::check::{QuickTest, Replay};
 use crate::cli::input::{Argument, Run, Text};
 use crate::cli::options::ClusterOptions;
 use crate::cli::{Diagnostic, Ending, child, output};
-use crate::course::assignment;
+use crate::course::{Finding, assignment, verify_challenges};
 use crate::input::check_address;
 use crate::scenario::blocks::Blocks;
 use crate::scenario::{Scenario, program};
@@ -44,8 +45,8 @@ Exit status:
 pub struct CheckArguments {
     /// Files, folders, links, built-in names, or `-` for standard input.
     ///
-    /// A file holds Markdown, HTML or reStructuredText with embedded runs and links, or else a scenario, a
-    /// chapter, source code, a module, a task, a history or a recording.
+    /// A file holds Markdown, HTML, reStructuredText or a notebook with embedded runs and links, or else a
+    /// scenario, a chapter, source code, a module, a task, a history or a recording.
     #[arg(required = true, value_name = "INPUT")]
     inputs: Vec<PathBuf>,
     /// The teacher's task, to which the inputs are answers.
@@ -53,7 +54,7 @@ pub struct CheckArguments {
     /// An input is then source code, or has a link on each line.
     #[arg(long, value_name = "FILE", conflicts_with_all = ["nodes", "set", "without"])]
     task: Option<PathBuf>,
-    /// The time for one task, answer or protocol.
+    /// The time for one task, answer or protocol, or for the challenges of one scenario.
     ///
     /// The default is 60. With --task it is ten times that of the teacher's solution, and at least 10.
     #[arg(long, value_name = "SECONDS", value_parser = value_parser!(u32).range(1..))]
@@ -63,7 +64,7 @@ pub struct CheckArguments {
     /// Print one JSON object for each failure instead of text.
     ///
     /// With --task, there is one for each answer and requirement. With --quiet, there is one for the whole
-    /// check.
+    /// check. Without it, omissions are named on standard error.
     #[arg(long, help_heading = output::HEADING)]
     json: bool,
     /// With --task: print a CSV row for each answer and requirement.
@@ -80,17 +81,15 @@ pub fn execute(arguments: &CheckArguments) -> Result<Ending, Diagnostic> {
         return class::grade_all(task, arguments, time_limit).map(Ending::Concluded);
     }
     let time_limit = time_limit.unwrap_or(TIME_LIMIT);
-    let mut checker = Checker { cluster: &arguments.cluster, time_limit, tally: Tally::default() };
-    for input in &arguments.inputs {
-        for path in folder::files(input) {
-            let checked = path.and_then(|path| match input.is_dir() && !folder::is_ours(&path) {
-                true => {
-                    checker.tally.skip(&path);
-                    Ok(())
-                }
-                false => checker.input(&path),
-            });
-            checked.unwrap_or_else(|error| checker.tally.unopened(error));
+    let tally = Tally::new(matches!(&arguments.inputs[..], [only] if !only.is_dir()));
+    let mut checker = Checker { cluster: &arguments.cluster, time_limit, tally };
+    for entry in arguments.inputs.iter().flat_map(|input| folder::inputs(input)) {
+        match entry {
+            Ok(Entry::File(path)) => {
+                checker.input(&path).unwrap_or_else(|error| checker.tally.unopened(error))
+            }
+            Ok(Entry::Skipped(path, why)) => checker.tally.skip(&path, why),
+            Err(error) => checker.tally.unopened(error),
         }
     }
     checker.tally.finish().map(Ending::Concluded)
@@ -98,11 +97,14 @@ pub fn execute(arguments: &CheckArguments) -> Result<Ending, Diagnostic> {
 
 /// Tests all that a protocol declares, within a time limit.
 pub fn quick_test(run: &Run, cluster: &ClusterOptions, limit: Duration) -> QuickTest {
-    let (start, keeps_cluster) =
-        (Instant::now(), cluster.nodes.is_some() || !cluster.set.is_empty());
-    QuickTest::of(&run.scenario, keeps_cluster, &|| {
-        (start.elapsed() > limit).then(|| grading::time_is_over(limit))
-    })
+    let keeps_cluster = cluster.nodes.is_some() || !cluster.set.is_empty();
+    QuickTest::of(&run.scenario, keeps_cluster, &stop_after(limit))
+}
+
+/// Gives the reason to stop, once the time from now on is over.
+fn stop_after(limit: Duration) -> impl Fn() -> Option<String> {
+    let start = Instant::now();
+    move || (start.elapsed() > limit).then(|| grading::time_is_over(limit))
 }
 
 /// The source code of a scenario's protocol, if it has any.
@@ -194,22 +196,21 @@ impl Checker<'_> {
         Ok(())
     }
 
-    /// Records the faulty moves and challenges of a run; true if there are none.
+    /// Records the faulty or unchecked moves and challenges of a run; true if there are none.
     fn challenges(
         &mut self,
         scenario: &Scenario,
         blocks: &Blocks,
         locate: impl Fn(u32, &str) -> Diagnostic,
     ) -> bool {
-        let complaints = crate::course::verify_blocks(scenario, blocks);
-        if !complaints.is_empty() {
+        let findings = verify_challenges(scenario, blocks, &stop_after(self.time_limit));
+        if !findings.is_empty() {
             self.tally.count("run");
         }
-        for complaint in &complaints {
-            let failure = Conclusion::violated("expectation", &complaint.message);
-            self.tally.located(&locate(complaint.line, &complaint.message), &failure);
+        for Finding { line, conclusion } in &findings {
+            self.tally.located(&locate(*line, conclusion.summary()), conclusion);
         }
-        complaints.is_empty()
+        findings.is_empty()
     }
 
     /// Records the ways in which a run differs from what its scenario says.

@@ -5,10 +5,11 @@ use std::path::Path;
 
 use files::Diagnostic;
 use serde_json::json;
-use stdx::conclusion::{Conclusion, Findings, NOTHING_CHECKED, Outcome};
+use stdx::conclusion::{Conclusion, Findings, IGNORED, LIMIT, NOTHING_CHECKED, Outcome};
 use stdx::wording::counted;
 
 use super::grading::Mark;
+use super::omissions::Omissions;
 use crate::cli::{output, report, say};
 
 #[derive(Default)]
@@ -18,13 +19,21 @@ pub struct Tally {
     findings: Findings,
     /// The number of checked items, by their noun.
     items: BTreeMap<&'static str, usize>,
-    skipped: usize,
+    /// True if the one input is no folder, so that omissions need no name.
+    is_single: bool,
+    /// The omissions within checked files, which the verdict's line states first.
+    omitted: Omissions,
+    skipped: Omissions,
     errors: usize,
     /// The last input that could not be opened.
     unopened: Option<Diagnostic>,
 }
 
 impl Tally {
+    pub fn new(is_single: bool) -> Self {
+        Tally { is_single, ..Tally::default() }
+    }
+
     pub fn begin(&mut self, name: &str) {
         name.clone_into(&mut self.name);
     }
@@ -42,12 +51,11 @@ impl Tally {
     /// Records the conclusion on a whole input.
     pub fn whole(&mut self, noun: &'static str, conclusion: &Conclusion) {
         self.count(noun);
-        self.findings.include(conclusion);
         let (mark, word) = (Mark::new(1, conclusion.clone()), conclusion.outcome().word());
         if conclusion.holds() {
-            return self.print(&conclusion.to_string().into(), &mark);
+            self.print(&conclusion.clone().split_omissions().0.to_string().into(), &mark);
         }
-        for reason in conclusion.reasons() {
+        for reason in conclusion.reasons().iter().filter(|_| !conclusion.holds()) {
             let text = if reason.text.starts_with(word) {
                 reason.text.clone()
             } else {
@@ -55,6 +63,7 @@ impl Tally {
             };
             self.print(&text.into(), &mark);
         }
+        self.include(conclusion);
     }
 
     pub fn located(&mut self, message: &Diagnostic, conclusion: &Conclusion) {
@@ -82,10 +91,17 @@ impl Tally {
         }
     }
 
-    pub fn skip(&mut self, file: &Path) {
-        self.skipped += 1;
+    /// Records a part of the present input that was not checked.
+    pub fn ignore(&mut self, text: &str) {
+        self.omit(IGNORED, text);
+    }
+
+    /// Records an entry of a folder that was not checked.
+    pub fn skip(&mut self, path: &Path, why: &str) {
+        let name = path.display().to_string();
+        self.skipped.add(&name, IGNORED, why);
         if output::mode().is_verbose && !output::mode().is_json {
-            report::note(&format!("skipped {}", file.display()));
+            report::note(&format!("{name}: {why}"));
         }
     }
 
@@ -95,8 +111,21 @@ impl Tally {
 
     fn record(&mut self, message: &Diagnostic, mark: &Mark) {
         self.errors += usize::from(mark.is_refusal());
-        self.findings.include(&mark.conclusion);
         self.print(message, mark);
+        self.include(&mark.conclusion);
+    }
+
+    fn include(&mut self, part: &Conclusion) {
+        let (part, omitted) = part.clone().split_omissions();
+        self.findings.include(&part);
+        omitted.iter().for_each(|omission| self.omit(&omission.kind, &omission.text));
+    }
+
+    /// The verdict's line has room for the omissions of one input, but not for those of many.
+    fn omit(&mut self, kind: &str, text: &str) {
+        if self.omitted.add(&self.name, kind, text) && !self.is_single {
+            self.note(text);
+        }
     }
 
     fn print(&self, diagnostic: &Diagnostic, mark: &Mark) {
@@ -114,11 +143,12 @@ impl Tally {
             }
             return;
         }
+        let is_unchecked = mark.conclusion.reasons()[0].kind == LIMIT;
         match (mark.is_refusal(), position) {
             (true, Some(_)) => report::error(diagnostic),
             (true, None) => report::error(&format!("{name}:{line}: {message}").into()),
-            (false, Some(_)) => report::failure(diagnostic),
-            (false, None) => output::styled(
+            (false, Some(_)) if !is_unchecked => report::failure(diagnostic),
+            (false, _) => output::styled(
                 report::style(mark.conclusion.outcome()),
                 &format!("{name}:{line}"),
                 &format!(": {message}"),
@@ -133,28 +163,36 @@ impl Tally {
         if self.errors > 0 {
             return Err(format!("the input has {}", counted(self.errors, "error")).into());
         }
-        if self.skipped > 0 && !output::mode().is_json && !output::mode().is_verbose {
-            report::note(&format!(
-                "Skipped {} of other kinds (--verbose names them).",
-                counted(self.skipped, "file")
-            ));
+        let add = match output::mode().is_json {
+            _ if self.is_single => Omissions::of_one_input,
+            true => Omissions::by_file,
+            false => Omissions::summarised,
+        };
+        let conclusion = add(&self.skipped, add(&self.omitted, self.conclusion()));
+        // Programs take each object on standard output for a failure.
+        if output::mode().is_json {
+            conclusion.omitted().iter().for_each(|omission| report::warning(&omission.text));
         }
+        Ok(conclusion)
+    }
+
+    fn conclusion(&self) -> Conclusion {
         let items: Vec<String> =
             self.items.iter().map(|(noun, count)| counted(count, noun)).collect();
         if items.is_empty() {
-            return Ok(Conclusion::inconclusive(
+            return Conclusion::inconclusive(
                 NOTHING_CHECKED,
                 "There was no scenario, link or protocol to check.",
-            ));
+            );
         }
         let (conclusion, items) = (self.findings.conclude(), items.join(", "));
         let reasons = conclusion.reasons().len();
         let summary = match conclusion.outcome() {
             Outcome::Holds => format!("No failure in {items}."),
             Outcome::Violated => format!("{} in {items}.", counted(reasons, "failure")),
-            _ if reasons == 1 => return Ok(conclusion),
+            _ if reasons == 1 => return conclusion,
             _ => format!("No failure in {items}, but {} in the check.", counted(reasons, "gap")),
         };
-        Ok(conclusion.with_summary(summary))
+        conclusion.with_summary(summary)
     }
 }
