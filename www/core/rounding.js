@@ -3,9 +3,9 @@
 import { roundingNotes as notesOf } from "../../pkg/consensus_playground.js";
 import { callCoreAsync } from "./engine.js";
 
-/** The core's notes, in English. A text without sites does not fetch their module. @param {string} text */
+/** The core's notes, in English. A text without a fraction fetches no module for them. @param {string} text */
 export async function roundingNotes(text) {
-  return /\brtt\s/.test(text) ? callCoreAsync(() => notesOf(text)) : [];
+  return /\brtt\s.*\.\d/.test(text) ? callCoreAsync(() => notesOf(text)) : [];
 }
 
 /** @param {{say(text: string): string, toast(text: string): void}} page @param {string} text */

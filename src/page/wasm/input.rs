@@ -32,3 +32,9 @@ pub fn route_of(name: &str, text: &str) -> Result<Vec<String>, JsValue> {
 pub fn repaired_address(address: &str) -> String {
     input::repaired(address)
 }
+
+/// The notes on the round trips of a scenario's text that are rounded.
+#[wasm_bindgen(js_name = roundingNotes)]
+pub fn rounding_notes(text: &str) -> Vec<String> {
+    crate::scenario::sites::rounding_notes(text).into_iter().map(|(_, note)| note).collect()
+}

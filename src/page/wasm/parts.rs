@@ -147,7 +147,7 @@ pub(crate) const PARTS: &[Part] = &[
         ],
     },
     Part { id: "code", exports: &["playground_code"] },
-    Part { id: "input", exports: &["fileKind", "repairedAddress", "routeOf"] },
+    Part { id: "input", exports: &["fileKind", "repairedAddress", "roundingNotes", "routeOf"] },
     Part {
         id: "sentence",
         exports: &[
@@ -176,7 +176,7 @@ pub(crate) const PARTS: &[Part] = &[
             "playground_writeNote",
         ],
     },
-    Part { id: "sites", exports: &["playground_sites", "roundingNotes", "sitesLoaded"] },
+    Part { id: "sites", exports: &["playground_sites", "sitesLoaded"] },
     Part { id: "texts", exports: &["playground_newUserWords", "playground_sourceWords"] },
     Part { id: "render", exports: &["renderFile", "renderName"] },
 ];

@@ -10,12 +10,6 @@ pub fn sites_loaded() {
     crate::scenario::sites::set_reader();
 }
 
-/// The notes on the round trips of a scenario's text that are rounded.
-#[wasm_bindgen(js_name = roundingNotes)]
-pub fn rounding_notes(text: &str) -> Vec<String> {
-    crate::scenario::sites::rounding_notes(text).into_iter().map(|(_, note)| note).collect()
-}
-
 #[wasm_bindgen]
 impl Playground {
     /// The `SitesView` of `sites.d.ts`.
