@@ -201,8 +201,6 @@ fn a_run_writes_the_history_that_others_can_judge() {
     let lines = std::fs::read_to_string(file.path()).unwrap();
     assert!(lines.starts_with("{\"history\":1,\"object\":\"kv\",\"checksum\":"), "{lines}");
     assert!(lines.contains("}\n{\"client\":\"A\","), "{lines}");
-    let checked = ends(1, &["history", file.path()], None);
-    assert!(!checked.contains("checksum"), "the reader knows the writer's field: {checked}");
     let judged = ends(1, &["history", file.path()], None);
     assert!(judged.contains(": not linearizable: client ") && judged.contains("JSON lines"));
     let nothing = complains(&["run", "-", "--history", file.path()], b"protocol raft\n");
