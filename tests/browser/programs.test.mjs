@@ -66,7 +66,7 @@ test("the verdict states the input that was not used, in both languages", async 
   ];
   for (const language of ["en", "zh"]) {
     const { page, calm } = await visit(`${server.address}programs.html?lang=${language}`);
-    await page.locator("body.ready").waitFor();
+    await page.locator("#welcome button").first().waitFor();
     for (const [text, words] of cases) {
       await drop(page, text);
       await page.locator(".verdict", { hasText: words[language] }).waitFor();

@@ -27,6 +27,8 @@ test("each case has its text or its position", () => {
 test("two spellings of a character stay different", () => {
   const [, one, other] = decode(bytesOf("%D3%E0%B6%EE,%A1%A1,%A3%A0,")).text.split(",");
   assert.notEqual(one, other);
+  // Windows-1252 lacks one of these bytes of Shift JIS.
+  assert.ok(decode(bytesOf("%81%E0,%87%90,%82%A0")).damage);
 });
 
 test("a recording may end within a character", () => {

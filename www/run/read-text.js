@@ -20,6 +20,7 @@ export async function readText(page, file, options) {
     const { line, column, isBinary } = damage;
     throw new Error(page.t(isBinary ? "file.binary" : "file.damaged", { line, column }));
   }
-  if (guess) page.toast(page.t("file.guessed", { name: file.name, encoding: guess }));
+  // Opening a run clears the toasts that only inform.
+  if (guess) page.toast(page.t("file.guessed", { name: file.name, encoding: guess }), "bad");
   return text;
 }

@@ -40,9 +40,11 @@ fn a_sentence_is_enough_for_other_encodings() {
 
 #[test]
 fn two_spellings_of_a_character_stay_different() {
-    let text = decode("a", b"\xd3\xe0\xb6\xee,\xa1\xa1,\xa3\xa0,".to_vec(), |_| true).unwrap().text;
-    let cells: Vec<&str> = text.split(',').collect();
-    assert_ne!(cells[1], cells[2]);
+    for bytes in [&b"\xa1\xa1,\xa3\xa0,\xd3\xe0\xb6\xee"[..], b"\x81\xe0,\x87\x90,\x82\xa0"] {
+        let text = decode("a", bytes.to_vec(), |_| true).unwrap().text;
+        let cells: Vec<&str> = text.split(',').collect();
+        assert_ne!(cells[0], cells[1]);
+    }
 }
 
 #[test]
