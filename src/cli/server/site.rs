@@ -399,7 +399,7 @@ mod tests {
     #[test]
     fn nothing_else_is() {
         let paths =
-            ["/nothing", "/../Cargo.toml", "/pkg/../Cargo.toml", "//etc/passwd", "/pkg", ""];
+            ["/nothing", "/../Cargo.toml", "/pkg/../Cargo.toml", "//etc/passwd", "/pkg/page", ""];
         let of_crates = ["/Cargo.toml", "/..\\Cargo.toml", "/pkg/Cargo.toml", "/pkg/manual/lib.rs"];
         for site in [Site::new(), on_disk(Scripts::Sources)] {
             for path in paths.into_iter().chain(of_crates) {
