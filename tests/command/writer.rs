@@ -158,3 +158,9 @@ fn a_history_is_replaced_by_another_run_or_without_a_checksum_by_the_same() {
         assert_eq!(errors, "", "{line}");
     }
 }
+
+#[test]
+fn the_checksum_of_a_written_history_is_no_omission() {
+    let (_, printed, _) = folder().shell("$P run run.txt -q --history out; $P history out");
+    assert!(printed.contains("linearizable") && !printed.contains("checksum"), "{printed}");
+}
