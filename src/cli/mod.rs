@@ -4,6 +4,7 @@ mod child;
 mod commands;
 mod embedded;
 mod input;
+mod mapping;
 mod memory;
 mod modules;
 mod options;

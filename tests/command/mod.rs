@@ -1,5 +1,7 @@
 //! The command line, as people call it.
 
+#[cfg(unix)]
+mod accounts;
 mod any_input;
 mod bounds;
 mod commands;

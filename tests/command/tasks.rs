@@ -116,6 +116,61 @@ fn a_class_gets_a_record_for_each_answer_and_requirement() {
 }
 
 #[test]
+fn each_row_of_a_class_list_gets_a_record_or_is_named() {
+    let teacher = Scratch::new("listed.py", answered("pass").as_bytes());
+    // This answer needs no search.
+    let changed = link(&answered(RIGHT).replace("<= 1", "<= 2"));
+    for (file, text, options, expected, omitted) in [
+        (
+            "a.csv",
+            "name,link\nAda,?\nBo,\nCy,see attachment\n",
+            "",
+            "Ada changed, Bo unreadable, Cy unreadable",
+            "",
+        ),
+        ("a.csv", "link,name\n?,Ada\n,Bo\n", "", "Ada changed, Bo unreadable", ""),
+        ("a.csv", "s1,no link yet\ns2,?\n", "", "s1 unreadable, s2 changed", ""),
+        ("a.txt", "?\tAda\n\\N\tBo\n", "", "Ada changed, Bo unreadable", ""),
+        (
+            "a.csv",
+            "Week 3\nTimestamp;Your link;First name;Last name\n1/2/2026 10:00;\"Here: ?\";Ada;King\n",
+            "",
+            "Ada King changed",
+            "Ignored 1 line outside the table: 1. Ignored columns without the name or the link: `timestamp`.",
+        ),
+        ("a.csv", "Wer,Antwort\nAda,?\n", "", "Ada changed", "Took line 1 for the header."),
+        (
+            "a.csv",
+            "id,old,new,who\n7,?,,Ada\n",
+            "--column=name=who,link=new",
+            "Ada unreadable",
+            "Ignored columns without the name or the link: `id`, `old`.",
+        ),
+        (
+            "a.txt",
+            "Ada ?\nBo\n? Cy\n",
+            "",
+            "Ada changed, Cy changed",
+            "Ignored 1 line without a link: 2.",
+        ),
+    ] {
+        let class = Scratch::new(file, text.replace('?', changed.trim()).as_bytes());
+        let mut arguments = vec!["check", "--task", teacher.path(), class.path(), "--json"];
+        arguments.extend(options.split_whitespace());
+        let records: Vec<_> = ends(1, &arguments, None).lines().map(json).collect();
+        let word = |value: &serde_json::Value| value.as_str().unwrap().to_owned();
+        let found =
+            records.iter().step_by(3).map(|it| word(&it["name"]) + " " + &word(&it["verdict"]));
+        assert_eq!(Vec::from_iter(found).join(", "), expected, "{text}");
+        let omissions = records[0]["conclusion"]["omitted"].as_array().unwrap();
+        assert_eq!(Vec::from_iter(omissions.iter().map(|it| word(&it["text"]))).join(" "), omitted);
+    }
+    let class = Scratch::new("wrong.csv", format!("name,link\nAda,{changed}").as_bytes());
+    let arguments = ["check", "--task", teacher.path(), class.path(), "--column", "link=url"];
+    assert!(complains(&arguments, b"").contains("the table has no column `url`"));
+}
+
+#[test]
 fn the_time_limit_is_optional() {
     // Neither input needs a search, so the default limit cannot be reached.
     assert_eq!(verbatim(&["check", "raft/two-votes-in-a-term"], None).status.code(), Some(0));

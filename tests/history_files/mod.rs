@@ -273,7 +273,7 @@ fn what_is_wrong_is_said_with_its_line() {
         ),
         (
             "{\"client\":1,\"call\":-3,\"do\":\"read\"}",
-            "line 1: expected a number from 0 on as call",
+            "line 1: expected a number from 0 on or a date",
         ),
         ("{\"client\":1,\"call\":3,\"do\":\"write\"}", "line 1: expected the field value"),
         (

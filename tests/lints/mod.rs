@@ -438,11 +438,17 @@ fn templates(text: &str) -> impl Iterator<Item = String> {
 fn every_sentence_with_a_template_is_said_in_chinese() {
     let mut tables = std::collections::BTreeMap::new();
     let of_sentences = ["src/sentence/", "src/protocol/wording.rs", "src/protocols/wording.rs"];
+    let of_readers = ["crates/consistency/src/formats/", "crates/tables/"];
     let of_modules = ["crates/sandbox/", "src/protocol/node_module.rs"];
     let (mut missing, mut count) = (Vec::new(), 0);
     let is_core = |source: &&Source| {
-        source.is_below(&["src/", "crates/consistency/", "crates/language/", "crates/sandbox/"])
-            && source.path != "src/model/phrase.rs"
+        source.is_below(&[
+            "src/",
+            "crates/consistency/",
+            "crates/language/",
+            "crates/sandbox/",
+            "crates/tables/",
+        ]) && source.path != "src/model/phrase.rs"
     };
     for source in sources().iter().filter(is_core) {
         let protocol =
@@ -453,6 +459,7 @@ fn every_sentence_with_a_template_is_said_in_chinese() {
                 vec![protocol, "sentence"]
             }
             Some(protocol) => vec![protocol],
+            None if source.is_below(&of_readers) => vec!["readers"],
             None if source.is_below(&["src/why/"]) => vec!["why"],
             None if source.is_below(&["src/experiments/failures/"]) => vec!["failures"],
             None if source.is_below(&of_modules) => vec!["wasm"],

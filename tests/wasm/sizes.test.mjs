@@ -19,7 +19,7 @@ const CEILINGS = {
   "part_design.wasm": 15,
   "part_failures.wasm": 49,
   "part_input.wasm": 72,
-  "part_judge.wasm": 332,
+  "part_judge.wasm": 365,
   "part_lanes.wasm": 32,
   "part_link.wasm": 64,
   "part_explore.wasm": 280,

@@ -2,6 +2,7 @@
 
 use ts_rs::TypeVisitor;
 
+use crate::formats::Preview;
 use crate::report::{
     CycleView, Facts, JudgedFile, LevelView, Models, Overview, PictureView, Standing,
 };
@@ -19,4 +20,12 @@ fn the_types_are_those_of_rust() {
     types.visit::<PictureView>();
     types.visit::<Standing>();
     types.check("src/types.d.ts");
+}
+
+/// The npm package does not declare what only the page uses.
+#[test]
+fn the_type_of_a_preview_is_that_of_rust() {
+    let mut types = Declared::default();
+    types.visit::<Preview>();
+    types.check("src/preview.d.ts");
 }

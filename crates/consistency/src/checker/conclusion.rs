@@ -1,6 +1,6 @@
 //! Converts a verdict into a [`Conclusion`]: holds, violated or inconclusive, with a summary sentence.
 
-use stdx::conclusion::{Conclusion, Findings, LIMIT, NOTHING_CHECKED};
+use stdx::conclusion::{Conclusion, Findings, IGNORED, LIMIT, NOTHING_CHECKED};
 use stdx::wording::counted;
 
 use crate::formats::HistoryFile;
@@ -15,6 +15,11 @@ impl HistoryFile {
     /// Summarises the verdict on the model or isolation level `name`. A workload with its own invariant
     /// is named instead of the model. A vacuous pass is inconclusive.
     pub fn conclusion(&self, name: &str, verdict: &Verdict) -> Conclusion {
+        self.bare_conclusion(name, verdict).omitting(IGNORED, self.omissions())
+    }
+
+    /// The same without the file's omissions, for a caller that joins several checks and states them once.
+    pub fn bare_conclusion(&self, name: &str, verdict: &Verdict) -> Conclusion {
         let subject = &self.recorded.subject;
         let is_test = subject.invariant.is_some();
         let is_adjective = name.ends_with("able");

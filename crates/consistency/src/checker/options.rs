@@ -3,7 +3,7 @@
 
 use stdx::worded;
 
-use crate::formats::{FORMATS, Reading, Subject};
+use crate::formats::{BYTES_MAX, FORMATS, FileError, HistoryFile, Mapping, Reading, Subject};
 use crate::invariants::Bounds;
 use crate::transactions::Isolation;
 
@@ -11,9 +11,13 @@ use crate::transactions::Isolation;
 #[derive(Default)]
 pub(crate) struct Options<'a> {
     pub reading: Reading<'a>,
+    pub mapping: Mapping,
     pub bounds: Bounds,
     /// An isolation level to check instead of the consistency models.
     pub level: Option<Isolation>,
+    /// True if the caller shows the conclusion's omissions and has controls for the mapping, so that no
+    /// other text needs to mention them.
+    pub is_for_page: bool,
 }
 
 pub(crate) fn unknown(what: &str, word: &str) -> String {
@@ -37,6 +41,9 @@ impl<'a> Options<'a> {
             let no_number = |_| worded!("{0}: expected a whole number, found “{1}”", name, value);
             match (name, value) {
                 ("initial", _) => options.reading.initial = Some(value),
+                ("column", _) => options.mapping.add_columns(value)?,
+                ("word", _) => options.mapping.add_words(value)?,
+                ("for", "page") => options.is_for_page = true,
                 ("nil", "value" | "unknown") => {
                     options.reading.nil_is_unknown = Some(value == "unknown")
                 }
@@ -52,5 +59,10 @@ impl<'a> Options<'a> {
             }
         }
         Ok(options)
+    }
+
+    pub fn read(&self, text: &str) -> Result<HistoryFile, FileError> {
+        let file = HistoryFile::read_mapped(text, &self.reading, &self.mapping, BYTES_MAX);
+        file.map_err(|error| if self.is_for_page { error.unadvised() } else { error })
     }
 }

@@ -1,17 +1,13 @@
 //! Tracks the information that a file lacks and the input that was ignored, so that a verdict can
 //! mention both.
 
-use stdx::{Phrase, Say, phrase, worded};
+use stdx::{phrase, worded};
+use tables::{LISTED_MAX, listed};
 
 use super::error::FileError;
 use super::recorded::Recorded;
-use crate::history::{Answer, Command, Object, Record, Step};
+use crate::history::{Answer, Command, Object, Record, Step, short};
 use crate::invariants::Invariant;
-
-/// The maximum number of ignored fields that a remark names.
-const FIELDS_MAX: usize = 8;
-/// The maximum number of skipped lines that a remark lists.
-const LINES_MAX: usize = 8;
 
 /// The input that a parser ignored, and the information that the file turned out to lack.
 #[derive(Clone, Debug, Default)]
@@ -30,6 +26,10 @@ pub(crate) struct Coverage {
     pub lines: Vec<u32>,
     /// The number of events that appear in the file after an event with a later timestamp.
     pub inversions: u32,
+    /// True if Jepsen's `:index` vouches for the order of the file.
+    pub is_numbered: bool,
+    /// The names of the fields that the user ignores.
+    pub unwanted: Vec<String>,
     /// The names of the fields that the parser ignored.
     fields: Vec<String>,
 }
@@ -51,21 +51,13 @@ impl Coverage {
     }
 
     pub fn ignore_field(&mut self, name: &str) {
-        if self.fields.len() <= FIELDS_MAX && !self.fields.iter().any(|known| known == name) {
-            self.fields.push(if self.fields.len() < FIELDS_MAX { name } else { "…" }.to_owned());
+        if self.fields.len() <= LISTED_MAX && !self.fields.iter().any(|known| known == name) {
+            self.fields.push(name.to_owned());
         }
     }
 
-    fn skipped_lines(&self) -> Option<Phrase> {
-        let mut numbers: Vec<String> =
-            self.lines.iter().take(LINES_MAX).map(u32::to_string).collect();
-        numbers.extend((self.lines.len() > LINES_MAX).then(|| "…".to_owned()));
-        (!numbers.is_empty())
-            .then(|| phrase!("other lines ({0}: line {1})", self.lines.len(), numbers.join(" ")))
-    }
-
-    /// Sentences that tell the user which input was not checked, and which information the file lacks.
-    pub fn remarks(&self, recorded: &Recorded) -> Vec<String> {
+    /// A sentence for each kind of input that was not checked, with the reason.
+    pub fn omissions(&self, recorded: &Recorded) -> Vec<String> {
         let lacks_result =
             |step: &Step| matches!(step, Step::Read(_, None) | Step::ReadList(_, None));
         let returned = recorded.history.records.iter().filter(|record| record.returned.is_some());
@@ -73,30 +65,53 @@ impl Coverage {
             (Command::Transaction(steps), Answer::Done) => steps.iter().any(lacks_result),
             (_, answer) => *answer == Answer::Unknown,
         });
-        let count = |what: &str, count: u32| (count > 0).then(|| phrase!("{0} ({1})", what, count));
-        let fields = Some(self.fields.join(" ")).filter(|names| !names.is_empty());
-        let parts = [
-            count("operations with an unknown result", unknown.count() as u32),
-            count("events of no client", self.events),
-            count("writes after the last read", unread_writes(recorded)),
-            count("other requests", self.requests),
-            self.skipped_lines(),
-            fields.map(|names| phrase!("{0} ({1})", "other fields", names.said())),
+        let (unknown, unread, lines) = (unknown.count(), unread_writes(recorded), self.lines.len());
+        let numbers = || listed(self.lines.iter().map(u32::to_string));
+        let (fields, unwanted) = (&self.fields, &self.unwanted);
+        let sentences = [
+            (unknown > 0)
+                .then(|| worded!("The result of {0|operation|operations} is unknown.", unknown)),
+            (unread > 0).then(|| worded!("Ignored {0|write|writes} after the last read.", unread)),
+            (lines > 0).then(|| {
+                worded!("Ignored {0|line|lines} without an operation: {1}.", lines, numbers())
+            }),
+            (!fields.is_empty())
+                .then(|| worded!("Ignored fields that no check uses: {0}.", names(fields))),
+            (!unwanted.is_empty())
+                .then(|| worded!("Ignored fields on request: {0}.", names(unwanted))),
+            (self.requests > 0).then(|| {
+                worded!("Ignored {0|request|requests} that no model covers.", self.requests)
+            }),
+            (self.events > 0)
+                .then(|| worded!("Ignored {0|event|events} of no client.", self.events)),
         ];
-        let parts: Vec<Phrase> = parts.into_iter().flatten().collect();
-        let remarks = [
-            (!parts.is_empty()).then(|| phrase!("Not checked: {0}.", Phrase::list(&parts))),
-            (self.inversions > 0).then(|| {
-                phrase!(
+        sentences.into_iter().flatten().collect()
+    }
+
+    /// Sentences on the order that the file tells, or does not tell.
+    pub fn notes(&self) -> Vec<String> {
+        let notes = [
+            (self.inversions > 0).then(|| match self.is_numbered {
+                true => worded!(
                     "Both the order of the file and its times count; events out of time order: {0}.",
                     self.inversions
-                )
+                ),
+                false => worded!(
+                    "The times count, not the order of the file; events out of time order: {0}.",
+                    self.inversions
+                ),
             }),
-            self.lacks_time.then(|| phrase!("The file does not tell the real-time order.")),
-            self.lacks_sessions.then(|| phrase!("Each transaction counts as a client of its own.")),
+            self.lacks_time.then(|| phrase!("The file does not tell the real-time order.").english()),
+            self.lacks_sessions.then(|| phrase!("Each transaction counts as a client of its own.").english()),
         ];
-        remarks.iter().flatten().map(Phrase::english).collect()
+        notes.into_iter().flatten().collect()
     }
+}
+
+/// Lists the first names. Their quotes keep the page from translating them.
+pub(super) fn names(names: &[impl AsRef<str>]) -> String {
+    const NAME_MAX: usize = 60;
+    listed(names.iter().map(|name| format!("`{}`", short(name.as_ref(), NAME_MAX))))
 }
 
 /// The number of additions to a set or counter that began after the last read had returned.

@@ -26,9 +26,6 @@ pub(super) enum Notation {
     Json,
 }
 
-/// A timestamp, as its integer part and its fraction in units of 10^-18.
-pub(super) type Timestamp = (u64, u64);
-
 /// A parsed EDN or JSON value.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) enum Value<'a> {
@@ -55,6 +52,13 @@ impl Value<'_> {
         entries.iter().find(|(key, _)| key.word() == Some(name)).map(|(_, value)| value)
     }
 
+    /// The fields of a map whose names are not in `known`.
+    pub(super) fn others(&self, known: &[&str]) -> impl Iterator<Item = (&str, &Self)> {
+        let entries = if let Value::Map(entries) = self { &entries[..] } else { &[] };
+        let named = entries.iter().map(|(name, value)| (name.word().unwrap_or_default(), value));
+        named.filter(|(name, _)| !known.contains(name))
+    }
+
     /// The text of a keyword, symbol or string; `None` for other values.
     pub(super) fn word(&self) -> Option<&str> {
         match self {
@@ -74,15 +78,6 @@ impl Value<'_> {
         }
     }
 
-    /// True if a field of this name and value says that an operation did not succeed.
-    pub(super) fn reports_failure(&self, name: &str) -> bool {
-        const NAMES: [&str; 6] = ["ok", "success", "status", "outcome", "result", "output"];
-        const WORDS: [&str; 6] = ["fail", "failed", "error", "refused", "aborted", "timeout"];
-        NAMES.contains(&name)
-            && (*self == Value::Boolean(false)
-                || self.word().is_some_and(|word| WORDS.contains(&word)))
-    }
-
     /// Refuses a map that has a field twice, since one of the two would be dropped.
     pub(super) fn check_distinct(&self, line: u32) -> Result<(), FileError> {
         let Value::Map(entries) = self else { return Ok(()) };
@@ -97,41 +92,18 @@ impl Value<'_> {
         }
     }
 
-    /// Parses an event's time: a number, a number in a string, or an RFC 3339 date and time in UTC.
-    pub(super) fn time(&self) -> Option<Timestamp> {
-        const SECONDS_END: usize = "2000-01-01T00:00:00".len();
-        let Value::Text(text) = self else { return self.timestamp() };
-        if text.as_bytes().get(4) != Some(&b'-') {
-            return Value::Other(text).timestamp().filter(|_| !text.is_empty());
-        }
-        let (seconds, rest) = text.split_at_checked(SECONDS_END)?;
-        let fraction = ["Z", "+00:00", "-00:00"].iter().find_map(|zone| rest.strip_suffix(zone));
-        // Without its separators, a date is a number that sorts chronologically.
-        let digits = seconds.replace(['-', 'T', ' ', ':'], "") + fraction.unwrap_or(rest);
-        Value::Other(&digits).timestamp()
-    }
-
-    /// Parses a non-negative number, with an optional fraction or exponent, as a timestamp.
-    pub(super) fn timestamp(&self) -> Option<Timestamp> {
-        /// The number of decimal places kept; further digits of a timestamp are ignored.
-        const DIGITS: i32 = 18;
-        let written = match self {
-            Value::Integer(whole) => return Some((u64::try_from(*whole).ok()?, 0)),
-            Value::Other(written) => *written,
-            _ => return None,
-        };
-        let (number, exponent) = written.split_once(['e', 'E']).unwrap_or((written, "0"));
-        let (whole, fraction) = number.split_once('.').unwrap_or((number, ""));
-        let point = i32::try_from(whole.len()).ok()? + i32::from(exponent.parse::<i8>().ok()?);
-        let digits = [whole, fraction].concat().into_bytes();
-        let part = |indices: std::ops::Range<i32>| {
-            indices.into_iter().try_fold(0_u64, |sum, index| {
-                let digit = usize::try_from(index).ok().and_then(|index| digits.get(index));
-                sum.checked_mul(10)?.checked_add(digit.map_or(0, |digit| u64::from(digit - b'0')))
-            })
-        };
-        digits.iter().all(u8::is_ascii_digit).then_some(())?;
-        Some((part(0..point)?, part(point..point + DIGITS)?))
+    /// The text of a scalar, which is empty for nil; a sign for a list or a map.
+    pub(super) fn spelling(&self) -> Cow<'_, str> {
+        Cow::Borrowed(match self {
+            Value::Nil => "",
+            Value::Boolean(true) => "true",
+            Value::Boolean(false) => "false",
+            Value::Integer(number) => return Cow::Owned(number.to_string()),
+            Value::Text(text) => text,
+            Value::Name(text) | Value::Other(text) => text,
+            Value::List(_) => "[…]",
+            Value::Map(_) => "{…}",
+        })
     }
 
     /// The value's type, as error messages name it.
@@ -490,19 +462,6 @@ mod tests {
         for wrong in ["[1 2]", "{\"a\" 1}", "{a: 1}", "nil", "[1,]", "01", "+1", "\"\\ud800\"", ""]
         {
             assert!(read(wrong, Notation::Json).is_err(), "{wrong}");
-        }
-    }
-
-    #[test]
-    fn moments_keep_their_order_in_every_spelling() {
-        let timestamp = |text| read(text, Notation::Json).unwrap().timestamp();
-        let rising = ["0", "1e-05", "0.25", "0.3", "1", "1.0000001", "1.5E+1", "1700000000.123456"];
-        assert!(
-            rising.windows(2).all(|both| timestamp(both[0]).unwrap() < timestamp(both[1]).unwrap())
-        );
-        assert_eq!(timestamp("2.50e1"), timestamp("25"));
-        for wrong in ["-1", "-0.5", "1e99", "1.2.3", "\"5\""] {
-            assert_eq!(timestamp(wrong), None, "{wrong}");
         }
     }
 

@@ -4,10 +4,16 @@ use std::fmt;
 
 use stdx::conclusion::{Conclusion, NOTHING_CHECKED};
 use stdx::worded;
+use tables::IGNORE;
 
 pub(super) const EMPTY: &str = "the file is empty";
 pub(super) const NO_OPERATIONS: &str =
     "expected operations of clients, found none in the whole file";
+
+/// The most characters of the input that a message quotes.
+const FOUND_MAX: usize = 60;
+/// Between a message and the options that would help.
+const ADVICE: &str = "; add --";
 
 /// An error in a file, with its line.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -31,7 +37,7 @@ impl FileError {
     // Adding a column field would break the public struct, so the column is recovered from the text
     // that the message quotes.
     pub fn column(&self, line: &str) -> Option<u32> {
-        let message = &*self.message;
+        let message = self.without_advice();
         let quoted = || {
             let found = message.split_once('“')?.1.rsplit_once('”')?.0.trim_end_matches('…');
             let line = line.replace('\t', " ");
@@ -39,12 +45,63 @@ impl FileError {
         };
         let field = || {
             let typed = message.split_once(", found").and_then(|it| it.0.rsplit_once(" as "));
-            let name = typed.map(|it| it.1).or_else(|| message.rsplit('`').nth(1))?;
+            let name = typed.map(|it| it.1).or_else(|| {
+                let unknown = message.strip_prefix("the unknown field `");
+                unknown.and_then(|rest| rest.split('`').next()).or(message.rsplit('`').nth(1))
+            })?;
             only_word(line, name.trim_start_matches(':'))
         };
         let end = message.ends_with("found the end").then_some(line.len());
         let offset = end.or_else(quoted).or_else(field)?;
         Some(line[..offset].chars().count() as u32 + 1)
+    }
+
+    /// Adds options of the command line that would help, such as `--column call=NAME`.
+    pub(super) fn advising(mut self, options: &str) -> Self {
+        self.message.extend([ADVICE, options.trim_start_matches('-')]);
+        self
+    }
+
+    pub(super) fn without_advice(&self) -> &str {
+        self.message.rsplit_once(ADVICE).map_or(&self.message, |(message, _)| message)
+    }
+
+    /// The error without options that do not apply.
+    pub(crate) fn unadvised(self) -> Self {
+        FileError { line: self.line, message: self.without_advice().to_owned() }
+    }
+
+    /// The error for a word that is none of the `expected` keywords.
+    pub(super) fn unknown_word(line: u32, expected: &str, found: &str) -> Self {
+        let error = FileError::instead(line, expected, found);
+        let word = &found[..found.floor_char_boundary(FOUND_MAX)];
+        error.advising(&format!("--word {}", quoted_for_shell(&format!("MEANING={word}"))))
+    }
+
+    /// The error for an unknown field that seems to hold what belongs in `proper`.
+    pub(super) fn misplaced(line: u32, proper: &str, name: &str) -> Self {
+        let message = worded!("expected the result in `{0}`, found `{1}`", proper, name);
+        FileError { line, message }.mapping(&[proper], name)
+    }
+
+    /// Advises to map a column to one of these fields, or to ignore it.
+    pub(super) fn mapping(self, fields: &[&str], column: &str) -> Self {
+        let option = |field| format!("--column {}", quoted_for_shell(&format!("{field}={column}")));
+        self.advising(&Vec::from_iter(fields.iter().chain(&[IGNORE]).map(option)).join(" or "))
+    }
+
+    /// Advises to read a text as nil.
+    pub(super) fn advising_nil(self, text: &str) -> Self {
+        let word = &text[..text.floor_char_boundary(FOUND_MAX)];
+        self.advising(&format!(
+            "--word {} if it means no value",
+            quoted_for_shell(&format!("nil={word}"))
+        ))
+    }
+
+    /// The error for a mapping of a column that the file lacks.
+    pub(super) fn no_column(line: u32, name: &str) -> Self {
+        FileError { line, message: worded!("the file has no column or field `{0}`", name) }
     }
 
     /// The error "expected …, found …", where `found` is a description such as "a list".
@@ -54,7 +111,6 @@ impl FileError {
 
     /// The error "expected …, found …", where `found` is input text, which is quoted and truncated.
     pub(super) fn instead(line: u32, expected: &str, found: &str) -> Self {
-        const FOUND_MAX: usize = 60;
         let mut quoted = String::from("“");
         quoted.extend(found.chars().take(FOUND_MAX).map(|c| if c.is_control() { ' ' } else { c }));
         quoted += if found.chars().nth(FOUND_MAX).is_some() { "…”" } else { "”" };
@@ -66,6 +122,11 @@ impl fmt::Display for FileError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&worded!("line {0}: {1}", self.line, self.message))
     }
+}
+
+fn quoted_for_shell(argument: &str) -> String {
+    let is_plain = argument.chars().all(|c| c.is_alphanumeric() || "=_-./".contains(c));
+    if is_plain { argument.to_owned() } else { format!("'{argument}'") }
 }
 
 /// The byte offset of `word` in a line, if it occurs exactly once at the start of a word.

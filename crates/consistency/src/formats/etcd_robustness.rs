@@ -22,6 +22,8 @@ use crate::history::{Answer, Command, Object, Record, Step, Text, Value as Nulla
 /// more keys than this.
 const KEYS_MAX: usize = 1_000;
 
+const FIELDS: [&str; 5] = ["ClientId", "Input", "Call", "Output", "Return"];
+
 /// One read, comparison or write within an etcd request.
 enum Part {
     /// A range read: its start key, its end key (empty for a single key), the pairs returned, and
@@ -68,6 +70,8 @@ pub(super) fn read(
         let line = reader.line();
         let value = reader.read()?;
         coverage.admit(operations.all.len(), line)?;
+        value.check_distinct(line)?;
+        value.others(&FIELDS).for_each(|(name, _)| coverage.ignore_field(name));
         let kept = operations.all.len() + operations.revoked.len();
         operations.add(&Entry { line, map: &value })?;
         coverage.requests += u32::from(operations.all.len() + operations.revoked.len() == kept);
@@ -128,23 +132,50 @@ impl<'a> Entry<'a> {
         }
     }
 
-    fn text(self, name: &str) -> Text {
-        self.map.field(name).and_then(Value::word).unwrap_or_default().into()
+    /// Reads a string field; empty if it is null or absent.
+    fn text(self, name: &str) -> Result<Text, FileError> {
+        match self.map.field(name) {
+            None | Some(Value::Nil) => Ok(Text::default()),
+            Some(Value::Text(text)) => Ok(Text::from(&**text)),
+            Some(other) => {
+                Err(FileError::expected(self.line, &worded!("a text as {0}", name), other.kind()))
+            }
+        }
     }
 
     /// The elements of a list field; none if the field is null or absent.
-    fn list(self, name: &str) -> impl Iterator<Item = Entry<'a>> {
+    fn list(self, name: &str) -> Result<impl Iterator<Item = Entry<'a>>, FileError> {
         let items = match self.map.field(name) {
+            None | Some(Value::Nil) => &[],
             Some(Value::List(items)) => &items[..],
-            _ => &[],
+            Some(other) => {
+                return Err(FileError::expected(
+                    self.line,
+                    &worded!("a list as {0}", name),
+                    other.kind(),
+                ));
+            }
         };
-        items.iter().map(move |map| Entry { line: self.line, map })
+        Ok(items.iter().map(move |map| Entry { line: self.line, map }))
+    }
+
+    /// Reads a boolean field; false if it is null or absent.
+    fn flag(self, name: &str) -> Result<bool, FileError> {
+        match self.map.field(name) {
+            None | Some(Value::Nil) => Ok(false),
+            Some(Value::Boolean(flag)) => Ok(*flag),
+            Some(other) => Err(FileError::expected(
+                self.line,
+                &worded!("true or false as {0}", name),
+                other.kind(),
+            )),
+        }
     }
 
     /// Reads an etcd value, or its hash if the report has only that. An empty value becomes two quote
     /// marks, to distinguish it from nil.
     fn value(self) -> Result<Nullable, FileError> {
-        let (text, hash) = (self.text("Value"), self.number("Hash")?);
+        let (text, hash) = (self.text("Value")?, self.number("Hash")?);
         Ok(Some(match (&*text, hash) {
             ("", 0) => Text::from("\"\""),
             ("", hash) => Text::from(["#", &hash.to_string()].concat()),
@@ -168,9 +199,9 @@ impl Operations {
                 "one that is",
             ));
         }
-        let is_known = output.text("Error").is_empty();
+        let is_known = output.text("Error")?.is_empty();
         let mut parts = Vec::new();
-        match &*input.text("Type") {
+        match &*input.text("Type")? {
             "range" => {
                 let request = input.at("Range")?;
                 // Skip failed reads and reads of a past revision, which say nothing about the current state.
@@ -183,24 +214,24 @@ impl Operations {
                 let (request, revision) = (input.at("Txn")?, output.number("Revision")?);
                 if is_known {
                     let response = output.at("Txn")?;
-                    let is_failed = response.map.field("Failure") == Some(&Value::Boolean(true));
+                    let is_failed = response.flag("Failure")?;
                     let branch = match is_failed {
                         true => "OperationsOnFailure",
                         false => "OperationsOnSuccess",
                     };
-                    for condition in request.list("Conditions").filter(|_| !is_failed) {
+                    for condition in request.list("Conditions")?.filter(|_| !is_failed) {
                         parts.extend(self.condition(condition)?);
                     }
-                    let mut results = response.list("Results");
-                    for step in request.list(branch) {
+                    let mut results = response.list("Results")?;
+                    for step in request.list(branch)? {
                         let result = results.next();
                         parts.extend(self.step(step, result, Some(revision))?);
                     }
                 } else {
                     // The outcome is unknown, so the writes of either branch may have happened.
-                    let conditions = request.list("Conditions").collect::<Vec<_>>();
+                    let conditions = request.list("Conditions")?.collect::<Vec<_>>();
                     for branch in ["OperationsOnSuccess", "OperationsOnFailure"] {
-                        for step in request.list(branch) {
+                        for step in request.list(branch)? {
                             parts.extend(self.step(step, None, None)?);
                         }
                     }
@@ -230,14 +261,14 @@ impl Operations {
     /// Parses a range read, and records the value of each key and revision that it returned.
     fn range(&mut self, request: Entry<'_>, response: Entry<'_>) -> Result<Part, FileError> {
         let mut found = Vec::new();
-        for pair in response.list("KVs") {
-            let (key, value) = (pair.text("Key"), pair.at("Value")?.value()?);
+        for pair in response.list("KVs")? {
+            let (key, value) = (pair.text("Key")?, pair.at("Value")?.value()?);
             self.values.insert((key.clone(), pair.number("ModRevision")?), value.clone());
             self.keys.push(key.clone());
             found.push((key, value));
         }
         let is_whole = response.number("Count")? <= found.len() as u64;
-        let (start, end) = (request.text("Start"), request.text("End"));
+        let (start, end) = (request.text("Start")?, request.text("End")?);
         if end.is_empty() {
             self.keys.push(start.clone());
         }
@@ -247,7 +278,7 @@ impl Operations {
     /// Parses a transaction's comparison of a key's revision; `None` for a comparison of versions,
     /// which identifies no value.
     fn condition(&mut self, condition: Entry<'_>) -> Result<Option<Part>, FileError> {
-        let (key, revision) = (condition.text("Key"), condition.number("ExpectedRevision")?);
+        let (key, revision) = (condition.text("Key")?, condition.number("ExpectedRevision")?);
         self.keys.push(key.clone());
         let is_of_revision = revision != 0 || condition.number("ExpectedVersion")? == 0;
         Ok(is_of_revision.then_some(Part::Revision(key, revision)))
@@ -259,14 +290,14 @@ impl Operations {
         result: Option<Entry<'_>>,
         revision: Option<u64>,
     ) -> Result<Option<Part>, FileError> {
-        Ok(match &*step.text("Type") {
+        Ok(match &*step.text("Type")? {
             "range-operation" => match result {
                 Some(result) => Some(self.range(step.at("Range")?, result)?),
                 None => None,
             },
             "put-operation" => {
                 let put = step.at("Put")?;
-                let (key, value) = (put.text("Key"), put.at("Value")?.value()?);
+                let (key, value) = (put.text("Key")?, put.at("Value")?.value()?);
                 self.keys.push(key.clone());
                 if let Some(revision) = revision {
                     self.values.insert((key.clone(), revision), value.clone());
@@ -278,7 +309,7 @@ impl Operations {
                 Some(Part::Write(key, value))
             }
             "delete-operation" => {
-                let key = step.at("Delete")?.text("Key");
+                let key = step.at("Delete")?.text("Key")?;
                 self.keys.push(key.clone());
                 Some(Part::Write(key, None))
             }

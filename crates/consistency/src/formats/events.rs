@@ -4,16 +4,17 @@
 //! stays pending; if the process calls again, it starts a new session. Elle's short forms, which omit
 //! the calls or the processes, are accepted too.
 //!
-//! Both the order of the file and the timestamps order operations. A file in which they contradict each
-//! other is rejected.
+//! Timestamps order the events, and the order of the file decides among equal ones. The order of a file
+//! that Jepsen has numbered counts as well. A file in which the two contradict each other is rejected.
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
 use stdx::{compact_sort, worded};
+use tables::Timestamp;
 
 use super::coverage::Coverage;
-use super::edn_json::{Timestamp, Value};
+use super::edn_json::Value;
 use super::error::FileError;
 use super::operations::are_steps;
 
@@ -62,7 +63,8 @@ pub(super) struct Event<'a> {
 
 /// True for Jepsen's fault-injecting process, whose events are not client operations.
 pub(super) fn is_nemesis(process: &str) -> bool {
-    process.trim_start_matches(':').starts_with("nemesis")
+    let start = process.trim_start_matches(':').get(.."nemesis".len());
+    start.is_some_and(|start| start.eq_ignore_ascii_case("nemesis"))
 }
 
 /// True if a process is identified by a name instead of a number.
@@ -117,8 +119,8 @@ pub(super) struct Pairing<'a, 'c> {
     processes: BTreeMap<Cow<'a, str>, ProcessState>,
     events: u32,
     latest: Option<Stamp>,
-    /// For each operation, the largest timestamp seen up to its call.
-    called: Vec<Option<Timestamp>>,
+    /// The calls and returns from the first timestamp on, each with the index of its operation.
+    timed: Vec<(Option<Timestamp>, u32, Kind)>,
 }
 
 impl<'a, 'c> Pairing<'a, 'c> {
@@ -129,7 +131,7 @@ impl<'a, 'c> Pairing<'a, 'c> {
             processes: BTreeMap::new(),
             events: 0,
             latest: None,
-            called: Vec::new(),
+            timed: Vec::new(),
         }
     }
 
@@ -156,7 +158,8 @@ impl<'a, 'c> Pairing<'a, 'c> {
         let first = self.pairs.first().map_or(&event, |pair| &pair.call);
         if event.process.is_empty() != self.coverage.lacks_sessions {
             let line = if event.process.is_empty() { event.line } else { first.line };
-            return Err(FileError::expected(line, ":process", "a map without it"));
+            return Err(FileError::expected(line, ":process", "a map without it")
+                .advising("--column process=NAME"));
         }
         if !self.coverage.lacks_time {
             return self.pair(event, time);
@@ -198,7 +201,8 @@ impl<'a, 'c> Pairing<'a, 'c> {
                     _ => self.latest,
                 };
                 let state = ProcessState::Operation(self.pairs.len(), before);
-                self.called.push(self.latest.map(|(time, _)| time));
+                self.timed
+                    .extend(self.latest.map(|_| (time, self.pairs.len() as u32, Kind::Invoke)));
                 self.processes.insert(event.process.clone(), state);
                 self.pairs.push(Pair {
                     call: event,
@@ -228,7 +232,6 @@ impl<'a, 'c> Pairing<'a, 'c> {
                 unexpected(worded!("process {0} returns without a call", process))
             }
             (kind, Some(ProcessState::Operation(open, before))) => {
-                let position = self.call_after(*open, time).unwrap_or(position);
                 let pair = &mut self.pairs[*open];
                 if pair.call.function != event.function || pair.call.key != event.key {
                     let line = pair.call.line;
@@ -259,6 +262,7 @@ impl<'a, 'c> Pairing<'a, 'c> {
                         line
                     ));
                 }
+                self.timed.extend(self.latest.map(|_| (time, *open as u32, kind)));
                 pair.completion = Completion::Returned {
                     is_failed: kind == Kind::Fail,
                     position,
@@ -274,34 +278,37 @@ impl<'a, 'c> Pairing<'a, 'c> {
         }
     }
 
-    /// The position of the first logged call whose timestamp is later than this return's. The return
-    /// belongs before that call.
-    fn call_after(&self, open: usize, returned: Option<Timestamp>) -> Option<u32> {
-        // Some recorders copy the call's timestamp to the return, so ignore a timestamp that is not
-        // later than the call's.
-        if returned <= self.called[open] {
-            return None;
-        }
-        let first = self.called.partition_point(|called| *called <= returned);
-        self.pairs.get(first).map(|pair| pair.position)
-    }
-
     /// The operations, in the order of their calls.
     pub(super) fn finish(mut self) -> Vec<Pair<'a>> {
         if self.coverage.inversions > 0 {
-            // Renumber the events. A return that was moved to the position of a call goes before that call.
-            let mut positions: Vec<(bool, &mut u32)> = Vec::new();
-            for pair in &mut self.pairs {
-                positions.push((true, &mut pair.position));
-                if let Completion::Returned { position, .. } = &mut pair.completion {
-                    positions.push((false, position));
-                }
-            }
-            compact_sort::by_number(&mut positions, |(is_call, position)| {
-                u64::from(**position) * 2 + u64::from(*is_call)
-            });
-            (0..).zip(positions).for_each(|(rank, (_, position))| *position = rank);
+            self.order_by_time();
         }
         self.pairs
+    }
+
+    fn order_by_time(&mut self) {
+        let (mut latest, mut own) = (None, BTreeMap::new());
+        for (time, index, kind) in &mut self.timed {
+            latest = latest.max(*time);
+            let previous = own.entry(&*self.pairs[*index as usize].call.process).or_insert(None);
+            *time = match kind {
+                // Jepsen logs a call before it makes the call.
+                Kind::Invoke if self.coverage.is_numbered || time.is_none() => latest,
+                Kind::Invoke => (*time).max(*previous),
+                // Some recorders copy the call's timestamp to the return.
+                _ if *time <= *previous => latest,
+                _ => *time,
+            };
+            *previous = *time;
+        }
+        compact_sort::by(&mut self.timed, |one, other| one.0.cmp(&other.0));
+        for (rank, (_, index, kind)) in (self.events - self.timed.len() as u32..).zip(&self.timed) {
+            let pair = &mut self.pairs[*index as usize];
+            match &mut pair.completion {
+                Completion::Returned { position, .. } if *kind != Kind::Invoke => *position = rank,
+                _ => pair.position = rank,
+            }
+        }
+        compact_sort::by_number(&mut self.pairs, |pair| u64::from(pair.position));
     }
 }

@@ -1,16 +1,19 @@
-//! Detects the format of a text, runs the matching parser, and applies the reading options.
+//! Runs the parser for a text's format, and applies the reading options.
 
 use stdx::{compact_sort, text_file, worded};
+use tables::Mapping;
 
 use super::coverage::Coverage;
-use super::csv::Table;
-use super::edn_json::{self, Notation};
+use super::csv::Columns;
+use super::csv_values::TableValues;
+use super::detection::Detected;
 use super::error::{self, FileError};
-use super::jepsen_maps::{self, Maps};
+use super::fields::Fields;
+use super::maps::{Maps, Source};
 use super::recorded::{FORMATS, Format, Recorded};
 use super::subjects::Subject;
 use super::value_types::ValueTypes;
-use super::{etcd_robustness, jepsen_history, jepsen_log, jsonl, plume};
+use super::{etcd_robustness, jepsen_history, jepsen_log, jepsen_maps, jsonl, plume};
 use crate::history::{Answer, Command, History, Object, Step, Text};
 
 /// The maximum size of a history file in bytes, unless [`HistoryFile::read`] is given another limit.
@@ -72,34 +75,39 @@ impl HistoryFile {
     /// # Errors
     /// The text is malformed, too large or has no operations.
     pub fn read(text: &str, reading: &Reading<'_>, bytes_max: usize) -> Result<Self, FileError> {
+        Self::read_mapped(text, reading, &Mapping::default(), bytes_max)
+    }
+
+    /// Like [`HistoryFile::read`], with the user's names for fields and words.
+    ///
+    /// # Errors
+    /// As for [`HistoryFile::read`], or the mapping does not fit the text.
+    pub fn read_mapped(
+        text: &str,
+        reading: &Reading<'_>,
+        mapping: &Mapping,
+        bytes_max: usize,
+    ) -> Result<Self, FileError> {
         if text.len() > bytes_max {
             let message = worded!("a history has at most {0} bytes", bytes_max);
             return Err(FileError { line: 1, message });
         }
         let text = &*text_file::plain(text);
         let subject = reading.subject.copied();
-        let table = match reading.format {
-            None | Some(Format::Jsonl) => Table::read(text)?,
-            Some(_) => None,
-        };
-        let format = match (&table, reading.format) {
-            (Some(table), _) => table.format,
-            (_, Some(Format::Json)) if is_own_array(text) => Format::Jsonl,
-            (_, Some(format)) => format,
-            (_, None) => guess(text)?,
-        };
-        let is_plume = format == Format::Log && plume::is_plume(text);
-        let (maps, variant) = match (&table, format) {
-            (Some(table), _) => (Maps::Table(table), Some("csv")),
-            (_, Format::Jsonl) if is_own_array(text) => {
-                (Maps::Stream(text, Notation::Json), Some("array"))
-            }
-            (_, Format::Jsonl) => (Maps::Lines(text), None),
-            (_, Format::Json) => (Maps::Stream(text, Notation::Json), None),
-            _ => (Maps::Stream(text, Notation::Edn), is_plume.then_some("plume")),
-        };
+        let detected = Detected::of(text, reading.format, mapping)?;
+        let Detected { format, variant, .. } = detected;
+        let is_plume = variant == Some("plume");
+        let fields = Fields::new(detected.layout(), mapping);
+        detected.check_mapping(mapping)?;
+        fields.check_mapping()?;
+        let header = detected.header.as_ref();
+        let mut columns = header.map(|header| Columns::read(text, header, &fields)).transpose()?;
+        columns.iter_mut().try_for_each(|columns| columns.check(text))?;
+        let table = columns.as_ref().map(TableValues::new).transpose()?;
+        let source = table.as_ref().map_or(detected.source(text), Source::Table);
+        let maps = Maps { source, fields: &fields };
         let mut value_types = ValueTypes::new(reading.initial);
-        let (mut recorded, coverage) = loop {
+        let (mut recorded, mut coverage) = loop {
             let mut coverage =
                 Coverage::new(bytes_max.div_ceil(BYTES_MAX).saturating_mul(OPERATIONS_MAX));
             let events = |pairs| jepsen_history::recorded(pairs, format, subject, &value_types);
@@ -107,7 +115,9 @@ impl HistoryFile {
                 Format::Jsonl => jsonl::read(maps, subject, &value_types, &mut coverage)?,
                 Format::Robustness => etcd_robustness::read(text, subject, &mut coverage)?,
                 Format::Log if is_plume => plume::read(text, subject, &mut coverage)?,
-                Format::Etcd | Format::Log => events(jepsen_log::read(text, &mut coverage)?)?,
+                Format::Etcd | Format::Log => {
+                    events(jepsen_log::read(text, &mut coverage)?).map_err(FileError::unadvised)?
+                }
                 Format::Json | Format::Kv | Format::Edn => {
                     events(jepsen_maps::read(maps, &mut coverage)?)?
                 }
@@ -117,6 +127,8 @@ impl HistoryFile {
             }
             value_types.are_quoted = true;
         };
+        table.iter().for_each(|table| table.account(&mut coverage));
+        fields.account(&mut coverage);
         if recorded.history.records.is_empty() && recorded.failed == 0 {
             let message = error::NO_OPERATIONS.to_owned();
             return Err(FileError { line: 1, message });
@@ -153,9 +165,19 @@ impl HistoryFile {
         row.map_or(("", ""), |(_, word, name)| (word, name))
     }
 
-    /// Sentences that tell the user which input was not checked, and which information the file lacks.
+    /// The [omissions](HistoryFile::omissions), followed by the [notes](HistoryFile::notes).
     pub fn remarks(&self) -> Vec<String> {
-        self.coverage.remarks(&self.recorded)
+        [self.omissions(), self.notes()].concat()
+    }
+
+    /// Sentences on the input that was not checked, and why. Every conclusion on the file carries them.
+    pub fn omissions(&self) -> Vec<String> {
+        self.coverage.omissions(&self.recorded)
+    }
+
+    /// Sentences on the order of operations that the file tells, or does not tell.
+    pub fn notes(&self) -> Vec<String> {
+        self.coverage.notes()
     }
 }
 
@@ -216,62 +238,4 @@ fn set_initial_value(recorded: &mut Recorded, value: &str) -> Result<(), FileErr
         return Err(FileError { line: 1, message });
     }
     Ok(())
-}
-
-/// Tells JSON from EDN: true if the text's first map is empty or starts with a quoted key.
-fn is_json(text: &str) -> bool {
-    let is_bracket = |c: char| c.is_whitespace() || c == '[';
-    let map = text.trim_start_matches(is_bracket).strip_prefix('{');
-    map.is_some_and(|map| map.trim_start().starts_with(['"', '}']))
-}
-
-/// True for a JSON array that starts with an operation or the header of our own format.
-fn is_own_array(text: &str) -> bool {
-    let items = text.trim_start().strip_prefix('[');
-    let first = items.and_then(|items| edn_json::Reader::new(items, 1, Notation::Json).read().ok());
-    first.is_some_and(|first| {
-        let has = |name| first.field(name).is_some();
-        !has("f") && (has("do") || has("call") || has("history"))
-    })
-}
-
-/// Guesses the format of a text from its first lines that are not blank.
-fn guess(text: &str) -> Result<Format, FileError> {
-    /// How many lines are searched for signs of a format, since a log may start with unrelated messages.
-    const LINES_MAX: usize = 200;
-    let mut lines = (1..).zip(text.lines()).filter(|(_, line)| !line.trim().is_empty());
-    let Some((number, first)) = lines.clone().next() else {
-        return Err(FileError { line: 1, message: error::EMPTY.to_owned() });
-    };
-    let mut logged =
-        lines.by_ref().take(LINES_MAX).filter(|(_, line)| line.contains(jepsen_log::LOGGER));
-    if let Some((_, line)) = logged.next() {
-        return Ok(if line.contains(jepsen_log::MARK) { Format::Etcd } else { Format::Log });
-    }
-    let first = first.trim_start();
-    match first.as_bytes().first() {
-        _ if jepsen_log::is_event(first) || plume::is_plume(first) => Ok(Format::Log),
-        Some(b'{' | b'[') if is_json(text) => {
-            let has = |word| text.lines().take(LINES_MAX).any(|line| line.contains(word));
-            Ok(if has("\"ClientId\"") && has("\"Input\"") {
-                Format::Robustness
-            } else if is_own_array(text) {
-                Format::Jsonl
-            } else if has("\"process\"")
-                || has("\"type\"") && !has("\"call\"")
-                || first.starts_with('[')
-            {
-                Format::Json
-            } else {
-                Format::Jsonl
-            })
-        }
-        Some(b'{') if first.contains(":key ") => Ok(Format::Kv),
-        Some(b'{' | b'[' | b'(' | b';' | b'#') => Ok(Format::Edn),
-        _ => Err(FileError::instead(
-            number,
-            "etcd log lines, key-value lines, EDN or JSON lines, or the CSV columns client,call,return,do",
-            first,
-        )),
-    }
 }

@@ -149,6 +149,8 @@ fn contradicts(command: &Command, argument: &Value<'_>, response: &Value<'_>) ->
         // A generated id appears only in the return, so it may differ from the call's value.
         (Command::Add(id), _) if id.is_empty() => false,
         (_, Value::Boolean(boolean)) => !boolean,
+        // PostgreSQL and R abbreviate `false`.
+        (_, Value::Text(text)) if text.eq_ignore_ascii_case("f") => true,
         // Lock operations may return a fencing token, which differs from the call's value.
         (Command::Lock | Command::Unlock, _) => false,
         (_, Value::Integer(_)) => is_same_kind || *argument == Value::Nil,

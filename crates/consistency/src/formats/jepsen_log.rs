@@ -79,7 +79,7 @@ pub(super) fn read<'a>(text: &'a str, coverage: &mut Coverage) -> Result<Vec<Pai
         if !reader.is_apart() {
             return Err(reader.unexpected("the end of the line"));
         }
-        if kind == Kind::Ok && !reader.rest().trim().is_empty() {
+        if !reader.rest().trim().is_empty() {
             pairing.coverage.ignore_field("error");
         }
         let (process, function) = (Cow::Borrowed(process), Cow::Borrowed(function));

@@ -1,4 +1,4 @@
-//! Parses events written as maps: Jepsen's and Knossos's EDN, the same in JSON, and Porcupine's
+//! Parses events written as maps: Jepsen's and Knossos's EDN, the same in JSON or a table, and Porcupine's
 //! key-value lines.
 //!
 //! Each map has `:process`, `:type`, `:f` and `:value`, and Porcupine's also `:key`. Transactions may
@@ -6,212 +6,230 @@
 
 use std::borrow::Cow;
 
-use stdx::worded;
+use stdx::compact_sort;
+use tables::{Clock, Timestamp};
 
 use super::coverage::Coverage;
-use super::csv::Table;
-use super::edn_json::{Notation, Reader, Sink, Value};
+use super::edn_json::{Notation, Value};
 use super::error::FileError;
 use super::events::{Event, Kind, Pair, Pairing, is_nemesis};
+use super::fields::READS;
+use super::maps::{Maps, Source, time};
 use super::operations::are_steps;
+use super::unknown_fields::{Carries, Has, UnknownFields, reports_failure};
 
-/// Standard fields of Jepsen's events that carry no result, and so can usually be ignored without a remark.
-const USUAL: [&str; 3] = ["error", "exception", "node"];
 /// Fields in which a recorder may have put a result by mistake.
 const RESULTS: [&str; 9] =
     ["result", "results", "found", "output", "values", "val", "ret", "got", "items"];
+/// The `:time` that Jepsen gives an event without one.
+const NO_TIME: Value<'static> = Value::Integer(-1);
 
-/// A source of maps, one for each event or operation of a file.
-#[derive(Clone, Copy)]
-pub(super) enum Maps<'a> {
-    /// One JSON object on each line.
-    Lines(&'a str),
-    /// EDN or JSON maps, either inside one list or simply concatenated.
-    Stream(&'a str, Notation),
-    Table(&'a Table),
-}
-
-impl<'a> Maps<'a> {
-    pub fn each(self, sink: Sink<'_, 'a>) -> Result<(), FileError> {
-        let sink = &mut |line, map: Value<'a>| {
-            map.check_distinct(line)?;
-            sink(line, map)
-        };
-        match self {
-            Maps::Lines(text) => lines(text, sink),
-            Maps::Stream(text, notation) => stream(text, notation, sink),
-            Maps::Table(table) => table.each(sink),
-        }
-    }
-}
-
-fn lines<'a>(text: &'a str, sink: Sink<'_, 'a>) -> Result<(), FileError> {
-    for (number, content) in (1..).zip(text.lines()) {
-        let mut reader = Reader::new(content, number, Notation::Json);
-        if reader.peek()?.is_none() {
-            continue;
-        }
-        let map = reader.read()?;
-        if reader.peek()?.is_some() {
-            return Err(reader.unexpected("the end of the line after an object"));
-        }
-        if !matches!(map, Value::Map(_)) {
-            return Err(FileError::expected(number, "an object in braces", map.kind()));
-        }
-        sink(number, map)?;
-    }
-    Ok(())
-}
-
-fn stream<'a>(text: &'a str, notation: Notation, sink: Sink<'_, 'a>) -> Result<(), FileError> {
-    let mut reader = Reader::new(text, 1, notation);
-    let is_json = notation == Notation::Json;
-    let closing = match reader.peek()? {
-        Some(b'[') => Some(b']'),
-        Some(b'(') if !is_json => Some(b')'),
-        _ => None,
-    };
-    if closing.is_some() {
-        reader.step();
-    }
-    let mut is_first = true;
-    loop {
-        let mut next = reader.peek()?;
-        if next.is_none() && closing.is_none() {
-            break;
-        }
-        if next.is_some() && next == closing {
-            reader.step();
-            if reader.peek()?.is_some() {
-                return Err(reader.unexpected("nothing after the end of the history"));
-            }
-            break;
-        }
-        if is_json && closing.is_some() && !is_first {
-            if next != Some(b',') {
-                return Err(reader.unexpected("`,` or the end of the list"));
-            }
-            reader.step();
-            next = reader.peek()?;
-        }
-        is_first = false;
-        if !matches!(next, Some(b'{' | b'#')) {
-            let expected = if is_json {
-                "an object in braces"
-            } else {
-                "a map such as {:process 0, :type :invoke, …}"
-            };
-            return Err(reader.unexpected(expected));
-        }
-        sink(reader.line(), reader.read()?)?;
-    }
-    Ok(())
-}
+type Timed<'a> = (Event<'a>, Option<Timestamp>);
 
 /// Reads the events of a file.
 pub(super) fn read<'a>(
     maps: Maps<'a>,
     coverage: &mut Coverage,
 ) -> Result<Vec<Pair<'a>>, FileError> {
-    let (mut pairing, mut index) = (Pairing::new(coverage), None);
-    let is_json = !matches!(maps, Maps::Stream(_, Notation::Edn));
-    maps.each(&mut |line, value| {
-        // Recorders use `index` in different ways, so it never orders events. If it decreases, tell the
-        // user that it was ignored.
-        let next = value.field("index").and_then(Value::timestamp);
-        if next.is_some() && next < index && value.field("time").is_none() {
-            pairing.coverage.ignore_field("index");
+    let mut reader = EventReader {
+        is_edn: matches!(maps.source, Source::Stream(_, Notation::Edn)),
+        is_table: maps.is_table(),
+        clock: maps.clock(),
+        unknown: UnknownFields::new(true),
+        is_numbered: true,
+        index: -1,
+    };
+    let (mut pairing, mut rows, mut paired) = (Pairing::new(coverage), Vec::new(), Ok(()));
+    maps.each(&mut |line, map| {
+        if map.field("process").and_then(Value::word).is_some_and(is_nemesis) {
+            pairing.coverage.events += 1;
+            return Ok(());
         }
-        index = next;
-        add(&mut pairing, line, value, is_json)
+        match reader.event(line, map)? {
+            (event, time) if time.is_some() && maps.is_table() || !rows.is_empty() => {
+                rows.push((event, time))
+            }
+            (event, time) if paired.is_ok() => paired = pairing.add(event, time),
+            _ => {}
+        }
+        // A missing mapping may be the cause of an error in a table, so the whole table is read first.
+        if maps.is_table() { Ok(()) } else { paired.clone() }
     })?;
+    reader.unknown.finish(&reader.clock, pairing.coverage)?;
+    paired?;
+    pairing.coverage.inversions += sort(&mut rows);
+    rows.into_iter().try_for_each(|(event, time)| pairing.add(event, time))?;
+    pairing.coverage.is_numbered = reader.is_numbered;
     Ok(pairing.finish())
 }
 
-/// Converts a map into an event, and passes it on to be paired with its call or return.
-fn add<'a>(
-    pairing: &mut Pairing<'a, '_>,
-    line: u32,
-    map: Value<'a>,
-    is_json: bool,
+/// Sorts the rows of a table, whose order is arbitrary, if their times alone tell the order of calls and
+/// returns. Returns the number of rows that were earlier than the row above.
+fn sort(rows: &mut Vec<Timed<'_>>) -> u32 {
+    let inversions = rows.windows(2).filter(|both| both[1].1 < both[0].1).count();
+    if inversions == 0 || rows.iter().any(|(_, time)| time.is_none()) {
+        return 0;
+    }
+    let mut order: Vec<usize> = (0..rows.len()).collect();
+    compact_sort::by(&mut order, |one, other| rows[*one].1.cmp(&rows[*other].1));
+    let moment = |index: usize| (rows[index].1, rows[index].0.kind == Kind::Invoke);
+    let mut neighbours = order.windows(2).map(|both| (moment(both[0]), moment(both[1])));
+    if neighbours.any(|(one, next)| one.0 == next.0 && one.1 != next.1) {
+        return 0;
+    }
+    *rows = order.into_iter().map(|index| rows[index].clone()).collect();
+    inversions as u32
+}
+
+struct EventReader {
+    is_edn: bool,
+    is_table: bool,
+    clock: Clock,
+    unknown: UnknownFields,
+    /// True while every event has an `index` above that of the last.
+    is_numbered: bool,
+    index: i64,
+}
+
+impl EventReader {
+    fn event<'a>(&mut self, line: u32, map: Value<'a>) -> Result<Timed<'a>, FileError> {
+        let Value::Map(entries) = map else {
+            return Err(FileError::expected(line, "a map", map.kind()));
+        };
+        let (mut process, mut kind, mut function, mut key, mut value) =
+            (None, None, None, None, None);
+        let (mut moment, mut index, mut others) = (None, None, Vec::new());
+        for (name, found) in entries {
+            let slot = match name.word() {
+                Some("process") => &mut process,
+                Some("type") => &mut kind,
+                Some("f") => &mut function,
+                Some("key") => &mut key,
+                Some("value") => &mut value,
+                Some("time") => &mut moment,
+                Some("index") => &mut index,
+                _ => {
+                    others.push((name, found));
+                    continue;
+                }
+            };
+            *slot = Some(found);
+        }
+        // Jepsen writes these fields in every event, and has no other names for keys and values.
+        let is_of_jepsen = !self.is_table
+            && index.is_some()
+            && value.is_some()
+            && matches!(moment, Some(Value::Integer(_)));
+        let value = value.unwrap_or(Value::Nil);
+        let event = Event {
+            line,
+            process: process_of(line, process)?,
+            kind: kind_of(line, kind)?,
+            function: self.function_of(line, function, &value)?,
+            key: key_of(line, key)?,
+            value,
+        };
+        let moment = moment.filter(|moment| *moment != NO_TIME).unwrap_or(Value::Nil);
+        let moment = time(&mut self.clock, line, "time", &moment)?;
+        let number = if let Some(Value::Integer(number)) = index { number } else { -1 };
+        // A table's `index` may number its rows after any sorting.
+        self.is_numbered &= !self.is_table && std::mem::replace(&mut self.index, number) < number;
+        let carries = match (event.kind, &*event.function) {
+            (Kind::Ok, function) if READS.contains(&function) => Carries::Result,
+            (Kind::Invoke, "write" | "put") => Carries::Argument,
+            _ => Carries::Neither,
+        };
+        let has_value = |of| is_of_jepsen || carries == of && event.value != Value::Nil;
+        let has = Has {
+            time: moment.is_some(),
+            outcome: true,
+            key: is_of_jepsen
+                || event.key.is_some()
+                || event.function == "txn"
+                || event.kind == Kind::Invoke
+                    && event.function != "cas"
+                    && matches!(event.value, Value::List(_) | Value::Map(_)),
+            argument: has_value(Carries::Argument),
+            result: has_value(Carries::Result),
+        };
+        self.unknown.begin(has, carries);
+        index.iter().for_each(|index| self.unknown.add(line, "index", index));
+        for (name, found) in &others {
+            let name = name.word().unwrap_or("…");
+            check_other(&event, carries == Carries::Result, name, found)?;
+            self.unknown.add(line, name, found);
+        }
+        Ok((event, moment))
+    }
+
+    fn function_of<'a>(
+        &self,
+        line: u32,
+        function: Option<Value<'a>>,
+        value: &Value<'_>,
+    ) -> Result<Cow<'a, str>, FileError> {
+        match function {
+            Some(Value::Name(name)) => Ok(Cow::Borrowed(name)),
+            Some(Value::Text(name)) if !self.is_edn => Ok(name),
+            None | Some(Value::Nil) if are_steps(value) => Ok(Cow::Borrowed("txn")),
+            None => Err(lacks(line, ":f")),
+            Some(other) => Err(FileError::expected(line, "a keyword as :f", other.kind())),
+        }
+    }
+}
+
+fn lacks(line: u32, field: &str) -> FileError {
+    FileError::expected(line, field, "a map without it")
+        .advising(&format!("--column {}=NAME", &field[1..]))
+}
+
+fn process_of(line: u32, process: Option<Value<'_>>) -> Result<Cow<'_, str>, FileError> {
+    match process {
+        None | Some(Value::Nil) => Ok(Cow::Borrowed("")),
+        Some(Value::Integer(number)) => Ok(Cow::Owned(number.to_string())),
+        Some(Value::Name(name)) => Ok(Cow::Borrowed(name)),
+        // Exports from spreadsheets write even numeric process ids as strings.
+        Some(Value::Text(name)) => Ok(name),
+        Some(other) => {
+            Err(FileError::expected(line, "a number or a name as :process", other.kind()))
+        }
+    }
+}
+
+fn kind_of(line: u32, kind: Option<Value<'_>>) -> Result<Kind, FileError> {
+    let kind = kind.ok_or_else(|| lacks(line, ":type"))?;
+    kind.word().and_then(Kind::parse).ok_or_else(|| {
+        let kinds = "one of :invoke, :ok, :fail, :info as :type";
+        FileError::unknown_word(line, kinds, &kind.spelling())
+    })
+}
+
+fn key_of(line: u32, key: Option<Value<'_>>) -> Result<Option<Cow<'_, str>>, FileError> {
+    match key {
+        None | Some(Value::Nil) => Ok(None),
+        Some(Value::Text(key)) => Ok(Some(key)),
+        Some(Value::Name(key)) => Ok(Some(Cow::Borrowed(key))),
+        Some(Value::Integer(key)) => Ok(Some(Cow::Owned(key.to_string()))),
+        Some(other) => Err(FileError::expected(line, "a text as :key", other.kind())),
+    }
+}
+
+/// Refuses an unknown field that holds the result of a successful event, or contradicts its success.
+fn check_other(
+    event: &Event<'_>,
+    is_read: bool,
+    name: &str,
+    found: &Value<'_>,
 ) -> Result<(), FileError> {
-    if map.field("process").and_then(Value::word).is_some_and(is_nemesis) {
-        pairing.coverage.events += 1;
+    if event.kind != Kind::Ok || *found == event.value {
         return Ok(());
     }
-    let Value::Map(entries) = map else {
-        return Err(FileError::expected(line, "a map", map.kind()));
-    };
-    let (mut process, mut kind, mut function, mut key, mut value) = (None, None, None, None, None);
-    let (mut time, mut others) = (None, Vec::new());
-    for (name, found) in entries {
-        let slot = match name.word() {
-            Some("process") => &mut process,
-            Some("type") => &mut kind,
-            Some("f") => &mut function,
-            Some("key") => &mut key,
-            Some("value") => &mut value,
-            Some("time") if found.time().is_some() => &mut time,
-            Some("index") => continue,
-            _ => {
-                others.push((name, found));
-                continue;
-            }
-        };
-        *slot = Some(found);
+    let is_result = RESULTS.contains(&name) && !found.is_blank();
+    if is_result && (is_read && event.value.is_blank() || are_steps(found)) {
+        Err(FileError::misplaced(event.line, "value", name))
+    } else if reports_failure(name, found) {
+        Err(FileError::misplaced(event.line, "type", name))
+    } else {
+        Ok(())
     }
-    let lacks = |name: &str| FileError::expected(line, name, "a map without it");
-    let process = match process {
-        None | Some(Value::Nil) => Cow::Borrowed(""),
-        Some(Value::Integer(number)) => Cow::Owned(number.to_string()),
-        Some(Value::Name(name)) => Cow::Borrowed(name),
-        // Exports from spreadsheets write even numeric process ids as strings.
-        Some(Value::Text(name)) => name,
-        Some(other) => {
-            return Err(FileError::expected(line, "a number or a name as :process", other.kind()));
-        }
-    };
-    let kind = kind.ok_or_else(|| lacks(":type"))?;
-    let Some(kind) = kind.word().and_then(Kind::parse) else {
-        let kinds = "one of :invoke, :ok, :fail, :info as :type";
-        return Err(match kind.word() {
-            Some(name) => FileError::instead(line, kinds, name),
-            None => FileError::expected(line, kinds, kind.kind()),
-        });
-    };
-    let function = match function {
-        Some(Value::Name(name)) => Cow::Borrowed(name),
-        Some(Value::Text(name)) if is_json => name,
-        None | Some(Value::Nil) if value.as_ref().is_some_and(are_steps) => Cow::Borrowed("txn"),
-        None => return Err(lacks(":f")),
-        Some(other) => return Err(FileError::expected(line, "a keyword as :f", other.kind())),
-    };
-    let key = match key {
-        None | Some(Value::Nil) => None,
-        Some(Value::Text(key)) => Some(key),
-        Some(Value::Name(key)) => Some(Cow::Borrowed(key)),
-        Some(Value::Integer(key)) => Some(Cow::Owned(key.to_string())),
-        Some(other) => return Err(FileError::expected(line, "a text as :key", other.kind())),
-    };
-    let value = value.unwrap_or(Value::Nil);
-    let is_read = ["read", "get", "dequeue", "drain"].contains(&&*function);
-    for (name, found) in &others {
-        let name = name.word().unwrap_or("…");
-        let is_result = RESULTS.contains(&name) && !found.is_blank() && *found != value;
-        let proper = if is_result && (is_read && value.is_blank() || are_steps(found)) {
-            Some("value")
-        } else {
-            (found.reports_failure(name) && *found != value).then_some("type")
-        };
-        if let Some(proper) = proper.filter(|_| kind == Kind::Ok) {
-            let message = worded!("expected the result in `{0}`, found `{1}`", proper, name);
-            return Err(FileError { line, message });
-        }
-        let is_odd = kind == Kind::Ok && name != "node" && !found.is_blank();
-        if is_odd || !USUAL.contains(&name) {
-            pairing.coverage.ignore_field(name);
-        }
-    }
-    let time = time.and_then(|time| time.time());
-    pairing.add(Event { line, process, kind, function, key, value }, time)
 }

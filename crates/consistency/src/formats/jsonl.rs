@@ -7,18 +7,21 @@
 use std::collections::BTreeMap;
 
 use stdx::{compact_sort, worded};
+use tables::{Clock, Timestamp, cell};
 
 use super::coverage::Coverage;
-use super::edn_json::{Timestamp, Value};
+use super::edn_json::Value;
 use super::error::FileError;
-use super::jepsen_maps::Maps;
+use super::fields::{OPERANDS, OUTCOMES, operands_of};
+use super::maps::{Maps, time};
+use super::object_types::{check_invariant, check_object, guess};
 use super::operations::ValueContext;
 use super::recorded::{Format, Recorded};
 use super::subjects::Subject;
 use super::timestamps::{check_sessions, sort};
+use super::unknown_fields::{Carries, Has, UnknownFields, reports_failure};
 use super::value_types::ValueTypes;
 use crate::history::{Answer, Command, Contents, History, OBJECTS, Object, Record, Step, Text};
-use crate::invariants::Invariant;
 
 /// The format version that the optional header line must state.
 pub(super) const VERSION: i64 = 1;
@@ -28,8 +31,6 @@ const LETTERS: u32 = 26;
 
 /// The fields that any operation may have.
 const COMMON: [&str; 7] = ["client", "session", "call", "return", "do", "key", "result"];
-/// The argument and result fields that only certain kinds of operation may have.
-const SPECIAL: [&str; 6] = ["value", "expected", "steps", "found", "items", "present"];
 
 /// Reads the operations of a file.
 pub(super) fn read(
@@ -41,6 +42,8 @@ pub(super) fn read(
     let mut spans = Vec::new();
     let mut found = Recorded::new(Format::Jsonl, *Subject::of_object(Object::Register));
     let (mut named, mut clients, mut header) = (None, Clients::default(), 1);
+    let (mut clock, mut unknown) = (maps.clock(), UnknownFields::new(false));
+    let (mut has_sessions, mut has_given_up) = (false, false);
     maps.each(&mut |number, map| {
         let line = Line { map: &map, context: ValueContext { line: number, value_types } };
         if map.field("history").is_some() {
@@ -50,21 +53,32 @@ pub(super) fn read(
                 );
             }
             named = line.header(&mut found.history, &mut clients)?;
-            line.others(&["history", "object", "initial"])
+            map.others(&["history", "object", "initial"])
                 .for_each(|(name, _)| coverage.ignore_field(name));
             header = number;
             return Ok(());
         }
         coverage.admit(found.history.records.len(), number)?;
         let client = clients.number(&line)?;
-        let span = line.span()?;
-        let record = line.record(client, span)?;
-        line.check_fields(&record, coverage)?;
+        let mut span = line.span(&mut clock)?;
+        let outcome = line.outcome()?;
+        let has_return = span.1.is_some();
+        if outcome == Some("open") {
+            (span.1, has_given_up) = (None, true);
+        }
+        let record = line.record(client, span, outcome)?;
+        let key = !record.key.is_empty() || matches!(record.command, Command::Transaction(_));
+        let has =
+            Has { time: has_return, outcome: outcome.is_some(), key, argument: true, result: true };
+        unknown.begin(has, Carries::Neither);
+        line.check_fields(&record, outcome, &mut unknown)?;
+        has_sessions |= record.session > 0;
         spans.push(span);
         found.history.records.push(record);
         found.lines.push(number);
         Ok(())
     })?;
+    unknown.finish(&clock, coverage)?;
     if clients.are_named == Some(true) {
         let name = |(client, name): (u32, String)| (client, Text::from(name));
         found.history.names = clients.names.into_iter().map(name).collect();
@@ -85,8 +99,21 @@ pub(super) fn read(
     }
     rank_fractions(&mut found.history.records, &spans);
     sort(&mut found);
+    if has_given_up && !has_sessions {
+        number_sessions(&mut found.history.records);
+    }
     check_sessions(&found)?;
     Ok(found)
+}
+
+/// Lets each client go on in a new session after an open operation.
+fn number_sessions(records: &mut [Record]) {
+    let mut sessions: BTreeMap<u32, u32> = BTreeMap::new();
+    for record in records {
+        let session = sessions.entry(record.client).or_default();
+        record.session = *session;
+        *session += u32::from(record.returned.is_none());
+    }
 }
 
 /// The timestamps of a call and, if there is one, its return.
@@ -137,6 +164,7 @@ impl Line<'_> {
         self.map.field(name).ok_or_else(|| {
             let expected = worded!("the field {0}", name);
             self.unexpected(&expected, "an object without it")
+                .advising(&format!("--column {name}=NAME"))
         })
     }
 
@@ -200,24 +228,30 @@ impl Line<'_> {
         }
     }
 
-    fn timestamp(&self, name: &str) -> Result<Option<Timestamp>, FileError> {
-        let Some(value) = self.map.field(name).filter(|value| **value != Value::Nil) else {
-            return Ok(None);
+    fn span(&self, clock: &mut Clock) -> Result<Span, FileError> {
+        let mut timestamp = |name| {
+            time(clock, self.context.line, name, self.map.field(name).unwrap_or(&Value::Nil))
         };
-        let unexpected =
-            || self.unexpected(&worded!("a number from 0 on as {0}", name), value.kind());
-        value.timestamp().map(Some).ok_or_else(unexpected)
-    }
-
-    fn span(&self) -> Result<Span, FileError> {
-        let Some(call) = self.timestamp("call")? else {
-            return Err(self.unexpected("the time of the call as call", "an operation without it"));
+        let Some(call) = timestamp("call")? else {
+            let error = self.unexpected("the time of the call as call", "an operation without it");
+            return Err(error.advising("--column call=NAME"));
         };
-        let returned = self.timestamp("return")?;
+        let returned = timestamp("return")?;
         if returned.is_some_and(|returned| returned < call) {
             return Err(self.unexpected("a return that is not before the call", "one that is"));
         }
         Ok((call, returned))
+    }
+
+    /// The word in `result`, if there is one.
+    fn outcome(&self) -> Result<Option<&str>, FileError> {
+        let Some(result) = self.map.field("result").filter(|it| **it != Value::Nil) else {
+            return Ok(None);
+        };
+        let word = result.word().filter(|word| OUTCOMES.contains(word));
+        let expected = "ok, refused, aborted, unknown or open as result";
+        word.map(Some)
+            .ok_or_else(|| FileError::unknown_word(self.context.line, expected, &result.spelling()))
     }
 
     /// Joins the concurrent values of a read with `|`, as the `found` field spells them.
@@ -226,24 +260,32 @@ impl Line<'_> {
         if self.context.value_types.are_quoted { joined.replace('"', "") } else { joined }
     }
 
-    /// The fields of this line whose names are not in `known`.
-    fn others(&self, known: &[&str]) -> impl Iterator<Item = (&str, &Value<'_>)> {
-        let entries = if let Value::Map(entries) = self.map { &entries[..] } else { &[] };
-        let named = entries.iter().map(|(name, value)| (name.word().unwrap_or_default(), value));
-        named.filter(|(name, _)| !known.contains(name))
-    }
-
     /// Rejects a result that is misplaced or contradictory, and would otherwise go unchecked. Notes
     /// unknown fields as ignored.
-    fn check_fields(&self, record: &Record, coverage: &mut Coverage) -> Result<(), FileError> {
-        let (arguments, results) = fields_of(&record.command);
+    fn check_fields(
+        &self,
+        record: &Record,
+        outcome: Option<&str>,
+        unknown: &mut UnknownFields,
+    ) -> Result<(), FileError> {
+        let (line, operation) = (self.context.line, self.word("do")?);
+        let (arguments, results) = operands_of(operation);
         let is_open = record.returned.is_none();
-        let lacks_result = !is_open
-            && matches!(record.answer, Answer::Unknown | Answer::Done)
-            && self.map.field("result").is_none_or(|result| result.word() == Some("ok"));
-        let refuse = |message| Err(FileError { line: self.context.line, message });
-        let unreturned = || refuse("an operation with a result needs `return`".to_owned());
-        for (name, value) in self.others(&COMMON).filter(|(name, _)| !arguments.contains(name)) {
+        let is_success = !is_open && outcome.is_none_or(|outcome| outcome == "ok");
+        let lacks_result = is_success && matches!(record.answer, Answer::Unknown | Answer::Done);
+        let error = |message| FileError { line, message };
+        let refuse = |message| Err(error(message));
+        let unreturned = || match outcome {
+            Some("open") => refuse(worded!(
+                "`{0}` contradicts `{1}`",
+                results.first().unwrap_or(&"steps"),
+                "result"
+            )),
+            _ => Err(error("an operation with a result needs `return`".to_owned())
+                .advising("--column return=NAME")),
+        };
+        for (name, value) in self.map.others(&COMMON).filter(|(name, _)| !arguments.contains(name))
+        {
             if results.contains(&name) {
                 // With an explicit `"return":null`, a null result field is a placeholder and not a read
                 // of nil.
@@ -262,34 +304,35 @@ impl Line<'_> {
                 {
                     return refuse(worded!("`{0}` contradicts `{1}`", name, "items"));
                 }
-            } else if results.is_empty() && lacks_result && value.reports_failure(name) {
-                return refuse(worded!(
-                    "expected the result in `{0}`, found `{1}`",
-                    "result",
-                    name
-                ));
+            } else if is_success && reports_failure(name, value) {
+                return Err(FileError::misplaced(line, "result", name));
             } else if let Some(result) = results.first().filter(|_| lacks_result) {
-                return refuse(worded!("expected the result in `{0}`, found `{1}`", result, name));
-            } else if !SPECIAL.contains(&name) {
-                coverage.ignore_field(name);
+                return Err(FileError::misplaced(line, result, name));
+            } else if !OPERANDS.contains(&name) {
+                unknown.add(line, name, value);
             } else if !value.is_blank()
                 && self.map.field("found").filter(|_| !results.is_empty()) != Some(value)
             {
-                return refuse(worded!("`{0}` has no field `{1}`", self.word("do")?, name));
+                let error = error(worded!("`{0}` has no field `{1}`", operation, name));
+                return Err(error.advising_nil(&value.spelling()));
             }
         }
         let has_result =
             |step: &Step| matches!(step, Step::Read(_, Some(_)) | Step::ReadList(_, Some(_)));
         let has_read =
             matches!(&record.command, Command::Transaction(steps) if steps.iter().any(has_result));
-        let result = self.map.field("result").and_then(Value::word);
-        if is_open && (has_read || matches!(result, Some("ok" | "refused" | "aborted"))) {
+        if is_open && (has_read || matches!(outcome, Some("ok" | "refused" | "aborted"))) {
             return unreturned();
         }
         Ok(())
     }
 
-    fn record(&self, client: u32, (call, returned): Span) -> Result<Record, FileError> {
+    fn record(
+        &self,
+        client: u32,
+        (call, returned): Span,
+        outcome: Option<&str>,
+    ) -> Result<Record, FileError> {
         let (call, returned) = (call.0, returned.map(|returned| returned.0));
         let session = self.number("session")?.unwrap_or(0);
         let Ok(session) = u32::try_from(session) else {
@@ -300,7 +343,8 @@ impl Line<'_> {
             Some(key) => self.context.key(key)?,
         };
         let command = self.command()?;
-        let answer = if returned.is_some() { self.answer(&command)? } else { Answer::Unknown };
+        let answer =
+            if returned.is_some() { self.answer(&command, outcome)? } else { Answer::Unknown };
         Ok(Record { client, session, key, command, answer, call, returned })
     }
 
@@ -333,7 +377,7 @@ impl Line<'_> {
             other => {
                 let names = "read, write, cas, append, add, remove, contains, read-all, enqueue, \
                              dequeue, propose, lock, unlock or transaction as do";
-                return Err(self.instead(names, other));
+                return Err(FileError::unknown_word(self.context.line, names, other));
             }
         })
     }
@@ -363,16 +407,14 @@ impl Line<'_> {
     }
 
     /// Parses the result of an operation that returned.
-    fn answer(&self, command: &Command) -> Result<Answer, FileError> {
-        let is_said = self.map.field("result").is_some();
-        match if is_said { self.word("result")? } else { "ok" } {
-            "ok" => {}
-            "refused" => return Ok(Answer::Refused),
-            "aborted" => return Ok(Answer::Aborted),
-            "unknown" => return Ok(Answer::Unknown),
-            other => return Err(self.instead("ok, refused, aborted or unknown as result", other)),
-        }
-        let default_answer = if is_said { Answer::Done } else { Answer::Unknown };
+    fn answer(&self, command: &Command, outcome: Option<&str>) -> Result<Answer, FileError> {
+        let default_answer = match outcome {
+            None => Answer::Unknown,
+            Some("ok") => Answer::Done,
+            Some("refused") => return Ok(Answer::Refused),
+            Some("aborted") => return Ok(Answer::Aborted),
+            Some(_) => return Ok(Answer::Unknown),
+        };
         let field = |name: &str| self.map.field(name);
         Ok(match command {
             Command::Read
@@ -390,29 +432,15 @@ impl Line<'_> {
                 None => default_answer,
             },
             Command::Contains(_) => match field("present") {
-                Some(Value::Boolean(boolean)) => Answer::Present(*boolean),
-                Some(other) => {
-                    return Err(self.unexpected("true or false as present", other.kind()));
+                None | Some(Value::Nil) => default_answer,
+                Some(present) => {
+                    let (text, expected) = (present.spelling(), "true or false as present");
+                    let unknown = || FileError::unknown_word(self.context.line, expected, &text);
+                    Answer::Present(cell::boolean(&text).ok_or_else(unknown)?)
                 }
-                None => default_answer,
             },
             _ => Answer::Done,
         })
-    }
-}
-
-/// The fields of a command's arguments, and those that may hold its result.
-fn fields_of(command: &Command) -> (&'static [&'static str], &'static [&'static str]) {
-    match command {
-        Command::Read => (&[], &["found", "items"]),
-        Command::Dequeue => (&[], &["found"]),
-        Command::ReadAll => (&[], &["items"]),
-        Command::Contains(_) => (&["value"], &["present"]),
-        Command::Propose(_) => (&["value"], &["found"]),
-        Command::Cas(..) => (&["value", "expected"], &[]),
-        Command::Transaction(_) => (&["steps"], &[]),
-        Command::Lock | Command::Unlock => (&[], &[]),
-        _ => (&["value"], &[]),
     }
 }
 
@@ -452,100 +480,4 @@ impl Clients {
         self.numbers.insert(name, number);
         Ok(number)
     }
-}
-
-/// Infers the type of object from the kinds of operation in a history.
-fn guess(history: &History) -> Object {
-    let has = |predicate: fn(&Command) -> bool| {
-        history.records.iter().any(|record| predicate(&record.command))
-    };
-    let has_locks = has(|command| matches!(command, Command::Lock | Command::Unlock));
-    let has_queues = has(|command| matches!(command, Command::Enqueue(_) | Command::Dequeue));
-    let has_transactions = has(|command| matches!(command, Command::Transaction(_)));
-    let has_changes = has(|command| matches!(command, Command::Append(_) | Command::Cas(..)));
-    let has_values =
-        has_changes || has(|command| matches!(command, Command::Read | Command::Write(_)));
-    let several = [has_locks, has_queues, has_transactions || has_values];
-    let is_store = several.iter().filter(|kind| **kind).count() > 1;
-    if has(|command| matches!(command, Command::Propose(_))) {
-        Object::Consensus
-    } else if is_store || has_transactions && has_changes {
-        Object::Store
-    } else if has_transactions {
-        Object::Bank
-    } else if has_locks {
-        Object::Lock
-    } else if has_queues {
-        Object::Queue
-    } else if has(|command| {
-        matches!(command, Command::Add(_) | Command::Remove(_) | Command::Contains(_))
-    }) {
-        Object::Set
-    } else if has(|command| matches!(command, Command::ReadAll)) {
-        Object::List
-    } else if has(|command| matches!(command, Command::Append(_)))
-        || history.records.iter().any(|record| !record.key.is_empty())
-    {
-        Object::Kv
-    } else {
-        Object::Register
-    }
-}
-
-/// Fails if this type of object does not support the operation.
-fn check_object(record: &Record, object: Object, line: u32) -> Result<(), FileError> {
-    use Command::{
-        Add, Append, Cas, Contains, Dequeue, Enqueue, Lock, Propose, Read, ReadAll, Remove,
-        Transaction, Unlock, Write,
-    };
-    let (is_one, expected) = match object {
-        Object::Register => (
-            matches!(record.command, Read | Write(_) | Cas(..)) && record.key.is_empty(),
-            "read, write or cas without a key, the operations of a register",
-        ),
-        Object::Kv => (
-            matches!(record.command, Read | Write(_) | Cas(..) | Append(_)),
-            "read, write, cas or append, the operations of a key-value store",
-        ),
-        Object::Set => (
-            matches!(record.command, Add(_) | Remove(_) | Contains(_) | ReadAll),
-            "add, remove, contains or read-all, the operations of a set",
-        ),
-        Object::Queue | Object::Bag => (
-            matches!(record.command, Enqueue(_) | Dequeue),
-            "enqueue or dequeue, the operations of a queue",
-        ),
-        Object::List => (
-            matches!(record.command, Append(_) | ReadAll),
-            "append or read-all, the operations of a list",
-        ),
-        Object::Lock | Object::Mutex => {
-            (matches!(record.command, Lock | Unlock), "lock or unlock, the operations of a lock")
-        }
-        Object::Bank => (
-            matches!(record.command, Transaction(_) | Read | Write(_)),
-            "transaction, read or write, the operations of a bank",
-        ),
-        Object::Store => (
-            !matches!(record.command, Add(_) | Remove(_) | Contains(_) | ReadAll | Propose(_)),
-            "read, write, cas, append, enqueue, dequeue, lock, unlock or transaction, the operations \
-             of a store",
-        ),
-        Object::Consensus => (matches!(record.command, Propose(_)), "propose"),
-    };
-    if is_one { Ok(()) } else { Err(FileError::expected(line, expected, "another operation")) }
-}
-
-/// Fails if the workload's invariant would ignore the operation.
-fn check_invariant(record: &Record, invariant: Invariant, line: u32) -> Result<(), FileError> {
-    use Command::{Add, Read, ReadAll, Transaction};
-    let (is_one, expected) = match (invariant, &record.command) {
-        (Invariant::Total | Invariant::Unforked, command) => {
-            (matches!(command, Transaction(_)), "transaction")
-        }
-        (Invariant::Unique, command) => (matches!(command, Add(_)), "add"),
-        (Invariant::Counter, command) => (matches!(command, Add(_) | Read), "add or read"),
-        (_, command) => (matches!(command, Add(_) | ReadAll), "add or read-all"),
-    };
-    if is_one { Ok(()) } else { Err(FileError::expected(line, expected, "another operation")) }
 }

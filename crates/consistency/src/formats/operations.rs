@@ -181,7 +181,7 @@ impl ValueContext<'_> {
                         "another model: it is for JSON lines alone"
                     }
                 };
-                return Err(FileError::instead(self.line, expected, function));
+                return Err(FileError::unknown_word(self.line, expected, function));
             }
         })
     }
@@ -213,7 +213,7 @@ impl ValueContext<'_> {
             (Invariant::Foregone, _) => "write or read",
             (Invariant::Counter | Invariant::Lasting | Invariant::Gapless, _) => "add or read",
         };
-        Err(FileError::instead(self.line, expected, function))
+        Err(FileError::unknown_word(self.line, expected, function))
     }
 
     /// A transfer such as `{:from 0, :to 1, :amount 3}`.
@@ -234,6 +234,8 @@ impl ValueContext<'_> {
         let entries = match value {
             Value::Map(entries) => &entries[..],
             Value::Nil => &[],
+            // In a table, `{}` is also an array of PostgreSQL.
+            Value::List(items) if items.is_empty() => &[],
             other => {
                 let form = "a map of accounts and what they hold";
                 return Err(FileError::expected(self.line, form, other.kind()));

@@ -3,7 +3,7 @@
 //!
 //! The input is text, which is easy to pass to a worker. The limits apply to each model separately.
 
-use stdx::conclusion::{Conclusion, INTERRUPTED};
+use stdx::conclusion::{Conclusion, IGNORED, INTERRUPTED};
 use stdx::worded;
 
 use super::anomaly::{AnomalyView, anomaly};
@@ -14,7 +14,7 @@ use super::views::{Facts, LevelView, OrderView, Standing, Told, VerdictView};
 use crate::checker::options::{Options, unknown};
 use crate::checker::question::Question;
 use crate::checker::{Answered, Checker, Judge};
-use crate::formats::{BYTES_MAX, Format, HistoryFile, Recorded, client_name, named};
+use crate::formats::{Format, HistoryFile, Preview, Recorded, client_name, named};
 use crate::history::{label, short};
 use crate::model::{MODELS, Model};
 use crate::transactions::Isolation;
@@ -30,8 +30,9 @@ const TEXT_MAX: usize = 160;
 /// A resumable check of one history against a list of models.
 pub struct Judging {
     file: HistoryFile,
-    /// Sentences about the parts of the file that were not checked.
+    /// The sentences that each pass carries.
     remarks: Vec<String>,
+    omissions: Vec<String>,
     limits: Limits,
     models: Vec<Model>,
     /// True if the caller named no models, so that all are checked.
@@ -78,11 +79,14 @@ impl Judging {
         if has_all {
             models.extend(MODELS.iter().map(|info| info.model));
         }
-        let file = HistoryFile::read(text, &options.reading, BYTES_MAX)
-            .map_err(|error| (Some(error.line), error.to_string()))?;
+        let file = options.read(text).map_err(|error| (Some(error.line), error.to_string()))?;
         let is_run = object.is_none() && file.recorded.format == Format::Jsonl;
         let question = Question::of(&file, &options);
-        let remarks = if is_run { Vec::new() } else { file.remarks() };
+        let remarks = match options.is_for_page {
+            _ if is_run => Vec::new(),
+            true => file.notes(),
+            false => Vec::from_iter(Some(file.remarks().join(" ")).filter(|all| !all.is_empty())),
+        };
         // Even with nothing to check, report each model separately if the caller named the models or
         // the run is still in progress.
         let is_named = (is_run || !wanted.is_empty()) && matches!(question, Some(Question::Idle));
@@ -90,6 +94,7 @@ impl Judging {
             models.truncate(1);
         }
         Ok(Judging {
+            omissions: file.omissions(),
             file,
             remarks,
             limits,
@@ -102,6 +107,13 @@ impl Judging {
             anomalies: Vec::new(),
             judge: None,
         })
+    }
+
+    /// The columns of a text, for the page. `object` is as for [`Judging::open`].
+    #[doc(hidden)]
+    pub fn preview(text: &str, object: &str, is_readable: bool) -> Option<Preview> {
+        let options = Options::parse(None, Some(object)).ok()?;
+        Preview::of(text, &options.reading, &options.mapping, is_readable)
     }
 
     /// The history's format, type and size, and the models to be checked.
@@ -201,7 +213,7 @@ impl Judging {
         let names = self.models.iter().map(|model| level.as_deref().unwrap_or(model.info().id));
         let levels = self.levels.iter().map(|(name, verdict)| (&**name, verdict));
         let all = levels.chain(names.zip(&self.verdicts));
-        let mut parts: Vec<_> = all.map(|(name, it)| self.file.conclusion(name, it)).collect();
+        let mut parts: Vec<_> = all.map(|(name, it)| self.file.bare_conclusion(name, it)).collect();
         // If the strongest model or level holds, it implies the others, so their inconclusive results
         // can be dropped.
         if parts.first().is_some_and(Conclusion::holds) && (self.has_all || !self.levels.is_empty())
@@ -211,7 +223,7 @@ impl Judging {
         if self.levels.is_empty() && self.verdicts.len() < self.models.len() {
             parts.push(Conclusion::inconclusive(INTERRUPTED, "The check has not ended."));
         }
-        Conclusion::of_all(&parts)
+        Conclusion::of_all(&parts).omitting(IGNORED, self.omissions.clone())
     }
 
     /// Prepares a verdict for display. Appends the remarks on unchecked input to a pass, and `last` to

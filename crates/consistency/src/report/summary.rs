@@ -5,7 +5,7 @@ use serde::Serialize;
 use crate::checker::Checker;
 use crate::checker::options::{Options, unknown};
 use crate::checker::question::Question;
-use crate::formats::{BYTES_MAX, HistoryFile, named};
+use crate::formats::named;
 use crate::model::Model;
 use crate::verdict::{Limits, Verdict};
 
@@ -43,8 +43,7 @@ pub fn judged(
     let Some(model) = Model::of_id(guarantee) else {
         return Err(unknown("guarantee", guarantee));
     };
-    let file =
-        HistoryFile::read(text, &options.reading, BYTES_MAX).map_err(|error| error.to_string())?;
+    let file = options.read(text).map_err(|error| error.to_string())?;
     let recorded = file.recorded();
     let verdict = match Question::of(&file, &options) {
         Some(Question::Level(level)) => Checker::new(&file, Limits::default()).level(level).verdict,

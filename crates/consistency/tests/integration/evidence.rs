@@ -155,7 +155,7 @@ fn times_that_rule_out_the_order_of_the_file_are_refused() {
     }
     let slight = timed([10, 21, 20, 30]);
     says(&slight, "", "holds");
-    let remark = "Both the order of the file and its times count; events out of time order: 1.";
+    let remark = "The times count, not the order of the file; events out of time order: 1.";
     assert_eq!(read(&slight, None).unwrap().remarks(), [remark]);
 }
 
@@ -200,7 +200,7 @@ fn times_order_what_the_file_leaves_concurrent() {
     says(&timed(["0", "50", "10", "60"]), "", stale);
     says(&timed(["\"0\"", "\"50\"", "\"9\"", "\"60\""]), "", stale);
     let dates =
-        ["00Z", "05.25Z", "05.1+00:00", "06"].map(|end| format!("\"2024-01-01T00:00:{end}\""));
+        ["00Z", "05.25Z", "05.1+00:00", "06Z"].map(|end| format!("\"2024-01-01T00:00:{end}\""));
     says(&timed(dates.each_ref().map(|date| &**date)), "", stale);
     says(&timed(["0", "50", "50", "60"]), "", "holds");
     // Returns that merely repeat their call's timestamp must not order the operations.
@@ -215,17 +215,17 @@ fn times_order_what_the_file_leaves_concurrent() {
 fn skipped_input_is_named_with_its_place() {
     let log = "0 :invoke :write 1\nstarting\n0 :ok :write 1 7\n\ndone\n1 :invoke :read nil\n";
     let numbered =
-        edn("0 write 1").replace(":invoke", ":invoke :index 1").replace(":ok", ":ok :index 0");
+        edn("0 write 1").replace(":invoke", ":invoke :index 0").replace(":ok", ":ok :index 1");
     let compaction = r#"{"ClientId":0,"Input":{"Type":"compact"},"Call":1,"Output":{},"Return":2}
 {"ClientId":0,"Input":{"Type":"range","Range":{"Start":"x"}},"Call":3,"Output":{"Range":{}},"Return":4}"#;
     for (text, subject, expected) in [
-        (log, "", "other lines (2: line 2 5), other fields (error)"),
-        (&numbered, "", "other fields (index)"),
-        (compaction, "", "other requests (1)"),
-        (&edn("0 add 1; 1 read #{1}; 0 add 2"), "set-full", "writes after the last read (1)"),
+        (log, "", "2 lines without an operation: 2, 5. Ignored fields that no check uses: `error`"),
+        (&numbered, "", "fields that no check uses: `index`"),
+        (compaction, "", "1 request that no model covers"),
+        (&edn("0 add 1; 1 read #{1}; 0 add 2"), "set-full", "1 write after the last read"),
     ] {
         let remarks = read(text, Subject::of(subject)).unwrap().remarks();
-        assert_eq!(remarks, [format!("Not checked: {expected}.")]);
+        assert_eq!(remarks.join(" "), format!("Ignored {expected}."));
     }
     says(&format!("{log}1 OK :read 7\n"), "", "line 7: expected one of :invoke, :ok");
 }
@@ -237,7 +237,7 @@ fn what_is_left_out_is_named_also_on_the_page() {
     let verdict = judging.advance(1_000).verdict.unwrap();
     assert_eq!(
         (verdict.state, &*verdict.why),
-        ("holds", "Not checked: events of no client (2), other fields (shard).")
+        ("holds", "Ignored fields that no check uses: `shard`. Ignored 2 events of no client.")
     );
 }
 

@@ -120,7 +120,7 @@ fn errors_name_their_cause_and_column() {
         ),
         (CSV.replace(",,7", ",,7,9"), 4, Some(17), "no more cells"),
         (CSV.replace(",,7", ",7,"), 4, None, "`read` has no field `value`"),
-        (LINES.replace(":5", ":true"), 3, Some(16), "as call"),
+        (LINES.replace(":5", ":true"), 3, Some(22), "as call"),
         (call("echo", "1", "1"), 1, Some(31), "the echo workload"),
         (call("txn", "[[:poll]]", "[[:poll {}]]"), 1, Some(31), "the kafka workload"),
     ] {

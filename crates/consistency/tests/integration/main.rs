@@ -1,6 +1,8 @@
 //! The integration tests of this crate, in one binary.
 
+mod account;
 mod evidence;
+mod exports;
 mod forms;
 mod layers;
 mod long;

@@ -3,27 +3,20 @@
 use std::path::Path;
 use std::time::{Duration, Instant};
 
-use files::Kind;
 use serde_json::json;
-use stdx::conclusion::{Conclusion, Outcome};
+use stdx::conclusion::{Conclusion, IGNORED, Outcome};
 use stdx::wording::counted;
 
 use super::grading::{EMPTY_GAPS, Graded, Mark, SAMPLED};
-use super::{CheckArguments, TIME_LIMIT, folder, source_of};
-use crate::cli::input::Argument;
+use super::submissions::{self, Submission, Submissions};
+use super::{CheckArguments, TIME_LIMIT, folder};
 use crate::cli::{Diagnostic, output, report, say};
 use crate::course::assignment::{self, Assignment, Refusal};
-use crate::input::check_address;
-use crate::input::find::{self, Claim};
-use crate::scenario::{Scenario, text};
 
 /// An answer gets so many times the time of the teacher's solution, and at least the second.
 const TIME_FACTOR: u32 = 10;
 const TIME_MIN: Duration = Duration::from_secs(10);
-/// The most characters of a student's name.
-const NAME_MAX: usize = 100;
 const NOT_THE_TASK: &str = "this is not the teacher's task";
-const NO_CODE: &str = "expected a link with source code";
 const COLUMNS: &str = "file,line,name,task,requirement,verdict,reason";
 
 /// The task that all answers must be to.
@@ -33,15 +26,6 @@ struct Teacher {
     time_limit: Duration,
 }
 
-/// One answer of a file.
-struct Submission {
-    line: usize,
-    /// The words before its link.
-    name: String,
-    /// Its source code, or why it has none.
-    source: Result<String, String>,
-}
-
 pub(super) fn grade_all(
     task: &Path,
     arguments: &CheckArguments,
@@ -49,20 +33,27 @@ pub(super) fn grade_all(
 ) -> Result<Conclusion, Diagnostic> {
     let files: Vec<_> =
         arguments.inputs.iter().flat_map(|input| folder::files(input)).collect::<Result<_, _>>()?;
+    let mapping = arguments.mapping.read()?;
+    submissions::check_mapping(&mapping)?;
     let teacher = Teacher::read(task, time_limit)?;
     if arguments.csv {
         say!("{COLUMNS}");
     }
-    let mut answers = Vec::new();
+    let (mut answers, mut omitted) = (Vec::new(), Vec::new());
     for file in &files {
-        for submission in submissions(file) {
+        let Submissions { all, omissions } = submissions::read(file, Some(&mapping))?;
+        let file = file.display().to_string();
+        for submission in all {
             let graded = teacher.grade(&submission);
-            print(&file.display().to_string(), &submission, &teacher.task, &graded, arguments);
+            print(&file, &omissions, &submission, &teacher.task, &graded, arguments);
             answers.push(graded.conclusion());
         }
+        omitted.extend(omissions.iter().map(|omission| format!("{file}: {omission}")));
     }
+    // CSV has no line for the verdict.
+    omitted.iter().filter(|_| arguments.csv).for_each(|omission| report::warning(omission));
     let count = |outcome| answers.iter().filter(|answer| answer.outcome() == outcome).count();
-    Ok(Conclusion::of_all(&answers).with_summary(format!(
+    Ok(Conclusion::of_all(&answers).omitting(IGNORED, omitted).with_summary(format!(
         "{}: {} passed, {} failed, {} inconclusive.",
         counted(answers.len(), "answer"),
         count(Outcome::Holds),
@@ -74,7 +65,7 @@ pub(super) fn grade_all(
 impl Teacher {
     fn read(file: &Path, time_limit: Option<Duration>) -> Result<Self, Diagnostic> {
         let name = file.display();
-        let source = match &submissions(file)[..] {
+        let source = match &submissions::read(file, None)?.all[..] {
             [only] => only.source.clone().map_err(|why| format!("--task: {why}"))?,
             all => return Err(format!("{name}: expected one task, found {}", all.len()).into()),
         };
@@ -141,62 +132,9 @@ impl Teacher {
     }
 }
 
-/// The answers in a file; at least one, so that no file goes without a record.
-fn submissions(file: &Path) -> Vec<Submission> {
-    let whole = |source| vec![Submission { line: 1, name: String::new(), source }];
-    let code_of = |scenario: &Scenario| source_of(scenario).ok_or_else(|| NO_CODE.to_owned());
-    let input = match Argument::open(file).and_then(Argument::into_text) {
-        Ok(input) => input,
-        Err(error) => return whole(Err(error.to_string())),
-    };
-    let claims = find::claims(&input.name, &input.content);
-    let is_bare_link = input.kind == Kind::Link && claims.is_empty();
-    if matches!(input.kind, Kind::Source | Kind::Task) {
-        return whole(Ok(input.content));
-    } else if is_bare_link || matches!(input.kind, Kind::Scenario | Kind::Export | Kind::Replay) {
-        let run = Argument::Text(input).parse().map_err(|errors| errors[0].to_string());
-        return whole(run.and_then(|run| code_of(&run.scenario)));
-    }
-    let lines: Vec<&str> = input.content.lines().collect();
-    let at = |line: usize, source| {
-        let name = lines.get(line.wrapping_sub(1)).map_or(String::new(), |line| name_in(line));
-        Submission { line: line.max(1), name, source }
-    };
-    let source_in = |claim: &Claim| match claim {
-        Claim::Address(address) => code_of(&check_address(address)?.ok_or(NO_CODE)?.scenario),
-        Claim::Text { text, .. } => code_of(&text::parse(text).map_err(|error| error.to_string())?),
-        Claim::Mistake(message) => Err(message.clone()),
-    };
-    let mut found: Vec<Submission> =
-        claims.iter().map(|found| at(found.line, source_in(&found.claim))).collect();
-    // An address that lost its end is somebody's answer, too.
-    for (line, content) in (1..).zip(&lines) {
-        if content.contains("://") && claims.iter().all(|found| found.line != line) {
-            found.push(at(line, Err(NO_CODE.to_owned())));
-        }
-    }
-    found.sort_by_key(|submission| submission.line);
-    if found.is_empty() {
-        return whole(Err(format!("{}: expected source code or links", file.display())));
-    }
-    found
-}
-
-/// The words of a line before its link, without the signs of a list or a table around them.
-fn name_in(line: &str) -> String {
-    let link = line.find("://").or(line.find("#v")).unwrap_or(0);
-    let before =
-        line[..link].rsplit_once([' ', '\t', ',', ';', '|', '(', '<']).unwrap_or_default().0;
-    let before = before.trim_start().trim_start_matches("- ").trim_start_matches("* ");
-    before
-        .trim_matches([' ', '\t', ',', ';', ':', '|', '[', ']', '"'])
-        .chars()
-        .take(NAME_MAX)
-        .collect()
-}
-
 fn print(
     file: &str,
+    omissions: &[String],
     submission: &Submission,
     task: &Assignment,
     graded: &Graded,
@@ -236,7 +174,8 @@ fn print(
                 "verdict": verdict,
                 "reason": reason,
             });
-            report::json(record, Some(&mark.conclusion));
+            let conclusion = mark.conclusion.clone().omitting(IGNORED, omissions.to_vec());
+            report::json(record, Some(&conclusion));
         }
     }
 }

@@ -5,6 +5,7 @@ mod document;
 mod folder;
 mod grading;
 mod omissions;
+mod submissions;
 mod tally;
 
 use std::path::{Path, PathBuf};
@@ -12,6 +13,7 @@ use std::time::{Duration, Instant};
 
 use clap::{Args, value_parser};
 use files::Kind;
+use tables::{Mapping, is_table_name};
 
 use self::folder::Entry;
 use self::grading::Graded;
@@ -19,6 +21,7 @@ use self::tally::Tally;
 use super::history;
 use crate::check::{QuickTest, Replay};
 use crate::cli::input::{Argument, Run, Text};
+use crate::cli::mapping::MappingOptions;
 use crate::cli::options::ClusterOptions;
 use crate::cli::{Diagnostic, Ending, child, output};
 use crate::course::{Finding, assignment, verify_challenges};
@@ -51,7 +54,7 @@ pub struct CheckArguments {
     inputs: Vec<PathBuf>,
     /// The teacher's task, to which the inputs are answers.
     ///
-    /// An input is then source code, or has a link on each line.
+    /// An input is then source code, a list of links, or a table with names and links.
     #[arg(long, value_name = "FILE", conflicts_with_all = ["nodes", "set", "without"])]
     task: Option<PathBuf>,
     /// The time for one task, answer or protocol, or for the challenges of one scenario.
@@ -61,6 +64,8 @@ pub struct CheckArguments {
     time_limit: Option<u32>,
     #[command(flatten)]
     cluster: ClusterOptions,
+    #[command(flatten)]
+    mapping: MappingOptions,
     /// Print one JSON object for each failure instead of text.
     ///
     /// With --task, there is one for each answer and requirement. With --quiet, there is one for the whole
@@ -81,8 +86,9 @@ pub fn execute(arguments: &CheckArguments) -> Result<Ending, Diagnostic> {
         return class::grade_all(task, arguments, time_limit).map(Ending::Concluded);
     }
     let time_limit = time_limit.unwrap_or(TIME_LIMIT);
+    let mapping = arguments.mapping.read()?;
     let tally = Tally::new(matches!(&arguments.inputs[..], [only] if !only.is_dir()));
-    let mut checker = Checker { cluster: &arguments.cluster, time_limit, tally };
+    let mut checker = Checker { cluster: &arguments.cluster, mapping, time_limit, tally };
     for entry in arguments.inputs.iter().flat_map(|input| folder::inputs(input)) {
         match entry {
             Ok(Entry::File(path)) => {
@@ -119,6 +125,7 @@ fn task_of(scenario: &Scenario) -> Option<String> {
 
 struct Checker<'a> {
     cluster: &'a ClusterOptions,
+    mapping: Mapping,
     time_limit: Duration,
     tally: Tally,
 }
@@ -127,14 +134,17 @@ impl Checker<'_> {
     fn input(&mut self, path: &Path) -> Result<(), Diagnostic> {
         use Kind::*;
         let argument = Argument::open(path)?;
-        let kind = argument.kind();
+        // Only its name or a mapping tells a history with the user's own column names from other text.
+        let is_table = is_table_name(argument.name()) || !self.mapping.is_empty();
+        let kind =
+            if argument.kind() == Unknown && is_table { ForeignHistory } else { argument.kind() };
         self.tally.begin(argument.name());
         if !matches!(kind, Scenario | Source | Module | Export | Replay | Link) {
             self.refuse_cluster_options(argument.name(), kind)?;
         }
         match (kind, argument) {
             (History | ForeignHistory, Argument::File(input)) => {
-                self.tally.whole("history", &history::conclusion_of(input)?)
+                self.tally.whole("history", &history::conclusion_of(input, &self.mapping)?)
             }
             (Recording | ForeignRecording, Argument::File(input)) => {
                 self.tally.whole("recording", &programs::command::recorded_conclusion(input)?)

@@ -7,6 +7,7 @@ use consistency::formats::{BYTES_MAX, FORMATS, Format, Reading, SUBJECTS, Subjec
 use consistency::transactions::{BASES, Isolation};
 use consistency::{Bounds, Limits, MODELS, Model};
 
+use crate::cli::mapping::MappingOptions;
 use crate::cli::output::HEADING;
 use crate::cli::suggest;
 
@@ -14,6 +15,7 @@ const AFTER_HELP: &str = "\
 Examples:
   consensus-playground history history.edn
   consensus-playground history ops.csv --consistency-model sequential,causal
+  consensus-playground history export.csv --column call=start,return=end,do=op
   consensus-playground history store/latest --model bank --html report.html
 
 Exit status:
@@ -52,6 +54,8 @@ pub struct HistoryArguments {
     /// The file format, such as edn, jsonl or csv [default: guessed]
     #[arg(long, value_parser = format, help_heading = INPUT)]
     pub(super) format: Option<Format>,
+    #[command(flatten)]
+    pub(super) mapping: MappingOptions,
     /// The initial value of registers and keys [default: nil]
     #[arg(long, value_name = "VALUE", allow_negative_numbers = true, help_heading = INPUT)]
     pub(super) initial: Option<String>,

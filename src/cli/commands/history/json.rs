@@ -6,6 +6,7 @@ use consistency::history::label;
 use consistency::transactions::{Dependency, Finding};
 use consistency::{Order, Verdict};
 use serde_json::{Value, json};
+use stdx::conclusion::IGNORED;
 
 use super::text::sentence;
 use super::{Check, Checked, combined};
@@ -13,7 +14,8 @@ use crate::cli::report;
 
 pub(super) fn print(checked: &Checked) {
     let parts: Vec<_> = checked.checks.iter().map(|check| check.conclusion.clone()).collect();
-    report::json(object(checked), Some(&combined(&parts)));
+    let conclusion = combined(&parts).omitting(IGNORED, checked.content.omissions.clone());
+    report::json(object(checked), Some(&conclusion));
 }
 
 /// Operations are named by their place in the order of calls, from 0.

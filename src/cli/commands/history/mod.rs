@@ -9,17 +9,16 @@ mod source;
 mod text;
 
 use consistency::checker::{Answered, Checker, Strongest};
-use consistency::formats::BYTES_MAX;
-use consistency::{Invariant, Model};
+use consistency::formats::{BYTES_MAX, HistoryFile, Mapping, Reading};
+use consistency::{Bounds, Invariant, Limits, Model};
 use files::{Diagnostic, Input, Kind, Outputs};
 use serde_json::json;
-use stdx::conclusion::Conclusion;
+use stdx::conclusion::{Conclusion, IGNORED};
 use stdx::wording::counted;
 
 use self::arguments::Guarantee;
 pub use self::arguments::HistoryArguments;
-use self::source::{Content, Source, Unchecked};
-use crate::api::history_conclusion;
+use self::source::{Content, Source, Unchecked, located};
 use crate::cli::output::{self, say};
 use crate::cli::{Ending, child, report};
 
@@ -41,13 +40,19 @@ struct Check {
 /// The conclusions of the command's checks so far.
 struct Tally {
     conclusions: Vec<Conclusion>,
+    /// The omissions of each history, which its checks share.
+    omissions: Vec<String>,
     expected: usize,
 }
 
 impl Tally {
     fn add(&mut self, conclusion: Conclusion) {
         self.conclusions.push(conclusion);
-        child::checkpoint(combined(&self.conclusions), self.conclusions.len() == self.expected);
+        child::checkpoint(self.conclusion(), self.conclusions.len() == self.expected);
+    }
+
+    fn conclusion(&self) -> Conclusion {
+        combined(&self.conclusions).omitting(IGNORED, self.omissions.clone())
     }
 }
 
@@ -64,14 +69,21 @@ fn combined(parts: &[Conclusion]) -> Conclusion {
 }
 
 /// The conclusion on a history with the default options, for `check`.
-pub fn conclusion_of(input: Input) -> Result<Conclusion, Diagnostic> {
+pub fn conclusion_of(input: Input, mapping: &Mapping) -> Result<Conclusion, Diagnostic> {
     let name = input.name().to_owned();
     let text = input.text(BYTES_MAX, "a history")?;
-    history_conclusion(&text, Model::Linearizable.info().id).map_err(|error| {
-        let (line, message) = (error.line().unwrap_or(1), error.to_string());
-        Diagnostic::new(message.trim_start_matches(&format!("line {line}: ")))
-            .at(&name, &text, line, 0)
-    })
+    let file = match HistoryFile::read_mapped(&text, &Reading::default(), mapping, BYTES_MAX) {
+        Ok(file) => file,
+        Err(error) => {
+            return error.conclusion().ok_or_else(|| located(&error, &name, &text, error.line));
+        }
+    };
+    let (recorded, model) = (file.recorded(), Model::Linearizable);
+    let verdict = match recorded.subject.invariant {
+        Some(invariant) => invariant.judge(&recorded.history, &Bounds::default()),
+        None => Checker::new(&file, Limits::default()).model(model).verdict,
+    };
+    Ok(file.bare_conclusion(model.info().id, &verdict).omitting(IGNORED, file.omissions()))
 }
 
 pub fn execute(arguments: &HistoryArguments) -> Result<Ending, Diagnostic> {
@@ -80,17 +92,22 @@ pub fn execute(arguments: &HistoryArguments) -> Result<Ending, Diagnostic> {
 }
 
 fn check_all(arguments: &HistoryArguments) -> Result<Conclusion, Diagnostic> {
+    let mapping = arguments.mapping.read()?;
     let sources = Source::all(&arguments.files);
     let mut outputs = Outputs::new(sources.iter().flat_map(Source::files));
     let reserve = |path| outputs.reserve("--html", path, Kind::Report);
     let html = arguments.html.as_deref().map(reserve).transpose()?;
     let expected = sources.len() * arguments.guarantees().len().max(1);
-    let mut tally = Tally { conclusions: Vec::new(), expected };
+    let mut tally = Tally { conclusions: Vec::new(), omissions: Vec::new(), expected };
     let (mut for_page, mut unreadable) = (Vec::new(), 0);
     for source in &sources {
         let name = &source.name;
-        match source.read(arguments).and_then(|content| Ok(check(content, arguments, &mut tally)?))
-        {
+        let prefix = if sources.len() > 1 { format!("{name}: ") } else { String::new() };
+        let checked = source.read(arguments, &mapping).and_then(|content| {
+            tally.omissions.extend(content.omissions.iter().map(|it| format!("{prefix}{it}")));
+            Ok(check(content, arguments, &mut tally)?)
+        });
+        match checked {
             Ok(checked) => {
                 match arguments.json {
                     true => json::print(&checked),
@@ -122,7 +139,7 @@ fn check_all(arguments: &HistoryArguments) -> Result<Conclusion, Diagnostic> {
             }
         }
     }
-    let conclusion = combined(&tally.conclusions);
+    let conclusion = tally.conclusion();
     if let Some(html) = html.filter(|_| !for_page.is_empty()) {
         html.replace(page::page(&for_page, &conclusion, arguments))?;
     }
@@ -143,7 +160,7 @@ fn check(
     refuse_idle_options(&content, arguments)?;
     let (recorded, mut checks) = (content.file.recorded(), Vec::new());
     let mut add = |name: String, answered: Answered| {
-        let conclusion = content.file.conclusion(&name, &answered.verdict);
+        let conclusion = content.file.bare_conclusion(&name, &answered.verdict);
         tally.add(conclusion.clone());
         let check = Check { name, answered, conclusion };
         if !arguments.json {

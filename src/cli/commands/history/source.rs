@@ -4,7 +4,9 @@ use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 
 use consistency::Model;
-use consistency::formats::{FileError, HistoryFile, RUN_FILES, history_in};
+use consistency::formats::{
+    FileError, HistoryFile, Mapping, RUN_FILES, history_in, omitted_from,
+};
 use files::{Diagnostic, Input, Kind};
 use stdx::conclusion::Conclusion;
 
@@ -14,18 +16,23 @@ use super::HistoryArguments;
 const DEPTH_MAX: usize = 5;
 /// More folders of one depth are not looked into.
 const FOLDERS_MAX: usize = 5_000;
+const LATEST: &str = "latest";
 
 /// The files of one history, or the reason why a folder has none.
 #[derive(PartialEq, Eq)]
 pub(super) struct Source {
     pub(super) name: String,
     files: Result<Vec<PathBuf>, Diagnostic>,
+    /// Sentences on the rest of the folder.
+    omissions: Vec<String>,
 }
 
 /// A history that was read.
 pub(super) struct Content {
     pub(super) name: String,
     pub(super) file: HistoryFile,
+    /// The omissions of the folder and of the file.
+    pub(super) omissions: Vec<String>,
     parts: Vec<Part>,
 }
 
@@ -52,8 +59,8 @@ impl Source {
             let name = path.display().to_string();
             let source = match folder_of(path).map(in_folder) {
                 Some(Ok(source)) => source,
-                Some(Err(error)) => Source { name, files: Err(error) },
-                None => Source { name, files: Ok(vec![path.clone()]) },
+                Some(Err(error)) => Source { name, files: Err(error), omissions: Vec::new() },
+                None => Source { name, files: Ok(vec![path.clone()]), omissions: Vec::new() },
             };
             if source.files().len() < 2 || !sources.contains(&source) {
                 sources.push(source);
@@ -66,7 +73,11 @@ impl Source {
         self.files.as_deref().unwrap_or_default()
     }
 
-    pub(super) fn read(&self, arguments: &HistoryArguments) -> Result<Content, Unchecked> {
+    pub(super) fn read(
+        &self,
+        arguments: &HistoryArguments,
+        mapping: &Mapping,
+    ) -> Result<Content, Unchecked> {
         let files = self.files.as_ref().map_err(Clone::clone)?;
         let (mut text, mut parts, mut line, mut misplaced) = (String::new(), Vec::new(), 1, None);
         for file in files {
@@ -82,8 +93,12 @@ impl Source {
                 text.extend(part.lines().flat_map(|line| [line, "\n"]));
             }
         }
-        match HistoryFile::read(&text, &arguments.reading(), arguments.bytes_max()) {
-            Ok(file) => Ok(Content { name: self.name.clone(), file, parts }),
+        match HistoryFile::read_mapped(&text, &arguments.reading(), mapping, arguments.bytes_max())
+        {
+            Ok(file) => {
+                let omissions = [self.omissions.clone(), file.omissions()].concat();
+                Ok(Content { name: self.name.clone(), file, omissions, parts })
+            }
             Err(error) => Err(match (misplaced, error.conclusion()) {
                 (Some(misplaced), _) => Unchecked::Bad(misplaced),
                 (_, Some(conclusion)) => Unchecked::Empty(error.message, conclusion),
@@ -99,20 +114,24 @@ impl Source {
         parts: &[Part],
         arguments: &HistoryArguments,
     ) -> Diagnostic {
-        let mut message = error.message.clone();
-        let subject = arguments.reading().subject.map(|subject| subject.name);
-        if let Some(name) = subject.filter(|name| Model::of_id(name).is_some()) {
-            message += &format!(
-                "; --model {name} is a test of Jepsen: did you mean --consistency-model {name}?"
-            );
-        }
         let (part, line) = place(parts, error.line);
         let before = text.split_inclusive('\n').take((error.line - line) as usize);
         let text = &text[before.map(str::len).sum()..];
-        let excerpt = text.lines().nth(line.saturating_sub(1) as usize).unwrap_or_default();
-        let column = error.column(excerpt).unwrap_or(0);
-        Diagnostic::new(message).at(part.unwrap_or(&self.name), text, line, column)
+        let mut diagnostic = located(error, part.unwrap_or(&self.name), text, line);
+        let subject = arguments.reading().subject.map(|subject| subject.name);
+        if let Some(name) = subject.filter(|name| Model::of_id(name).is_some()) {
+            diagnostic.message += &format!(
+                "; --model {name} is a test of Jepsen: did you mean --consistency-model {name}?"
+            );
+        }
+        diagnostic
     }
+}
+
+/// An error at its column in this line of a file.
+pub(super) fn located(error: &FileError, name: &str, text: &str, line: u32) -> Diagnostic {
+    let excerpt = text.lines().nth(line.saturating_sub(1) as usize).unwrap_or_default();
+    Diagnostic::new(&error.message).at(name, text, line, error.column(excerpt).unwrap_or(0))
 }
 
 fn text_of(input: Input, arguments: &HistoryArguments) -> Result<String, Diagnostic> {
@@ -166,50 +185,62 @@ fn folder_of(path: &Path) -> Option<&Path> {
 /// The history that a test left in a folder, or in those below.
 fn in_folder(folder: &Path) -> Result<Source, Diagnostic> {
     let name = folder.display();
-    let bad = |error: std::io::Error| match error.kind() {
-        ErrorKind::PermissionDenied => {
-            Diagnostic::new(format!("{name}: this folder may not be read"))
+    std::fs::read_dir(folder).map_err(|error| match error.kind() {
+        ErrorKind::PermissionDenied => format!("{name}: this folder may not be read"),
+        _ => format!("{name}: {error}"),
+    })?;
+    let paths = paths_in(folder);
+    let paths: Vec<&str> = paths.iter().map(String::as_str).collect();
+    let files: Vec<PathBuf> = history_in(&paths).iter().map(|it| folder.join(paths[*it])).collect();
+    let name = match &files[..] {
+        [file] => file.display().to_string(),
+        [first, ..] => {
+            let run = first.ancestors().nth(2).unwrap_or(folder);
+            run.join("client-*/operations.json").display().to_string()
         }
-        _ => Diagnostic::new(format!("{name}: {error}")),
+        [] => {
+            let message =
+                format!("{name}: expected a folder with {RUN_FILES}, found none of them in it");
+            return Err(message.into());
+        }
     };
-    let mut paths: Vec<String> = Vec::new();
-    let mut folders = vec![String::new()];
-    for depth in 0..DEPTH_MAX {
-        let mut below = Vec::new();
-        for inner in folders.iter().take(FOLDERS_MAX) {
-            let entries = match std::fs::read_dir(folder.join(inner)) {
-                Err(error) if depth == 0 => return Err(bad(error)),
-                Err(_) => continue,
-                Ok(entries) => entries,
-            };
-            for entry in entries.flatten() {
-                let name = entry.file_name().to_string_lossy().into_owned();
-                let path = if inner.is_empty() { name } else { format!("{inner}/{name}") };
-                // A link to a folder is one, too: `latest` is.
-                let to = if entry.path().is_dir() { &mut below } else { &mut paths };
-                to.push(path);
-            }
-        }
-        let all: Vec<&str> = paths.iter().map(|path| &**path).collect();
-        let found = history_in(&all);
-        if !found.is_empty() {
-            let files: Vec<PathBuf> = found.iter().map(|place| folder.join(all[*place])).collect();
-            let name = match &files[..] {
-                [file] => file.display().to_string(),
-                [first, ..] => {
-                    let run = first.ancestors().nth(2).unwrap_or(folder);
-                    run.join("client-*/operations.json").display().to_string()
-                }
-                [] => continue,
-            };
-            return Ok(Source { name, files: Ok(files) });
-        }
-        below.sort();
+    Ok(Source { name, files: Ok(files), omissions: omitted_from(&paths) })
+}
+
+/// The files below a folder. A folder that is not listed, such as one within a run, ends with a slash.
+fn paths_in(root: &Path) -> Vec<String> {
+    let (mut paths, mut folders) = (Vec::new(), vec![String::new()]);
+    let real = |inner: &str| root.join(inner).canonicalize().ok();
+    let (real_root, latest) = (real(""), real(LATEST));
+    // Jepsen links to its runs. Each run counts once, and by the name `latest` if it has that link.
+    let is_double = |inner: &str| {
+        let target = real(inner);
+        let is_inside =
+            target.as_ref().zip(real_root.as_ref()).is_some_and(|(it, root)| it.starts_with(root));
+        inner != LATEST
+            && target.is_some()
+            && (target == latest || root.join(inner).is_symlink() && is_inside)
+    };
+    for _ in 0..DEPTH_MAX {
         // The newest runs come last.
-        below.reverse();
-        folders = below;
+        folders.sort_by(|one, other| other.cmp(one));
+        paths.extend(folders.split_off(folders.len().min(FOLDERS_MAX)));
+        for inner in std::mem::take(&mut folders) {
+            let Ok(entries) = std::fs::read_dir(root.join(&inner)) else {
+                paths.push(inner);
+                continue;
+            };
+            let path = |entry: std::fs::DirEntry| {
+                format!("{inner}{}", entry.file_name().to_string_lossy())
+            };
+            let (below, files): (Vec<_>, Vec<_>) =
+                entries.flatten().map(path).partition(|it| root.join(it).is_dir());
+            let is_run = !history_in(&Vec::from_iter(files.iter().map(String::as_str))).is_empty();
+            let below = below.into_iter().filter(|it| !is_double(it)).map(|it| it + "/");
+            if is_run { &mut paths } else { &mut folders }.extend(below);
+            paths.extend(files);
+        }
     }
-    Err(Diagnostic::new(format!(
-        "{name}: expected a folder with {RUN_FILES}, found none of them in it"
-    )))
+    paths.extend(folders);
+    paths
 }

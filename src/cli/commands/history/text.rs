@@ -39,7 +39,7 @@ pub(super) fn sentence(content: &Content, check: &Check) -> String {
     }
 }
 
-/// The sentences after the verdicts: the models that hold, the size and format, and the parts not checked.
+/// The sentences after the verdicts: the models that hold, the size and format, and notes on order.
 pub(super) fn facts(checked: &Checked, arguments: &HistoryArguments) -> Vec<String> {
     let content = &checked.content;
     let recorded = content.file.recorded();
@@ -87,7 +87,7 @@ pub(super) fn facts(checked: &Checked, arguments: &HistoryArguments) -> Vec<Stri
             format!("These hold: {}; --verbose searches longer for others.", holding.join(", "))
         }
     });
-    strongest.chain([read]).chain(content.file.remarks()).collect()
+    strongest.chain([read]).chain(content.file.notes()).collect()
 }
 
 /// Prints one verdict with its explanation.

@@ -42,7 +42,12 @@ pub(super) fn page(
     html += embedded::text("/features/history/cycle.css");
     html += "</style>\n<body>\n";
     let _ = writeln!(html, "<h1>{}</h1>", escaped(&title));
-    paragraph(&mut html, conclusion, &conclusion.to_string());
+    // A report has room for all omissions, and no `--json` to refer to.
+    let word = conclusion.outcome().word();
+    paragraph(&mut html, conclusion, &format!("{word}: {}", conclusion.summary()));
+    for omission in conclusion.omitted() {
+        let _ = writeln!(html, "<p>{}</p>", escaped(&omission.text));
+    }
     html += "<p class=\"key\"><span>operation</span><span class=\"of-point\">takes effect</span>\
              <span class=\"of-open\">never returned</span><span class=\"of-unplaced\">not reached</span>\
              <span class=\"of-culprit\">cannot be ordered</span></p>\n";

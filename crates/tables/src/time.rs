@@ -1,0 +1,317 @@
+//! Times as numbers or dates, and the check that the times of one file can be compared.
+//!
+//! `jiff` reads ISO 8601 and knows the calendar. A date in another layout is rearranged for it.
+
+use jiff::civil::DateTime;
+use jiff::fmt::temporal::Pieces;
+use stdx::worded;
+
+/// A time, as its integer part and its fraction in units of 10^-18. Only the order has a meaning.
+pub type Timestamp = (u64, u64);
+
+/// The longest span of times without a date; a longer one may have passed midnight.
+const HALF_A_DAY: u64 = 12 * 60 * 60;
+const MONTHS: [&str; 12] =
+    ["jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec"];
+const WEEKDAYS: [&str; 7] = ["mon", "tue", "wed", "thu", "fri", "sat", "sun"];
+
+/// Parses a non-negative number, with an optional fraction or exponent.
+pub fn timestamp(text: &str) -> Option<Timestamp> {
+    /// The number of decimal places kept; further digits are ignored.
+    const DIGITS: i32 = 18;
+    let (number, exponent) = text.split_once(['e', 'E']).unwrap_or((text, "0"));
+    let (whole, fraction) = number.split_once('.').unwrap_or((number, ""));
+    let point = i32::try_from(whole.len()).ok()? + i32::from(exponent.parse::<i8>().ok()?);
+    let digits = [whole, fraction].concat().into_bytes();
+    let part = |indices: std::ops::Range<i32>| {
+        indices.into_iter().try_fold(0_u64, |sum, index| {
+            let digit = usize::try_from(index).ok().and_then(|index| digits.get(index));
+            sum.checked_mul(10)?.checked_add(digit.map_or(0, |digit| u64::from(digit - b'0')))
+        })
+    };
+    (!digits.is_empty() && digits.iter().all(u8::is_ascii_digit)).then_some(())?;
+    Some((part(0..point)?, part(point..point + DIGITS)?))
+}
+
+/// What times must share to be comparable.
+#[derive(Clone, Debug, PartialEq, Eq)]
+enum Scale {
+    Number,
+    /// Dates with an offset from UTC.
+    Universal,
+    /// Dates with this name of a zone, or with none.
+    Local(String),
+    TimeOfDay,
+}
+
+/// The reason why a text gives no time.
+enum Problem {
+    Unreadable,
+    Ambiguous,
+}
+
+/// Reads the times of one file.
+#[derive(Clone, Debug, Default)]
+pub struct Clock {
+    /// The first time, with its text.
+    first: Option<(Scale, String, Timestamp)>,
+    /// The order in dates such as `01/02/2026`, once a date has shown it.
+    is_day_first: Option<bool>,
+}
+
+impl Clock {
+    /// Looks ahead at a time, since `13/02/2026` also tells how to read an earlier `12/02/2026`.
+    pub fn look_ahead(&mut self, text: &str) {
+        if self.is_day_first.is_none() && text.bytes().take(3).any(|byte| b"/-".contains(&byte)) {
+            let _ = self.date(text);
+        }
+    }
+
+    /// True if the times so far have no dates.
+    pub fn lacks_dates(&self) -> bool {
+        matches!(self.first, Some((Scale::TimeOfDay, ..)))
+    }
+
+    /// Takes a whole number as the value of a field.
+    ///
+    /// # Errors
+    /// The earlier times are dates.
+    #[inline]
+    pub fn whole(&mut self, number: u64, field: &str) -> Result<Timestamp, String> {
+        match self.first {
+            Some((Scale::Number, ..)) => Ok((number, 0)),
+            _ => self.read(&number.to_string(), field),
+        }
+    }
+
+    /// Reads a number or a date as the value of a field.
+    ///
+    /// # Errors
+    /// The text is no time, is ambiguous, or cannot be compared with the earlier times.
+    pub fn read(&mut self, text: &str, field: &str) -> Result<Timestamp, String> {
+        const SHOWN_MAX: usize = 60;
+        let shown = &text[..text.floor_char_boundary(SHOWN_MAX)];
+        let time =
+            timestamp(text).map_or_else(|| self.date(text), |time| Ok((Scale::Number, time)));
+        let (scale, time) = time.map_err(|problem| match problem {
+            Problem::Unreadable => worded!(
+                "expected a number from 0 on or a date such as 2026-03-01 10:00:01.5+00 as {0}, \
+                 found “{1}”",
+                field,
+                shown
+            ),
+            Problem::Ambiguous => worded!(
+                "the date “{0}” may begin with its day or its month; write dates like 2026-03-01",
+                shown
+            ),
+        })?;
+        let first = self.first.get_or_insert_with(|| (scale.clone(), shown.to_owned(), time));
+        if first.0 != scale {
+            return Err(worded!(
+                "the time “{0}” cannot be compared with the first one, {1}; write all times as numbers, \
+                 or all as dates with an offset such as +00",
+                shown,
+                first.1
+            ));
+        }
+        if scale == Scale::TimeOfDay && first.2.0.abs_diff(time.0) > HALF_A_DAY {
+            return Err(worded!("the time “{0}” may be on another day; add the dates", shown));
+        }
+        Ok(time)
+    }
+
+    fn date(&mut self, text: &str) -> Result<(Scale, Timestamp), Problem> {
+        if let Some(time) = iso(text) {
+            return Ok(time);
+        }
+        let (before, time, after) = around_time(text).ok_or(Problem::Unreadable)?;
+        let suffix = Suffix::read(after).ok_or(Problem::Unreadable)?;
+        let (hour, rest) = time.split_once(':').unwrap_or_default();
+        let hour = match (hour.parse::<u8>().map_err(|_| Problem::Unreadable)?, suffix.is_pm) {
+            (hour @ 1..=12, Some(is_pm)) => hour % 12 + 12 * u8::from(is_pm),
+            (hour, None) => hour,
+            _ => return Err(Problem::Unreadable),
+        };
+        // Spreadsheets show minutes and seconds as `00:01.5`, so a time without a date needs all three.
+        let is_time_of_day = before.is_empty() && rest.contains(':') && suffix.offset.is_empty();
+        let [year, month, day] =
+            if is_time_of_day { [2000, 1, 1] } else { self.day(before, suffix.year)? };
+        let text = format!("{year:04}-{month:02}-{day:02}T{hour:02}:{rest}{}", suffix.offset);
+        Ok(match iso(&text).ok_or(Problem::Unreadable)? {
+            (_, time) if is_time_of_day => (Scale::TimeOfDay, time),
+            (Scale::Local(_), time) => (Scale::Local(suffix.zone.to_owned()), time),
+            universal => universal,
+        })
+    }
+
+    /// The year, month and day in the text before a time.
+    fn day(&mut self, text: &str, year: Option<u16>) -> Result<[u16; 3], Problem> {
+        let (mut numbers, mut month) = (Vec::new(), None);
+        let words = text.trim_end_matches('T').split(|c| " ,./-:年月日".contains(c));
+        for word in words.filter(|word| !word.is_empty()) {
+            let is_it = |name: &&str| word.get(..3).is_some_and(|it| it.eq_ignore_ascii_case(name));
+            match (word.parse::<u16>(), MONTHS.iter().position(is_it)) {
+                (Ok(number), _) => numbers.push(number),
+                (_, Some(index)) => month = Some(index as u16 + 1),
+                _ if WEEKDAYS.iter().any(is_it) => {}
+                _ => return Err(Problem::Unreadable),
+            }
+        }
+        numbers.extend(year);
+        let in_full = |year: u16| if year < 100 { 2000 + year } else { year };
+        let (first, second, year) = match (&numbers[..], month) {
+            (&[year @ 100..=9999, month, day], None) | (&[year @ 100..=9999, day], Some(month)) => {
+                return Ok([year, month, day]);
+            }
+            (&[day, year], Some(month)) => return Ok([in_full(year), month, day]),
+            (&[first, second, year], None) => (first, second, year),
+            _ => return Err(Problem::Unreadable),
+        };
+        // Dates with points always begin with the day. `26/03/01` may even begin with the year.
+        let is_day_first = text.contains('.') || first > 12 && year >= 100;
+        if is_day_first || first <= 12 && second > 12 {
+            self.is_day_first.get_or_insert(is_day_first);
+        }
+        match self.is_day_first {
+            Some(true) => Ok([in_full(year), second, first]),
+            None if first != second || year < 100 => Err(Problem::Ambiguous),
+            _ => Ok([in_full(year), first, second]),
+        }
+    }
+}
+
+fn iso(text: &str) -> Option<(Scale, Timestamp)> {
+    let pieces = Pieces::parse(text).ok()?;
+    let local = pieces.date().to_datetime(pieces.time().unwrap_or_default());
+    let since = local.duration_since(DateTime::MIN);
+    let (scale, offset) = match pieces.to_numeric_offset() {
+        Some(offset) => (Scale::Universal, offset.seconds()),
+        None => (Scale::Local(text.split_once('[').unwrap_or_default().1.to_owned()), 0),
+    };
+    let seconds = u64::try_from(since.as_secs() - i64::from(offset)).ok()?;
+    Some((scale, (seconds, u64::from(since.subsec_nanos().unsigned_abs()) * 1_000_000_000)))
+}
+
+/// Splits a text around its time of day, such as `9:05:01.5`.
+fn around_time(text: &str) -> Option<(&str, &str, &str)> {
+    let hour_before = |(colon, _): (usize, &str)| {
+        let digits = text[..colon].bytes().rev().take_while(u8::is_ascii_digit).count();
+        matches!(digits, 1 | 2).then(|| colon - digits)
+    };
+    let Some(start) = text.match_indices(':').find_map(hour_before) else {
+        return Some((text, "0:00", ""));
+    };
+    let (before, rest) = text.split_at(start);
+    let length = rest.bytes().take_while(|it| it.is_ascii_digit() || b":.,".contains(it)).count();
+    Some((before, rest.get(..length)?, rest.get(length..)?))
+}
+
+/// The words after a time of day.
+#[derive(Default)]
+struct Suffix<'a> {
+    is_pm: Option<bool>,
+    year: Option<u16>,
+    offset: String,
+    zone: &'a str,
+}
+
+impl<'a> Suffix<'a> {
+    fn read(text: &'a str) -> Option<Self> {
+        let mut suffix = Suffix::default();
+        // JavaScript adds the zone in words, and Go a reading of its monotonic clock.
+        let is_addition = |word: &&str| word.starts_with('(') || word.starts_with("m=");
+        for word in text.split_whitespace().take_while(|word| !is_addition(word)) {
+            let (name, number) =
+                word.split_at(word.bytes().take_while(u8::is_ascii_alphabetic).count());
+            let is_universal = ["utc", "gmt", "z"].iter().any(|it| it.eq_ignore_ascii_case(name));
+            match (&*name.to_ascii_lowercase(), number.as_bytes()) {
+                (half @ ("am" | "pm"), []) => suffix.is_pm = Some(half == "pm"),
+                (_, []) if is_universal && suffix.offset.is_empty() => suffix.offset.push('Z'),
+                (_, []) => suffix.zone = name,
+                (_, [b'+' | b'-', digits @ ..]) if is_universal || name.is_empty() => {
+                    let padding = if digits.len() == 1 { "0" } else { "" };
+                    suffix.offset = [&number[..1], padding, &number[1..]].concat();
+                }
+                ("", [_, _, _, _]) => suffix.year = Some(number.parse().ok()?),
+                _ => return None,
+            }
+        }
+        Some(suffix)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn read(texts: &[&str]) -> Result<Vec<Timestamp>, String> {
+        let mut clock = Clock::default();
+        texts.iter().for_each(|text| clock.look_ahead(text));
+        texts.iter().map(|text| clock.read(text, "call")).collect()
+    }
+
+    #[test]
+    fn numbers_keep_their_order_in_every_spelling() {
+        let rising = ["0", "1e-05", "0.25", "0.3", "1", "1.0000001", "1.5E+1", "1700000000.123456"];
+        assert!(read(&rising).unwrap().is_sorted_by(|one, next| one < next));
+        assert_eq!(timestamp("2.50e1"), timestamp("25"));
+        for wrong in ["-1", "-0.5", "1e99", "1.2.3", "", "."] {
+            assert_eq!(timestamp(wrong), None, "{wrong}");
+        }
+    }
+
+    #[test]
+    fn every_layout_gives_the_same_time() {
+        let expected = read(&["2026-03-13T14:00:01Z"]);
+        for text in [
+            "2026-03-13 14:00:01+00",
+            "2026-03-13 19:30:01.000+05:30",
+            "2026-03-14T00:00:01+1000",
+            "2026-03-13 15:00:01+01:00[Europe/Berlin]",
+            "20260313T140001.000Z",
+            "2026-03-13 14:00:01 UTC",
+            "2026-03-13 15:00:01 +0100 CET m=+0.1",
+            "2026/3/13 14:00:01,0",
+            "2026年3月13日 14:00:01",
+            "13.03.2026 14:00:01 CET",
+            "13/03/2026 14:00:01",
+            "3/13/26 2:00:01 PM",
+            "13-Mar-26 14:00:01",
+            "13/Mar/2026:09:00:01 -0500",
+            "Fri Mar 13 14:00:01 2026 UTC",
+            "Fri, 13 Mar 2026 14:00:01 GMT",
+            "Fri Mar 13 2026 15:00:01 GMT+0100 (Central European Time)",
+            "March 13, 2026 3:00:01 pm GMT+1",
+        ] {
+            assert_eq!(read(&[text]), expected, "{text}");
+        }
+        for rising in [
+            ["12/02/2026 23:59:59", "13/02/2026 00:00:01"],
+            ["2026-03-13 12:59:59 AM", "2026-03-13 1:00:00 AM"],
+            ["2026-10-25 02:59:59+02", "2026-10-25 02:00:00+01"],
+            ["2026-03-13 23:59:59.9", "2026-03-14"],
+            ["9:59:59.5", "10:00:00"],
+        ] {
+            assert!(read(&rising).unwrap().is_sorted_by(|one, next| one < next), "{rising:?}");
+        }
+    }
+
+    #[test]
+    fn a_doubtful_time_gets_a_message() {
+        for (texts, part) in [
+            (&["01/02/2026 10:00:01"][..], "its day or its month"),
+            (&["26/03/01 10:00:01"], "its day or its month"),
+            (&["13/02/2026 10:00:01", "02/14/2026 10:00:01"], "expected a number"),
+            (&["2026-03-01 10:00:01+00", "2026-03-01 10:00:02"], "cannot be compared"),
+            (&["2026-10-25 02:59:59 CEST", "2026-10-25 02:00:00 CET"], "cannot be compared"),
+            (&["5", "2026-03-01"], "cannot be compared"),
+            (&["23:59:59", "00:00:01"], "another day"),
+            (&["00:01.5"], "expected a number"),
+            (&["2026-02-30 10:00:01"], "expected a number"),
+            (&["2026/3/1 下午 2:00:01"], "expected a number"),
+            (&["soon"], "expected a number"),
+        ] {
+            assert!(read(texts).unwrap_err().contains(part), "{texts:?}");
+        }
+    }
+}
