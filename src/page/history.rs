@@ -1,6 +1,6 @@
 //! Recorded histories in the page: the history in a dropped folder.
 
-use consistency::formats::history_in;
+use consistency::formats::{history_in, omitted_from};
 use serde::Serialize;
 
 /// The files of a folder that make its history.
@@ -13,6 +13,8 @@ pub(crate) struct HistoryFiles {
     indices: Vec<usize>,
     /// The text that follows each file.
     separator: &'static str,
+    /// Sentences on the runs and files that are left out.
+    omitted: Vec<String>,
 }
 
 /// Chooses among paths as the command line does; `None` if no file is a history.
@@ -27,7 +29,7 @@ pub(crate) fn history_files(paths: &[&str]) -> Option<HistoryFiles> {
         }
         _ => (first.to_owned(), ""),
     };
-    Some(HistoryFiles { name, indices, separator })
+    Some(HistoryFiles { name, indices, separator, omitted: omitted_from(paths) })
 }
 
 #[cfg(test)]

@@ -5,6 +5,14 @@ use files::Kind;
 use crate::input::target::{Target, comparison_address};
 use crate::scenario::link::address::Address;
 
+/// The kind of a dropped file. A table with unknown columns opens as a history, whose page can map them.
+pub(crate) fn kind(name: &str, head: &[u8]) -> Kind {
+    match files::classify(name, head) {
+        Kind::Unknown if tables::is_table_name(name) => Kind::ForeignHistory,
+        kind => kind,
+    }
+}
+
 /// The kinds that the page treats alike share a word.
 pub fn word(kind: Kind) -> &'static str {
     match kind {
@@ -63,6 +71,14 @@ pub fn route(kind: Kind, mut text: &str) -> Result<Option<(&'static str, String)
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_table_with_unknown_columns_is_a_history() {
+        assert_eq!(
+            ["a.CSV", "a.txt"].map(|name| word(kind(name, b"a,b,c\n"))),
+            ["history", "unknown"]
+        );
+    }
 
     #[test]
     fn a_repair_keeps_free_text_and_invalid_values() {

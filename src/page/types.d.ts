@@ -902,6 +902,10 @@ indices: Array<number>,
  * The text that follows each file.
  */
 separator: string,
+/**
+ * Sentences on the runs and files that are left out.
+ */
+omitted: Array<string>,
 };
 
 /**

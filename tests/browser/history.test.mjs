@@ -314,3 +314,28 @@ test("a worker that breaks down is no dead end", async () => {
     .waitFor();
   await page.close();
 });
+
+test("a table with the user's own names is mapped over its first rows, and the verdict names what is left out", async () => {
+  const { page, calm } = await open(browser, server.address, RUN);
+  const view = viewOf(page);
+  await drop(page, "own.csv", "who,start,end,op,value,status,host\nA,1,2,put,1,FAILED,db1\nB,3,4,read,1,OK,db2\n");
+  await view.getByRole("alert").getByText("expected a column for each of").waitFor();
+  assert.doesNotMatch(await view.innerText(), /--column/);
+  await view.getByRole("cell", { name: "FAILED" }).waitFor();
+  const map = (name, field) => view.getByLabel(`Field of the column ${name}`).selectOption(field);
+  const fields = { who: "client", start: "call", end: "return", op: "do", value: "found", status: "result" };
+  for (const [name, field] of Object.entries(fields)) await map(name, field);
+  await view.getByLabel("“put” means").selectOption("write");
+  await view.getByLabel("“failed” means").selectOption("aborted");
+  await headline(page, /^Not linearizable/);
+  await map("status", "ignore");
+  await headline(page, /^Linearizable/);
+  await press(page, "Columns");
+  await view.getByRole("heading", { name: /Linearizability/ }).waitFor();
+  const omissions = (await view.innerText()).match(/Ignored[^.]*/g);
+  assert.deepEqual(omissions, ["Ignored fields that no check uses: `host`", "Ignored fields on request: `status`"]);
+  await page.getByRole("button", { name: "中文" }).click();
+  await view.getByText("已忽略检查用不到的字段：`host`。").waitFor();
+  calm();
+  await page.close();
+});

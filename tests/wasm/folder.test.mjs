@@ -43,8 +43,19 @@ test("the right file of a test's folder is taken", async () => {
     ],
   ]) {
     const found = await historyIn(folder("store", content));
-    assert.equal(found?.name, name);
-    assert.equal(await found?.text(), text);
+    assert.equal(found?.file.name, name);
+    assert.equal(await found?.file.text(), text);
   }
   assert.equal(await historyIn(folder("store", { "results.edn": "{}", n1: {} })), null);
+});
+
+test("the latest run of any test is taken, and the rest is accounted for", async () => {
+  const run = (text) => ({ "history.edn": text, n1: { "db.log": "" } });
+  const content = { append: { "20260302T100000.000Z": run("new") }, register: { "20250101T100000.000Z": run("old") } };
+  const found = await historyIn(folder("store", content));
+  assert.equal(await found?.file.text(), "new");
+  assert.deepEqual(found?.omitted, [
+    "Ignored 1 other run, since only `store/append/20260302T100000.000Z` is checked.",
+    "Ignored files beside the history: `n1/`.",
+  ]);
 });

@@ -12,7 +12,7 @@ pub fn file_kind(name: &str, head: &[u8]) -> String {
     if files::is_spreadsheet(name, head) {
         return "spreadsheet".to_owned();
     }
-    input::word(files::classify(name, head)).to_owned()
+    input::word(input::kind(name, head)).to_owned()
 }
 
 /// The way to open a link, export, replay or document with one link: `link`, `text`, `query` or `page`,

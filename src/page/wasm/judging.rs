@@ -87,6 +87,12 @@ impl Judging {
         }
     }
 
+    /// The first rows of a history and the choices for its mapping, for the playground's own page.
+    #[wasm_bindgen(skip_typescript)]
+    pub fn preview(text: &str, object: &str, is_readable: bool) -> Result<JsValue, JsValue> {
+        plain(&report::Judging::preview(text, object, is_readable))
+    }
+
     /// The facts of the history.
     #[wasm_bindgen(unchecked_return_type = "Facts")]
     pub fn facts(&self) -> Result<JsValue, JsValue> {

@@ -89,6 +89,7 @@ pub(crate) const PARTS: &[Part] = &[
             "judging_overview",
             "judging_picture",
             "judging_pictureMarkup",
+            "judging_preview",
             "playground_history",
             "playground_levelRow",
             "playground_versions",

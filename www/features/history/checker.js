@@ -7,9 +7,9 @@ import { withWordings } from "../../core/worker-templates.js";
 
 /**
  * The questions: a history to check, by all models, or with `byLevels` by the levels of isolation if it has
- * transactions; that this ends; a drawing of the present history.
+ * transactions, and with `isFile` its preview; that this ends; a drawing of the present history.
  * @typedef {{kind: "judge", id: number, text: string, object: string | null, steps: number, memoryBytes: number,
- *   byLevels?: boolean}
+ *   byLevels?: boolean, isFile?: boolean}
  *   | {kind: "stop", id: number} | {kind: "picture", id: number, model: string}} Question
  * @typedef {import("../../../crates/consistency/src/types.js").Facts} Facts
  * @typedef {import("../../../crates/consistency/src/types.js").Told} Told
@@ -22,10 +22,12 @@ import { withWordings } from "../../core/worker-templates.js";
  * @typedef {import("../../../crates/consistency/src/types.js").DrawnBar} Bar
  * @typedef {import("../../../crates/consistency/src/types.js").PictureView & {markup: string, overview: Overview}} Picture
  * @typedef {import("../../../crates/consistency/src/types.js").Models} Models
+ * @typedef {import("../../../crates/consistency/src/preview.js").Preview} Preview
  * @typedef {ReturnType<Judging["conclusion"]>} Conclusion
  * @typedef {{kind: "ready", models: Models} | {kind: "opened", id: number, facts: Facts}
  *   | {kind: "standing", id: number, standing: Standing, conclusion: Conclusion} | {kind: "done" | "stopped", id: number}
  *   | {kind: "levels", id: number, levels: Level[], conclusion: Conclusion}
+ *   | {kind: "preview", id: number, preview: Preview | null}
  *   | {kind: "wrong", id: number, message: string, line: number | null}
  *   | {kind: "picture", id: number, model: string, picture: Picture} | {kind: "failed", id: number, message: string}} Answer
  * @typedef {{onmessage: ((event: MessageEvent) => void) | null, postMessage(answer: Answer): void}} Port
@@ -85,10 +87,16 @@ export function serve(port, sliceMs) {
   };
 
   /** @param {Question & {kind: "judge"}} question */
-  async function judge({ id, text, object, steps, memoryBytes, byLevels }) {
+  async function judge({ id, text, object, steps, memoryBytes, byLevels, isFile }) {
     present?.judging.free();
     present = null;
-    const judging = Judging.fromText(text, undefined, object ?? undefined, "", steps, memoryBytes);
+    let judging;
+    try {
+      judging = Judging.fromText(text, undefined, object ?? undefined, "", steps, memoryBytes);
+    } finally {
+      // @ts-expect-error The package does not declare the functions that only the page uses.
+      if (isFile) port.postMessage({ kind: "preview", id, preview: Judging.preview(text, object, Boolean(judging)) });
+    }
     present = { id, judging };
     port.postMessage({ kind: "opened", id, facts: judging.facts() });
     /** @param {string} model @param {Verdict} verdict */

@@ -25,7 +25,8 @@ export class Checker {
 
   /**
    * Checks a history; whatever was checked before is over.
-   * @param {{text: string, object: string | null, steps: number, memoryBytes: number, byLevels?: boolean}} question
+   * @param {{text: string, object: string | null, steps: number, memoryBytes: number, byLevels?: boolean,
+   *   isFile?: boolean}} question
    * @param {Listener} listener
    */
   judge(question, listener) {

@@ -34,11 +34,23 @@ export class FileCheck {
   options = {};
   /** The options that apply; they outlast a wrong value, so that it can be corrected. @type {string[]} */
   offered = [];
+  /** The first rows, if the format has names to map. @type {import("./checker.js").Preview | null} */
+  preview = null;
+  /** The field that the user has chosen for a column. @type {Map<string, string>} */
+  columns = new Map();
+  /** The meaning that the user has chosen for a word. @type {Map<string, string>} */
+  words = new Map();
+  /** The user's text for no value. */
+  nil = "";
   #wanted = "";
 
-  /** @param {string} name @param {string | null} text null if the file is too large @param {() => void} changed */
-  constructor(name, text, changed) {
+  /**
+   * @param {string} name @param {string | null} text null if the file is too large
+   * @param {string[]} omitted the core's sentences on the rest of the file's folder @param {() => void} changed
+   */
+  constructor(name, text, omitted, changed) {
     this.name = name;
+    this.omitted = omitted;
     this.text = text;
     this.changed = changed;
     this.again();
@@ -57,9 +69,15 @@ export class FileCheck {
     const given = Object.entries(others).filter(
       ([name, value]) => value && !(name === "guarantee" && value === BY_MODELS),
     );
+    const mapped = [
+      ...[...this.columns].map(([name, field]) => `column ${field}=${name}`),
+      ...[...this.words].map(([word, meaning]) => `word ${meaning}=${word}`),
+      ...(this.nil ? [`word nil=${this.nil}`] : []),
+    ];
     // The core reads the object, then a line for each option.
-    const lines = [object, ...given.map((option) => option.join(" "))].join("\n");
-    const question = { text: this.text, object: lines, byLevels: others.guarantee !== BY_MODELS, ...limits.asked };
+    const lines = [object, "for page", ...given.map((option) => option.join(" ")), ...mapped].join("\n");
+    const byLevels = others.guarantee !== BY_MODELS;
+    const question = { text: this.text, object: lines, byLevels, isFile: true, ...limits.asked };
     this.checker.judge(question, (answer) => {
       this.#hear(answer);
       this.changed();
@@ -73,6 +91,9 @@ export class FileCheck {
       case "opened":
         this.facts = answer.facts;
         this.offered = optionsFor(answer.facts);
+        break;
+      case "preview":
+        this.preview = answer.preview ?? this.preview;
         break;
       case "standing": {
         const { model, verdict } = (this.standing = answer.standing);
@@ -105,6 +126,19 @@ export class FileCheck {
   set(name, value) {
     if (name === "object") [this.options, this.offered] = [{}, []];
     this.options[name] = value;
+    this.again();
+  }
+
+  /** Maps a column or word; `ours` is empty to undo that. @param {Map<string, string>} pairs @param {string} theirs @param {string} ours */
+  map(pairs, theirs, ours) {
+    if (ours) pairs.set(theirs, ours);
+    else pairs.delete(theirs);
+    this.again();
+  }
+
+  /** @param {string} text */
+  setNil(text) {
+    this.nil = text;
     this.again();
   }
 

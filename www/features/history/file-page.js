@@ -12,6 +12,7 @@ import { FILE_BYTES_MAX, FileCheck } from "./file-check.js";
 import { fileEvidence } from "./file-evidence.js";
 import { ladder } from "./ladder.js";
 import { linesOf } from "./lines.js";
+import { mappingView } from "./mapping.js";
 import { limitFields, optionFields, progress, subjectOf } from "./options.js";
 import { drawPicture } from "./picture.js";
 import { reportOf } from "./report.js";
@@ -19,6 +20,8 @@ import { Verdicts, because, capital, nameOf, violatedWords } from "./verdicts.js
 
 /** For some files the core answers one of these questions in place of all models. */
 const QUESTIONS = ["rule", "level", "idle"];
+/** An error quotes input and the names of fields. @param {string} template @param {number} hole */
+const isQuoted = (template, hole) => new RegExp(`[“\`]\\{${hole}\\}`).test(template);
 const MOODS = { holds: "ok", violated: "bad", inconclusive: "" };
 
 /** @param {import("../../run/app.js").App} app @param {(file: File) => unknown} openAnother */
@@ -30,7 +33,7 @@ export function createFilePage(app, openAnother) {
   let check = null;
   /** The model that the user has chosen, if any. */
   let chosen = "";
-  /** @type {"evidence" | "time" | "lines"} */
+  /** @type {"evidence" | "time" | "lines" | "columns"} */
   let view = "evidence";
   /** @type {{of: unknown, language: string, drawing: ReturnType<typeof drawPicture>} | null} */
   let inTime = null;
@@ -46,12 +49,12 @@ export function createFilePage(app, openAnother) {
     });
   }
 
-  /** @param {string} name @param {string | null} text null if the file is too large */
-  function open(name, text) {
+  /** @param {string} name @param {string | null} text null if the file is too large @param {string[]} omitted */
+  function open(name, text, omitted) {
     check?.checker.close();
     app.playback.pause();
     [chosen, view] = ["", "evidence"];
-    check = new FileCheck(name, text, showSoon);
+    check = new FileCheck(name, text, omitted, showSoon);
     behind.inert = true;
     root.hidden = false;
     show();
@@ -81,9 +84,9 @@ export function createFilePage(app, openAnother) {
   }
 
   /** The verdict on the file in words. @param {FileCheck} check @param {ReturnType<typeof judged>} found */
-  function headline({ state, text, why, facts, verdicts, options, conclusion }, { question, all }) {
+  function headline({ state, text, why, facts, verdicts, options, conclusion, preview }, { question, all }) {
     if (text === null) return app.t("consistency.tooLarge", { mb: FILE_BYTES_MAX / 2 ** 20 });
-    if (state === "wrong") return app.t("history.unreadable");
+    if (state === "wrong") return app.t(preview?.isNeeded ? "history.mapping.needed" : "history.unreadable");
     if (state === "failed") return app.t("consistency.failed", { why: whyOf(app, why) });
     // A violation is final, but what holds is not known before the end.
     if (state !== "done" && all?.broken) {
@@ -138,13 +141,29 @@ export function createFilePage(app, openAnother) {
     return inTime.drawing.root;
   }
 
+  /** A file that needs a mapping has no evidence, and shows its columns instead. @param {FileCheck} check */
+  const shownView = ({ state, preview }) =>
+    view === "evidence" && state === "wrong" && preview?.isNeeded ? "columns" : view;
+
+  /** What the verdict does not cover. @param {FileCheck} check */
+  function omissions({ omitted, conclusion }) {
+    const all = conclusion ? [...omitted, ...(conclusion.omitted ?? []).map(({ text }) => text)] : [];
+    return (
+      all.length > 0 &&
+      html`<p class="omitted">${all.map((text) => app.say(text)).join(app.language === "zh" ? "" : " ")}</p>`
+    );
+  }
+
   /** @param {FileCheck} check @param {string} model */
   function middle(check, model) {
-    const { text, state, why, wrongLine } = check;
+    const { text, state, why, wrongLine, preview } = check;
     if (text === null) return quiet(app.t("history.larger"));
+    const reason = state === "wrong" && html`<p class="reason" role="alert">${capital(app.say(why, isQuoted))}</p>`;
+    if (preview && shownView(check) === "columns")
+      return html`${mappingView(app, check, preview, () => (view = "columns"))}${reason}`;
     if (state === "wrong")
       return html`
-        <p class="reason" role="alert">${capital(app.say(why))}</p>${quiet([app.t("consistency.dropHint"), " ", seeManual(app, "histories")])}
+        ${reason}${quiet([app.t("consistency.dropHint"), " ", seeManual(app, "histories")])}
         ${text.trim() !== "" && guard([check, why], () => linesOf(text, wrongLine ? [wrongLine] : []))}`;
     if (!model) return null;
     const verdict = check.verdicts.get(model);
@@ -156,12 +175,15 @@ export function createFilePage(app, openAnother) {
 
   /** A button that shows another view in place of the evidence, or goes back to it. @param {typeof view} name @param {string} words */
   function toggle(name, words, look = "edge") {
+    const isShown = check !== null && shownView(check) === name;
     const onclick = () => {
-      view = view === name ? "evidence" : name;
+      // The alternative to the columns of an unreadable file is its lines.
+      const other = name === "columns" && check?.state === "wrong" ? "lines" : "evidence";
+      view = isShown ? other : name;
       show();
       root.querySelector(".history-middle")?.scrollIntoView({ block: "nearest" });
     };
-    return button(words, onclick, { look, name, pressed: view === name });
+    return button(words, onclick, { look, name, pressed: isShown });
   }
 
   /** @param {FileCheck} check */
@@ -192,6 +214,7 @@ export function createFilePage(app, openAnother) {
         ${button([icon("step-back", 14), app.t("consistency.back")], close, { look: "edge with-icon" })}
         <p class="quiet">${notes.filter(Boolean).join(" ")}</p>
         ${check.text !== null && details(app.t("history.options"), html`<div>${optionFields(app, check)}${limitFields(app, check)}</div>`)}
+        ${check.preview && toggle("columns", app.t("history.columns"))}
         ${facts && toggle("lines", app.t("history.lines"))}
         ${facts && button(app.t("history.save"), save, { reason: state === "running" ? app.t("history.checking") : null })}
         ${fileButton(app.t("history.another"), openAnother)}
@@ -207,6 +230,7 @@ export function createFilePage(app, openAnother) {
     if (model) check.draw(model);
     const choose = (/** @type {string} */ id) => {
       chosen = id;
+      if (view === "columns") view = "evidence";
       show();
       root.querySelector(".history-middle")?.scrollIntoView({ block: "nearest" });
     };
@@ -217,6 +241,7 @@ export function createFilePage(app, openAnother) {
       <div class="history-head">
         <p class="quiet">${check.name}${about(check)}</p>
         <h2 class=${mood} tabindex="-1" aria-live="polite">${words}</h2>
+        ${omissions(check)}
         ${progress(app, check, (id) => (QUESTIONS.includes(id) ? "" : nameOf(app, id)))}
       </div>
       <div class="history-middle" tabindex="0" role="group" aria-label=${app.t("history.evidence")}>${middle(check, model)}</div>

@@ -5,24 +5,31 @@ import { callCoreAsync } from "../../core/engine.js";
 
 const DEPTH_MAX = 6;
 
-/** The history as one file; null if there is none. @param {FileSystemDirectoryEntry} folder */
+/** @param {FileSystemEntry} entry */
+const pathOf = ({ fullPath, isDirectory }) => fullPath.slice(1) + (isDirectory ? "/" : "");
+
+/** @param {FileSystemEntry[]} entries */
+const chosenAmong = (entries) => callCoreAsync(() => choose(entries.map(pathOf).join("\0")));
+
+/**
+ * The files below a folder, and the folders that are not listed: those within a run, and those that lie too deep.
+ * @param {FileSystemEntry} folder @param {number} depth @returns {Promise<FileSystemEntry[]>}
+ */
+async function listed(folder, depth) {
+  if (!folder.isDirectory || depth === DEPTH_MAX) return [folder];
+  const entries = await entriesOf(folder);
+  if (await chosenAmong(entries)) return entries;
+  return (await Promise.all(entries.map((entry) => listed(entry, depth + 1)))).flat();
+}
+
+/** The history as one file, with sentences on the rest; null if there is none. @param {FileSystemDirectoryEntry} folder */
 export async function historyIn(folder) {
-  /** @type {FileSystemEntry[]} */
-  let level = [folder];
-  /** @type {FileSystemEntry[]} */
-  let files = [];
-  let found = null;
-  // The highest run wins, and the files of its clients lie one level deeper: nothing below that is listed.
-  for (let depth = 0, isLast = false; depth < DEPTH_MAX && !isLast; depth++) {
-    isLast = found !== null;
-    level = (await Promise.all(level.filter((entry) => entry.isDirectory).map(entriesOf))).flat();
-    files = files.concat(level.filter((entry) => entry.isFile));
-    found = await callCoreAsync(() => choose(files.map(({ fullPath }) => fullPath.slice(1)).join("\0")));
-  }
+  const entries = await listed(folder, 0);
+  const found = await chosenAmong(entries);
   if (!found) return null;
-  const { indices, separator, name } = found;
-  const parts = await Promise.all(indices.map(async (index) => [await fileOf(files[index]), separator]));
-  return new File(parts.flat(), name);
+  const { indices, separator, name, omitted } = found;
+  const parts = await Promise.all(indices.map(async (index) => [await fileOf(entries[index]), separator]));
+  return { file: new File(parts.flat(), name), omitted };
 }
 
 /** @param {FileSystemEntry} entry @returns {Promise<File>} */

@@ -1,6 +1,7 @@
 // Shows a history file in place of the run.
 
-import { fetchWords } from "../../i18n/i18n.js";
+import { addWords, fetchWords } from "../../i18n/i18n.js";
+import { textOf } from "../../lib/files.js";
 import { addStyles } from "../../lib/workers.js";
 import { createFilePage } from "./file-page.js";
 import "./words.js";
@@ -10,6 +11,12 @@ export { historyIn } from "./folder.js";
 
 /** @typedef {import("../../run/app.js").App} App */
 
+addWords({}, async () => {
+  const { addFallback, tableOf } = await import("../../i18n/messages.js");
+  addFallback(await tableOf("readers", textOf));
+  return { default: {} };
+});
+
 /** @type {ReturnType<typeof createFilePage> | undefined} */
 let page;
 
@@ -17,10 +24,13 @@ let page;
 export const prepare = (app) =>
   Promise.all([addStyles("features/history/history.css"), fetchWords(app.language).catch(() => {})]);
 
-/** @param {App} app @param {string} name @param {string | null} text null if the file is too large */
-export function openHistory(app, name, text) {
+/**
+ * @param {App} app @param {string} name @param {string | null} text null if the file is too large
+ * @param {string[]} [omitted] the core's sentences on the rest of the file's folder
+ */
+export function openHistory(app, name, text, omitted = []) {
   page ??= createFilePage(app, (another) => app.emit("file", another));
-  page.open(name, text);
+  page.open(name, text, omitted);
 }
 
 export const closeHistory = () => page?.close();

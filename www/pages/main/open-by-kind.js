@@ -28,7 +28,7 @@ export async function openByKind(app, dropped) {
   const [{ name }, ticket] = [dropped, ++opened];
   try {
     await prepare(app);
-    const packed = dropped instanceof File ? dropped : await historyIn(dropped);
+    const { file: packed, omitted } = dropped instanceof File ? { file: dropped } : ((await historyIn(dropped)) ?? {});
     if (!packed) return app.toast(app.t("consistency.noHistory", { name }), "bad", manualOffer(app, "histories"));
     const file = await unpacked(packed, FILE_BYTES_MAX);
     const head = new Uint8Array(await file.slice(0, HEAD_BYTES).arrayBuffer());
@@ -38,7 +38,7 @@ export async function openByKind(app, dropped) {
     if (ticket !== opened) return;
     if (kind === "module") await (await import("./modules.js")).openModule(app, file);
     else if (kind === "recording") await openRecording(app, packed);
-    else if (kind === "history") openHistory(app, file.name, text);
+    else if (kind === "history") openHistory(app, file.name, text, omitted);
     else if (!isSmall) app.toast(app.t("file.tooLarge", { name, most: FILE_BYTES_MAX >> 20 }), "bad");
     else if (text === null) refuse(app, kind, file);
     else await openText(app, kind, file.name, text);
