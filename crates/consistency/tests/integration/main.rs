@@ -6,5 +6,6 @@ mod exports;
 mod forms;
 mod layers;
 mod long;
+mod respelling;
 mod samples;
 mod transactions;
