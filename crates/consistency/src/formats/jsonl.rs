@@ -53,7 +53,7 @@ pub(super) fn read(
                 );
             }
             named = line.header(&mut found.history, &mut clients)?;
-            map.others(&["history", "object", "initial"])
+            map.others(&["history", "object", "initial", "checksum"])
                 .for_each(|(name, _)| coverage.ignore_field(name));
             header = number;
             return Ok(());

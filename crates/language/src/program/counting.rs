@@ -141,7 +141,8 @@ def extends(seen):\n  alias = seen\n  alias += [1]\n  return len(seen) < 5
 def adds(seen): return add(seen)\ndef add(seen):\n  seen[0] += 1\n  return seen[0] < 5
 def is_pure(n):\n  own = []\n  own.append(n)\n  return own != [3]";
             let source = format!(
-                "cluster(nodes=1)\n{helpers}\ndef on_Job(sender, n): pass\ndef always_x(nodes, messages):\n  {body}"
+                "cluster(nodes=1)\n{helpers}\ndef on_Job(sender, n): pass
+def always_x(nodes, messages):\n  {body}"
             );
             let program = Program::read(&source).unwrap();
             assert_eq!(program.counts_messages(&program.invariants[0]), counts, "{body}");
