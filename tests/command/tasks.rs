@@ -3,7 +3,7 @@
 use consensus_playground::course::assignment;
 
 use crate::common::command::{complains, ends, json, playground, verbatim};
-use crate::common::scratch::Scratch;
+use crate::common::scratch::{Folder, Scratch};
 
 /// The example of the manual.
 fn example() -> &'static str {
@@ -168,6 +168,17 @@ fn each_row_of_a_class_list_gets_a_record_or_is_named() {
     let class = Scratch::new("wrong.csv", format!("name,link\nAda,{changed}").as_bytes());
     let arguments = ["check", "--task", teacher.path(), class.path(), "--column", "link=url"];
     assert!(complains(&arguments, b"").contains("the table has no column `url`"));
+}
+
+#[test]
+fn a_skipped_file_of_a_class_is_named() {
+    let (task, changed) = (answered("pass"), answered(RIGHT).replace("<= 1", "<= 2"));
+    let files = [("task.py", &*task), ("class/ada.py", &changed), ("class/.bo.py", &changed)];
+    let folder = Folder::with(&files);
+    for option in ["--quiet", "--json", "--csv"] {
+        let (_, output, errors) = folder.shell(&format!("$P check --task task.py class {option}"));
+        assert!((output + &errors).contains(".bo.py: Skipped (hidden)."), "{option}");
+    }
 }
 
 #[test]

@@ -7,9 +7,10 @@ use serde_json::json;
 use stdx::conclusion::{Conclusion, IGNORED, Outcome};
 use stdx::wording::counted;
 
+use super::folder::{self, Entry};
 use super::grading::{EMPTY_GAPS, Graded, Mark, SAMPLED};
 use super::submissions::{self, Submission, Submissions};
-use super::{CheckArguments, TIME_LIMIT, folder};
+use super::{CheckArguments, TIME_LIMIT};
 use crate::cli::{Diagnostic, output, report, say};
 use crate::course::assignment::{self, Assignment, Refusal};
 
@@ -31,15 +32,22 @@ pub(super) fn grade_all(
     arguments: &CheckArguments,
     time_limit: Option<Duration>,
 ) -> Result<Conclusion, Diagnostic> {
-    let files: Vec<_> =
-        arguments.inputs.iter().flat_map(|input| folder::files(input)).collect::<Result<_, _>>()?;
+    let (mut files, mut omitted) = (Vec::new(), Vec::new());
+    for entry in arguments.inputs.iter().flat_map(|input| folder::entries(input)) {
+        match entry? {
+            Entry::File(path) => files.push(path),
+            Entry::Skipped(path, why) => omitted.push(format!("{}: {why}", path.display())),
+        }
+    }
+    // A skipped file has no record in JSON.
+    omitted.iter().filter(|_| output::mode().is_json).for_each(|skipped| report::warning(skipped));
     let mapping = arguments.mapping.read()?;
     submissions::check_mapping(&mapping)?;
     let teacher = Teacher::read(task, time_limit)?;
     if arguments.csv {
         say!("{COLUMNS}");
     }
-    let (mut answers, mut omitted) = (Vec::new(), Vec::new());
+    let mut answers = Vec::new();
     for file in &files {
         let Submissions { all, omissions } = submissions::read(file, Some(&mapping))?;
         let file = file.display().to_string();

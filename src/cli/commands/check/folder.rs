@@ -41,12 +41,6 @@ pub fn entries(argument: &Path) -> Vec<Result<Entry, Diagnostic>> {
     entries
 }
 
-/// The files among the [`entries`].
-pub fn files(argument: &Path) -> Vec<Result<PathBuf, Diagnostic>> {
-    let file = |entry| if let Entry::File(path) = entry { Some(path) } else { None };
-    entries(argument).into_iter().filter_map(|entry| entry.map(file).transpose()).collect()
-}
-
 /// Like [`entries`], and also skips the files of a folder that are probably meant for another program.
 pub fn inputs(argument: &Path) -> impl Iterator<Item = Result<Entry, Diagnostic>> {
     let is_folder = argument.is_dir();

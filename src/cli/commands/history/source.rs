@@ -4,9 +4,7 @@ use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 
 use consistency::Model;
-use consistency::formats::{
-    FileError, HistoryFile, Mapping, RUN_FILES, history_in, omitted_from,
-};
+use consistency::formats::{FileError, HistoryFile, Mapping, RUN_FILES, history_in, omitted_from};
 use files::{Diagnostic, Input, Kind};
 use stdx::conclusion::Conclusion;
 
