@@ -3,7 +3,7 @@
 //! They change no run, and the released [`Scenario`] has no field for them. So they travel beside the
 //! scenario as text, which `course::play` reads.
 
-use super::line_reader::Line;
+use super::line_reader::{Line, Lines};
 use super::{Scenario, Step, print, program};
 use stdx::text_file;
 
@@ -48,9 +48,9 @@ impl Blocks {
     pub fn of_text(scenario: &str) -> Self {
         let (plain, mut scanner) = (text_file::plain(scenario), BlockScanner::default());
         let mut text = String::new();
-        for line in program::split(&plain).0.lines() {
-            if scanner.classify(&Line::new(0, line)).is_some() {
-                text.push_str(line);
+        for line in Lines::of(program::split(&plain).0) {
+            if scanner.classify(&line).is_some() {
+                text.push_str(line.text());
             }
             text.push('\n');
         }
@@ -66,8 +66,7 @@ impl Blocks {
     /// The lines of all blocks.
     pub(crate) fn lines(&self) -> impl Iterator<Item = (BlockLine, Line<'_>)> {
         let mut scanner = BlockScanner::default();
-        let lines = (1..).zip(self.text.lines()).map(|(number, text)| Line::new(number, text));
-        lines.filter_map(move |line| Some((scanner.classify(&line)?, line)))
+        Lines::of(&self.text).filter_map(move |line| Some((scanner.classify(&line)?, line)))
     }
 
     /// The blocks at the left margin, each after a blank line.

@@ -22,6 +22,28 @@ pub(crate) struct Line<'a> {
 
 pub(crate) type Parsed<T> = Result<T, TextError>;
 
+/// The lines of a text, numbered from 1.
+pub(crate) struct Lines<'a> {
+    rest: std::str::Lines<'a>,
+    number: u32,
+}
+
+impl<'a> Lines<'a> {
+    pub(crate) fn of(text: &'a str) -> Self {
+        Lines { rest: text.lines(), number: 0 }
+    }
+}
+
+impl<'a> Iterator for Lines<'a> {
+    type Item = Line<'a>;
+
+    #[inline(never)]
+    fn next(&mut self) -> Option<Line<'a>> {
+        self.number += 1;
+        Some(Line::new(self.number, self.rest.next()?))
+    }
+}
+
 impl<'a> Line<'a> {
     /// A line; what follows a `#` that stands alone or begins a word is a comment.
     pub(crate) fn new(number: u32, text: &'a str) -> Self {

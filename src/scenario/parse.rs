@@ -4,7 +4,7 @@ use super::blocks::BlockScanner;
 use super::bounds::{STEP_ACTIONS_MAX, STEPS_MAX, TEXT_BYTES_MAX};
 use super::expect::Expectation;
 use super::header::{HeaderPlaces, finish, header};
-use super::line_reader::{Line, Parsed, client, language_of, node, rule, words};
+use super::line_reader::{Line, Lines, Parsed, client, language_of, node, rule, words};
 use super::program::{self, Program};
 use super::{MessageVerb, Pace, Scenario, Selector, Step, TextError, unknown_participant};
 use crate::model::action::{ACTION_FORMS, ActionForm, ActionKind, Input, Inputs};
@@ -75,7 +75,7 @@ fn parse_of(
     }
     let text = text_file::plain(text);
     let (text, program) = program::split(&text);
-    let mut lines = (1..).zip(text.lines()).map(|(number, line)| Line::new(number, line));
+    let mut lines = Lines::of(text);
     let mut scenario = loop {
         let Some(mut line) = lines.next() else {
             return Err(at_start(

@@ -3,7 +3,7 @@
 use std::sync::OnceLock;
 
 use super::blocks::BlockScanner;
-use super::line_reader::{Line, Parsed, endpoint};
+use super::line_reader::{Line, Lines, Parsed, endpoint};
 use super::{Scenario, TextError, default_network};
 use crate::model::ids::{Endpoint, NodeSet};
 use crate::model::sites::{NAME_CHARS_MAX, SITES_MAX, Site, Sites};
@@ -26,7 +26,7 @@ pub(crate) fn set_reader() {
 
 /// Gives a new scenario the sites of its text, and the nodes, clients and default delay that they imply.
 pub(super) fn read(text: &str, scenario: &mut Scenario) -> Parsed<()> {
-    if !text.lines().any(|line| matches!(line.split_whitespace().next(), Some("site" | "rtt"))) {
+    if !Lines::of(text).any(|line| matches!(line.peek(), Some("site" | "rtt"))) {
         return Ok(());
     }
     #[cfg(not(target_arch = "wasm32"))]
@@ -40,8 +40,7 @@ pub(super) fn read(text: &str, scenario: &mut Scenario) -> Parsed<()> {
 /// The lines with this keyword, read up to the word after it.
 pub(super) fn lines_of<'a>(text: &'a str, keyword: &'a str) -> impl Iterator<Item = Line<'a>> {
     let mut blocks = BlockScanner::default();
-    (1..).zip(text.lines()).filter_map(move |(number, text)| {
-        let mut line = Line::new(number, text);
+    Lines::of(text).filter_map(move |mut line| {
         (!line.is_empty() && blocks.classify(&line).is_none() && line.accept(keyword))
             .then_some(line)
     })
