@@ -9,7 +9,7 @@ use language::{Environment, Event, Graph, Handler, Program, Step, Surroundings};
 use super::cluster::ClusterState;
 use super::machine::Renamer;
 use super::{Context, Opaque, Protocol};
-use crate::model::ids::NodeId;
+use crate::model::ids::{Endpoint, NodeId};
 use crate::model::operation::Operation;
 use crate::model::schedule::Schedule;
 use crate::model::view::Field;
@@ -91,6 +91,21 @@ impl ChangedPart {
     }
 }
 
+/// The holder of a piece of a cluster's state.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Holder {
+    Ghost,
+    /// A node, by its index and the hash of its status and timers.
+    Node(usize, u64),
+    /// A message of the protocol, by its sender and receiver.
+    Link(Endpoint, Endpoint),
+    /// A request or a reply, by its hash.
+    Client(u64),
+}
+
+/// A piece of a cluster's state, with the values that source code keeps there.
+pub(crate) type Piece<'a> = (Holder, Option<&'a Opaque>);
+
 /// Source code that has been read.
 pub(crate) trait SourceCode: Send + Sync {
     fn program(&self) -> &Program;
@@ -105,14 +120,17 @@ pub(crate) trait SourceCode: Send + Sync {
     /// See [`Program::refusal`].
     fn refusal(&self, nodes: u16, settings: &[u32]) -> Option<String>;
 
+    /// See [`Program::design_for`]. A direct call would put the interpreter into the page's first load.
+    fn design(&self, nodes: u16, settings: &[u32]) -> &language::Design;
+
     /// The value of `budget(…)` for these nodes and settings.
     fn budget(&self, nodes: u16, settings: &[u32]) -> Option<crate::model::budget::Budget>;
 
     /// The first declaration that is invalid for these nodes and settings.
     fn invalid_declaration(&self, nodes: u16, settings: &[u32]) -> Option<super::Fault>;
 
-    /// True if a node, a message or the ghost variables are as earlier, but for numbers greater by `shift`.
-    fn is_shifted(&self, later: &Opaque, earlier: &Opaque, shift: i64) -> bool;
+    /// True if the pieces of a cluster are as earlier, in any order, but for numbers greater by `shift`.
+    fn is_shifted(&self, later: &[Piece<'_>], earlier: Vec<Piece<'_>>, shift: i64) -> bool;
     /// See [`Program::symmetry`]. The error is a line that tells nodes apart.
     fn renamer(
         &self,

@@ -31,7 +31,7 @@ impl Config {
 
     /// The declarations of the source code, if that defines the protocol.
     pub fn design(&self) -> Option<&Design> {
-        Some(self.code()?.program().design_for(self.nodes, &self.settings))
+        Some(self.code()?.design(self.nodes, &self.settings))
     }
 
     /// The value of `budget(…)` in the source code.

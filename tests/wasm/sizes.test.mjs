@@ -22,7 +22,7 @@ const CEILINGS = {
   "part_judge.wasm": 365,
   "part_lanes.wasm": 32,
   "part_link.wasm": 64,
-  "part_explore.wasm": 280,
+  "part_explore.wasm": 325,
   "part_more.wasm": 196,
   "part_play.wasm": 42,
   "part_qr.wasm": 7,

@@ -15,7 +15,7 @@ use crate::model::schedule::Schedule;
 use crate::model::view::Field;
 use crate::protocol::cluster::ClusterState;
 use crate::protocol::machine::Renamer;
-use crate::protocol::source_code::{ChangedPart, GhostVariables, MapSymbolic, SourceCode};
+use crate::protocol::source_code::{ChangedPart, GhostVariables, MapSymbolic, Piece, SourceCode};
 use crate::protocol::tolerance::{FaultKind, Tolerance};
 use crate::protocol::wording::NodeStep;
 use crate::protocol::{Cluster, Opaque, seen};
@@ -90,6 +90,10 @@ impl SourceCode for Code {
         self.program.refusal(nodes, &Setup::new(nodes, settings).settings)
     }
 
+    fn design(&self, nodes: u16, settings: &[u32]) -> &language::Design {
+        self.program.design_for(nodes, settings)
+    }
+
     fn budget(&self, nodes: u16, settings: &[u32]) -> Option<Budget> {
         let budget = super::read::budget(self.program.design_for(nodes, settings));
         budget.or_else(|_| super::read::budget(self.program.design())).ok()?
@@ -101,7 +105,7 @@ impl SourceCode for Code {
         problem.map(super::read::fault_of).or_else(budget)
     }
 
-    fn is_shifted(&self, later: &Opaque, earlier: &Opaque, shift: i64) -> bool {
+    fn is_shifted(&self, later: &[Piece<'_>], mut earlier: Vec<Piece<'_>>, shift: i64) -> bool {
         fn values(state: &dyn Any) -> (Option<u16>, &Graph) {
             match (state.downcast_ref::<Node>(), state.downcast_ref::<Message>()) {
                 (Some(node), _) => (None, &node.state),
@@ -109,8 +113,20 @@ impl SourceCode for Code {
                 _ => (None, seen(state)),
             }
         }
-        let (later, earlier) = (values(&**later), values(&**earlier));
-        later.0 == earlier.0 && later.1.is_shifted(earlier.1, shift)
+        let is_shifted = |own: &Piece<'_>, former: &Piece<'_>| {
+            own.0 == former.0
+                && match [own.1, former.1].map(|it| it.map(|it| values(&**it))) {
+                    [Some(own), Some(former)] => {
+                        own.0 == former.0 && own.1.is_shifted(former.1, shift)
+                    }
+                    [own, former] => own.is_none() == former.is_none(),
+                }
+        };
+        let all_match = later.iter().all(|own| {
+            let former = earlier.iter().position(|former| is_shifted(own, former));
+            former.map(|index| earlier.remove(index)).is_some()
+        });
+        all_match && earlier.is_empty()
     }
 
     fn renamer(
