@@ -33,7 +33,7 @@ const BEYOND_FACTOR: u64 = 16;
 /// A state in relative time takes about as long as so many others.
 const RELATIVE_COST: u64 = 25;
 /// A breadth-first search for the shortest way to a dead end has so many states. A depth-first one follows.
-const DEAD_END_STATES: u64 = 5_000;
+const DEAD_END_STATES: u64 = 100;
 
 /// A search that goes on with fair cycles when it has found nothing else.
 pub fn with_cycles(search: Box<dyn Search<Worlds>>, limits: Limits) -> Box<dyn Search<Worlds>> {
