@@ -27,6 +27,22 @@ fn liveness_follows_the_whole_graph_without_faults() {
 }
 
 #[test]
+fn an_example_keeps_its_pass_and_names_its_default() {
+    for source in [
+        include_str!("../../subjects/logical-clocks/model.py"),
+        include_str!("../../subjects/commit-wait/model.py"),
+    ] {
+        let passed = search(source, "").conclusion;
+        assert!(
+            passed.holds() && passed.to_string().contains("default bounds cut off"),
+            "{passed}"
+        );
+        let edited = search(&format!("{source}\nEDITED = 1\n"), "states 6000").conclusion;
+        assert_eq!(edited.outcome(), Outcome::Inconclusive);
+    }
+}
+
+#[test]
 fn an_infinite_graph_is_named_in_a_pass() {
     let endless = ROUNDS.replace("min(my.n + 1, 50)", "my.n + 1").replace("n <= $", "True");
     let text = statement(&endless, "");

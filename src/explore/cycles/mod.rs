@@ -122,6 +122,7 @@ impl Cycles {
             _ if self.ended != Some(Progress::Exhausted) => GROWING_STATES_MAX,
             (false, Extent::Budget) => beyond(UNDECLARED_STATES_MAX),
             (false, _) => UNDECLARED_STATES_MAX,
+            (true, Extent::Widened) if !self.space().defaults.must_widen => UNDECLARED_STATES_MAX,
             // A pass stands without the whole graph, so few states must do.
             (true, Extent::WholeGraph) if is_relative => share,
             (true, Extent::Budget) if !is_relative => u64::from(u32::MAX / 2),

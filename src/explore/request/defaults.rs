@@ -1,8 +1,9 @@
-//! The bounds of a search that nobody has declared. They only give the search a start: no pass rests on them.
+//! The bounds of a search that nobody has declared. They give the search a start, and are then widened.
 
 use super::plan::usual_budget;
 use crate::model::budget::{Budget, Surprise};
 use crate::protocol::tolerance::FaultKind;
+use crate::protocols::written::examples;
 use crate::scenario::Scenario;
 
 /// The parts of a plan that are defaults.
@@ -10,8 +11,8 @@ use crate::scenario::Scenario;
 pub(crate) struct Defaults {
     /// The default number of each kind of event that nobody has bounded; zero for the others.
     pub budget: Budget,
-    /// True for a design. The invariants of older source code may rely on its one crash.
-    pub widens_crashes: bool,
+    /// See [`must_widen`]. Otherwise the one crash stays too, since the invariants may rely on it.
+    pub must_widen: bool,
     /// True if no option bounds the length of a clock's jump.
     pub is_jump_unbounded: bool,
 }
@@ -21,11 +22,20 @@ impl Defaults {
     /// Byzantine nodes, so that default stays.
     pub fn widened(&self) -> impl Iterator<Item = Surprise> {
         let is_widened = |kind: &Surprise| match kind {
-            Surprise::Crash => self.widens_crashes,
+            Surprise::Crash => self.must_widen,
             other => *other != Surprise::Liar,
         };
         Surprise::all().filter(|kind| self.budget.of(*kind) > 0).filter(is_widened)
     }
+}
+
+/// True if a pass needs a complete search without the defaults, as for a user's design. Older source code
+/// keeps its released default. So does an example without `budget(…)`, like a built-in protocol.
+pub(super) fn must_widen(scenario: &Scenario) -> bool {
+    let config = &scenario.config;
+    let is_example =
+        || config.definition.as_ref().and_then(|it| examples::name_of(it.source())).is_some();
+    config.is_design() && (config.declared_budget().is_some() || !is_example())
 }
 
 /// The part of a protocol's usual budget that its source code does not declare.

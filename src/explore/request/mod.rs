@@ -82,7 +82,7 @@ impl Request {
                     Some(_) => Budget::default(),
                     None => defaults::undeclared_budget(scenario),
                 },
-                widens_crashes: scenario.config.is_design(),
+                must_widen: defaults::must_widen(scenario),
                 is_jump_unbounded: true,
             },
             named: Properties::NONE,

@@ -98,7 +98,7 @@ fn defaults(worlds: &Worlds, evidence: &Evidence) -> Vec<Caveat> {
         );
         caveats.push(Caveat::note("widened", text));
     }
-    if evidence.lacks_widening(worlds.origin()) {
+    if evidence.lacks_widening(worlds) {
         let text = worded!(
             "These default bounds cut off runs, and a search without them did not end: {0}. Declare them in \
              budget(…) or with --budget, or raise --states.",

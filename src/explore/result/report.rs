@@ -107,7 +107,7 @@ pub fn search_report(
             is_complete
                 && !evidence.lacks_outcomes(origin)
                 && !evidence.lacks_copies()
-                && !evidence.lacks_widening(origin),
+                && !evidence.lacks_widening(worlds),
             finding,
         ),
         assumptions: assumptions(worlds),

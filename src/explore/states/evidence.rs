@@ -154,10 +154,10 @@ impl Evidence {
         self.choices.windows(2).filter(|pair| pair[0].0 == pair[1].0).map(|pair| pair[0].0)
     }
 
-    /// True if default bounds may hide runs of a design. Other source code keeps its released default.
-    pub(in crate::explore) fn lacks_widening(&self, origin: &World) -> bool {
+    /// True if a pass needs a search without the default bounds, and that search did not end.
+    pub(in crate::explore) fn lacks_widening(&self, worlds: &super::Worlds) -> bool {
         self.cycles.widened.as_ref().is_some_and(|it| *it != Verdict::Holds)
-            && origin.config().is_design()
+            && worlds.defaults.must_widen
     }
 
     fn add_lines(&mut self, lines: &[u32]) {
