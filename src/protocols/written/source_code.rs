@@ -109,7 +109,7 @@ impl SourceCode for Code {
         fn values(state: &dyn Any) -> (Option<u16>, &Graph) {
             match (state.downcast_ref::<Node>(), state.downcast_ref::<Message>()) {
                 (Some(node), _) => (None, &node.state),
-                (_, Some(Message { held, .. })) => (Some(held.kind.into()), &held.fields),
+                (_, Some(Message { held, .. })) => (Some(held.kind), &held.fields),
                 _ => (None, seen(state)),
             }
         }

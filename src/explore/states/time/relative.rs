@@ -72,7 +72,7 @@ impl Worlds {
         self.has_relative_time()
             && !state.is_fair
             && !self.origin().config().has_lies()
-            && !(self.keeps_order() && self.plan().budget.of(Surprise::Duplicate) > 0)
+            && (!self.keeps_order() || self.plan().budget.of(Surprise::Duplicate) == 0)
     }
 
     /// The time model with which the search has to start again, if a guard has exceeded its horizon.
