@@ -20,7 +20,8 @@ fn lines(form: &SearchForm) -> Vec<String> {
 }
 
 fn budgets(plan: &SearchPlan) -> Vec<&str> {
-    plan.levels.iter().map(|level| level.request.rsplit_once("budget ").unwrap().1).collect()
+    let lines = plan.levels.iter().flat_map(|level| level.request.lines());
+    lines.filter_map(|line| line.strip_prefix("budget ")).collect()
 }
 
 #[test]
@@ -93,7 +94,7 @@ fn the_fields_of_the_page_are_read() {
     let request: Vec<&str> =
         plan.levels[0].request.lines().filter(|it| !it.starts_with("reduce ")).collect();
     let expected = "goal leader n1; goal leaders 2; search depth; allow get x; silent heartbeat; no dead; \
-                    ask-leaders; wait 5; states 9; budget operations=1,timers=2";
+                    ask-leaders; wait 5; states 9; budget operations=1,timers=2; widen";
     assert_eq!((plan.levels.len(), request.join("; ")), (1, expected.to_owned()));
 }
 
@@ -103,6 +104,9 @@ fn budgets_rise_by_their_total_and_cover_the_smaller_ones() {
     let expected =
         ["", "crashes=1", "timers=1", "timers=1,crashes=1", "timers=2", "timers=2,crashes=1"];
     assert_eq!(budgets(&plan), expected);
+    let widens: Vec<bool> =
+        plan.levels.iter().map(|level| level.request.ends_with("\nwiden")).collect();
+    assert_eq!(widens, [false, false, false, false, false, true]);
     assert_eq!(plan.levels[4].covers, [0, 2, 4]);
     let many = form(&["budget operations=3,timers=2,crashes=2"]).plan(&raft(), false, 4);
     let together = ["operations=1,timers=1,crashes=1", "operations=2,timers=2,crashes=2"];
