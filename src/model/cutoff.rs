@@ -31,7 +31,7 @@ pub(crate) enum Cutoff {
     Copies,
     /// A state violates `cluster(constraint=…)`.
     Constraint,
-    /// A client has called all allowed operations.
+    /// Clients have called all allowed operations of some kind.
     Offers,
     /// A stream reconnected while messages of its old connection were in flight.
     OldConnection,

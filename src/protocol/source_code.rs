@@ -129,8 +129,12 @@ pub(crate) trait SourceCode: Send + Sync {
     /// The first declaration that is invalid for these nodes and settings.
     fn invalid_declaration(&self, nodes: u16, settings: &[u32]) -> Option<super::Fault>;
 
-    /// True if the pieces of a cluster are as earlier, in any order, but for numbers greater by `shift`.
+    /// A reading of the clock, as a symbolic number. Times that are computed from it keep that mark.
+    fn marked_time(&self, ms: u64) -> language::Value;
+
+    /// True if the pieces of a cluster are as earlier, in any order, but for marked times greater by `shift`.
     fn is_shifted(&self, later: &[Piece<'_>], earlier: Vec<Piece<'_>>, shift: i64) -> bool;
+
     /// See [`Program::symmetry`]. The error is a line that tells nodes apart.
     fn renamer(
         &self,

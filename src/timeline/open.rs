@@ -155,7 +155,11 @@ impl Timeline {
                 self.expectations.add(number, self.cursor.index, expectation);
             }
         }
-        let repeats = |start: &u64| self.world.repeats(&self.world_at(BranchId(0), *start));
+        let repeats = |start: &u64| {
+            let (branch, end) = (BranchId(0), self.cursor.index);
+            self.world.cluster_fingerprint() == self.world_at(branch, *start).cluster_fingerprint()
+                || self.origin.repeats_shifted(&self.actions(branch, end), *start as usize)
+        };
         self.loop_start = self.loop_start.filter(repeats);
         if let Some(digest) = &mut self.digest {
             digest.last = Some((self.cursor.index, (digest.fingerprint)(&self.world)));

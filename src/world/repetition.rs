@@ -1,16 +1,35 @@
 //! Whether a run has come back to an earlier state, as at the end of a scenario's `loop`.
 
 use super::{Payload, World};
+use crate::model::action::Action;
 use crate::protocol::source_code::{Holder, Piece};
 
 impl World {
-    /// True if the cluster is as in an earlier world. In source code that reads the clock, numbers may have
-    /// grown by the time that has passed, since they may be times.
-    pub(crate) fn repeats(&self, earlier: &World) -> bool {
-        let code = self.config.code().filter(|_| self.config.declares(|it| it.reads_clock));
-        let shift = (self.now_ms - earlier.now_ms) as i64;
-        self.cluster_fingerprint() == earlier.cluster_fingerprint()
-            || code.is_some_and(|code| code.is_shifted(&self.pieces(), earlier.pieces(), shift))
+    /// True if the actions from index `start` on end in the state in which they begin, apart from a shift of
+    /// the times that source code has read from its clock. `self` is the world before the first action.
+    pub(crate) fn repeats_shifted(&self, actions: &[Action], start: usize) -> bool {
+        let Some(code) = self.config.code().filter(|_| self.config.declares(|it| it.reads_clock))
+        else {
+            return false;
+        };
+        let (mut world, mut earlier) = (self.clone(), None);
+        for (index, action) in actions.iter().enumerate() {
+            if index == start {
+                earlier = Some(world.clone());
+            }
+            // A counter may grow as fast as the clock, so only marked numbers count as times.
+            world.mark_readings(code, action.at_ms);
+            if world.apply(action).is_err() {
+                return false;
+            }
+        }
+        earlier.is_some_and(|earlier| {
+            code.is_shifted(
+                &world.pieces(),
+                earlier.pieces(),
+                (world.now_ms - earlier.now_ms) as i64,
+            )
+        })
     }
 
     fn pieces(&self) -> Vec<Piece<'_>> {

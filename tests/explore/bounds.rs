@@ -4,7 +4,7 @@ use consensus_playground::scenario::text;
 use consensus_playground::{check::Replay, experiments::sweep::Sweep};
 use stdx::conclusion::Outcome;
 
-use crate::explore::designs::{search, verdicts};
+use crate::explore::designs::{search, search_with, verdicts};
 
 /// A request is answered only in its first `$` rounds.
 const ROUNDS: &str = "cluster(nodes=2)\nbudget(timers=2)\nmemory(n=0, waiting=False)
@@ -54,7 +54,74 @@ fn an_infinite_graph_is_named_in_a_pass() {
 fn an_invariant_may_rely_on_the_declared_budget() {
     let source =
         ROUNDS.replace('$', "50") + "\ndef always_few(everyone): return everyone[0].n <= 2";
-    assert!(statement(&source, "").starts_with("holds"));
+    let text = statement(&source, "");
+    assert!(text.starts_with("holds") && text.ends_with("cut off runs: timers=2."), "{text}");
+    // The invariant hides no hang behind it.
+    assert!(statement(&source.replace("n <= 50", "n <= 2"), "").starts_with("violated"));
+}
+
+#[test]
+fn clients_get_more_than_the_default_operations() {
+    let source = |budget: &str, most: u8| {
+        format!(
+            "cluster(nodes=1, may_crash=[])\n{budget}\ndisk(log=[])
+def client_put(client, key, value):\n  my.log.append(value)\n  reply(client, None)
+def always_few(everyone): return len(everyone[0].log) <= {most}
+def always_unique(everyone): return len(set(everyone[0].log)) == len(everyone[0].log)"
+        )
+    };
+    let said = |budget, most, request| {
+        let header = "clients 2\n";
+        search_with(header, &source(budget, most), request).conclusion.to_string()
+    };
+    for (budget, most, request, verdict, ending) in [
+        ("", 3, "", "violated", ""),
+        ("", 99, "states 3000", "inconclusive", "or raise --states."),
+        ("budget(operations=4)", 3, "", "violated", ""),
+        ("budget(operations=3)", 3, "", "holds", "cut off runs: operations=3."),
+        (
+            "budget(operations=4)",
+            3,
+            "allow put x 1\nallow put x 2",
+            "holds",
+            "at most once (--allow).",
+        ),
+    ] {
+        let text = said(budget, most, request);
+        assert!(text.starts_with(verdict) && text.ends_with(ending), "{budget}, {most}: {text}");
+    }
+}
+
+#[test]
+fn a_loop_closes_although_a_stored_time_first_moves_further_than_the_clock() {
+    let source = "cluster(nodes=1)\nbudget(timers=2)\nmemory(pc=0, a=0, b=0)
+def on_start(): set_timer('t', 3)
+def timeout_t():
+  if now() == 6: my.pc, my.a, my.b = (my.pc + 1) % 5, now(), now()
+  if my.pc != 2: set_timer('t', 4)
+def action_copy():
+  if my.pc <= 1 and now() - my.b > 1: my.pc, my.a = 0, my.b
+def action_late():
+  if my.pc >= 2 and now() - my.a > 4:\n    my.pc, my.b = (my.pc + 1) % 5, now()\n    set_timer('t', 4)
+def action_soon():
+  if my.pc != 3 and now() - my.a <= 4:\n    my.pc, my.b = 4, now()\n    set_timer('t', 4)
+def eventually_always_calm(everyone): return everyone[0].pc != 4";
+    // `search` replays the counterexample.
+    assert_eq!(search(source, "").verdict(), "violated");
+}
+
+#[test]
+fn a_counter_that_grows_with_the_clock_closes_no_loop() {
+    let replayed = |stored: &str| {
+        let source = format!(
+            "protocol written\npace by-hand\nwait 101\nloop\nwait 100\nprogram
+cluster(nodes=1)\nmemory(x=0)\ndef on_start(): set_timer('t', 100)
+def timeout_t():\n  my.x = {stored}\n  on_start()
+def eventually_done(everyone): return now() < 0"
+        );
+        Replay::of(&text::parse(&source).unwrap(), None).conclusion().is_violated()
+    };
+    assert_eq!(["now() + 5", "7", "my.x + 100"].map(replayed), [true, true, false]);
 }
 
 #[test]
@@ -137,7 +204,10 @@ fn a_jump_has_any_length_unless_an_option_bounds_it() {
     let source = "cluster(nodes=1)\nbudget(jumps=1, waits=0)\nA = 4000
 def on_start(): send(0, Go())\ndef on_Go(sender): assert now() < A + A";
     assert_eq!(search(source, "").verdict(), "violated");
-    assert_eq!(search(source, "wait 7999").verdict(), "holds");
+    let passed = statement(source, "wait 7999");
+    assert!(passed.starts_with("holds") && passed.ends_with("up to 7999 ms (--wait)."), "{passed}");
+    let late = statement(&source.replace("A = 4000", "A = 8000000"), "wait 20000000");
+    assert!(late.ends_with("up to 10000000 ms (--wait)."), "{late}");
 }
 
 #[test]

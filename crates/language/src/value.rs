@@ -76,17 +76,23 @@ impl Graph {
         has_any.then_some(graph)
     }
 
-    /// True if this graph equals an earlier one, except that some numbers are greater by `shift`.
+    /// True if this graph equals an earlier one, except that some symbolic numbers are greater by `shift`.
     #[doc(hidden)]
     pub fn is_shifted(&self, earlier: &Graph, shift: i64) -> bool {
         let (mut numbers, mut graph) = (Vec::new(), self.clone());
         earlier.clone().each_mut(&mut |value| numbers.push(value.clone()));
         let mut numbers = numbers.into_iter();
+        let number = |value: &Value| match value {
+            Value::Int(number) => Some(*number),
+            _ => value.as_symbolic().map(|(_, number)| number),
+        };
         graph.each_mut(&mut |value| {
-            if let (Some(Value::Int(before)), Value::Int(number)) = (numbers.next(), value)
-                && before.checked_add(shift) == Some(*number)
+            if let Some(former) = numbers.next()
+                && let (Some(before), Some(after)) = (number(&former), number(value))
+                && (before == after
+                    || value.is_symbolic() && before.checked_add(shift) == Some(after))
             {
-                *number = before;
+                *value = former;
             }
         });
         graph == *earlier

@@ -5,6 +5,7 @@ use language::symbolic::Horizon;
 
 use crate::explore::states::{Extent, TimeModel, Variant, Verdict, Worlds, is_stability};
 use crate::model::budget::Surprise;
+use crate::model::cutoff::Cutoff;
 
 /// These events, and the retries of clients, cost nothing after the end of faults.
 const LEADING_BEYOND: [Surprise; 2] = [Surprise::Timer, Surprise::Wait];
@@ -41,7 +42,10 @@ impl Inquiry {
         }
         let goals = || worlds.goals().iter().cloned();
         let widened: Vec<Surprise> = worlds.defaults.widened().collect();
-        if widened.iter().any(|kind| cutoffs.has_refused(*kind)) {
+        let lacks_offers = cutoffs.contains(Cutoff::Offers)
+            && worlds.defaults.must_widen
+            && worlds.has_default_offers();
+        if lacks_offers || widened.iter().any(|kind| cutoffs.has_refused(*kind)) {
             let questions = [Question::Safety].into_iter().chain(goals().map(Question::Liveness));
             all.extend(questions.map(|it| Inquiry::new(worlds, it, Extent::Widened)));
         }

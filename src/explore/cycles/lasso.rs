@@ -23,6 +23,8 @@ use stdx::fingerprint_table::FingerprintTable;
 const GROWTH: usize = 4;
 /// The states that are read ahead together.
 const PREFETCHED: usize = 16;
+/// The most rounds of a loop that are moved into its prefix.
+const UNROLLED_MAX: usize = 3;
 
 /// The most states of a search: in any case, and once a value seems to grow without bound.
 #[derive(Clone, Copy)]
@@ -44,8 +46,6 @@ pub(super) struct LassoSearch {
     /// True if the goal has no verdict in a state with a summary.
     counts_messages: bool,
     is_whole: bool,
-    /// True if a run of the whole graph was not followed to its end.
-    is_incomplete: bool,
     limit: StateLimit,
     /// The states within the budget.
     prefixes: Visited,
@@ -73,7 +73,6 @@ impl LassoSearch {
             goal: goal.clone(),
             counts_messages: code.is_some_and(|code| code.program().counts_messages(goal)),
             is_whole: worlds.variant.extent == Extent::WholeGraph,
-            is_incomplete: false,
             limit,
             prefixes: Visited::default(),
             frontier: VecDeque::new(),
@@ -176,12 +175,11 @@ impl LassoSearch {
             return *known;
         }
         let (state, mut vertex) = (make(), OUTSIDE);
-        if let Some(finding) = worlds.late_violation(&state) {
-            // An invariant may rely on the declared budget, which the whole graph exceeds.
-            self.is_incomplete |= self.is_whole;
-            if !self.is_whole {
-                self.violation.get_or_insert(Violation::Invariant([own, parent], finding));
-            }
+        // An invariant may rely on the declared budget, which the whole graph exceeds.
+        if !self.is_whole
+            && let Some(finding) = worlds.late_violation(&state)
+        {
+            self.violation.get_or_insert(Violation::Invariant([own, parent], finding));
         } else if self.is_vertex(worlds, &state) && worlds.is_within_constraint(&state) {
             vertex = self.tree.len() as u32;
             self.tree.push([own, parent]);
@@ -218,7 +216,6 @@ impl LassoSearch {
     /// The verdict if the graph were complete.
     fn examine(&mut self) -> Verdict {
         match fair_cycle(&self.graph) {
-            Cycle::None if self.is_incomplete => Verdict::Incomplete,
             Cycle::None => Verdict::Holds,
             Cycle::Blocked => Verdict::Blocked,
             Cycle::Found(first, steps) => {
@@ -243,11 +240,14 @@ impl LassoSearch {
             (step, _, state) = worlds.successor(&state, &mut |step, _| step.key() == *key)?;
             steps.push(step);
         }
-        // The times of the first round may differ from those of all later ones.
+        // The times of the first rounds may differ from those of all later ones.
         let mark = steps.len() - cycle.len() - 1;
-        if worlds.has_relative_time() && worlds.closes_loop(&steps) == Some(false) {
-            let round = steps[mark + 1..].to_vec();
-            steps.splice(mark..mark, round);
+        let round = steps[mark + 1..].to_vec();
+        for _ in 0..UNROLLED_MAX {
+            if !worlds.has_relative_time() || worlds.closes_loop(&steps) != Some(false) {
+                break;
+            }
+            steps.splice(mark..mark, round.clone());
         }
         Some((steps, worlds.liveness_violation(&self.goal, &state, cycle.is_empty())))
     }

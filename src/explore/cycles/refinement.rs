@@ -56,7 +56,8 @@ impl Pass {
         let is_optional = worlds.variant.extent != Extent::Budget || worlds.has_relative_time();
         let is_incomplete =
             verdict != Some(Verdict::Violated) && is_optional && worlds.cutoffs().has_limit();
-        match worlds.outgrown_time().is_some() || is_incomplete {
+        let lacks_offers = verdict == Some(Verdict::Holds) && worlds.lacks_further_offers();
+        match worlds.outgrown_time().is_some() || is_incomplete || lacks_offers {
             true => Some(Verdict::Incomplete),
             false => verdict,
         }

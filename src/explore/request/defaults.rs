@@ -1,7 +1,8 @@
 //! The bounds of a search that nobody has declared. They give the search a start, and are then widened.
 
-use super::plan::usual_budget;
+use super::plan::{OFFERS_MAX, Plan, usual_budget};
 use crate::model::budget::{Budget, Surprise};
+use crate::model::operation::Operation;
 use crate::protocol::tolerance::FaultKind;
 use crate::protocols::written::examples;
 use crate::scenario::Scenario;
@@ -15,6 +16,8 @@ pub(crate) struct Defaults {
     pub must_widen: bool,
     /// True if no option bounds the length of a clock's jump.
     pub is_jump_unbounded: bool,
+    /// True if no option names the operations that clients may call.
+    pub has_usual_offers: bool,
 }
 
 impl Defaults {
@@ -27,6 +30,26 @@ impl Defaults {
         };
         Surprise::all().filter(|kind| self.budget.of(*kind) > 0).filter(is_widened)
     }
+}
+
+/// Adds operations of each kind in turn, as far as a plan has room. Written values stay unique, since
+/// invariants may rely on that.
+pub(in crate::explore) fn add_further_offers(plan: &mut Plan) {
+    let usual = &plan.offers;
+    let is_first = |(index, it): &(usize, &Operation)| {
+        usual[..*index].iter().all(|other| other.kind() != it.kind())
+    };
+    let kinds = usual.iter().enumerate().filter(is_first).map(|(_, it)| it);
+    let further = (usual.len()..OFFERS_MAX - plan.acts.len()).zip(kinds.cycle());
+    let fresh = |(number, offer): (usize, &Operation)| {
+        let mut offer = offer.clone();
+        if let Operation::Put { value, .. } | Operation::Propose { value } = &mut offer {
+            *value = (10 + number).to_string().as_str().into();
+        }
+        offer
+    };
+    let further: Vec<Operation> = further.map(fresh).collect();
+    plan.offers.extend(further);
 }
 
 /// True if a pass needs a complete search without the defaults, as for a user's design. Older source code

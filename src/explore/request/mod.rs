@@ -24,6 +24,7 @@ mod plan;
 mod properties;
 
 pub(crate) use defaults::Defaults;
+pub(super) use defaults::add_further_offers;
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) use known_counterexamples::all_known;
 pub use known_counterexamples::{Hunt, hunt, hunts};
@@ -84,6 +85,7 @@ impl Request {
                 },
                 must_widen: defaults::must_widen(scenario),
                 is_jump_unbounded: true,
+                has_usual_offers: scenario.budget.is_none(),
             },
             named: Properties::NONE,
             is_only: false,
@@ -126,8 +128,11 @@ impl Request {
     /// The bounds of the plan that are still defaults.
     pub(crate) fn defaults(&self) -> Defaults {
         let Request { plan, defaults, .. } = self;
-        let is_default =
-            |kind| plan.budget.of(kind) == defaults.budget.of(kind) && !plan.is_narrowed(kind);
+        let is_default = |kind| {
+            plan.budget.of(kind) == defaults.budget.of(kind)
+                && !plan.is_narrowed(kind)
+                && (kind != Surprise::Operation || defaults.has_usual_offers)
+        };
         Defaults { budget: defaults.budget.retained(is_default), ..*defaults }
     }
 
@@ -144,6 +149,7 @@ impl Request {
     pub(crate) fn within(&self, budget: Budget) -> Self {
         let mut request = self.clone();
         (request.plan.budget, request.defaults.budget) = (budget, Budget::default());
+        request.defaults.has_usual_offers = false;
         request
     }
 
@@ -206,6 +212,7 @@ impl Request {
             "allow" => {
                 if std::mem::take(&mut self.offers_are_usual) {
                     plan.offers.clear();
+                    self.defaults.has_usual_offers = false;
                 }
                 add_offer(plan, scenario, value)
             }
@@ -220,6 +227,8 @@ impl Request {
             }
             "widen" => {
                 self.defaults.budget = defaults::undeclared_budget(scenario);
+                self.defaults.has_usual_offers =
+                    plan.offers == Plan::usual(scenario.sheet()).offers;
                 Ok(())
             }
             "wait" => {

@@ -8,6 +8,7 @@ use crate::explore::states::{Evidence, Verdict, Worlds};
 use crate::model::budget::Surprise;
 use crate::model::caveat::Caveat;
 use crate::model::cutoff::Cutoff;
+use crate::world::bounds::SPAN_MS_MAX;
 
 /// The kind of caveat for a default bound that no wider search could replace.
 pub(super) const DEFAULT_BUDGET: &str = "default-budget";
@@ -19,8 +20,8 @@ pub(super) fn caveats(worlds: &Worlds, evidence: &Evidence) -> Vec<Caveat> {
     if !declared.is_empty() {
         omit(worded!("These declared bounds cut off runs: {0}.", declared.join(", ")));
     }
-    if cutoffs.contains(Cutoff::Offers) {
-        omit("Each allowed operation was called at most once (--allow).".to_owned());
+    if let Some(sentence) = longest_jump(worlds) {
+        omit(sentence);
     }
     if cutoffs.contains(Cutoff::OldConnection) {
         let text = "No message of a stream's old connection arrived after one of its new connection; \
@@ -42,7 +43,39 @@ pub(super) fn caveats(worlds: &Worlds, evidence: &Evidence) -> Vec<Caveat> {
         ));
     }
     caveats.extend(defaults(worlds, evidence));
+    caveats.extend(offers(worlds, evidence));
     caveats
+}
+
+/// The bound on the length of a clock's jump, if the search tries jumps of any length up to a bound.
+pub(super) fn longest_jump(worlds: &Worlds) -> Option<String> {
+    let plan = worlds.plan();
+    let has_jumps = worlds.origin().config().design().is_some_and(|it| it.reads_clock)
+        && plan.budget.of(Surprise::Jump) > 0
+        && !plan.is_narrowed(Surprise::Jump);
+    let most =
+        if worlds.defaults.is_jump_unbounded { SPAN_MS_MAX } else { plan.wait_ms.min(SPAN_MS_MAX) };
+    has_jumps.then(|| worded!("A jump sets a clock ahead by up to {0} ms (--wait).", most))
+}
+
+/// What became of the runs in which clients had used up the operations of some kind.
+fn offers(worlds: &Worlds, evidence: &Evidence) -> Option<Caveat> {
+    let is_default = worlds.has_default_offers();
+    let is_covered = is_default && evidence.cycles.widened == Some(Verdict::Holds);
+    // A default number of operations is named with the other defaults.
+    let is_named = is_default
+        && evidence.lacks_widening(worlds)
+        && worlds.defaults.budget.of(Surprise::Operation) > 0;
+    if !evidence.cutoffs().contains(Cutoff::Offers) || is_covered || is_named {
+        return None;
+    }
+    Some(match is_default && evidence.lacks_widening(worlds) {
+        true => Caveat::gap(
+            DEFAULT_BUDGET,
+            "The default operations ran out, and a search with more did not end. Name them with --allow.".to_owned(),
+        ),
+        false => Caveat::note(BOUND, "Each allowed operation was called at most once (--allow).".to_owned()),
+    })
 }
 
 /// The declared bounds that cut off a run, as they are written.
@@ -98,7 +131,7 @@ fn defaults(worlds: &Worlds, evidence: &Evidence) -> Vec<Caveat> {
         );
         caveats.push(Caveat::note("widened", text));
     }
-    if evidence.lacks_widening(worlds) {
+    if evidence.lacks_widening(worlds) && !open.is_empty() {
         let text = worded!(
             "These default bounds cut off runs, and a search without them did not end: {0}. Declare them in \
              budget(…) or with --budget, or raise --states.",

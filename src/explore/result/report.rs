@@ -11,7 +11,6 @@ use crate::explore::states::{Evidence, Verdict, Worlds, violated_goal};
 use crate::model::budget::{Budget, Surprise};
 use crate::model::caveat::Caveat;
 use crate::model::ids::NodeId;
-use crate::world::bounds::SPAN_MS_MAX;
 use stdx::worded;
 
 /// What a search has checked.
@@ -236,11 +235,7 @@ fn assumptions(worlds: &Worlds) -> Vec<String> {
     let (has_timers, loses) = (!origin.sheet().timers.is_empty(), config.crash_loses_messages());
     let is_in_order = design.is_some_and(|it| it.has_ordered_timers);
     let reads_clock = design.is_some_and(|it| it.reads_clock);
-    if reads_clock && budget.of(Surprise::Jump) > 0 && !worlds.plan().is_narrowed(Surprise::Jump) {
-        let most =
-            if worlds.defaults.is_jump_unbounded { SPAN_MS_MAX } else { worlds.plan().wait_ms };
-        all.push(worded!("A jump sets a clock ahead by up to {0} ms (--wait).", most));
-    }
+    all.extend(super::bounds::longest_jump(worlds));
     let sentences = [
         (!origin.keeps_order(), "Messages take any time, and arrive in any order."),
         (origin.keeps_order(), "Messages take any time, and keep their order on an ordered link."),

@@ -432,10 +432,9 @@ impl<'a> Expansion<'a> {
     }
 
     fn calls(&mut self, caches: &mut Caches<'_>) {
-        let offers = self.space.plan().offers.len() as u32;
         for client in &self.enabled.callers {
             if let Some(left) = self.spend(Surprise::Operation) {
-                if self.state.called.trailing_ones() >= offers && offers > 0 {
+                if self.space.offers_of_kind.iter().any(|bits| bits & !self.state.called == 0) {
                     self.cutoffs.insert(Cutoff::Offers);
                 }
                 self.call(caches, *client, &left);
@@ -447,7 +446,12 @@ impl<'a> Expansion<'a> {
         let (state, plan) = (self.state, self.space.plan());
         for offer in 0..plan.offers.len() {
             let bit = 1_u32 << offer;
-            if state.called & bit != 0 || (plan.reductions.equal && self.has_earlier_twin(offer)) {
+            let must_wait = offer >= self.space.first_further_offer
+                && self.space.offers_of_kind[offer] & !state.called & (bit - 1) != 0;
+            if state.called & bit != 0
+                || must_wait
+                || (plan.reductions.equal && self.has_earlier_twin(offer))
+            {
                 continue;
             }
             for node in (0..state.base.split.config().nodes).map(NodeId) {

@@ -8,7 +8,9 @@ use super::evidence::Evidence;
 use super::moves::Move;
 use super::time::TimeModel;
 use super::worlds::Worlds;
-use crate::explore::request::Goal;
+use crate::explore::request::{Goal, Plan, add_further_offers};
+use crate::model::budget::Surprise;
+use crate::model::cutoff::Cutoff;
 
 /// The runs that a space has.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
@@ -38,7 +40,27 @@ impl Worlds {
     pub(in crate::explore) fn bounded(&self, variant: Variant) -> Worlds {
         let mut plan = self.plan().clone();
         plan.reductions.symmetry = false;
-        Worlds::of_variant(self.origin().clone(), plan, variant, self.defaults)
+        if variant.extent == Extent::Widened && self.has_default_offers() {
+            // Further operations come in a fixed order, which a renaming of their values would not keep.
+            plan.reductions.values = false;
+            add_further_offers(&mut plan);
+        }
+        let mut worlds = Worlds::of_variant(self.origin().clone(), plan, variant, self.defaults);
+        worlds.first_further_offer = self.plan().offers.len();
+        worlds
+    }
+
+    /// True if clients call operations, and nobody has said which.
+    pub(in crate::explore) fn has_default_offers(&self) -> bool {
+        self.defaults.has_usual_offers
+            && self.plan().budget.of(Surprise::Operation) > 0
+            && self.plan().offers == Plan::usual(self.origin().sheet()).offers
+    }
+
+    /// True if clients have used up even the further operations of a widened search.
+    pub(in crate::explore) fn lacks_further_offers(&self) -> bool {
+        self.first_further_offer < self.plan().offers.len()
+            && self.cutoffs().contains(Cutoff::Offers)
     }
 
     /// The same with any number of copies, in the [abstraction](super::abstraction).
@@ -76,6 +98,9 @@ impl Worlds {
     /// Adds the evidence of a later search.
     pub(in crate::explore) fn absorb(&self, later: &Worlds) {
         let mut evidence = locked(&later.bases.evidence).clone();
+        if later.plan().offers.len() != self.plan().offers.len() {
+            evidence.offers = 0;
+        }
         if later.abstraction.is_some() {
             // The code may have run in a spurious state.
             (evidence.coverage, evidence.lines, evidence.failures) = Default::default();

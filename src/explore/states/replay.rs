@@ -125,13 +125,17 @@ impl Worlds {
     /// False if a replay would not recognise a run's loop; `None` if the run cannot be repeated.
     pub(in crate::explore) fn closes_loop(&self, steps: &[Move]) -> Option<bool> {
         let (mut world, mut start) = (self.origin().clone(), None);
-        for action in self.own_actions(steps)? {
-            world.apply(&action).ok()?;
+        let actions = self.own_actions(steps)?;
+        for (index, action) in actions.iter().enumerate() {
+            world.apply(action).ok()?;
             if Command::of(&action.kind) == Some(Command::Loop) {
-                start = Some(world.clone());
+                start = Some((index + 1, world.cluster_fingerprint()));
             }
         }
-        Some(start.is_none_or(|start| world.repeats(&start)))
+        Some(start.is_none_or(|(index, fingerprint)| {
+            fingerprint == world.cluster_fingerprint()
+                || self.origin().repeats_shifted(&actions, index)
+        }))
     }
 
     /// The action that removes a message which the search has left out, if there is one.

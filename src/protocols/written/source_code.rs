@@ -105,6 +105,10 @@ impl SourceCode for Code {
         problem.map(super::read::fault_of).or_else(budget)
     }
 
+    fn marked_time(&self, ms: u64) -> Value {
+        Value::symbolic(&language::symbolic::Term::variable(0), ms as i64)
+    }
+
     fn is_shifted(&self, later: &[Piece<'_>], mut earlier: Vec<Piece<'_>>, shift: i64) -> bool {
         fn values(state: &dyn Any) -> (Option<u16>, &Graph) {
             match (state.downcast_ref::<Node>(), state.downcast_ref::<Message>()) {

@@ -6,7 +6,7 @@ use language::symbolic::Term;
 use language::{Graph, Value};
 
 use crate::model::ids::{NodeId, TimerId};
-use crate::protocol::source_code::{HashedValues, MapSymbolic};
+use crate::protocol::source_code::{HashedValues, MapSymbolic, SourceCode};
 use crate::protocol::{Opaque, seen};
 use crate::world::{Clock, Envelope, Payload, World};
 use stdx::stable_hash::hash_of;
@@ -33,6 +33,21 @@ impl World {
         let hash = hash_of(&(&now, &of_nodes));
         let clocks = SymbolicClocks { of_properties: now, of_nodes, hash, skips_invariants: false };
         (self.now_ms, self.symbolic) = (now_ms, Some(Arc::new(clocks)));
+    }
+
+    /// Makes `now()` give [marked times](SourceCode::marked_time) in the next action, which happens at `at_ms`.
+    pub(in crate::world) fn mark_readings(&mut self, code: &dyn SourceCode, at_ms: u64) {
+        let now_ms = at_ms.max(self.now_ms);
+        self.symbolic = Some(Arc::new(SymbolicClocks {
+            of_properties: code.marked_time(now_ms),
+            of_nodes: self
+                .nodes
+                .iter()
+                .map(|it| code.marked_time(it.clock.local_ms(now_ms)))
+                .collect(),
+            hash: 0,
+            skips_invariants: true,
+        }));
     }
 
     pub(crate) fn set_due_time(&mut self, (node, timer): (NodeId, TimerId), due_local_ms: u64) {

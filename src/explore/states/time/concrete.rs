@@ -48,12 +48,18 @@ fn relative_solutions(run: &[Situation], loop_start: Option<usize>) -> Option<Ve
     }
     let mut values = solution_of(&terms, count)?;
     if let Some((first, last)) = loop_start.map(|it| &moments[it]).zip(moments.last()) {
-        let length = values[*last.last()?] - values[*first.last()?];
-        for (first, last) in first.iter().zip(last).filter(|(first, last)| first != last) {
-            let excess = Term::variable(*last).minus(&Term::variable(*first)).offset(-length);
-            terms.extend([excess.times(-1), excess]);
-        }
-        values = solution_of(&terms, count)?;
+        let with_length = |length: i128| {
+            let mut terms = terms.clone();
+            for (first, last) in first.iter().zip(last).filter(|(first, last)| first != last) {
+                let excess = Term::variable(*last).minus(&Term::variable(*first)).offset(-length);
+                terms.extend([excess.times(-1), excess]);
+            }
+            solution_of(&terms, count)
+        };
+        // One moment may have to move further than the clock does in the first solution.
+        let moves =
+            first.iter().zip(last).rev().map(|(first, last)| values[*last] - values[*first]);
+        values = moves.clone().take(1).chain(moves.filter(|it| *it > 0)).find_map(with_length)?;
     }
     let fits = values.iter().all(|it| *it <= CLOCK_MS_MAX.into());
     fits.then(|| moments.iter().map(|own| own.iter().map(|it| values[*it]).collect()).collect())
