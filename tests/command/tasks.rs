@@ -138,7 +138,20 @@ fn each_row_of_a_class_list_gets_a_record_or_is_named() {
             "Ada King changed",
             "Ignored 1 line outside the table: 1. Ignored columns without the name or the link: `timestamp`.",
         ),
-        ("a.csv", "Wer,Antwort\nAda,?\n", "", "Ada changed", "Took line 1 for the header."),
+        (
+            "a.csv",
+            "Wer,Antwort\nAda,?\n",
+            "",
+            "Ada changed",
+            "Took line 1 for the header: `Wer`, `Antwort`.",
+        ),
+        (
+            "a.csv",
+            "Ada ?\nBo\nCy is ill\n",
+            "",
+            "Ada changed, Bo unreadable, Cy is ill unreadable",
+            "",
+        ),
         (
             "a.csv",
             "id,old,new,who\n7,?,,Ada\n",

@@ -105,9 +105,10 @@ impl<'a> Table<'a> {
     }
 }
 
-/// True for psql's last line, `(7 rows)` in any language.
+/// True for psql's last line, `(7 rows)` in any language, and for MySQL's `7 rows in set (0.00 sec)`.
 fn is_count(row: &Row<'_>) -> bool {
     let inner = row.text(0).strip_prefix('(').and_then(|rest| rest.strip_suffix(')'));
+    let inner = inner.or(row.text(0).split_once(" in set").map(|(count, _)| count));
     row.cells.len() == 1 && inner.is_some_and(|it| it.starts_with(|c: char| c.is_ascii_digit()))
 }
 
@@ -120,6 +121,7 @@ mod tests {
         for (text, header, names, captions) in [
             ("sep=;\nMonday\nA;B\n1;2\nA;B\n3;4\n", 1, "a b", &[2][..]),
             (" a | b\n---+---\n 1 | 2\n 3 | 4\n(2 rows)\n", 0, "a b", &[5]),
+            ("| a | b |\n| 1 | 2 |\n| 3 | 4 |\n2 rows in set (0.00 sec)\n", 0, "#1 a b #4", &[4]),
             ("| a | b |\n|---|---|\n| 1 | 2 |\n| 3 | 4 |\n", 0, "#1 a b #4", &[]),
             ("\"a\"\t\"b\"\n\"1\"\t1\t2\n\"2\"\t3\t4\n", 0, "#1 a b", &[]),
         ] {

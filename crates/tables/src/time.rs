@@ -124,8 +124,14 @@ impl Clock {
         if let Some(time) = iso(text) {
             return Ok(time);
         }
-        let (before, time, after) = around_time(text).ok_or(Problem::Unreadable)?;
-        let suffix = Suffix::read(after).ok_or(Problem::Unreadable)?;
+        let (mut before, time, after) = around_time(text).ok_or(Problem::Unreadable)?;
+        let mut suffix = Suffix::read(after).ok_or(Problem::Unreadable)?;
+        for (half, is_pm) in [("上午", false), ("下午", true), ("午前", false), ("午後", true)]
+        {
+            if let Some(date) = before.trim_end().strip_suffix(half) {
+                (before, suffix.is_pm) = (date, Some(is_pm));
+            }
+        }
         let (hour, rest) = time.split_once(':').unwrap_or_default();
         let hour = match (hour.parse::<u8>().map_err(|_| Problem::Unreadable)?, suffix.is_pm) {
             (hour @ 1..=12, Some(is_pm)) => hour % 12 + 12 * u8::from(is_pm),
@@ -276,6 +282,7 @@ mod tests {
             "13.03.2026 14:00:01 CET",
             "13/03/2026 14:00:01",
             "3/13/26 2:00:01 PM",
+            "2026/3/13 下午 2:00:01",
             "13-Mar-26 14:00:01",
             "13/Mar/2026:09:00:01 -0500",
             "Fri Mar 13 14:00:01 2026 UTC",

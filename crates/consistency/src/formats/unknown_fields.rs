@@ -18,7 +18,7 @@ const VALUES_MAX: usize = 16;
 const FEW: u32 = 4;
 /// The words of names that say where an operation ran or how long it took, or that belong to Jepsen.
 const HARMLESS: &str = "node host hostname server replica region zone site datacenter dc shard thread worker \
-    pid latency duration elapsed attempt attempts retries run test note notes comment comments debug";
+    pid latency duration elapsed attempt attempts retries run test debug";
 const QUALIFIERS: &str = "id name no number count s ms us ns";
 /// The last words of names that number the rows, if no value repeats.
 const NUMBERINGS: &str = "id uuid index idx seq row line no number";
@@ -197,7 +197,9 @@ impl UnknownFields {
         let (has, rows) = (self.has, self.rows);
         let is_harmless = field.is_harmless();
         let is_data = !is_harmless && !field.is_numbering(rows) && !field.has_dates;
-        let has_times = !has.time && !is_harmless && 2 * field.times > rows;
+        // Time may have elapsed since the start of an operation, or since that of the test.
+        let may_be_clock = !is_harmless || words(&field.name).any(|word| is_among(word, "elapsed"));
+        let has_times = !has.time && may_be_clock && 2 * field.times > rows;
         let (distinct, counted) = (field.values.len() as u32, field.counts().sum::<u32>());
         let may_hold = if self.has_events {
             // Times that agree with the order of the file would change nothing.

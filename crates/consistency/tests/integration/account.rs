@@ -106,6 +106,7 @@ fn an_unknown_column_that_may_hold_the_times_needs_a_mapping() {
         says(&text, &format!("column ignore={name}"), "holds … on request");
     }
     says(&stale_by("at", |at| at.to_string()), "column time=at", "violated");
+    says(&stale_by("elapsed_ms", |at| at.to_string()), "", "line … --column time=elapsed_ms");
     says(&stale_by("latency_ms", |at| at.to_string()), "", "holds … no check uses: `latency_ms`.");
     let ended = "client,call,end,do,value,found\nA,1,2,write,1,\nB,3,4,read,,\n";
     says(ended, "", "line 2: the unknown field `end` may hold … --column return=end");
@@ -123,6 +124,7 @@ fn an_unknown_column_that_may_hold_the_outcomes_needs_a_mapping() {
         ("committed", "f", "t"),
         ("sqlstate", "40P01", ""),
         ("note", "timed out", "fine"),
+        ("comment", "rolled back", ""),
     ] {
         let text = seen_with(name, failure, success);
         says(&text, "", &format!("line 2: … result={name} … ignore={name}"));

@@ -72,7 +72,8 @@ pub(super) fn read(file: &Path, mapping: Option<&Mapping>) -> Result<Submissions
         return Ok(whole(run.and_then(|run| code_of(&run.scenario))));
     }
     let table = mapping.map(|mapping| in_table(&input, mapping)).transpose()?.flatten();
-    let found = table.unwrap_or_else(|| in_lines(&input.content, &claims));
+    let is_column = mapping.is_some() && is_table_name(&input.name) && !claims.is_empty();
+    let found = table.unwrap_or_else(|| in_lines(&input.content, &claims, is_column));
     if found.all.is_empty() {
         return Ok(whole(Err(format!("{}: expected source code or links", file.display()))));
     }
@@ -97,7 +98,8 @@ fn ignored_lines(lines: &[usize], reason: &str) -> Option<String> {
     (!lines.is_empty()).then(|| format!("Ignored {count} {reason}: {numbers}."))
 }
 
-fn in_lines(content: &str, claims: &[find::Found]) -> Submissions {
+/// In a table of one column, every line below the title is somebody's answer. Other texts may have prose.
+fn in_lines(content: &str, claims: &[find::Found], is_column: bool) -> Submissions {
     let lines: Vec<&str> = content.lines().collect();
     let at = |line: usize, source| {
         let name = lines.get(line.wrapping_sub(1)).map_or(String::new(), |line| name_in(line));
@@ -119,6 +121,9 @@ fn in_lines(content: &str, claims: &[find::Found]) -> Submissions {
         // An address that lost its end is somebody's answer, too.
         if content.contains("://") {
             all.push(at(line, Err(NO_CODE.to_owned())));
+        } else if is_column && line > 1 && content.contains(char::is_alphanumeric) {
+            let name = content.trim().chars().take(NAME_MAX).collect();
+            all.push(Submission { line, name, source: Err(NO_CODE.to_owned()) });
         } else if content.contains(char::is_alphanumeric) {
             ignored.push(line);
         }
@@ -264,7 +269,10 @@ fn in_table(input: &Text, mapping: &Mapping) -> Result<Option<Submissions>, Diag
         // A first student without a link looks like a header, unless the titles tell otherwise.
         let header = &table.rows[index];
         let is_doubtful = mapping.is_empty() && known_titles(header, mapping) < 2;
-        doubt = is_doubtful.then(|| format!("Took line {} for the header.", header.line));
+        doubt = is_doubtful.then(|| {
+            let titles = listed(header.filled().map(|cell| format!("`{cell}`")));
+            format!("Took line {} for the header: {titles}.", header.line)
+        });
         table = table.with_header(index);
     }
     let Columns { links, names } = Columns::of(&table, mapping).map_err(|message| {
