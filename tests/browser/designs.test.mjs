@@ -7,7 +7,7 @@ import { Explorer, Playground } from "../../pkg/node.js";
 import { BINARY } from "./files.mjs";
 import { ELEMENT, opened, useHost, visit } from "./host.mjs";
 import { openText, seekEnd, state } from "./internals.mjs";
-import { STILL, browser, open, server } from "./lib.mjs";
+import { STILL, browser, open, server, showPanel } from "./lib.mjs";
 
 useHost();
 
@@ -157,6 +157,71 @@ test("the editor reports on a design, follows its cluster, and shows all errors"
   assert.ok(again.playing && again.index > 0, "it goes back to the start of the loop, not of the run");
   embed.calm();
   await embed.page.close();
+});
+
+test("the editor's check widens a default, names a declared bound, and links to a dead end", async () => {
+  const design = (budget, most) => `protocol written\npace by-hand\nprogram
+cluster(nodes=1)
+budget(${budget})
+memory(last=0, missed=0)
+def action_check():
+    if now() - my.last > 1000 and my.missed < 3:
+        my.last, my.missed = now(), my.missed + 1
+def always_not_evicted(everyone):
+    return everyone[0].missed <= ${most}
+`;
+  const checked = async (text) => {
+    const tab = await open(browser, server.address, "?lang=en", STILL);
+    await openText(tab.page, text);
+    await press(tab.page, "Edit protocol");
+    await press(tab.page, "Check");
+    return tab;
+  };
+  const widened = await checked(design("crashes=0", 2));
+  await widened.page.waitForFunction(() => probe.core.design()?.blamed.length === 1);
+  widened.calm();
+  const declared = await checked(design("waits=2", 2));
+  await declared.page.locator("#report .explore-caveats", { hasText: "waits=2" }).waitFor();
+  declared.calm();
+
+  const deadlock = `cluster(nodes=2)
+budget()
+memory(owner=None)
+def action_take():
+    if my.owner is None:
+        my.owner = me
+def always_own(everyone):
+    return all(n.owner in (None, n.id) for n in everyone)
+`;
+  const stuck = await checked(`protocol written\npace by-hand\nprogram\n${deadlock}`);
+  const address = await stuck.page.getByRole("link", { name: "Open a run to one" }).getAttribute("href");
+  stuck.calm();
+  const { pathname, search, hash } = new URL(address);
+  const { page, calm } = await open(browser, server.address, search + hash, STILL);
+  assert.deepEqual([pathname, search], [new URL(page.url()).pathname, "?lang=en"]);
+  await seekEnd(page);
+  await page.getByText("No action is possible now.").waitFor();
+  calm();
+});
+
+test("a limit of the simulator stands above every verdict on the run", async () => {
+  const { page, calm } = await open(browser, server.address, "?lang=en", STILL);
+  const flood = `cluster(nodes=2)
+def on_start():
+    send(me, Grow())
+def on_Grow(sender):
+    send(me, Grow())
+    send(me, Grow())
+def always_two(everyone):
+    return len(everyone) == 2
+`;
+  await openText(page, `protocol written\nrun 300\nprogram\n${flood}`);
+  await seekEnd(page);
+  for (const panel of ["rules", "checks", "consistency"]) {
+    await showPanel(page, panel);
+    await page.locator(`.panel.${panel} .warn`, { hasText: "The simulator lost messages" }).waitFor();
+  }
+  calm();
 });
 
 test("the editor's check of each design that it offers gives the command line's report", () => {

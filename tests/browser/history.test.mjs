@@ -318,12 +318,12 @@ test("a worker that breaks down is no dead end", async () => {
 test("a table with the user's own names is mapped over its first rows, and the verdict names what is left out", async () => {
   const { page, calm } = await open(browser, server.address, RUN);
   const view = viewOf(page);
-  await drop(page, "own.csv", "who,start,end,op,value,status,host\nA,1,2,put,1,FAILED,db1\nB,3,4,read,1,OK,db2\n");
+  await drop(page, "own.csv", "who,start,end,op,amount,status,host\nA,1,2,put,1,FAILED,db1\nB,3,4,read,1,OK,db2\n");
   await view.getByRole("alert").getByText("expected a column for each of").waitFor();
   assert.doesNotMatch(await view.innerText(), /--column/);
   await view.getByRole("cell", { name: "FAILED" }).waitFor();
   const map = (name, field) => view.getByLabel(`Field of the column ${name}`).selectOption(field);
-  const fields = { who: "client", start: "call", end: "return", op: "do", value: "found", status: "result" };
+  const fields = { who: "client", start: "call", end: "return", op: "do", amount: "value, found", status: "result" };
   for (const [name, field] of Object.entries(fields)) await map(name, field);
   await view.getByLabel("“put” means").selectOption("write");
   await view.getByLabel("“failed” means").selectOption("aborted");

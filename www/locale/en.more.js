@@ -81,7 +81,6 @@ export default {
   "checks.expectation.bad": "Not as expected, after step {index}.",
   "checks.expectation.unchecked": "Not checked yet: the history checker has not arrived.",
   "checks.expectation.pending": "Not reached yet (step {index}).",
-  "checks.bounds": "Bounds that were reached",
 
   "scenario.editor": "The scenario's text",
   "scenario.apply": "Apply",

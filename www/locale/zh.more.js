@@ -82,7 +82,6 @@ export default {
   "checks.expectation.bad": "第 {index} 步之后，不符合预期。",
   "checks.expectation.unchecked": "尚未检查：历史检查器还没有加载完。",
   "checks.expectation.pending": "尚未到达（第 {index} 步）。",
-  "checks.bounds": "已达到的上限",
 
   "scenario.editor": "场景文本",
   "scenario.apply": "应用",

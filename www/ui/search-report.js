@@ -1,6 +1,7 @@
 // The report of a search, for the editor and the explorer: each property with its verdict, what was assumed and what
 // was not tried, and how much of the source ran.
 
+import { pageSettings } from "../lib/query.js";
 import { pageAddress } from "../lib/root.js";
 import { addStyles } from "../lib/workers.js";
 import { heading, icon, joined, link } from "./components.js";
@@ -21,7 +22,8 @@ export function caveatList(app, search) {
   const isOpen = search.reported?.report?.properties.some((it) => it.kind === "liveness" && it.verdict === "undecided");
   const shown = search.caveats.filter(({ kind }) => !ROUTINE.includes(kind) || (isOpen && kind === "liveness"));
   const deadEnd = search.reported?.deadEnd;
-  const toDeadEnd = deadEnd && html`<a href=${pageAddress() + deadEnd} target="_blank">${app.t("report.deadEnd")}</a>`;
+  const address = `${pageAddress()}${pageSettings()}#${deadEnd}`;
+  const toDeadEnd = deadEnd && html`<a href=${address} target="_blank">${app.t("report.deadEnd")}</a>`;
   const item = (/** @type {(typeof shown)[number]} */ { kind, text, inconclusive }) =>
     html`<li class=${inconclusive ? "warn" : ""}>${app.say(text)} ${kind === "dead-end" && toDeadEnd}</li>`;
   return shown.length > 0 && html`<ul class="explore-caveats">${shown.map(item)}</ul>`;

@@ -106,8 +106,8 @@ export function createCheck(app, code, onChange) {
     const why = own.problem || own.found?.view?.why || own.levels[0].why;
     const outcome = outcomeOf(own);
     const [state, budget] = [verdict(own), budgetParts(app, own).join(app.t("page.and"))];
-    // The reason why there is no verdict must be read before anything that holds.
-    const parts = [reportView(app, own, goTo), caveatList(app, own)];
+    // The reasons for no verdict, and the bounds of a pass, must be read before anything that holds.
+    const parts = [caveatList(app, own), reportView(app, own, goTo)];
     return html`
       <header>
         <h2>${outcome === "exhausted" ? app.t("report.within", { state, budget }) : state}</h2>
@@ -117,7 +117,7 @@ export function createCheck(app, code, onChange) {
       ${outcome === "exhausted" && html`<p>${app.say(own.reported?.conclusion?.summary ?? "")}</p>`}
       ${why && html`<p class="warn">${app.say(why)}</p>`}
       ${own.isOpen && html`<progress aria-label=${stateWords(app, own)}></progress>`}
-      ${outcome === "exhausted" ? parts : parts.toReversed()}
+      ${parts}
       ${buttons(
         own.story && button(app.t("explore.play"), () => play().catch(fail), { look: "strong" }),
         own.isOpen ? button(app.t("explore.stop"), () => own.stop()) : app.run.sheet.rules.map(again),

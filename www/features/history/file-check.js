@@ -70,7 +70,7 @@ export class FileCheck {
       ([name, value]) => value && !(name === "guarantee" && value === BY_MODELS),
     );
     const mapped = [
-      ...[...this.columns].map(([name, field]) => `column ${field}=${name}`),
+      ...[...this.columns].flatMap(([name, fields]) => fields.split(", ").map((one) => `column ${one}=${name}`)),
       ...[...this.words].map(([word, meaning]) => `word ${meaning}=${word}`),
       ...(this.nil ? [`word nil=${this.nil}`] : []),
     ];

@@ -6,6 +6,7 @@ import { reasonWords } from "../../i18n/reasons.js";
 import { addStyles } from "../../lib/workers.js";
 import { buttons, fileButton, heading, quiet } from "../../ui/components.js";
 import { html, render } from "../../ui/html.js";
+import { limitWarnings } from "../../ui/reached-limits.js";
 import { whyButton } from "../../ui/why-button.js";
 import { boundaryView } from "./boundary.js";
 import { evidence } from "./evidence.js";
@@ -68,6 +69,7 @@ export function create(host, app) {
       <div class="panel consistency" @pointerover=${highlightTarget} @focusin=${highlightTarget}
         @pointerleave=${() => highlight(-1)} @focusout=${() => highlight(-1)}>
         <div>
+          ${limitWarnings(app)}
           ${summary()}${progress(app, record, (id) => capital(nameOf(app, id)))}
           ${head()}${models && allModels(models)}
         </div>

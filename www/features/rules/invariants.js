@@ -6,6 +6,7 @@ import { formatMs } from "../../lib/duration.js";
 import { reasonWords } from "../../i18n/reasons.js";
 import { button, buttons, heading, icon, quiet } from "../../ui/components.js";
 import { html, render, repeat } from "../../ui/html.js";
+import { limitWarnings } from "../../ui/reached-limits.js";
 import { plain } from "../../core/names.js";
 import { whyButton } from "../../ui/why-button.js";
 import { invariantsOf } from "./violation.js";
@@ -69,7 +70,6 @@ export function create(host, app) {
     const count = invariants.filter(({ violated }) => violated).length;
     const expectations = readExpectations().map(expectationRow);
     const limits = app.run.playground.bounds();
-    const bounds = limits.map((/** @type {string} */ text) => html`<li class="warn">${text}</li>`);
     const caveats = app.run.playground.caveats();
     const { verdict, summary: english } = app.run.playground.invariantsConclusion();
     const summary = app.say(english);
@@ -80,12 +80,12 @@ export function create(host, app) {
       <div class="panel checks">
         ${heading(app.t("checks.invariants"), count > 0 ? app.t("checks.violatedCount", { count }) : allHold)}
         ${app.savedRuns.hasDraft && html`<p class="warn">${app.t("checks.draft")}</p>`}
+        ${limitWarnings(app)}
         ${needsReason && html`<p class="warn">${summary}</p>`}
         ${caveats.map(({ text, inconclusive }) => html`<p class=${inconclusive ? "warn" : "quiet"}>${text}</p>`)}
         <ul class="check-list">${repeat(invariants, ({ id }) => id, invariantRow)}</ul>
         ${expectations.length > 0 && heading(app.t("checks.expectations"), app.t("checks.expectationsHint"))}
         ${expectations.length > 0 && html`<ul class="check-list">${expectations}</ul>`}
-        ${bounds.length > 0 && html`${heading(app.t("checks.bounds"))}<ul class="bounds">${bounds}</ul>`}
       </div>`;
     render(view, host);
   }

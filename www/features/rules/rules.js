@@ -5,6 +5,7 @@ import { formatMs } from "../../lib/duration.js";
 import { addStyles } from "../../lib/workers.js";
 import { button, details, heading, icon, joined, link, quiet } from "../../ui/components.js";
 import { html, live, noChange, render, repeat } from "../../ui/html.js";
+import { limitWarnings } from "../../ui/reached-limits.js";
 import { plain } from "../../core/names.js";
 import { reasonOf } from "../../run/reason.js";
 import { rulesOff } from "../../run/rules-off.js";
@@ -92,6 +93,7 @@ export function create(host, app) {
     const view = html`
       <div class="panel rules">
         ${heading(app.t("rules.heading", { title: sheet.title }), offWords.join(" · ") || app.t("rules.allOn"))}
+        ${limitWarnings(app)}
         ${offRules.length > 0 && [list(offRules), html`<p class="quiet rules-rest">${app.t("rules.rest")}</p>`]}
         ${repeat(invariants, ({ id }) => id, section)}
         ${others.length > 0 && otherSection()}

@@ -11,6 +11,8 @@ use super::fields::{Fields, LAYOUTS, Use};
 use super::file::{BYTES_MAX, HistoryFile, Reading};
 use crate::history::short;
 
+/// The choices for a column that holds both the arguments and the results.
+const SHARED: [&str; 2] = ["value, found", "value, items"];
 const ROWS_MAX: usize = 5;
 const COLUMNS_MAX: usize = 64;
 const WORDS_MAX: usize = 24;
@@ -27,7 +29,7 @@ pub struct Preview {
     is_needed: bool,
     columns: Vec<PreviewColumn>,
     /// The fields of a row for each operation, and those of a row for each event.
-    fields: [&'static [&'static str]; 2],
+    fields: [Vec<&'static str>; 2],
     /// The words that are no keywords, in the columns that need keywords.
     words: Vec<PreviewWord>,
 }
@@ -71,7 +73,7 @@ impl Preview {
         let mut preview = Preview {
             is_needed,
             columns: Vec::new(),
-            fields: LAYOUTS.map(|it| it.fields),
+            fields: [[LAYOUTS[0].fields, &SHARED].concat(), LAYOUTS[1].fields.to_vec()],
             words: Vec::new(),
         };
         if let Some(header) = &detected.header {
