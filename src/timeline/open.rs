@@ -156,9 +156,9 @@ impl Timeline {
             }
         }
         let repeats = |start: &u64| {
-            let (branch, end) = (BranchId(0), self.cursor.index);
+            let branch = BranchId(0);
             self.world.cluster_fingerprint() == self.world_at(branch, *start).cluster_fingerprint()
-                || self.origin.repeats_shifted(&self.actions(branch, end), *start as usize)
+                || self.origin.repeats_shifted(&self.branch(branch).actions, *start as usize)
         };
         self.loop_start = self.loop_start.filter(repeats);
         if let Some(digest) = &mut self.digest {

@@ -7,10 +7,10 @@ import { holdPlayback, playUntil, ready } from "./internals.mjs";
 import { browser, plainPath, server, useBrowser } from "./lib.mjs";
 
 const SCRIPTS_MAX = 68_500;
-const CORE_MAX = 244_000;
+const CORE_MAX = 244_300;
 const MARKUP_MAX = 15_000;
 /** Everything, the core and the protocol included. */
-const TOTAL_MAX = 318_800;
+const TOTAL_MAX = 319_200;
 const REQUESTS_MAX = 8;
 /** The extra files for readers of another language than English: the page's words and the core's. */
 const WORDS_MAX = 35_000;

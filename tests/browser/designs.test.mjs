@@ -160,7 +160,7 @@ test("the editor reports on a design, follows its cluster, and shows all errors"
 });
 
 test("the editor's check widens a default, names a declared bound, and links to a dead end", async () => {
-  const design = (budget, most) => `protocol written\npace by-hand\nprogram
+  const design = (budget) => `protocol written\npace by-hand\nprogram
 cluster(nodes=1)
 budget(${budget})
 memory(last=0, missed=0)
@@ -168,7 +168,7 @@ def action_check():
     if now() - my.last > 1000 and my.missed < 3:
         my.last, my.missed = now(), my.missed + 1
 def always_not_evicted(everyone):
-    return everyone[0].missed <= ${most}
+    return everyone[0].missed <= 2
 `;
   const checked = async (text) => {
     const tab = await open(browser, server.address, "?lang=en", STILL);
@@ -177,10 +177,10 @@ def always_not_evicted(everyone):
     await press(tab.page, "Check");
     return tab;
   };
-  const widened = await checked(design("crashes=0", 2));
-  await widened.page.waitForFunction(() => probe.core.design()?.blamed.length === 1);
+  const widened = await checked(design("crashes=0"));
+  await widened.page.getByRole("tabpanel").getByText("A counterexample was found").waitFor();
   widened.calm();
-  const declared = await checked(design("waits=2", 2));
+  const declared = await checked(design("waits=2"));
   await declared.page.locator("#report .explore-caveats", { hasText: "waits=2" }).waitFor();
   declared.calm();
 

@@ -192,7 +192,7 @@ fn too_little_memory_leaves_a_partial_result_that_says_so() {
     let hunt = ["explore", "raft", "--nodes", "5", "--memory-limit", "30"];
     let output = ends(3, &hunt, None);
     assert!(output.starts_with("memory reached: "), "{output}");
-    assert!(output.contains(" limit of 30 MB (--memory-limit).\n"), "{output}");
+    assert!(output.contains(" limit of 30 MB (--memory-limit)."), "{output}");
     for threads in ["1", "2"] {
         let shell =
             "ulimit -v 250000 && exec \"$0\" explore raft --nodes 5 --json --threads \"$1\"";

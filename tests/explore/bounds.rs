@@ -114,7 +114,7 @@ def eventually_always_calm(everyone): return everyone[0].pc != 4";
 fn a_counter_that_grows_with_the_clock_closes_no_loop() {
     let replayed = |stored: &str| {
         let source = format!(
-            "protocol written\npace by-hand\nwait 101\nloop\nwait 100\nprogram
+            "protocol written\npace by-hand\nwait 101\nat 101\nloop\nwait 100\nat 201\nprogram
 cluster(nodes=1)\nmemory(x=0)\ndef on_start(): set_timer('t', 100)
 def timeout_t():\n  my.x = {stored}\n  on_start()
 def eventually_done(everyone): return now() < 0"

@@ -315,7 +315,7 @@ mod tests {
             (&["23:59:59", "00:00:01"], "another day"),
             (&["00:01.5"], "expected a number"),
             (&["2026-02-30 10:00:01"], "expected a number"),
-            (&["2026/3/1 下午 2:00:01"], "expected a number"),
+            (&["2026/3/1 下午 14:00:01"], "expected a number"),
             (&["soon"], "expected a number"),
         ] {
             assert!(read(texts).unwrap_err().contains(part), "{texts:?}");

@@ -83,7 +83,7 @@ impl Request {
                     Some(_) => Budget::default(),
                     None => defaults::undeclared_budget(scenario),
                 },
-                must_widen: defaults::must_widen(scenario),
+                must_widen: false,
                 is_jump_unbounded: true,
                 has_usual_offers: scenario.budget.is_none(),
             },
@@ -126,20 +126,22 @@ impl Request {
     }
 
     /// The bounds of the plan that are still defaults.
-    pub(crate) fn defaults(&self) -> Defaults {
+    fn defaults(&self, scenario: &Scenario) -> Defaults {
         let Request { plan, defaults, .. } = self;
         let is_default = |kind| {
             plan.budget.of(kind) == defaults.budget.of(kind)
                 && !plan.is_narrowed(kind)
                 && (kind != Surprise::Operation || defaults.has_usual_offers)
         };
-        Defaults { budget: defaults.budget.retained(is_default), ..*defaults }
+        // Decided only here, so that code which merely reads a request needs no table of examples.
+        let must_widen = defaults::must_widen(scenario);
+        Defaults { budget: defaults.budget.retained(is_default), must_widen, ..*defaults }
     }
 
     /// The state space of the request, from the end of a scenario's steps.
     pub(crate) fn worlds(&self, scenario: &Scenario) -> Result<Worlds, String> {
         let mut worlds = worlds_after(scenario, self.plan.clone())?;
-        worlds.defaults = self.defaults();
+        worlds.defaults = self.defaults(scenario);
         let is_walk = matches!(self.way.strategy, Strategy::Random | Strategy::Swarm);
         Ok(if is_walk { worlds.for_walks() } else { worlds })
     }

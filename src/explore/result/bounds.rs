@@ -72,9 +72,14 @@ fn offers(worlds: &Worlds, evidence: &Evidence) -> Option<Caveat> {
     Some(match is_default && evidence.lacks_widening(worlds) {
         true => Caveat::gap(
             DEFAULT_BUDGET,
-            "The default operations ran out, and a search with more did not end. Name them with --allow.".to_owned(),
+            "The default operations ran out, and a search with more did not end. Name them with \
+             --allow."
+                .to_owned(),
         ),
-        false => Caveat::note(BOUND, "Each allowed operation was called at most once (--allow).".to_owned()),
+        false => Caveat::note(
+            BOUND,
+            "Each allowed operation was called at most once (--allow).".to_owned(),
+        ),
     })
 }
 

@@ -434,7 +434,7 @@ impl<'a> Expansion<'a> {
     fn calls(&mut self, caches: &mut Caches<'_>) {
         for client in &self.enabled.callers {
             if let Some(left) = self.spend(Surprise::Operation) {
-                if self.space.offers_of_kind.iter().any(|bits| bits & !self.state.called == 0) {
+                if self.space.offer_kinds.is_any_used_up(self.state.called) {
                     self.cutoffs.insert(Cutoff::Offers);
                 }
                 self.call(caches, *client, &left);
@@ -446,10 +446,8 @@ impl<'a> Expansion<'a> {
         let (state, plan) = (self.state, self.space.plan());
         for offer in 0..plan.offers.len() {
             let bit = 1_u32 << offer;
-            let must_wait = offer >= self.space.first_further_offer
-                && self.space.offers_of_kind[offer] & !state.called & (bit - 1) != 0;
             if state.called & bit != 0
-                || must_wait
+                || self.space.offer_kinds.must_wait(offer, state.called)
                 || (plan.reductions.equal && self.has_earlier_twin(offer))
             {
                 continue;

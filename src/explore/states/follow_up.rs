@@ -8,9 +8,8 @@ use super::evidence::Evidence;
 use super::moves::Move;
 use super::time::TimeModel;
 use super::worlds::Worlds;
-use crate::explore::request::{Goal, Plan, add_further_offers};
+use crate::explore::request::{Goal, add_further_offers};
 use crate::model::budget::Surprise;
-use crate::model::cutoff::Cutoff;
 
 /// The runs that a space has.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
@@ -46,21 +45,14 @@ impl Worlds {
             add_further_offers(&mut plan);
         }
         let mut worlds = Worlds::of_variant(self.origin().clone(), plan, variant, self.defaults);
-        worlds.first_further_offer = self.plan().offers.len();
+        worlds.offer_kinds.first_further = self.plan().offers.len();
         worlds
     }
 
-    /// True if clients call operations, and nobody has said which.
-    pub(in crate::explore) fn has_default_offers(&self) -> bool {
-        self.defaults.has_usual_offers
-            && self.plan().budget.of(Surprise::Operation) > 0
-            && self.plan().offers == Plan::usual(self.origin().sheet()).offers
-    }
-
-    /// True if clients have used up even the further operations of a widened search.
-    pub(in crate::explore) fn lacks_further_offers(&self) -> bool {
-        self.first_further_offer < self.plan().offers.len()
-            && self.cutoffs().contains(Cutoff::Offers)
+    /// True if events of this kind cost nothing in this variant.
+    #[inline]
+    pub(super) fn is_free(&self, kind: Surprise) -> bool {
+        self.free >> kind as u8 & 1 == 1
     }
 
     /// The same with any number of copies, in the [abstraction](super::abstraction).

@@ -24,6 +24,7 @@ mod hints;
 mod lies;
 mod local_cache;
 mod moves;
+mod offers;
 mod orbits;
 mod replay;
 mod sharing;

@@ -27,6 +27,7 @@ use super::extension::Extension;
 use super::follow_up::{Extent, Variant};
 use super::local_cache::LocalCache;
 use super::moves::Move;
+use super::offers::OfferKinds;
 use super::orbits::Orbits;
 use super::starts::STARTS_MAX;
 use super::symmetry::{InFlight, Renamings, Sums};
@@ -40,7 +41,6 @@ use crate::history::promise::is_telling;
 use crate::model::budget::{Budget, Surprise};
 use crate::model::cutoff::{Cutoff, Cutoffs};
 use crate::model::ids::{Endpoint, NodeId};
-use crate::model::operation::Operation;
 use crate::protocol::Sheet;
 use crate::protocol::node_module::DigestCheck;
 use crate::world::{SplitWorld, Violation, World};
@@ -133,11 +133,8 @@ pub struct Worlds {
     pub(in crate::explore) variant: Variant,
     pub(in crate::explore) defaults: Defaults,
     /// A bit for each kind of event that costs nothing.
-    free: u16,
-    /// For each offered operation, a bit for each offer of its kind.
-    pub(super) offers_of_kind: Vec<u32>,
-    /// From this index on, an operation is offered once all earlier ones of its kind have been called.
-    pub(super) first_further_offer: usize,
+    pub(super) free: u16,
+    pub(super) offer_kinds: OfferKinds,
     pub(super) starts_max: u32,
     pub(super) constraint: Option<Handler>,
     /// The [`Cutoffs`] that expansions have recorded.
@@ -201,10 +198,6 @@ impl Worlds {
         let keeps_order = origin.keeps_order();
         let Sheet { messages, timers, operations, commands, .. } = origin.sheet();
         let handlers = 1 + messages.len() + timers.len() + operations.len() + commands.len();
-        let of_same_kind = |offer: &Operation| {
-            let alike = (0..).zip(&plan.offers).filter(|(_, it)| it.kind() == offer.kind());
-            alike.fold(0, |bits, (index, _)| bits | 1_u32 << index)
-        };
         Worlds {
             needs_worlds: match plan.goal.is_empty() {
                 true => plan.properties.scheduled(origin.config()).look_ahead(),
@@ -221,8 +214,7 @@ impl Worlds {
             growing: OnceLock::new(),
             copies: CopyBound::new(origin.config(), variant),
             free: free.fold(0, |bits, kind| bits | 1 << kind as u8),
-            offers_of_kind: plan.offers.iter().map(of_same_kind).collect(),
-            first_further_offer: plan.offers.len(),
+            offer_kinds: OfferKinds::of(&plan),
             starts_max: STARTS_MAX,
             constraint: origin.config().constraint().cloned(),
             cutoffs: AtomicU32::new(0),
@@ -347,11 +339,6 @@ impl Worlds {
             return self.expand_exactly(state, Scope::All, visit, None);
         }
         self.expand_exactly(state, Scope::All, visit, None)
-    }
-
-    #[inline]
-    pub(super) fn is_free(&self, kind: Surprise) -> bool {
-        self.free >> kind as u8 & 1 == 1
     }
 
     /// Records that a bound has cut off a run.

@@ -35,7 +35,7 @@ impl World {
         (self.now_ms, self.symbolic) = (now_ms, Some(Arc::new(clocks)));
     }
 
-    /// Makes `now()` give [marked times](SourceCode::marked_time) in the next action, which happens at `at_ms`.
+    /// Makes `now()` give [marked times](SourceCode::marked_time) in the next action, at `at_ms`.
     pub(in crate::world) fn mark_readings(&mut self, code: &dyn SourceCode, at_ms: u64) {
         let now_ms = at_ms.max(self.now_ms);
         self.symbolic = Some(Arc::new(SymbolicClocks {
