@@ -904,6 +904,10 @@ export type HistoryFiles = {
      * The text that follows each file.
      */
     separator: string,
+    /**
+     * Sentences on the runs and files that are left out.
+     */
+    omitted: Array<string>,
 };
 
 /**
@@ -3271,6 +3275,7 @@ export type Conclusion = {
     summary: string;
     checked: number;
     reasons: { kind: string; text: string }[];
+    omitted?: { kind: string; text: string }[];
 };
 
 
@@ -3294,6 +3299,10 @@ export class Explorer {
      * the verdict on a task's requirement, as for `grade`.
      */
     conclusion(is_goal?: boolean | null): Conclusion;
+    /**
+     * The link of a run to a dead end, if the search has met one.
+     */
+    deadEndLink(): string | undefined;
     /**
      * Why `grade` is undecided although the search is complete.
      */
@@ -3968,6 +3977,11 @@ export function repairedAddress(address: string): string;
 export function requirementRequest(source: string, index: number): string;
 
 /**
+ * The notes on the round trips of a scenario's text that are rounded.
+ */
+export function roundingNotes(text: string): string[];
+
+/**
  * The way to open a link, export, replay or document with one link: `link`, `text`, `query` or `page`,
  * followed by the value to open. Empty for any other document.
  *
@@ -4062,6 +4076,7 @@ export interface InitOutput {
     readonly explorer_advance: (a: number, b: number) => [number, number];
     readonly explorer_caveats: (a: number) => [number, number, number];
     readonly explorer_conclusion: (a: number, b: number) => [number, number, number];
+    readonly explorer_deadEndLink: (a: number) => [number, number];
     readonly explorer_doubt: (a: number, b: number) => [number, number];
     readonly explorer_fromText: (a: number, b: number, c: number, d: number) => [number, number, number];
     readonly explorer_grade: (a: number, b: number) => [number, number, number];
@@ -4084,6 +4099,7 @@ export interface InitOutput {
     readonly judging_overview: (a: number, b: number, c: number) => [number, number, number];
     readonly judging_picture: (a: number, b: number, c: number) => [number, number, number];
     readonly judging_pictureMarkup: (a: number, b: number, c: number) => [number, number];
+    readonly judging_preview: (a: number, b: number, c: number, d: number, e: number) => [number, number, number];
     readonly lastPanic: () => [number, number];
     readonly linkOfSide: (a: number, b: number, c: number, d: number) => [number, number, number, number];
     readonly panicOnPurpose: () => void;
@@ -4227,6 +4243,7 @@ export interface InitOutput {
     readonly renderName: (a: number, b: number, c: number, d: number) => [number, number, number];
     readonly repairedAddress: (a: number, b: number) => [number, number];
     readonly requirementRequest: (a: number, b: number, c: number) => [number, number, number, number];
+    readonly roundingNotes: (a: number, b: number) => [number, number];
     readonly routeOf: (a: number, b: number, c: number, d: number) => [number, number, number, number];
     readonly shippedText: (a: number, b: number) => [number, number, number, number];
     readonly shortenLink: (a: number, b: number) => [number, number, number, number];

@@ -82,6 +82,24 @@ export class Explorer {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
+     * The link of a run to a dead end, if the search has met one.
+     * @returns {string | undefined}
+     */
+    deadEndLink() {
+        if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
+            throw new Error('Invalid stale object from previous Wasm instance');
+        }
+        let ret;
+        __wbg_call_guard();
+        ret = wasm.explorer_deadEndLink(this.__wbg_ptr);
+        let v1;
+        if (ret[0] !== 0) {
+            v1 = getStringFromWasm0(ret[0], ret[1]);
+            wasm.__wbindgen_free(ret[0], ret[1] * 1, 1);
+        }
+        return v1;
+    }
+    /**
      * Why `grade` is undecided although the search is complete.
      * @param {boolean} is_goal
      * @returns {string | undefined}
@@ -430,6 +448,34 @@ export class Judging {
         let ret;
         __wbg_call_guard();
         ret = wasm.judging_picture(this.__wbg_ptr, ptr0, len0);
+        if (ret[2]) {
+            throw takeFromExternrefTable0(ret[1]);
+        }
+        return takeFromExternrefTable0(ret[0]);
+    }
+    /**
+     * The first rows of a history and the choices for its mapping, for the playground's own page.
+     * @param {string} text
+     * @param {string} object
+     * @param {boolean} is_readable
+     * @returns {any}
+     */
+    static preview(text, object, is_readable) {
+        const val3 = +is_readable;
+        let ptr0, len0, ptr1, len1;
+        try {
+            ptr0 = passStringToWasm0(text, wasm.__wbindgen_malloc, wasm.__wbindgen_realloc);
+            len0 = WASM_VECTOR_LEN;
+            ptr1 = passStringToWasm0(object, wasm.__wbindgen_malloc, wasm.__wbindgen_realloc);
+            len1 = WASM_VECTOR_LEN;
+        } catch (e) {
+            if (ptr1) { wasm.__wbindgen_free(ptr1, len1 * 1, 1); }
+            if (ptr0) { wasm.__wbindgen_free(ptr0, len0 * 1, 1); }
+            throw e;
+        }
+        let ret;
+        __wbg_call_guard();
+        ret = wasm.judging_preview(ptr0, len0, ptr1, len1, val3);
         if (ret[2]) {
             throw takeFromExternrefTable0(ret[1]);
         }
@@ -3586,6 +3632,22 @@ export function requirementRequest(source, index) {
 }
 
 /**
+ * The notes on the round trips of a scenario's text that are rounded.
+ * @param {string} text
+ * @returns {string[]}
+ */
+export function roundingNotes(text) {
+    const ptr0 = passStringToWasm0(text, wasm.__wbindgen_malloc, wasm.__wbindgen_realloc);
+    const len0 = WASM_VECTOR_LEN;
+    let ret;
+    __wbg_call_guard();
+    ret = wasm.roundingNotes(ptr0, len0);
+    var v2 = getArrayJsValueFromWasm0(ret[0], ret[1]);
+    wasm.__wbindgen_free(ret[0], ret[1] * 4, 4);
+    return v2;
+}
+
+/**
  * The way to open a link, export, replay or document with one link: `link`, `text`, `query` or `page`,
  * followed by the value to open. Empty for any other document.
  *
@@ -4093,7 +4155,7 @@ function __wbg_get_imports() {
             const ret = BigInt.asUintN(64, arg0);
             return ret;
         },
-        build_26172584c717b22859ba3f744: function() {
+        build_ebc2dcbd6b065aee9ec5c2dea: function() {
             const table = wasm.__wbindgen_externrefs;
             table.set(0, undefined);
             table.set(1024, undefined);

@@ -74,7 +74,7 @@ function __wbg_get_imports() {
             const ret = getStringFromWasm0(arg0, arg1);
             return ret;
         },
-        build_e538448651efd0677c8f5f4e2: function() {
+        build_3507ee83d5333a6073d1cf513: function() {
             const table = wasm.__wbindgen_externrefs;
             table.set(0, undefined);
             table.set(1024, undefined);

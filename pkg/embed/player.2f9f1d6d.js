@@ -1,1 +1,0 @@
-import{Fa as c,Ga as d,Ha as e}from"./shared.4ce086c6.js";import{e as a,g as b}from"./shared.4e19ad4a.js";import"./shared.d7e81291.js";import"./shared.0552f199.js";import"./shared.f76dc4f4.js";export{e as createPlayer,c as fetchCore,a as lastPanic,b as panicOnPurpose,d as repairFrameAddress};
