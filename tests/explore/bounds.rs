@@ -90,6 +90,9 @@ def always_unique(everyone): return len(set(everyone[0].log)) == len(everyone[0]
         let text = said(budget, most, request);
         assert!(text.starts_with(verdict) && text.ends_with(ending), "{budget}, {most}: {text}");
     }
+    let within_budget = search_with("clients 2\n", &source("budget(operations=6)", 3), "");
+    let note = &within_budget.caveat("beyond-budget").text;
+    assert!(note.starts_with("This run needs more than the default operations (put "), "{note}");
 }
 
 #[test]

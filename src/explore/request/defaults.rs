@@ -12,10 +12,11 @@ use crate::scenario::Scenario;
 pub(crate) struct Defaults {
     /// The default number of each kind of event that nobody has bounded; zero for the others.
     pub budget: Budget,
-    /// See [`must_widen`]. Otherwise the one crash stays too, since the invariants may rely on it.
+    /// True if a pass needs a complete search without the defaults. If false, the default of one crash is
+    /// not widened either, since the invariants may rely on it.
     pub must_widen: bool,
-    /// True if no option bounds the length of a clock's jump.
-    pub is_jump_unbounded: bool,
+    /// True if only the simulator's limit bounds the length of a clock's jump.
+    pub has_default_jump: bool,
     /// True if no option names the operations that clients may call.
     pub has_usual_offers: bool,
 }
@@ -52,8 +53,8 @@ pub(in crate::explore) fn add_further_offers(plan: &mut Plan) {
     plan.offers.extend(further);
 }
 
-/// True if a pass needs a complete search without the defaults, as for a user's design. Older source code
-/// keeps its released default. So does an example without `budget(…)`, like a built-in protocol.
+/// Decides [`Defaults::must_widen`]: true for a user's design. Older source code keeps its released default.
+/// So does an unedited example without `budget(…)`, like a built-in protocol.
 pub(super) fn must_widen(scenario: &Scenario) -> bool {
     let config = &scenario.config;
     let is_example =

@@ -58,8 +58,12 @@ pub struct Request {
     budget: Budget,
     /// Not zero for the kinds whose number somebody chose.
     chosen: Budget,
-    /// The bounds that nobody chose.
-    defaults: Defaults,
+    /// The numbers of the budget that nobody chose.
+    default_budget: Budget,
+    /// True until an option bounds the length of a clock's jump.
+    has_default_jump: bool,
+    /// True if a later search may add to the usual operations.
+    may_add_offers: bool,
     /// The properties that options name.
     named: Properties,
     /// True if no others are checked.
@@ -78,15 +82,12 @@ impl Request {
             offers_are_usual: true,
             budget: scenario.budget.unwrap_or_else(|| plan::usual_budget(scenario)),
             chosen: scenario.budget.unwrap_or_default(),
-            defaults: Defaults {
-                budget: match scenario.budget {
-                    Some(_) => Budget::default(),
-                    None => defaults::undeclared_budget(scenario),
-                },
-                must_widen: false,
-                is_jump_unbounded: true,
-                has_usual_offers: scenario.budget.is_none(),
+            default_budget: match scenario.budget {
+                Some(_) => Budget::default(),
+                None => defaults::undeclared_budget(scenario),
             },
+            has_default_jump: true,
+            may_add_offers: scenario.budget.is_none(),
             named: Properties::NONE,
             is_only: false,
             derived: (Budget::default(), Properties::NONE),
@@ -121,21 +122,25 @@ impl Request {
         let kept = if Budget::is_addition(text) { self.chosen } else { Budget::default() };
         self.chosen = kept.with_named(text);
         let is_default = |kind| Budget::is_addition(text) && self.chosen.of(kind) == 0;
-        self.defaults.budget = self.defaults.budget.retained(is_default);
+        self.default_budget = self.default_budget.retained(is_default);
         Ok(())
     }
 
     /// The bounds of the plan that are still defaults.
     fn defaults(&self, scenario: &Scenario) -> Defaults {
-        let Request { plan, defaults, .. } = self;
+        let plan = &self.plan;
+        let has_usual_offers = self.may_add_offers && plan.has_usual_offers(scenario.sheet());
         let is_default = |kind| {
-            plan.budget.of(kind) == defaults.budget.of(kind)
+            plan.budget.of(kind) == self.default_budget.of(kind)
                 && !plan.is_narrowed(kind)
-                && (kind != Surprise::Operation || defaults.has_usual_offers)
+                && (kind != Surprise::Operation || has_usual_offers)
         };
-        // Decided only here, so that code which merely reads a request needs no table of examples.
-        let must_widen = defaults::must_widen(scenario);
-        Defaults { budget: defaults.budget.retained(is_default), must_widen, ..*defaults }
+        Defaults {
+            budget: self.default_budget.retained(is_default),
+            must_widen: defaults::must_widen(scenario),
+            has_default_jump: self.has_default_jump,
+            has_usual_offers,
+        }
     }
 
     /// The state space of the request, from the end of a scenario's steps.
@@ -150,8 +155,8 @@ impl Request {
     #[cfg(not(target_arch = "wasm32"))]
     pub(crate) fn within(&self, budget: Budget) -> Self {
         let mut request = self.clone();
-        (request.plan.budget, request.defaults.budget) = (budget, Budget::default());
-        request.defaults.has_usual_offers = false;
+        (request.plan.budget, request.default_budget) = (budget, Budget::default());
+        request.may_add_offers = false;
         request
     }
 
@@ -214,7 +219,7 @@ impl Request {
             "allow" => {
                 if std::mem::take(&mut self.offers_are_usual) {
                     plan.offers.clear();
-                    self.defaults.has_usual_offers = false;
+                    self.may_add_offers = false;
                 }
                 add_offer(plan, scenario, value)
             }
@@ -228,13 +233,12 @@ impl Request {
                 Ok(())
             }
             "widen" => {
-                self.defaults.budget = defaults::undeclared_budget(scenario);
-                self.defaults.has_usual_offers =
-                    plan.offers == Plan::usual(scenario.sheet()).offers;
+                self.default_budget = defaults::undeclared_budget(scenario);
+                self.may_add_offers = true;
                 Ok(())
             }
             "wait" => {
-                self.defaults.is_jump_unbounded = false;
+                self.has_default_jump = false;
                 number(value, "milliseconds").map(|wait_ms| plan.wait_ms = wait_ms)
             }
             "goal" => goal_in(value, scenario).map(|goal| plan.goal.push(goal)),

@@ -262,6 +262,11 @@ impl Plan {
             properties: Properties::USUAL,
         }
     }
+
+    /// True if clients may call the operations of [`Plan::usual`], and no others.
+    pub(crate) fn has_usual_offers(&self, sheet: &Sheet) -> bool {
+        self.offers == covering_offers(sheet)
+    }
 }
 
 /// The budget of a search that names none. For source code it has each kind of event that has a handler.

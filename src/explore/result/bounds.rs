@@ -5,6 +5,7 @@ use stdx::worded;
 
 use crate::explore::request::surprise_of;
 use crate::explore::states::{Evidence, Verdict, Worlds};
+use crate::model::action::{Action, ActionKind};
 use crate::model::budget::Surprise;
 use crate::model::caveat::Caveat;
 use crate::model::cutoff::Cutoff;
@@ -54,11 +55,11 @@ pub(super) fn longest_jump(worlds: &Worlds) -> Option<String> {
         && plan.budget.of(Surprise::Jump) > 0
         && !plan.is_narrowed(Surprise::Jump);
     let most =
-        if worlds.defaults.is_jump_unbounded { SPAN_MS_MAX } else { plan.wait_ms.min(SPAN_MS_MAX) };
+        if worlds.defaults.has_default_jump { SPAN_MS_MAX } else { plan.wait_ms.min(SPAN_MS_MAX) };
     has_jumps.then(|| worded!("A jump sets a clock ahead by up to {0} ms (--wait).", most))
 }
 
-/// What became of the runs in which clients had used up the operations of some kind.
+/// The caveat for runs in which clients had used up the operations of some kind.
 fn offers(worlds: &Worlds, evidence: &Evidence) -> Option<Caveat> {
     let is_default = worlds.has_default_offers();
     let is_covered = is_default && evidence.cycles.widened == Some(Verdict::Holds);
@@ -120,7 +121,7 @@ fn refused(
     kinds.map(|kind| format!("{}={}", kind.name(), number(&kind))).collect()
 }
 
-/// What became of the default bounds that cut off a run.
+/// The caveats for the default bounds that cut off a run, and for those that a wider search replaced.
 fn defaults(worlds: &Worlds, evidence: &Evidence) -> Vec<Caveat> {
     let widened: Vec<Surprise> = worlds.defaults.widened().collect();
     let verdict = evidence.cycles.widened.as_ref();
@@ -148,4 +149,32 @@ fn defaults(worlds: &Worlds, evidence: &Evidence) -> Vec<Caveat> {
         caveats.push(Caveat::note(BOUND, text));
     }
     caveats
+}
+
+/// The sentence on the default that hid a run from the first search.
+pub(super) fn exceeded_default(worlds: &Worlds, actions: &[Action]) -> Option<String> {
+    let (offers, budget) = (&worlds.plan().offers, worlds.defaults.budget);
+    let calls = actions.iter().filter_map(|action| match &action.kind {
+        ActionKind::Invoke { operation, .. } => Some(operation),
+        _ => None,
+    });
+    let exceeds_offers = calls.clone().any(|call| {
+        calls.clone().filter(|it| *it == call).count()
+            > offers.iter().filter(|it| *it == call).count()
+    });
+    if exceeds_offers {
+        let offers: Vec<String> = offers.iter().map(ToString::to_string).collect();
+        return Some(worded!(
+            "This run needs more than the default operations ({0}). To assume such a bound, name the \
+             operations with --allow.",
+            offers.join("; ")
+        ));
+    }
+    (!budget.is_empty()).then(|| {
+        worded!(
+            "This run was found only without the default budget ({0}). To assume such a bound, declare it \
+             in budget(…) or with --budget.",
+            budget.in_words()
+        )
+    })
 }

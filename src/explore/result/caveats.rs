@@ -1,5 +1,6 @@
 //! What a search did not check, and what a found run assumes.
 
+use super::bounds::exceeded_default;
 use super::counterexample::FoundRun;
 use super::undecided::{open_copies, open_liveness, slow_message};
 use crate::explore::request::{Goal, LIVENESS, Plan, Properties, surprise_of};
@@ -158,8 +159,7 @@ fn idle_offers(origin: &World, plan: &Plan, happened: u32) -> Option<Caveat> {
     let act = |kind: &ActionKind| text::print_step(origin.sheet(), &Step::Act(kind.clone()));
     let all = plan.offers.iter().map(ToString::to_string).chain(plan.acts.iter().map(act));
     // The default operations are on offer even where the budget has none.
-    let are_unasked = plan.offers == Plan::usual(origin.sheet()).offers;
-    let first = if are_unasked { plan.offers.len() } else { 0 };
+    let first = if plan.has_usual_offers(origin.sheet()) { plan.offers.len() } else { 0 };
     let idle = all.enumerate().skip(first).filter(|(place, _)| happened >> place & 1 == 0);
     let idle: Vec<String> = idle.map(|(_, line)| line).collect();
     let text = || worded!("These allowed events never happened: {0}.", idle.join("; "));
@@ -348,11 +348,7 @@ pub fn run_caveats(worlds: &Worlds, run: &FoundRun) -> Vec<Caveat> {
         .map(|node| node.to_string())
         .collect();
     let beyond = match worlds.of_finding().variant.extent {
-        Extent::Widened => Some(worded!(
-            "This run goes beyond the default budget ({0}). To assume such a bound, declare it in budget(…) \
-             or with --budget.",
-            worlds.defaults.budget.in_words()
-        )),
+        Extent::Widened => exceeded_default(worlds, &run.actions),
         Extent::WholeGraph => Some(
             "This run goes beyond the budget: after the faults, timers and waits cost nothing, and an \
              eventually_ function must become true again and again."

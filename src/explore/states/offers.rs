@@ -38,9 +38,7 @@ impl OfferKinds {
 impl Worlds {
     /// True if clients call operations, and nobody has said which.
     pub(in crate::explore) fn has_default_offers(&self) -> bool {
-        self.defaults.has_usual_offers
-            && self.plan().budget.of(Surprise::Operation) > 0
-            && self.plan().offers == Plan::usual(self.origin().sheet()).offers
+        self.defaults.has_usual_offers && self.plan().budget.of(Surprise::Operation) > 0
     }
 
     /// True if clients have used up even the further operations of a widened search.

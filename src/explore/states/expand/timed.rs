@@ -69,7 +69,7 @@ impl Expansion<'_> {
             Move::Act(ActionKind::JumpClock { node, ahead_ms }) => {
                 let offers = step.step.offers(space.plan());
                 locked(&space.bases.evidence).offers |= offers;
-                let most = if space.defaults.is_jump_unbounded { SPAN_MS_MAX } else { ahead_ms };
+                let most = if space.defaults.has_default_jump { SPAN_MS_MAX } else { ahead_ms };
                 let lengths = if offers == 0 { [1, most.min(SPAN_MS_MAX)] } else { [ahead_ms; 2] };
                 self.visit_later(step, space.jumped(state, node, lengths));
             }
