@@ -156,9 +156,9 @@ impl Timeline {
             }
         }
         let repeats = |start: &u64| {
-            let branch = BranchId(0);
-            self.world.cluster_fingerprint() == self.world_at(branch, *start).cluster_fingerprint()
-                || self.origin.repeats_shifted(&self.branch(branch).actions, *start as usize)
+            let (actions, first) =
+                (&self.branch(BranchId(0)).actions, self.world_at(BranchId(0), *start));
+            self.origin.is_loop(actions, *start as usize, [&first, &self.world])
         };
         self.loop_start = self.loop_start.filter(repeats);
         if let Some(digest) = &mut self.digest {

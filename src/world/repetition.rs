@@ -5,9 +5,21 @@ use crate::model::action::Action;
 use crate::protocol::source_code::{Holder, Piece};
 
 impl World {
-    /// True if the actions from index `start` on end in the state in which they begin, apart from a shift of
-    /// the times that source code has read from its clock. `self` is the world before the first action.
-    pub(crate) fn repeats_shifted(&self, actions: &[Action], start: usize) -> bool {
+    /// True if the actions from index `start` on, which lead from `first` to `last`, can repeat for ever.
+    /// `self` is the world before all actions.
+    pub(crate) fn is_loop(
+        &self,
+        actions: &[Action],
+        start: usize,
+        [first, last]: [&World; 2],
+    ) -> bool {
+        first.cluster_fingerprint() == last.cluster_fingerprint()
+            || self.repeats_shifted(actions, start)
+    }
+
+    /// True if the loop ends in the state in which it begins, apart from a shift of the times that source
+    /// code has read from its clock.
+    fn repeats_shifted(&self, actions: &[Action], start: usize) -> bool {
         let Some(code) = self.config.code().filter(|_| self.config.declares(|it| it.reads_clock))
         else {
             return false;

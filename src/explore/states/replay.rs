@@ -129,13 +129,14 @@ impl Worlds {
         for (index, action) in actions.iter().enumerate() {
             world.apply(action).ok()?;
             if Command::of(&action.kind) == Some(Command::Loop) {
-                start = Some((index + 1, world.cluster_fingerprint()));
+                start = Some((index + 1, world.clone()));
             }
         }
-        Some(start.is_none_or(|(index, fingerprint)| {
-            fingerprint == world.cluster_fingerprint()
-                || self.origin().repeats_shifted(&actions, index)
-        }))
+        Some(
+            start.is_none_or(|(index, first)| {
+                self.origin().is_loop(&actions, index, [&first, &world])
+            }),
+        )
     }
 
     /// The action that removes a message which the search has left out, if there is one.
