@@ -339,3 +339,16 @@ test("a table with the user's own names is mapped over its first rows, and the v
   calm();
   await page.close();
 });
+
+test("one column can hold both the added values and the items that were read", async () => {
+  const { page, calm } = await open(browser, server.address, RUN);
+  const rows = ["client,call,return,do,data", "A,1,2,add,1", "A,3,4,add,2", 'B,5,6,read-all,"{1}"'];
+  await drop(page, "set.csv", `${rows.join("\n")}\n`);
+  await viewOf(page).getByLabel("Field of the column data").selectOption("value, items");
+  await headline(page, /^Not linearizable/);
+  await drop(page, "whole.csv", `${rows.join("\n").replace("{1}", "{1,2}")}\n`);
+  await viewOf(page).getByLabel("Field of the column data").selectOption("value, items");
+  await headline(page, /^Linearizable/);
+  calm();
+  await page.close();
+});
