@@ -229,7 +229,7 @@ impl Run {
     }
 }
 
-/// `line_in_file` places a line of the scenario's text.
+/// Warns of each rounded round trip. `line_in_file` maps a line of the scenario to its line in the file.
 pub fn warn_of_rounding(name: &str, scenario: &str, line_in_file: impl Fn(u32) -> u32) {
     for (line, note) in sites::rounding_notes(scenario) {
         report::warning(&format!("{name}:{}: {note}", line_in_file(line)));

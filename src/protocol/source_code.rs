@@ -132,7 +132,7 @@ pub(crate) trait SourceCode: Send + Sync {
     /// A reading of the clock, as a symbolic number. Times that are computed from it keep that mark.
     fn marked_time(&self, ms: u64) -> language::Value;
 
-    /// True if the pieces of a cluster are as earlier, in any order, but for marked times greater by `shift`.
+    /// True if `later` has the pieces of `earlier` in any order; marked times may be greater by `shift`.
     fn is_shifted(&self, later: &[Piece<'_>], earlier: Vec<Piece<'_>>, shift: i64) -> bool;
 
     /// See [`Program::symmetry`]. The error is a line that tells nodes apart.

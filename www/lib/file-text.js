@@ -14,7 +14,7 @@
 export const LEGACY_ENCODINGS = { gb18030: "GBK", shift_jis: "Shift_JIS", "windows-1252": "windows-1252" };
 /** The part of a file, from its first non-ASCII byte, that decides the encoding. */
 const SAMPLE_BYTES = 1 << 18;
-/** A two-byte character, and an ASCII letter before it. */
+/** Matches a two-byte character. It includes a preceding ASCII letter, which hints at Western text. */
 const PAIR = /[A-Za-z]?[\x80-\xff][^]?/g;
 /** The characters of GB 2312. */
 const COMMON_CHINESE = /[\xa1-\xa9\xb0-\xf7][\xa1-\xfe]/;

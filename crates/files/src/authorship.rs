@@ -9,10 +9,10 @@ use crate::{Input, Kind};
 const HISTORY_START: &str = "{\"history\":1";
 /// The last field of the first line of a history.
 const CHECKSUM: &str = ",\"checksum\":\"";
-/// A recording that has no such first line is not ours.
+/// The longest first line that the commands write.
 const HEADER_BYTES_MAX: u64 = 1 << 18;
 
-/// Git and editors change line ends.
+/// Ignores line ends, because Git and editors change them.
 fn checksum<'a>(lines: impl Iterator<Item = &'a str>) -> String {
     let mut sum = flate2::Crc::new();
     lines.for_each(|line| sum.update(line.trim_end().as_bytes()));

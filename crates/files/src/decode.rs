@@ -17,7 +17,7 @@ use crate::Diagnostic;
 const DETECTOR_BYTES_MIN: usize = 24;
 /// The part of a file, from its first non-ASCII byte, that decides the encoding.
 const SAMPLE_BYTES: usize = 1 << 18;
-/// The ASCII before that byte, which may be the start of its word.
+/// The sample begins this much earlier, since the first non-ASCII byte may be in the middle of a word.
 const CONTEXT_BYTES: usize = 16;
 const CHARACTER_BYTES_MAX: usize = 4;
 
@@ -27,7 +27,7 @@ pub(crate) struct Decoded {
     pub guess: Option<&'static str>,
 }
 
-/// Decodes a file. A guess counts only if `accepts` says so of its text.
+/// Decodes a file. A guessed encoding is used only if `accepts` returns true for the decoded text.
 pub(crate) fn decode(
     name: &str,
     bytes: Vec<u8>,

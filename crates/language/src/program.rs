@@ -102,7 +102,7 @@ pub struct Program {
     /// What `node_count()` is while the source is read.
     pub(crate) usual_nodes: u16,
     design: Design,
-    /// Kept if a value is more than a literal.
+    /// The declarations, if a value is no literal and so may depend on the settings.
     declared: Option<declared::Declared>,
     variants: OnceLock<Box<declared::Variant>>,
     /// The functions that `cluster(constraint=…)` can name.

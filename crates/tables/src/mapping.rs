@@ -4,9 +4,9 @@ use stdx::worded;
 
 use crate::table::title;
 
-/// In place of a field: the column is not to be read.
+/// The pseudo-field of `ignore=NAME`, which leaves a column out.
 pub const IGNORE: &str = "ignore";
-/// In place of a user's column or word: all that the reader does not know.
+/// The wildcard for all columns or words that the reader does not know.
 const OTHERS: &str = "*";
 
 /// Pairs of a reader's name and the user's name for the same thing. Letter case does not count.

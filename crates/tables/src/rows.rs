@@ -66,7 +66,7 @@ fn line_feeds(text: &str) -> u32 {
     text.bytes().filter(|byte| *byte == b'\n').count() as u32
 }
 
-/// `None` if the quotes are not doubled after all.
+/// Returns `None` if doubled quotes were assumed, but the text escapes quotes with backslashes.
 fn split(
     text: &str,
     delimiter: u8,

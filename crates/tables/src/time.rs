@@ -33,7 +33,7 @@ pub fn timestamp(text: &str) -> Option<Timestamp> {
     Some((part(0..point)?, part(point..point + DIGITS)?))
 }
 
-/// What times must share to be comparable.
+/// The kind of a time. Only times of one kind can be compared.
 #[derive(Clone, Debug, PartialEq, Eq)]
 enum Scale {
     Number,

@@ -27,12 +27,13 @@ const PROBED_AT: u64 = 1_000_000;
 const GROWING_STATES_MAX: u64 = 50_000;
 /// Source code that declares no design has been checked on one schedule already, and gets a short search.
 const UNDECLARED_STATES_MAX: u64 = 5_000;
-/// A search beyond the budget has this fraction of the limit of states, and so many for each state within it.
+/// A search beyond the budget gets the limit of states divided by `BEYOND_DIVISOR`, plus `BEYOND_FACTOR`
+/// states for each state within the budget.
 const BEYOND_DIVISOR: u64 = 50;
 const BEYOND_FACTOR: u64 = 16;
-/// A state in relative time takes about as long as so many others.
+/// The approximate cost of a state in relative time, as a multiple of that of an ordinary state.
 const RELATIVE_COST: u64 = 25;
-/// A breadth-first search for the shortest way to a dead end has so many states. A depth-first one follows.
+/// The most states in the breadth-first search for a shortest way to a dead end. A depth-first one follows.
 const DEAD_END_STATES: u64 = 100;
 
 /// A search that goes on with fair cycles when it has found nothing else.

@@ -19,7 +19,7 @@ const SOLVER_CALLS_MAX: usize = 2_000;
 /// States with many copies are slow, so the second round gets only these and a sixteenth of the limit.
 const WIDENED_STATES: u64 = 100_000;
 
-/// A horizon that has grown so often is taken to grow without end.
+/// After this many restarts, the horizon is assumed to grow without end.
 const RESTARTS_MAX: u32 = 24;
 
 /// One search, in a state space of its own.

@@ -44,7 +44,7 @@ impl Worlds {
             && !self.has_time_stalled()
     }
 
-    /// Takes a state in which no message and no action had a transition.
+    /// Records a dead end. The caller has found no transition for any message or action of the state.
     pub(super) fn note_if_dead_end(&self, state: &Situation) {
         let is_first_search = self.variant.extent == Extent::Budget && self.abstraction.is_none();
         if is_first_search && !self.has_dead_end() && self.is_dead_end(state) {

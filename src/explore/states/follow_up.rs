@@ -11,7 +11,7 @@ use super::worlds::Worlds;
 use crate::explore::request::{Goal, add_further_offers};
 use crate::model::budget::Surprise;
 
-/// The runs that a space has.
+/// The set of runs that a state space covers.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub(in crate::explore) enum Extent {
     /// The runs within the budget.

@@ -19,7 +19,7 @@ use super::fields::{EVENTS, OPERANDS, READS, Use, operands_of};
 /// The most spellings of nil that are considered.
 const DOUBTS_MAX: usize = 32;
 
-/// What an operation has in a cell.
+/// The role of a cell in its row's operation.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Role {
     Nothing,

@@ -12,7 +12,7 @@ pub(super) const NO_OPERATIONS: &str =
 
 /// The most characters of the input that a message quotes.
 const FOUND_MAX: usize = 60;
-/// Between a message and the options that would help.
+/// Separates a message from the command-line options that it advises.
 const ADVICE: &str = "; add --";
 
 /// An error in a file, with its line.

@@ -100,7 +100,7 @@ impl Layout {
     }
 }
 
-/// What is done with a column.
+/// The reader's use of a column.
 #[derive(PartialEq, Eq)]
 pub(super) enum Use {
     Fields(Vec<&'static str>),

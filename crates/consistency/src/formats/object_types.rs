@@ -86,7 +86,7 @@ pub(super) fn check_object(record: &Record, object: Object, line: u32) -> Result
     if is_one { Ok(()) } else { Err(FileError::expected(line, expected, "another operation")) }
 }
 
-/// Fails if the workload's invariant would ignore the operation.
+/// Refuses an operation that the workload's invariant does not check, since it would pass unseen.
 pub(super) fn check_invariant(
     record: &Record,
     invariant: Invariant,

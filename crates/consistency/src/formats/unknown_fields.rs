@@ -12,9 +12,9 @@ use super::error::FileError;
 
 /// The most fields that are examined.
 const FIELDS_MAX: usize = 256;
-/// The most values of a field that are counted.
+/// The most distinct values of a field whose occurrences are counted.
 const VALUES_MAX: usize = 16;
-/// In so few operations, nothing needs to repeat.
+/// Up to this many operations, even keys and outcomes may all differ.
 const FEW: u32 = 4;
 /// The words of names that say where an operation ran or how long it took, or that belong to Jepsen.
 const HARMLESS: &str = "node host hostname server replica region zone site datacenter dc shard thread worker \
@@ -55,7 +55,7 @@ pub(super) fn reports_failure(name: &str, value: &Value<'_>) -> bool {
             || is_flag && cell::boolean(&value.spelling()) == Some(false))
 }
 
-/// What a row of a file tells, or any of its rows.
+/// The kinds of information in one row, or in any row of a file.
 #[derive(Clone, Copy, Default)]
 pub(super) struct Has {
     /// The time of an event, or of an operation's return.
@@ -68,7 +68,7 @@ pub(super) struct Has {
     pub result: bool,
 }
 
-/// What the value of an event is.
+/// The role of an event's value.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
 pub(super) enum Carries {
     Argument,

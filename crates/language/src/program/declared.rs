@@ -128,7 +128,7 @@ impl Program {
         problems.all.into_iter().next().map_or(Ok(design), Err)
     }
 
-    /// Takes `cluster(…)`. Without a number of nodes, the declared one applies.
+    /// Evaluates `cluster(…)` into `design`. If `nodes` is `None`, `node_count()` is the declared number.
     pub(super) fn declare_cluster(
         &self,
         design: &mut Design,
@@ -163,7 +163,7 @@ impl Program {
         }
     }
 
-    /// Takes `budget(…)` and `fairness(…)`.
+    /// Evaluates `budget(…)` and `fairness(…)` into `design`.
     pub(super) fn declare_rest(
         &self,
         design: &mut Design,

@@ -101,7 +101,7 @@ impl Program {
 }
 
 impl Design {
-    /// The design before `cluster(…)`, `budget(…)` and `fairness(…)` are taken.
+    /// The design before `cluster(…)`, `budget(…)` and `fairness(…)` are applied.
     pub(super) fn without_declarations(&self) -> Design {
         Design {
             is_declared: self.is_declared,
@@ -152,7 +152,7 @@ impl Design {
         self.max_copies
     }
 
-    /// Takes a keyword of `cluster(…)`, for a cluster of so many nodes.
+    /// Applies one keyword of `cluster(…)`. `nodes` is the size of the cluster.
     pub(super) fn take(&mut self, name: &Name, graph: &Graph, nodes: u16) -> Checked<()> {
         match (&*name.text, &graph.roots[0]) {
             ("nodes", _) if self.take_nodes(graph).is_some() => {}

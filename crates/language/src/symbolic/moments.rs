@@ -8,7 +8,7 @@ use super::Constraints;
 use super::solver::solve;
 use super::term::{Atom, Bound, Term};
 
-/// The lengths from which on no guard tells gaps apart.
+/// Thresholds for the gaps between moments: no guard distinguishes two gaps at or above its threshold.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Horizon {
     /// For the gap between time zero and the first moment. Zero makes all shifts of a state equal.
@@ -120,7 +120,7 @@ impl Constraints {
     }
 }
 
-/// Small values of so many variables for which no term is negative; `None` also if the solver gives up.
+/// A small solution in which no term is negative; `None` if there is none, or if the solver gives up.
 pub fn solution_of(terms: &[Term], variables: usize) -> Option<Vec<i128>> {
     let mut terms = terms.to_vec();
     stdx::compact_sort::by(&mut terms, Term::cmp);

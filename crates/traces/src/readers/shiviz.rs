@@ -160,7 +160,7 @@ fn senders(entries: &[Entry]) -> Result<Vec<Vec<usize>>, String> {
     entries.iter().enumerate().map(senders_of).collect()
 }
 
-/// The expression for the lines between executions, which may be the log's second line.
+/// The regular expression that separates executions, if the log gives one on its second line.
 fn own_separator(text: &str) -> Result<Option<Regex>, String> {
     let own = text.trim_start().lines().nth(1).filter(|line| line.contains("(?<trace>"));
     own.map(|line| compile(line.trim())).transpose()

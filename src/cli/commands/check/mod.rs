@@ -107,7 +107,7 @@ pub fn quick_test(run: &Run, cluster: &ClusterOptions, limit: Duration) -> Quick
     QuickTest::of(&run.scenario, keeps_cluster, &stop_after(limit))
 }
 
-/// Gives the reason to stop, once the time from now on is over.
+/// Starts a deadline. The function returns the reason to stop once `limit` has passed.
 fn stop_after(limit: Duration) -> impl Fn() -> Option<String> {
     let start = Instant::now();
     move || (start.elapsed() > limit).then(|| grading::time_is_over(limit))
