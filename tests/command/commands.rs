@@ -208,6 +208,16 @@ fn a_run_writes_the_history_that_others_can_judge() {
 }
 
 #[test]
+fn the_history_of_a_run_with_open_transactions_can_be_read() {
+    let file = Scratch::new("open.jsonl", b"");
+    ends(0, &["run", "written/isolation-play", "--history", file.path()], None);
+    let lines = std::fs::read_to_string(file.path()).unwrap();
+    assert!(lines.contains(r#"[["read","Bob"],["write","Alice","on leave"]]"#), "{lines}");
+    let judged = ends(2, &["history", file.path()], None);
+    assert!(judged.contains("inconclusive: ") && judged.contains("2 never returned"), "{judged}");
+}
+
+#[test]
 fn history_names_file_and_line_of_bad_input() {
     let scratch = Scratch::new("cut.edn", &IN_ORDER.as_bytes()[..70]);
     let good = Scratch::new("whole.edn", IN_ORDER.as_bytes());

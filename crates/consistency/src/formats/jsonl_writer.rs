@@ -107,7 +107,7 @@ fn command(text: &mut String, record: &Record) {
         }
         Command::Transaction(steps) => {
             field(text, "steps");
-            list(text, steps, step);
+            list(text, steps, |text, it| step(text, it, record.returned.is_some()));
         }
         _ => {}
     }
@@ -117,7 +117,8 @@ fn command(text: &mut String, record: &Record) {
     }
 }
 
-fn step(text: &mut String, step: &Step) {
+/// The reads of an open transaction get no values, since the format allows no result without a return.
+fn step(text: &mut String, step: &Step, has_returned: bool) {
     let (word, key) = match step {
         Step::Read(key, _) => ("read", key),
         Step::Write(key, _) => ("write", key),
@@ -130,6 +131,7 @@ fn step(text: &mut String, step: &Step) {
     text.push(',');
     quoted(text, key);
     match step {
+        Step::Read(..) | Step::ReadList(..) if !has_returned => {}
         Step::Read(_, None) | Step::ReadList(_, None) => {}
         Step::Read(_, Some(value)) | Step::Write(_, value) => {
             text.push(',');
