@@ -219,7 +219,8 @@ fn item_of(record: &Record, item: &str) -> Phrase {
 /// The sentence for a read that missed an item which an earlier operation had added or seen.
 pub(super) fn lost(history: &History, [reader, other]: [u32; 2], item: &str) -> Phrase {
     let [reader, other] = [reader, other].map(|index| &history.records[index as usize]);
-    let verb = if matches!(other.answer, Answer::Done) { "added" } else { "found" };
+    let verb =
+        if matches!(other.answer, Answer::Done) { phrase!("added") } else { phrase!("found") };
     let who = match other.client == reader.client {
         true => phrase!("it"),
         false => client_phrase(history, other.client),
