@@ -4155,7 +4155,7 @@ function __wbg_get_imports() {
             const ret = BigInt.asUintN(64, arg0);
             return ret;
         },
-        build_ebc2dcbd6b065aee9ec5c2dea: function() {
+        build_2e56a1f15bd0eea2234b73337: function() {
             const table = wasm.__wbindgen_externrefs;
             table.set(0, undefined);
             table.set(1024, undefined);
