@@ -265,6 +265,14 @@ def always_so(): return True";
 }
 
 #[test]
+fn a_dead_end_near_the_start_gets_a_short_run() {
+    let source = "cluster(nodes=1)\nbudget()\nmemory(n=0, stage=0)
+def action_count():\n  if my.stage == 0: my.n = my.n % 500 + 1
+def action_stop():\n  if my.n == 0: my.stage = min(my.stage + 1, 3)\ndef always_so(): return True";
+    assert_eq!(search(source, "").dead_end.unwrap(), ["action n1 stop"; 3]);
+}
+
+#[test]
 fn a_limit_of_the_simulator_is_no_pass() {
     let flood = "protocol written\nnodes 1\nrun 100\nprogram\nbudget()
 def on_start():\n  for _ in range($): send(0, M())\ndef on_M(sender): pass\ndef always_so(): return True";

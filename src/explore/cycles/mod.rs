@@ -33,8 +33,10 @@ const BEYOND_DIVISOR: u64 = 50;
 const BEYOND_FACTOR: u64 = 16;
 /// The approximate cost of a state in relative time, as a multiple of that of an ordinary state.
 const RELATIVE_COST: u64 = 25;
-/// The most states in the breadth-first search for a shortest way to a dead end. A depth-first one follows.
-const DEAD_END_STATES: u64 = 100;
+/// The searches for a run to a dead end, each with its limit of states, until one succeeds. Any run of a
+/// terminating design reaches a dead end, and a deadlock often lies near the start.
+const DEAD_END_SEARCHES: [(Strategy, u64); 3] =
+    [(Strategy::Depth, 100), (Strategy::Breadth, 100), (Strategy::Depth, u64::MAX)];
 
 /// A search that goes on with fair cycles when it has found nothing else.
 pub fn with_cycles(search: Box<dyn Search<Worlds>>, limits: Limits) -> Box<dyn Search<Worlds>> {
@@ -76,8 +78,8 @@ struct Cycles {
     ended: Option<Progress>,
     inquiries: VecDeque<Inquiry>,
     present: Option<Refinement>,
-    /// The search for the way to a dead end, which comes last.
-    dead_end: Option<Box<dyn Search<Worlds>>>,
+    /// The search for a run to a dead end, which comes last, with its index in `DEAD_END_SEARCHES`.
+    dead_end: Option<(usize, Box<dyn Search<Worlds>>)>,
     found: Option<(Vec<Move>, Finding)>,
 }
 
@@ -108,7 +110,7 @@ impl Cycles {
             worlds.cycle_evidence().widened = Some(Verdict::Incomplete);
         }
         if is_complete && worlds.has_dead_end() && worlds.plan().goal.is_empty() {
-            self.dead_end = Some(seek_dead_end(worlds, Strategy::Breadth, DEAD_END_STATES));
+            self.dead_end = dead_end_search(worlds, 0);
         }
         worlds.end_first_search(is_complete);
         self.ended = Some(progress);
@@ -184,10 +186,11 @@ impl Cycles {
     }
 
     fn seek_dead_end(&mut self) {
-        let (worlds, Some(search)) = (self.first.space(), &mut self.dead_end) else { return };
+        let worlds = self.first.space();
+        let Some((index, search)) = &mut self.dead_end else { return };
         self.dead_end = match search.advance(1) {
             Progress::Running => return,
-            Progress::StatesReached => Some(seek_dead_end(worlds, Strategy::Depth, u64::MAX)),
+            Progress::StatesReached => dead_end_search(worlds, *index + 1),
             _ => {
                 if let Some((_, steps)) = search.run() {
                     worlds.dead_end_steps.get_or_init(|| steps);
@@ -202,9 +205,11 @@ fn is_widened(inquiry: &Inquiry) -> bool {
     inquiry.variant.extent == Extent::Widened
 }
 
-fn seek_dead_end(worlds: &Worlds, strategy: Strategy, states: u64) -> Box<dyn Search<Worlds>> {
+fn dead_end_search(worlds: &Worlds, index: usize) -> Option<(usize, Box<dyn Search<Worlds>>)> {
+    let &(strategy, states) = DEAD_END_SEARCHES.get(index)?;
     let space = worlds.bounded(Variant { extent: Extent::DeadEnds, ..Variant::default() });
-    begin(space, Way { strategy, ..Way::default() }, Limits { states, ..Limits::default() })
+    let limits = Limits { states, ..Limits::default() };
+    Some((index, begin(space, Way { strategy, ..Way::default() }, limits)))
 }
 
 impl Search<Worlds> for Cycles {
