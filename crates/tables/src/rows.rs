@@ -44,7 +44,7 @@ pub struct UnclosedQuote {
     pub line: u32,
 }
 
-/// The spelling of a quote within quotes.
+/// How a quoted cell escapes a quotation mark: by doubling it, or with a backslash.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Quoting {
     Doubled,

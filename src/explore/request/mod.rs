@@ -53,16 +53,18 @@ pub struct Request {
     pub way: Way,
     /// The limits at which the search ends.
     pub limits: Limits,
+    /// True until `allow` names an operation.
     offers_are_usual: bool,
     /// The budget before offers bring theirs.
     budget: Budget,
     /// Not zero for the kinds whose number somebody chose.
     chosen: Budget,
-    /// The numbers of the budget that nobody chose.
+    /// The default count of each kind of event that the user has not bounded; zero for the other kinds.
     default_budget: Budget,
     /// True until an option bounds the length of a clock's jump.
     has_default_jump: bool,
-    /// True if a later search may add to the usual operations.
+    /// True if a later search may add to the usual operations. Unlike `offers_are_usual`, this is also false
+    /// if a scenario or a program has set the budget.
     may_add_offers: bool,
     /// The properties that options name.
     named: Properties,
@@ -137,6 +139,7 @@ impl Request {
         };
         Defaults {
             budget: self.default_budget.retained(is_default),
+            // Not computed in `usual`, which would link the table of examples into the course's module.
             must_widen: defaults::must_widen(scenario),
             has_default_jump: self.has_default_jump,
             has_usual_offers,

@@ -20,7 +20,7 @@ pub(super) struct Layout {
     pub typical: &'static [&'static str],
     /// The fields without which nothing can be read.
     pub needed: &'static [&'static str],
-    /// The fields that hold keywords, with those words. The first names the operation.
+    /// Each field that takes keywords, with its allowed keywords. The first field holds the operation's name.
     pub keywords: &'static [(&'static str, &'static [&'static str])],
 }
 
@@ -115,7 +115,7 @@ impl Use {
     }
 }
 
-/// A mapping, applied to a layout.
+/// Resolves a file's column names to the fields of a layout, using the user's mapping.
 pub(super) struct Fields<'a> {
     pub layout: &'static Layout,
     mapping: &'a Mapping,

@@ -20,7 +20,7 @@ const FEW: u32 = 4;
 const HARMLESS: &str = "node host hostname server replica region zone site datacenter dc shard thread worker \
     pid latency duration elapsed attempt attempts retries run test debug";
 const QUALIFIERS: &str = "id name no number count s ms us ns";
-/// The last words of names that number the rows, if no value repeats.
+/// A column is a row identifier if its name ends in one of these words and its values are unique.
 const NUMBERINGS: &str = "id uuid index idx seq row line no number";
 const OUTCOME_NAMES: &str = "ok success status state outcome result output code rc err error";
 const FAILURE_STEMS: &str = "fail err abort timeout timed refus";

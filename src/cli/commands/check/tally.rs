@@ -121,7 +121,7 @@ impl Tally {
         omitted.iter().for_each(|omission| self.omit(&omission.kind, &omission.text));
     }
 
-    /// The verdict's line has room for the omissions of one input, but not for those of many.
+    /// Records an omission. With several inputs it also gets a note, as the verdict's line cannot list all.
     fn omit(&mut self, kind: &str, text: &str) {
         if self.omitted.add(&self.name, kind, text) && !self.is_single {
             self.note(text);
