@@ -4155,7 +4155,7 @@ function __wbg_get_imports() {
             const ret = BigInt.asUintN(64, arg0);
             return ret;
         },
-        build_2e56a1f15bd0eea2234b73337: function() {
+        build_bc3cf210acdaffc704b55ca9e: function() {
             const table = wasm.__wbindgen_externrefs;
             table.set(0, undefined);
             table.set(1024, undefined);

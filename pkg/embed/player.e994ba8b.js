@@ -1,1 +1,0 @@
-import{Fa as c,Ga as d,Ha as e}from"./shared.9defbd44.js";import{e as a,g as b}from"./shared.6e40e9ec.js";import"./shared.7151cd06.js";import"./shared.d7e81291.js";import"./shared.0552f199.js";import"./shared.f76dc4f4.js";export{e as createPlayer,c as fetchCore,a as lastPanic,b as panicOnPurpose,d as repairFrameAddress};
