@@ -33,6 +33,8 @@ pub struct NodeStep<'a> {
     pub(crate) clock_ms: u64,
     pub(crate) applied: RuleSet,
     pub(crate) missed: RuleSet,
+    /// False in a run without clients and prepared disks, whose figure shows no data.
+    pub(crate) has_data: bool,
 }
 
 impl<'a> NodeStep<'a> {

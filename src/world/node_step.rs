@@ -57,6 +57,7 @@ impl World {
             clock_ms,
             applied,
             missed,
+            has_data: self.config.clients > 0 || self.config.has_initial_disks(),
         })
     }
 

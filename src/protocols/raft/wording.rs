@@ -1,5 +1,6 @@
 //! Raft's words for a step. Modules that report Raft's state share the parts that need only that state.
 
+use super::log::Command;
 use super::{AppendResult, Disk, ELECTION, Message, Node, Raft, Role, rules};
 use crate::model::ids::{NodeId, NodeSet};
 use crate::protocol::Request;
@@ -18,6 +19,9 @@ pub(crate) fn wording(step: &NodeStep<'_>) -> Wording {
         Event::Command(..) => on_command(old, new),
         _ => None,
     };
+    if special.is_none() && !shows_log(step, new) && old.is_leader() == new.is_leader() {
+        return without_log(step, old, new);
+    }
     let wording = special.unwrap_or_else(|| changes(step, old, new));
     // A majority rule is cited when it is met, and not only while it makes the node wait.
     match (old.is_leader(), new.is_leader()) {
@@ -25,6 +29,30 @@ pub(crate) fn wording(step: &NodeStep<'_>) -> Wording {
         (true, true) if new.commit > old.commit => wording.citing(rules::COMMIT_NEEDS_MAJORITY),
         _ => wording,
     }
+}
+
+/// The figure of a run without data has no logs, and their entries are only the leaders' no-ops.
+fn shows_log(step: &NodeStep<'_>, node: &Node) -> bool {
+    let log = &node.disk.log;
+    let is_no_op =
+        |index| log.get(index).is_some_and(|entry| matches!(entry.command, Command::Blank));
+    step.has_data || !(1..=log.last_index()).all(is_no_op)
+}
+
+/// A step in terms of roles alone.
+fn without_log(step: &NodeStep<'_>, old: &Node, new: &Node) -> Wording {
+    let clauses = role_changes(old, new);
+    let wording = match step.event {
+        _ if !clauses.is_empty() => does_all(clauses),
+        Event::Message(from, _) if new.leader == Some(from) => {
+            does(phrase!("keeps following {0}", from)).routine().without_rules()
+        }
+        Event::Message(..) if new.is_leader() => {
+            does(phrase!("remains the leader")).routine().without_rules()
+        }
+        _ => uneventful(),
+    };
+    awaiting_majority(wording, step, new)
 }
 
 /// A candidate or leader needs a majority of the voters. The sentences of its timers say if there is none.
