@@ -66,6 +66,8 @@ mod released;
 #[doc(hidden)]
 pub mod scenario;
 mod sentence;
+#[cfg(any(test, target_arch = "wasm32"))]
+mod situation;
 #[cfg(test)]
 mod testing;
 #[doc(hidden)]

@@ -17,7 +17,9 @@ use stdx::worded;
 /// The most assignments of variables that are tried for one list of conditions in one state.
 const ASSIGNMENTS_MAX: usize = 10_000;
 const FIRST_WORDS: &str = "leader, leaders, candidates, reply, violated, holds, all, message, no, applied, \
-                           missed, refused, history, cut, byzantine, acted, compare, not, majority";
+                           missed, refused, history, cut, byzantine, acted, compare, not, majority, \
+                           every, live";
+const IMPLIES: &str = " => ";
 const OPERATORS: [&str; 7] = ["==", "!=", "<", "<=", ">", ">=", "contains"];
 
 /// The name of the node or client that each variable stands for. No two variables share a name.
@@ -64,6 +66,8 @@ enum Test {
     Cut(NodeId, NodeId),
     Byzantine(NodeId),
     Acted(NodeId),
+    /// All `eventually_` properties hold.
+    Live,
 }
 
 enum Operand {
@@ -132,6 +136,8 @@ impl Test {
                 Test::Cut(node(from)?, node(to)?)
             }
             ["byzantine", name] => Test::Byzantine(node(name)?),
+            ["live"] => Test::Live,
+            ["live", word, ..] => return Err(unexpected("the end of the line", word)),
             ["acted", name] => Test::Acted(node(name)?),
             // The explorer judges states, and refuses these conditions on the last action.
             ["applied" | "missed", ..] => {
@@ -164,6 +170,7 @@ impl Test {
                 world.cuts().get(from.index()).is_some_and(|it| it.contains(*to))
             }
             Test::Byzantine(node) => world.is_liar(*node),
+            Test::Live => !world.is_awaiting(),
             Test::Acted(node) => world.last().touched == Some(*node),
         }
     }
@@ -197,10 +204,12 @@ fn compare(left: &str, operator: &str, right: &str) -> bool {
     }
 }
 
-/// The word `not` or `majority` at the start of a condition, and the rest.
+/// The word `not`, `majority` or `every` at the start of a condition, and the rest.
 fn quantifier(condition: &str) -> (&str, &str) {
     let split = condition.trim().split_once(' ');
-    split.filter(|(word, _)| matches!(*word, "not" | "majority")).unwrap_or(("", condition))
+    split
+        .filter(|(word, _)| matches!(*word, "not" | "majority" | "every"))
+        .unwrap_or(("", condition))
 }
 
 /// Checks that a condition is well formed, and names only what the scenario has.
@@ -208,6 +217,15 @@ pub(super) fn validate(condition: &str, scenario: &Scenario) -> Result<(), Strin
     let (word, test) = quantifier(condition);
     if word == "majority" && !variables(test).any(|(_, it)| it.is_ascii_lowercase()) {
         return Err(unexpected("majority $a …", condition));
+    }
+    if word == "every" {
+        let (premise, claim) =
+            test.split_once(IMPLIES).ok_or_else(|| unexpected("every … => …", condition))?;
+        Test::parse(&Assignment::sample(premise).fill(premise), scenario)?;
+        return match quantifier(claim).0 {
+            "every" => Err(unexpected("a condition without `every`", claim)),
+            _ => validate(claim, scenario),
+        };
     }
     Test::parse(&Assignment::sample(test).fill(test), scenario).map(drop)
 }
@@ -240,27 +258,42 @@ impl Evaluator {
         self.tried = 0;
         let mut solutions = given.to_vec();
         for condition in conditions {
-            let (word, test) = quantifier(condition);
             for assignment in std::mem::take(&mut solutions) {
-                let mut found = Vec::new();
-                for candidate in self.extensions(world, &assignment, test)? {
-                    if self.holds(scenario, world, candidate.fill(test))? {
-                        found.push(candidate);
-                    }
-                }
-                match word {
-                    "not" => solutions.extend(found.is_empty().then_some(assignment)),
-                    "majority" => {
-                        // Only the first new variable is counted.
-                        found.dedup_by_key(|it| it.0.get(assignment.0.len()).cloned());
-                        let is_majority = 2 * found.len() > world.config().nodes.into();
-                        solutions.extend(is_majority.then_some(assignment));
-                    }
-                    _ => solutions.append(&mut found),
-                }
+                solutions.append(&mut self.satisfy((scenario, world), condition, assignment)?);
             }
         }
         Ok(solutions)
+    }
+
+    /// The extensions of one assignment under which one condition holds.
+    fn satisfy(
+        &mut self,
+        (scenario, world): (&Scenario, &World),
+        condition: &str,
+        assignment: Assignment,
+    ) -> Result<Vec<Assignment>, String> {
+        let (word, test) = quantifier(condition);
+        let (test, claim) =
+            test.split_once(IMPLIES).filter(|_| word == "every").unwrap_or((test, ""));
+        let mut found = Vec::new();
+        for candidate in self.extensions(world, &assignment, test)? {
+            if self.holds(scenario, world, candidate.fill(test))? {
+                found.push(candidate);
+            }
+        }
+        let holds = match word {
+            "not" => found.is_empty(),
+            "majority" => {
+                // Only the first new variable is counted.
+                found.dedup_by_key(|it| it.0.get(assignment.0.len()).cloned());
+                2 * found.len() > world.config().nodes.into()
+            }
+            "every" => found.into_iter().try_fold(true, |all, case| {
+                Ok::<_, String>(all && !self.satisfy((scenario, world), claim, case)?.is_empty())
+            })?,
+            _ => return Ok(found),
+        };
+        Ok(Vec::from_iter(holds.then_some(assignment)))
     }
 
     /// All ways to assign the remaining variables of a text, the lowest names first.

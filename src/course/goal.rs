@@ -106,6 +106,13 @@ impl Tracker {
         (at <= timeline.cursor().index).then_some(at)
     }
 
+    /// The goal's conditions, with the nodes and clients that met it in place of the variables.
+    #[cfg(test)]
+    pub(super) fn witnesses(&self) -> String {
+        let first = self.progress.as_ref().and_then(|it| it.met.last()?.first());
+        first.map(|assignment| assignment.fill(&self.stages.concat().join(" "))).unwrap_or_default()
+    }
+
     /// The step that met the goal, after checking all steps up to the present one.
     pub(super) fn finish(
         mut self,

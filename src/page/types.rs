@@ -129,6 +129,7 @@ fn the_types_of_sites_are_those_of_rust() {
 fn the_types_of_moves_and_goals_are_those_of_rust() {
     let mut types = Declared::default();
     types.visit::<session::play::PlayView>();
+    types.visit::<session::situation::SituationView>();
     types.check("src/page/play.d.ts");
 }
 

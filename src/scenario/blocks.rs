@@ -1,4 +1,4 @@
-//! The blocks of a scenario's text: its moves, challenges and setbacks.
+//! The blocks of a scenario's text: its moves, challenges, setbacks and jobs.
 //!
 //! They change no run, and the released [`Scenario`] has no field for them. So they travel beside the
 //! scenario as text, which `course::play` reads.
@@ -7,7 +7,7 @@ use super::line_reader::{Line, Lines};
 use super::{Scenario, Step, print, program};
 use stdx::text_file;
 
-const KEYWORDS: [&str; 4] = ["move", "challenge", "setback", "start"];
+const KEYWORDS: [&str; 5] = ["move", "challenge", "setback", "start", "job"];
 
 /// The blocks of a scenario. A block is a keyword's line with the further indented lines after it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

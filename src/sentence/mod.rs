@@ -60,6 +60,14 @@ impl<'a> Transition<'a> {
         WordedStep { transition: self, step, wording }
     }
 
+    /// True for a significant step that changes the state of a node.
+    #[cfg(any(test, target_arch = "wasm32"))]
+    pub fn changes_a_node(self) -> bool {
+        let Transition { before, after, .. } = self;
+        after.touched_nodes().any(|node| before.fields_hash(node) != after.fields_hash(node))
+            && self.worded().is_significant()
+    }
+
     /// The event and the node's choices, without their effects.
     pub fn event(self) -> Phrase {
         let event = match self.after.node_step(self.before, self.action) {

@@ -22,6 +22,13 @@ impl World {
         self
     }
 
+    /// The same world, whose clients make no further request by themselves.
+    #[cfg(any(test, target_arch = "wasm32"))]
+    pub(crate) fn without_workload(mut self) -> World {
+        Arc::make_mut(&mut self.config).workload = None;
+        self
+    }
+
     /// The same cluster with a reliable network and no workload. Choices that were set ahead and the delays
     /// of messages in flight are drawn anew, since they have not happened yet.
     pub(crate) fn fork(&self, seed: u64) -> World {

@@ -437,7 +437,8 @@ fn templates(text: &str) -> impl Iterator<Item = String> {
 #[test]
 fn every_sentence_with_a_template_is_said_in_chinese() {
     let mut tables = std::collections::BTreeMap::new();
-    let of_sentences = ["src/sentence/", "src/protocol/wording.rs", "src/protocols/wording.rs"];
+    let of_sentences =
+        ["src/sentence/", "src/situation/", "src/protocol/wording.rs", "src/protocols/wording.rs"];
     let of_readers = ["crates/consistency/src/formats/", "crates/tables/"];
     let of_modules = ["crates/sandbox/", "src/protocol/node_module.rs"];
     let (mut missing, mut count) = (Vec::new(), 0);

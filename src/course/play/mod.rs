@@ -1,9 +1,15 @@
-//! Free play: the moves, challenges and setbacks that a scenario declares in its blocks.
+//! Free play: the moves, challenges, setbacks and jobs that a scenario declares in its blocks.
 //!
 //! docs/moves-and-goals.md has the syntax. A challenge's goal is tracked as in the course, by [`Tracker`].
 
+#[cfg(any(test, target_arch = "wasm32"))]
+pub(crate) mod job;
+#[cfg(any(test, target_arch = "wasm32"))]
+mod late;
 mod moves;
 mod parse;
+#[cfg(test)]
+mod tests;
 
 use super::Words;
 use super::condition::{Assignment, Evaluator};
@@ -22,27 +28,34 @@ const SOLUTION_WORK_MAX: u64 = 10_000_000;
 
 /// The parsed blocks of a scenario.
 pub(crate) struct Play {
+    /// The scenario of the run, whose names the conditions and steps of jobs use.
+    #[cfg(any(test, target_arch = "wasm32"))]
+    scenario: Scenario,
     /// The scenario from whose end the solutions begin.
     start: Scenario,
     /// Moves of one name are alternatives, and share a button.
     moves: Vec<Block>,
     pub challenges: Vec<Block>,
     setbacks: Vec<Block>,
+    /// Jobs of one name are alternatives too.
+    jobs: Vec<Block>,
 }
 
-/// A move, a challenge or a setback.
+/// A move, a challenge, a setback or a job.
 #[derive(Default)]
 pub(crate) struct Block {
     pub id: String,
     line: u32,
-    /// The title, or the text of a setback.
+    /// The title, the text of a setback, or the words for a job that works.
     pub title: Words,
     pub hint: Words,
-    /// The caption of a move, in place of the sentences of its steps.
+    /// The caption of a move, in place of the sentences of its steps; or the words for a job that fails.
     note: Words,
-    /// The `if` lines, or the `goal` and `then` lines.
+    /// The `if` lines, or the `goal` and `then` lines of a challenge.
     conditions: Vec<String>,
-    /// The steps of a move or a solution, with their line numbers.
+    /// The `goal` lines of a job.
+    goal: Vec<String>,
+    /// The steps of a move, a job or a solution, with their line numbers.
     steps: Vec<(u32, String)>,
 }
 
@@ -68,6 +81,17 @@ impl Block {
     pub fn error(&self, message: impl std::fmt::Display) -> TextError {
         at_line(self.line, &[&worded!("{0}: {1}", self.id, message)])
     }
+}
+
+/// The names of some blocks, each once, in the order of their first use.
+fn names(blocks: &[Block]) -> Vec<&str> {
+    let mut names = Vec::new();
+    for block in blocks {
+        if !names.contains(&&*block.id) {
+            names.push(&*block.id);
+        }
+    }
+    names
 }
 
 fn filled(words: &Words, fill: impl Fn(&str) -> String) -> Words {

@@ -1,6 +1,6 @@
 //! The moves that are on offer at a step. A move is tried on a copy of the world, so it never fails halfway.
 
-use super::{Assignment, Block, Evaluator, Play, Words, filled};
+use super::{Assignment, Block, Evaluator, Play, Words, filled, names};
 use crate::model::action::{Action, ActionKind};
 use crate::scenario::run::{self, Driver};
 use crate::scenario::{Scenario, Step, expect, text};
@@ -88,9 +88,21 @@ fn requests_and_commands(timeline: &Timeline) -> usize {
 }
 
 impl Block {
-    /// This alternative, under the first assignment for which its conditions hold and its steps succeed.
     fn offer(&self, timeline: &Timeline, turn: usize) -> Option<Offer> {
-        let (scenario, world) = (timeline.scenario(), timeline.world());
+        let (assignment, actions) =
+            self.first_possible(timeline.scenario(), timeline.world(), turn)?;
+        let [title, note] = [&self.title, &self.note]
+            .map(|it| filled(it, |text| assignment.fill(&with_turn(text, turn))));
+        Some(Offer { title, note, actions })
+    }
+
+    /// The first assignment for which the conditions hold and the steps succeed, with the steps' actions.
+    pub(super) fn first_possible(
+        &self,
+        scenario: &Scenario,
+        world: &World,
+        turn: usize,
+    ) -> Option<(Assignment, Vec<ActionKind>)> {
         let conditions: Vec<String> =
             self.conditions.iter().map(|it| with_turn(it, turn)).collect();
         let lines: Vec<String> = self.steps.iter().map(|(_, it)| with_turn(it, turn)).collect();
@@ -103,9 +115,7 @@ impl Block {
             for assignment in evaluator.extensions(world, &partial, &shared.join("\n")).ok()? {
                 let mut trial = Trial { world: world.clone(), actions: Vec::new() };
                 if lines.iter().all(|line| trial.carry_out(scenario, line, &assignment)) {
-                    let [title, note] = [&self.title, &self.note]
-                        .map(|it| filled(it, |text| assignment.fill(&with_turn(text, turn))));
-                    return Some(Offer { title, note, actions: trial.actions });
+                    return Some((assignment, trial.actions));
                 }
                 work += trial.world.work() - world.work();
                 if work > TRIAL_WORK_MAX {
@@ -120,13 +130,7 @@ impl Block {
 impl Play {
     /// The names of the moves, in the order of their buttons.
     pub fn move_ids(&self) -> Vec<&str> {
-        let mut ids = Vec::new();
-        for alternative in &self.moves {
-            if !ids.contains(&&*alternative.id) {
-                ids.push(&*alternative.id);
-            }
-        }
-        ids
+        names(&self.moves)
     }
 
     /// The first possible alternative of a move; if there is none, the title of the last alternative.

@@ -14,7 +14,7 @@ use stdx::worded;
 /// The most moves of different names: more buttons do not fit on a phone.
 const MOVES_MAX: usize = 3;
 const CHALLENGES_MAX: usize = 9;
-/// The most lines of all moves, challenges and setbacks.
+/// The most lines of all blocks but `start`.
 const LINES_MAX: usize = 500;
 
 impl Play {
@@ -38,8 +38,16 @@ impl Play {
             return line
                 .error(worded!("the blocks of a scenario have at most {0} lines", LINES_MAX));
         }
-        let (moves, challenges, setbacks) = Default::default();
-        let mut play = Play { start, moves, challenges, setbacks };
+        let (moves, challenges, setbacks, jobs) = Default::default();
+        let mut play = Play {
+            #[cfg(any(test, target_arch = "wasm32"))]
+            scenario: scenario.clone(),
+            start,
+            moves,
+            challenges,
+            setbacks,
+            jobs,
+        };
         for (heading, body) in groups {
             play.add(heading, body)?;
         }
@@ -54,7 +62,7 @@ impl Play {
         let id = heading.word("a name")?.to_owned();
         heading.end()?;
         let mut block = Block { id, line: heading.number_of_line(), ..Block::default() };
-        let mut takes_steps = kind == "move";
+        let mut takes_steps = is_tried(kind);
         for mut line in body {
             let keyword = line.word("a keyword")?;
             let (plain, is_chinese) = split_language(keyword);
@@ -64,9 +72,10 @@ impl Play {
             }
             match (kind, keyword) {
                 ("challenge", "solution") => takes_steps = line.end().map(|()| true)?,
-                ("challenge", "goal") | ("move" | "setback", "if") => {
+                ("challenge", "goal") | ("move" | "setback" | "job", "if") => {
                     block.conditions.push(self.condition(&mut line, kind)?);
                 }
+                ("job", "goal") => block.goal.push(self.condition(&mut line, "goal")?),
                 ("challenge", THEN) if !block.conditions.is_empty() => {
                     block.conditions.push(format!("{THEN} {}", self.condition(&mut line, kind)?));
                 }
@@ -80,8 +89,12 @@ impl Play {
         [&mut block.title, &mut block.hint, &mut block.note]
             .into_iter()
             .for_each(fill_missing_language);
+        let is_job = kind == "job";
         let required = [
-            (block.title.en.is_empty(), if kind == "setback" { "say" } else { "title" }),
+            (block.title.en.is_empty() && !is_job, if kind == "setback" { "say" } else { "title" }),
+            (is_job && block.title.en.is_empty() && block.note.en.is_empty(), "works"),
+            (!block.goal.is_empty() && block.note.en.is_empty(), "fails"),
+            (is_job && block.goal.is_empty() && block.needs_goal(), "goal"),
             (block.conditions.is_empty() && kind == "setback", "if"),
             (block.conditions.is_empty() && kind == "challenge", "goal"),
             (block.steps.is_empty() && kind == "challenge", "solution"),
@@ -92,6 +105,7 @@ impl Play {
         match kind {
             "move" => self.moves.push(block),
             "setback" => self.setbacks.push(block),
+            "job" => self.jobs.push(block),
             _ if self.challenges.iter().any(|other| other.id == block.id) => {
                 return heading.error("another challenge has this name");
             }
@@ -110,7 +124,7 @@ impl Play {
 
     fn condition(&self, line: &mut Line<'_>, kind: &str) -> Parsed<String> {
         let (place, condition) = (line.place_here(), line.rest().join(" "));
-        let sample = if kind == "move" { with_turn(&condition, 0) } else { condition.clone() };
+        let sample = if is_tried(kind) { with_turn(&condition, 0) } else { condition.clone() };
         match validate(&sample, &self.start) {
             Ok(()) => Ok(condition),
             Err(message) => Err(crate::scenario::TextError { message, ..place }),
@@ -118,7 +132,7 @@ impl Play {
     }
 
     fn step(&self, line: &mut Line<'_>, keyword: &str, kind: &str) -> Parsed<String> {
-        let (is_move, step) = (kind == "move", line.text().trim().to_owned());
+        let (is_move, step) = (is_tried(kind), line.text().trim().to_owned());
         if !is_move && keyword == "move" {
             let (id, known) = (line.word("a name")?, self.move_ids());
             line.end()?;
@@ -151,12 +165,24 @@ impl Play {
     }
 }
 
+/// True for the blocks whose steps take no time, and are tried on a copy of the world.
+fn is_tried(kind: &str) -> bool {
+    matches!(kind, "move" | "job")
+}
+
 impl Block {
+    /// True for a job with steps, or with words for both results.
+    fn needs_goal(&self) -> bool {
+        !self.steps.is_empty() || !(self.title.en.is_empty() || self.note.en.is_empty())
+    }
+
     /// The text that a keyword sets in a block of this kind.
     fn words_for(&mut self, kind: &str, keyword: &str) -> Option<&mut Words> {
         match (kind, keyword) {
-            ("move" | "challenge", "title") | ("setback", "say") => Some(&mut self.title),
-            ("move", "note") => Some(&mut self.note),
+            ("move" | "challenge", "title") | ("setback", "say") | ("job", "works") => {
+                Some(&mut self.title)
+            }
+            ("move", "note") | ("job", "fails") => Some(&mut self.note),
             ("challenge", "hint") => Some(&mut self.hint),
             _ => None,
         }

@@ -38,6 +38,8 @@ pub(super) mod setup;
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(super) mod sites;
 #[cfg(any(test, target_arch = "wasm32"))]
+pub(super) mod situation;
+#[cfg(any(test, target_arch = "wasm32"))]
 pub(super) mod slides;
 mod stage;
 #[cfg(any(test, target_arch = "wasm32"))]

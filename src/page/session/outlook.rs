@@ -1,8 +1,9 @@
-//! Looks ahead from a move to its outcome, so that playback can get there while the user still waits for it.
+//! Looks ahead to the next event, and from a move to its outcome, so that playback can get there while the
+//! user still waits for it.
 
 use super::Session;
 use crate::explore::leads;
-use crate::model::action::ActionKind;
+use crate::model::action::{Action, ActionKind};
 use crate::model::ids::ClientId;
 use crate::sentence::Transition;
 use crate::world::World;
@@ -10,6 +11,9 @@ use crate::world::World;
 /// The bounds of looking ahead, which delays the response to a click.
 const STEPS_MAX: usize = 200;
 const WORK_MAX: u64 = 200_000;
+/// The bounds of the search for the next event, which may be many heartbeats away.
+const EVENT_STEPS_MAX: usize = 3_000;
+const EVENT_WORK_MAX: u64 = 2_000_000;
 
 /// Playback tells fewer changes than these in time without skipping any.
 const LONG_SETTLING_CHANGES: usize = 7;
@@ -35,15 +39,25 @@ impl FutureStep {
     }
 
     fn changes_a_node(&self) -> bool {
-        let FutureStep { before, after, .. } = self;
-        after.touched_nodes().any(|node| before.fields_hash(node) != after.fields_hash(node))
-            && self.is_significant()
+        self.transition().changes_a_node()
+    }
+
+    /// A client that asks a crashed node again and again is no news.
+    fn is_event(&self) -> bool {
+        let is_repetition = match self.action {
+            ActionKind::Drop(id) => self.before.message(id).is_some_and(|it| it.lost),
+            ActionKind::Retry(_) => true,
+            _ => false,
+        };
+        !is_repetition && self.is_significant()
     }
 
     fn is_significant(&self) -> bool {
+        self.transition().worded().is_significant()
+    }
+
+    fn transition(&self) -> Transition<'_> {
         Transition { before: &self.before, action: &self.action, after: &self.after }
-            .worded()
-            .is_significant()
     }
 }
 
@@ -87,6 +101,29 @@ impl Session {
         worlds.map(|world| (world.step(), world.now_ms())).collect()
     }
 
+    /// The index of the next significant step; `None` if none is near.
+    pub(crate) fn next_event(&self) -> Option<u64> {
+        let mut steps = self.future(EVENT_WORK_MAX).take(EVENT_STEPS_MAX);
+        steps.find(FutureStep::is_event).map(|step| step.after.step())
+    }
+
+    /// The recorded steps after the present one, then those that happen by themselves, for so much work.
+    fn future(&self, work: u64) -> impl Iterator<Item = FutureStep> {
+        let mut world = self.world().clone();
+        std::iter::from_fn(move || {
+            let action =
+                self.action_after(&world).filter(|_| world.work() < self.world().work() + work)?;
+            let before = world.clone();
+            world.apply(&action).ok()?;
+            Some(FutureStep { action: action.kind, before, after: world.clone() })
+        })
+    }
+
+    fn action_after(&self, world: &World) -> Option<Action> {
+        let recorded = self.timeline.action(self.timeline.cursor().branch, world.step()).cloned();
+        recorded.or_else(|| world.next_action(self.timeline.scenario().pace.schedule()))
+    }
+
     fn steps_to_outcome(&self, from: u64) -> Option<Vec<FutureStep>> {
         let (timeline, cursor) = (&self.timeline, self.timeline.cursor());
         let requester =
@@ -94,20 +131,15 @@ impl Session {
                 ActionKind::Invoke { client, .. } => Some(client),
                 _ => None,
             });
-        let (mut steps, mut world) = (Vec::new(), self.world().clone());
-        while steps.len() < STEPS_MAX && world.work() < self.world().work() + WORK_MAX {
-            let recorded = timeline.action(cursor.branch, world.step()).cloned();
-            let action =
-                recorded.or_else(|| world.next_action(timeline.scenario().pace.schedule()));
-            let Some(action) = action else { return until_settled(steps, true) };
-            let before = world.clone();
-            world.apply(&action).ok()?;
-            steps.push(FutureStep { action: action.kind, before, after: world.clone() });
+        let mut steps = Vec::new();
+        for step in self.future(WORK_MAX).take(STEPS_MAX) {
+            steps.push(step);
             if steps.last()?.is_outcome(requester) {
                 return Some(steps);
             }
         }
-        until_settled(steps, false)
+        let has_ended = self.action_after(&steps.last()?.after).is_none();
+        until_settled(steps, has_ended)
     }
 }
 
@@ -127,5 +159,21 @@ mod tests {
             assert_eq!(session.outlook(from, 3).len(), count);
             assert_eq!(session.timeline.length(branch), from + 1);
         }
+    }
+
+    #[test]
+    fn the_next_event_is_neither_a_heartbeat_nor_a_lost_request() {
+        let text = "protocol raft\nnodes 3\nwithout pre-vote\ntimeout n1 election\nrun 120\ncrash n1\ninvoke A put x 1 to n1";
+        let mut session = Session::from_text(text).unwrap();
+        let (branch, from) = (session.timeline.cursor().branch, session.timeline.own_length());
+        session.timeline.seek(branch, from);
+        let next = session.next_event().unwrap();
+        (from..next).for_each(|_| assert!(session.timeline.forward()));
+        assert!(next > from + 1);
+        assert!(session.sentence(next).unwrap().text.to_text().contains("starts an election"));
+
+        let mut calm = Session::from_text("protocol raft\nnodes 3\nrun 1000").unwrap();
+        calm.timeline.seek(branch, u64::MAX);
+        assert_eq!(calm.next_event(), None);
     }
 }

@@ -1,5 +1,8 @@
 //! The moves and goals of the open run, as the stage shows them.
 
+use std::any::Any;
+use std::rc::Rc;
+
 use serde::Serialize;
 
 use super::{Session, SessionError};
@@ -18,6 +21,8 @@ const TRACKING_WORK: u64 = 20_000;
 pub(crate) struct PlayView {
     pub moves: Vec<MoveView>,
     pub goals: Vec<GoalView>,
+    /// The step at which the scenario's own steps end, and from which the solutions begin.
+    pub opening: u64,
     /// Why the present attempt has failed.
     pub setback: Option<Words>,
     /// True if the goals have not been checked up to the present step yet. Each call checks more steps.
@@ -41,19 +46,23 @@ pub(crate) struct GoalView {
     pub title: Words,
     pub hint: Words,
     pub rules_off: Vec<String>,
+    /// The ids of the moves that its solution makes.
+    pub moves: Vec<String>,
     /// The step that met the goal, unless that step is after the present one.
     pub reached_at: Option<u64>,
 }
 
 /// The parsed blocks, and a tracker for each challenge that fits this cluster.
-struct PlayState {
-    play: Play,
+pub(super) struct PlayState {
+    pub play: Rc<Play>,
     trackers: Vec<Option<Tracker>>,
+    /// The state of `situation.rs`. Its type is hidden, so that moves and goals load without that code.
+    pub watch: Option<Box<dyn Any>>,
 }
 
 impl Session {
     /// Calls `task` with the parsed blocks, which are read at the first call.
-    fn with_play<T>(
+    pub(super) fn with_play<T>(
         &mut self,
         task: impl FnOnce(&mut Self, &mut PlayState) -> Result<T, SessionError>,
     ) -> Result<T, SessionError> {
@@ -65,7 +74,7 @@ impl Session {
                 let challenges =
                     play.challenges.iter().filter(|_| scenario.config.nodes <= TILED_NODES_MAX);
                 let trackers = challenges.map(|it| it.tracker(scenario).ok()).collect();
-                Box::new(PlayState { play, trackers })
+                Box::new(PlayState { play: Rc::new(play), trackers, watch: None })
             }
         };
         let result = task(self, &mut state);
@@ -74,7 +83,7 @@ impl Session {
     }
 
     pub(crate) fn play(&mut self) -> Result<PlayView, SessionError> {
-        self.with_play(|Session { timeline, .. }, PlayState { play, trackers }| {
+        self.with_play(|Session { timeline, .. }, PlayState { play, trackers, .. }| {
             let (mut goals, mut is_pending) = (Vec::new(), false);
             for (challenge, tracker) in play.challenges.iter().zip(trackers) {
                 let Some(tracker) = tracker else { continue };
@@ -86,6 +95,7 @@ impl Session {
                     title: challenge.title.clone(),
                     hint: challenge.hint.clone(),
                     rules_off: challenge.rules_off(),
+                    moves: challenge.moves_used(),
                     reached_at: tracker.reached_at(timeline),
                 });
             }
@@ -100,6 +110,7 @@ impl Session {
             Ok(PlayView {
                 moves: moves.collect(),
                 goals,
+                opening: timeline.own_length(),
                 setback: play.setback(timeline),
                 is_pending,
             })
@@ -115,6 +126,14 @@ impl Session {
             } else {
                 session.set_note(session.timeline.cursor(), &en, &zh)
             }
+        })
+    }
+
+    /// True if a challenge's solution works from the opening, but not from this step of the present branch.
+    pub(crate) fn is_late(&mut self, id: &str, index: u64) -> Result<bool, SessionError> {
+        self.with_play(|Session { timeline, .. }, PlayState { play, .. }| {
+            let index = index.min(timeline.cursor().index);
+            Ok(play.challenges.iter().any(|it| it.id == id && play.is_late(it, timeline, index)))
         })
     }
 

@@ -166,6 +166,10 @@ pub(crate) const PARTS: &[Part] = &[
         exports: &["playground_makeMove", "playground_play", "playground_solution"],
     },
     Part {
+        id: "situation",
+        exports: &["playground_isLate", "playground_nextEvent", "playground_situation"],
+    },
+    Part {
         id: "steps",
         exports: &[
             "playground_deleteStep",

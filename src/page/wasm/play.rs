@@ -2,7 +2,8 @@
 
 use wasm_bindgen::prelude::*;
 
-use super::{Playground, plain, thrown};
+use super::{Playground, count, plain, thrown};
+use crate::scenario::Language;
 
 #[wasm_bindgen]
 impl Playground {
@@ -28,6 +29,19 @@ impl Playground {
     #[wasm_bindgen(js_name = makeMove, skip_typescript)]
     pub fn make_move(&mut self, id: &str) -> Result<(), JsValue> {
         self.session.make_move(id).map_err(thrown)
+    }
+
+    /// True if the solution of this challenge works from the opening, but not from step `index`.
+    #[wasm_bindgen(js_name = isLate, skip_typescript)]
+    pub fn is_late(&mut self, id: &str, index: f64) -> Result<bool, JsValue> {
+        self.session.is_late(id, count(index)).map_err(thrown)
+    }
+
+    /// The `SituationView` of `play.d.ts`. Each call does a slice of the experiments.
+    #[wasm_bindgen(skip_typescript)]
+    pub fn situation(&mut self, is_chinese: bool) -> Result<JsValue, JsValue> {
+        let language = if is_chinese { Language::Zh } else { Language::En };
+        plain(&self.session.situation(language).map_err(thrown)?)
     }
 
     /// The text of the scenario that solves the challenge of this name.

@@ -24,6 +24,12 @@ impl Playground {
         plain(&self.session.outlook(count(from), count(steps_max) as usize))
     }
 
+    /// The index of the next significant event, or null if none is near. For our page only.
+    #[wasm_bindgen(js_name = nextEvent, skip_typescript)]
+    pub fn next_event(&self) -> Result<JsValue, JsValue> {
+        plain(&self.session.next_event())
+    }
+
     /// The `Slide`s (see `sentence.d.ts`) of the present branch. For our page only.
     #[wasm_bindgen(skip_typescript)]
     pub fn slides(&self) -> Result<JsValue, JsValue> {

@@ -6,7 +6,7 @@ use super::Kind;
 const KEYWORDS: &str = "protocol title about nodes clients seed pace open-at budget network link waiting \
     workload set without disk note expect run at step settle wait deliver drop duplicate delay timeout crash \
     restart pause resume cut heal partition clock rule invoke command action choose move \
-    challenge setback start solution";
+    challenge setback job start solution";
 const SOURCE_STARTS: [&str; 8] = [
     "def ",
     "class ",

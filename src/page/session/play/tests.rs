@@ -41,6 +41,19 @@ fn view(session: &mut Session) -> PlayView {
     std::iter::repeat_with(|| session.play().unwrap()).find(|view| !view.is_pending).unwrap()
 }
 
+#[test]
+fn an_attempt_is_late_once_the_solution_no_longer_works() {
+    let mut session = at_end(crate::scenario::presets::find("two_phase_commit/play").unwrap().text);
+    let opening = view(&mut session).opening;
+    session.timeline.run_until(2000);
+    let end = session.timeline.cursor().index;
+    assert!(!session.is_late("block", opening).unwrap());
+    assert!(session.is_late("block", end).unwrap());
+    let mut raft = at_end(RAFT);
+    raft.timeline.run_until(2000);
+    assert!(!raft.is_late("successor", u64::MAX).unwrap());
+}
+
 fn button(session: &mut Session, index: usize) -> (String, bool) {
     let button = view(session).moves.remove(index);
     (button.title.en, button.is_possible)

@@ -1,0 +1,51 @@
+//! Whether an attempt at a goal came too late. Many goals depend on an operation that is under way when the
+//! run opens, so the stored solution is tried from both moments.
+
+use super::{Block, Play};
+use crate::timeline::{Moment, Timeline};
+
+/// The time that a delayed solution gets to reach its goal after its last step, in milliseconds.
+const GRACE_MS: u32 = 1_000;
+
+impl Block {
+    /// The moves that a challenge's solution makes.
+    pub fn moves_used(&self) -> Vec<String> {
+        self.steps
+            .iter()
+            .filter_map(|(_, step)| Some(step.strip_prefix("move ")?.to_owned()))
+            .collect()
+    }
+}
+
+impl Play {
+    /// True if the solution reaches the goal from the end of the scenario's own steps, but not from `index`.
+    pub fn is_late(&self, challenge: &Block, timeline: &Timeline, index: u64) -> bool {
+        let (branch, opening) = (timeline.cursor().branch, timeline.own_length());
+        let works_from = |index| self.works_from(challenge, timeline, Moment { branch, index });
+        index > opening && works_from(index) == Some(false) && works_from(opening) == Some(true)
+    }
+
+    /// Skips the steps that have become impossible. `None` if the trial reaches a limit.
+    fn works_from(&self, challenge: &Block, timeline: &Timeline, moment: Moment) -> Option<bool> {
+        let is_bounded = |run: &Timeline| {
+            run.world().step() <= super::SOLUTION_ACTIONS_MAX
+                && run.world().work() <= super::SOLUTION_WORK_MAX
+        };
+        if !is_bounded(timeline) {
+            return None;
+        }
+        let mut run = Timeline::begin(timeline.scenario().clone()).ok()?;
+        timeline
+            .actions(moment.branch, moment.index)
+            .iter()
+            .try_for_each(|action| run.act(action))
+            .ok()?;
+        let grace = format!("run {GRACE_MS}");
+        for step in challenge.steps.iter().map(|(_, step)| step).chain([&grace]) {
+            if self.carry_out(&mut run, step).is_err() && !is_bounded(&run) {
+                return None;
+            }
+        }
+        Some(challenge.tracker(run.scenario()).ok()?.finish(&run, &|| None).ok()?.is_some())
+    }
+}

@@ -1,0 +1,98 @@
+//! The situation of a run: whether the system still does its job, and which repair would help.
+//!
+//! Every statement is the result of an experiment on a copy of the world, so every protocol has a situation.
+//! With three of five Raft nodes down:
+//!
+//! 1. [`steady`] lets the copy run on. Its leader never changes, so the run is steady.
+//! 2. [`job`] tries a write. No attempt is answered.
+//! 3. [`remedy`] restarts each crashed node in turn, and tries again. Each restart is enough.
+//! 4. [`words`] says “Only 2 of 5 nodes run. No write of x succeeds until one returns.”
+//!
+//! The experiments are `async` only so that [`lab`] can interrupt them between two animation frames.
+
+mod acknowledged;
+mod job;
+mod lab;
+mod remedy;
+mod steady;
+#[cfg(test)]
+mod tests;
+mod words;
+
+use std::pin::Pin;
+use std::rc::Rc;
+use std::task::{Context, Poll, Waker};
+
+use crate::course::play::Play;
+use crate::world::World;
+use acknowledged::Danger;
+use job::{Job, Verdict};
+use lab::{Lab, Undecided};
+use remedy::{Failure, Remedy};
+
+/// How things stand from some step on, as long as nobody interferes with the run.
+pub(crate) struct Situation {
+    /// The first step that it describes.
+    pub from: u64,
+    /// The step after which no node changes; `None` if the nodes stay busy.
+    calm_from: Option<u64>,
+    /// The world in which the jobs were tried.
+    world: World,
+    verdicts: Vec<Verdict>,
+    /// For the first job that fails; `None` if none fails, or if the trials were undecided.
+    remedy: Option<Remedy>,
+    danger: Option<Danger>,
+}
+
+impl Situation {
+    /// True if the steps after this one would tell nothing new: the run is stuck, or does its job calmly.
+    pub fn is_settled_at(&self, step: u64) -> bool {
+        self.is_stuck()
+            || !self.verdicts.is_empty() && self.calm_from.is_some_and(|calm| calm <= step)
+    }
+
+    /// True if a job fails, and will not work again by itself.
+    fn is_stuck(&self) -> bool {
+        self.verdicts.iter().any(|verdict| !verdict.works)
+    }
+}
+
+/// The experiments for one world, which proceed in slices.
+pub(crate) struct Assessment {
+    /// The result holds until this time: half of the time that the experiments looked ahead.
+    pub expires_ms: u64,
+    experiments: Pin<Box<dyn Future<Output = Option<Situation>>>>,
+}
+
+impl Assessment {
+    pub fn new(world: World, play: Rc<Play>) -> Self {
+        let lab = Lab::new(&world);
+        Assessment {
+            expires_ms: world.now_ms() + lab.horizon_ms / 2,
+            experiments: Box::pin(async move { assess(&lab, world, &play).await.ok().flatten() }),
+        }
+    }
+
+    /// Works for one slice. The result is `None` for a run that does not become steady, or is too costly.
+    pub fn advance(&mut self) -> Poll<Option<Situation>> {
+        self.experiments.as_mut().poll(&mut Context::from_waker(Waker::noop()))
+    }
+}
+
+async fn assess(lab: &Lab, world: World, play: &Play) -> Result<Option<Situation>, Undecided> {
+    let jobs = Job::all(&world, play);
+    let Some(steady) = steady::find(lab, world, &jobs).await? else { return Ok(None) };
+    let world = steady.calm.clone().unwrap_or_else(|| steady.first.clone());
+    let verdicts = job::verdicts(lab, &jobs, &world).await?;
+    let holds_earlier = steady.first.step() == world.step()
+        || job::verdicts(lab, &jobs, &steady.first).await? == verdicts;
+    let danger = acknowledged::danger(lab, &world).await.ok().flatten();
+    let remedy = match Failure::of(&jobs, &verdicts) {
+        Some(failure) => remedy::find(lab, failure, &world).await.ok(),
+        None => None,
+    };
+    // The danger to a write was tried in the calm world only.
+    let from = if holds_earlier && danger.is_none() { steady.first.step() } else { world.step() };
+    let calm_from = steady.calm.map(|calm| calm.step());
+    Ok(Some(Situation { from, calm_from, world, verdicts, remedy, danger }))
+}

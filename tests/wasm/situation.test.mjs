@@ -1,0 +1,123 @@
+// The situation after seeded random moves and faults in every subject: a stuck run stays stuck, and the repairs that the
+// sentence names work. Claims about writes and reads are checked by requests of the test's own.
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { test } from "node:test";
+import { inEnglish } from "../../www/core/phrase.js";
+import { openText } from "../../xtask/picture.mjs";
+import { folder } from "./drawn.mjs";
+import { playOf, randomBelow, subjects } from "./subjects.mjs";
+import { IS_ALL } from "./tier.mjs";
+
+const SEEDS = Number(process.env.PLAYGROUND_SEEDS ?? (IS_ALL ? 6 : 1));
+/** Longer than the ten seconds that the core looks ahead. */
+const LATER_MS = 15_000;
+const counts = { runs: 0, stuck: 0, repairs: 0, requests: 0 };
+
+function situationOf(playground) {
+  for (;;) {
+    const { sentences, failure, isSettled, isPending } = playground.situation(false);
+    if (!isPending) return { text: sentences.map(inEnglish).join(" "), failure: failure && inEnglish(failure), isSettled };
+  }
+}
+
+function settled(playground) {
+  const endMs = playground.cursor().nowMs + LATER_MS;
+  for (;;) {
+    const situation = situationOf(playground);
+    if (situation.isSettled || playground.cursor().nowMs > endMs || !playground.forward()) return situation;
+  }
+}
+
+/** The run of this text, continued by more lines. */
+function continued(text, ...lines) {
+  const playground = openText(text.replace(/^(?=program\b)|$(?![^])/m, `\n${lines.join("\n")}\n`));
+  playground.seek(0, playground.cursor().length);
+  return playground;
+}
+
+function disturbed(id, seed) {
+  const below = randomBelow(seed);
+  const playground = continued(readFileSync(new URL(`${id}.txt`, folder), "utf8"));
+  const { nodes } = playground.about();
+  const wait = () => Array.from({ length: below(20) }, () => playground.forward());
+  for (let count = 0; count < 2; count++) {
+    const moves = playground.play().moves.filter(({ isPossible }) => isPossible);
+    if (moves.length > 0) playground.makeMove(moves[below(moves.length)].id);
+    wait();
+  }
+  for (let count = 1 + below(3); count > 0; count--) {
+    const node = below(nodes);
+    const faults = [{ type: "crash", node }, { type: "crash", node }, { type: "pause", node }, { type: "partition", side: [node] }];
+    const fault = faults[below(faults.length)];
+    if (!playground.can(fault)) playground.act(fault);
+    wait();
+  }
+  return playground;
+}
+
+const nodesThatAre = (playground, wanted) =>
+  playground.nodes().flatMap(({ name, status }) => (status === wanted ? [name] : []));
+
+/** Each way out that a sentence names, as scenario lines. */
+function waysOut(playground, text) {
+  const [, clause = ""] = text.match(/(?: until |One way out: )([^.]*)/) ?? [];
+  if (clause === "one returns") return nodesThatAre(playground, "down").map((node) => [`restart ${node}`]);
+  const lines = [...clause.matchAll(/the network heals|((?:n\d(?:, | and | or )?)+) (restart|resume)/g)].flatMap(
+    ([, nodes, verb]) => nodes?.match(/n\d/g).map((node) => `${verb} ${node}`) ?? ["heal"],
+  );
+  assert.equal(lines.length > 0, clause !== "", clause);
+  return clause.includes(" or ") ? lines.map((line) => [line]) : lines.length > 0 ? [lines] : [];
+}
+
+/** True if client A's request succeeds at one of the running nodes, twice each. */
+function succeeds(playground, operation) {
+  counts.requests++;
+  const running = nodesThatAre(playground, "up");
+  return [...running, ...running].some((node) => {
+    playground = continued(playground.text(), `invoke A ${operation} to ${node}`);
+    while (playground.clients()[0].open) playground.forward();
+    return ![null, "refused", "aborted"].includes(playground.clients()[0].last.outcome);
+  });
+}
+
+/** The requests that a clause is about, if it is one of the core's own. */
+function requestsIn(clause, { operations }) {
+  const [, kinds = "", key] = clause.match(/(?:^|\. |No )(writes and reads|write or read|writes?|reads?) of (\w+) succeed/i) ?? [];
+  const write = key === "log" && operations.some(({ name }) => name === "append") ? "append" : "put";
+  return [/write/i.test(kinds) && `${write} ${key} 9`, /read/i.test(kinds) && `get ${key}`].filter(Boolean);
+}
+
+function checkRun(id, seed) {
+  const playground = disturbed(id, seed);
+  const before = playground.fingerprint();
+  situationOf(playground);
+  assert.equal(playground.fingerprint(), before, "the experiments have changed the run");
+  const { text, failure } = settled(playground);
+  const [name, source, sheet] = [`seed ${seed}: ${text}`, playground.text(), playground.sheet()];
+  if (process.env.PLAYGROUND_VERBOSE) console.log(id, name);
+  assert.ok(text, `${name} says nothing`);
+  counts.runs++;
+  const later = continued(source, `run ${LATER_MS}`);
+  assert.equal(Boolean(situationOf(later).failure), Boolean(failure), `${name} Later: ${situationOf(later).text}`);
+  for (const request of requestsIn(failure ?? text, sheet)) assert.equal(succeeds(later, request), !failure, `${name} (${request})`);
+  if (!failure) return;
+  counts.stuck++;
+  for (const lines of waysOut(playground, text)) {
+    counts.repairs++;
+    const repaired = continued(source, ...lines, `run ${LATER_MS}`);
+    assert.notEqual(situationOf(repaired).failure, failure, `${name} (${lines})`);
+    for (const request of requestsIn(failure, sheet)) assert.ok(succeeds(repaired, request), `${name} (${lines}, ${request})`);
+  }
+}
+
+for (const [number, id] of subjects.map(playOf).filter(Boolean).entries()) {
+  test(`the situations of ${id} come true`, () => {
+    for (let seed = 1; seed <= SEEDS; seed++) checkRun(id, 7919 * seed + 101 * number);
+  });
+}
+
+test("the random runs include stuck ones, repairs and requests", (context) => {
+  context.diagnostic(JSON.stringify(counts));
+  for (const count of Object.values(counts)) assert.ok(count >= counts.runs / 5, JSON.stringify(counts));
+});
