@@ -15,6 +15,7 @@ import { fieldsOf } from "./fields.js";
  * @property {(noteIndex: number) => import("../../src/page/picture.js").Callout[]} noteCallouts
  * @property {() => number} titleStep
  * @property {() => string} nextClause
+ * @property {() => number | null} nextEvent
  * @property {() => import("../../src/page/sites.js").SitesView} sites
  * @property {(from: number, to: number) => import("../../src/page/steps.js").StepRow[]} stepRows
  * @property {() => import("../../src/page/steps.js").ListedNote[]} listedNotes
@@ -26,6 +27,8 @@ import { fieldsOf } from "./fields.js";
  * @property {() => void} endHere
  * @property {() => boolean} hasPlay
  * @property {() => import("../../src/page/play.js").PlayView} play
+ * @property {(isChinese: boolean) => import("../../src/page/play.js").SituationView} situation
+ * @property {(id: string, index: number) => boolean} isLate
  * @property {(id: string) => void} makeMove
  * @property {(id: string) => string} solution
  * @property {(isContinuing: boolean) => void} setContinuing

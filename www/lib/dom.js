@@ -72,6 +72,7 @@ export const ICON_PATHS = {
   pause: "M5.5 3.5v9M10.5 3.5v9",
   start: "M4 3.5v9M12.5 3.8v8.4L6.5 8z",
   "step-back": "M10.5 3.5 6 8l4.5 4.5",
+  skip: "M3 3.5 7.5 8 3 12.5M8.5 3.5 13 8l-4.5 4.5",
   "step-forward": "M5.5 3.5 10 8l-4.5 4.5",
   down: "M4 6l4 4 4-4",
   share: "M8 10V2.5M5 5l3-3 3 3M3.5 8v5.5h9V8",

@@ -48,6 +48,7 @@ export default {
   "bar.label": "Playback",
   "bar.back": "One step back (←)",
   "bar.forward": "One step forward (→)",
+  "bar.event": "Next event (e)",
   "bar.play": "Play",
   "bar.playSent": "Play from here",
   "bar.pause": "Pause",

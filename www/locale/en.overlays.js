@@ -166,6 +166,8 @@ export default {
     "With a mouse, drag from node to node to cut that direction, or a node outwards to cut it off; click a cut to heal it.",
   "help.play": "play or pause",
   "help.step": "one step back, forward",
+  "help.event": "to the next significant event",
+  "bar.noEvent": "No significant event is near.",
   "help.notes": "to the previous note, to the next note",
   "help.ends": "to the start, to the end",
   "help.select": "select a node",

@@ -45,6 +45,7 @@ export default {
   "bar.label": "播放控制",
   "bar.back": "后退一步（←）",
   "bar.forward": "前进一步（→）",
+  "bar.event": "下一个事件（e）",
   "bar.play": "播放",
   "bar.playSent": "从这里播放",
   "bar.pause": "暂停",

@@ -166,6 +166,8 @@ export default {
   "help.pointer4": "用鼠标从一个节点拖到另一个节点，切断这个方向；把节点向外拖，使其隔离；点击切断处即可恢复。",
   "help.play": "播放或暂停",
   "help.step": "后退、前进一步",
+  "help.event": "跳到下一个重要事件",
+  "bar.noEvent": "近期不会有重要事件。",
   "help.notes": "到上一条旁白、到下一条旁白",
   "help.ends": "到开头、到末尾",
   "help.select": "选择节点",

@@ -3,12 +3,14 @@
 // A paused run shows the sentence of its present step. A playing run holds a significant sentence. Playback waits at
 // the first sentence of each pattern, such as the first vote of an election, and passes through the repetitions.
 // After a move whose outcome the core foresees, playback waits only at a few steps that lead there.
+// Once the run is steady or stuck, its situation takes the headline and keeps it.
 
 import { clamp, range } from "../drawing/geometry.js";
 import { markChanges } from "../drawing/changes.js";
 import { authorText, readingMs } from "./notes.js";
 import { RATE } from "./playback.js";
 import { questionOf } from "./question.js";
+import { SituationWatch } from "./situation.js";
 import { joinSentences, noteHeading, sentenceCaption } from "./step-caption.js";
 import "./sentences.js";
 
@@ -18,6 +20,8 @@ import "./sentences.js";
 const WAIT_MS = { first: 1600, repeated: 1000 };
 /** The longest time for which a held sentence keeps a later significant sentence from being shown. */
 const HOLD_MS = 3500;
+/** A held sentence gives way to the situation after this time: sooner if later steps would tell nothing new. */
+const SITUATION_MS = { settled: 2000, busy: 6000 };
 /** While no significant step happens, the speed-up grows by 1 every `rampMs`. */
 const HURRY = { rampMs: 500, usual: 2, afterMove: 10, afterMoveMs: 10_000 };
 /** The outcome of a move is shown within `ms`. Each sentence on the way takes at least `stopMs`. */
@@ -52,10 +56,14 @@ export class Narrator {
   #hasMoves = false;
   /** True while a goal's solution is shown, which hides the moves. */
   #isPreview = false;
+  #situation;
+  /** True since playback has put the situation into the headline. */
+  #tellsSituation = false;
 
   /** @param {import("./run-page.js").RunPage} page */
   constructor(page) {
     this.page = page;
+    this.#situation = new SituationWatch(page);
     page.on("refresh", ({ kind, former }) => kind === "play" || this.#restart(kind, former?.cursor.index ?? 0));
     page.on("open", ({ isSame, isPreview = false }) => isSame || (this.#isPreview = isPreview));
     page.on("play", () => page.playback.playing || page.isEmpty || this.#holdPresent());
@@ -74,6 +82,11 @@ export class Narrator {
   get isPacing() {
     const { playback, run } = this.page;
     return playback.speed <= 1 && !playback.loop && !this.#isInLesson && run.frame.nodes.length <= PACED_NODES_MAX;
+  }
+
+  /** True if nothing more will happen that is worth a sentence. */
+  get isSettled() {
+    return this.page.playback.isQuiet || Boolean(this.#situation.present?.isSettled);
   }
 
   get #isInLesson() {
@@ -118,12 +131,27 @@ export class Narrator {
     if (run.note && run.note.index > this.#held.index && this.page.words(run.note)) this.#hold(run.note.index);
     if (!this.isPacing) this.#stops = [];
     if (this.#stops.length > 0) return this.#followStops();
+    if (this.#keepSituation()) return;
     const isRead = this.#clockMs - this.#held.sinceMs >= HOLD_MS;
     if (isRead || this.isPacing) this.#examine();
     const { index } = this.#significant;
     if (!isRead || index <= this.#held.index) return;
     this.#hold(index, this.#sentence(index).changes?.[0]?.id);
     this.#wait(WAIT_MS.repeated);
+  }
+
+  /** Puts the situation into the headline once the held sentence has been read. True if no step may replace it. */
+  #keepSituation() {
+    const { run, language } = this.page;
+    const situation = this.#situation.present;
+    const note = authorText(run, this.page, this.#held.index);
+    const dueMs = SITUATION_MS[situation?.isSettled ? "settled" : "busy"] + (note ? readingMs(note, language) : 0);
+    const tells = situation !== null && (this.#tellsSituation || this.#clockMs - this.#held.sinceMs >= dueMs);
+    if (tells !== this.#tellsSituation) this.page.changed();
+    this.#tellsSituation = tells;
+    if (!situation?.isSettled) return false;
+    this.#examined = run.frame.cursor.index;
+    return true;
   }
 
   /** A fast run may have passed the question's step already. */
@@ -190,6 +218,7 @@ export class Narrator {
     this.#cache.clear();
     this.#hasMoves = this.page.run.playground.hasPlay();
     this.#patterns.clear();
+    this.#tellsSituation = false;
     this.#holdPresent();
     this.#move = kind === "act" ? { from, to: this.#held.index, atMs: this.#clockMs } : null;
     this.#stops = [];
@@ -206,6 +235,7 @@ export class Narrator {
   /** @param {number} index @param {string} [cell] */
   #hold(index, cell) {
     this.#held = { index, sinceMs: this.#clockMs, cell };
+    this.#tellsSituation = false;
     this.page.changed();
   }
 
@@ -226,7 +256,29 @@ export class Narrator {
     const content = this.#contentAt(index);
     if (failure && failure.index > present) content.heading ||= failure.words(false);
     if (index < present || this.#isInLesson) content.changes = [];
-    return { ...content, aside: this.#aside(index) };
+    return this.#withSituation({ ...content, aside: this.#aside(index) });
+  }
+
+  /** The situation is the headline or the heading, and the step takes the other place. @param {CaptionContent} step @returns {CaptionContent} */
+  #withSituation(step) {
+    const { run, playback } = this.page;
+    const situation = this.#situation.present;
+    if (!situation || step.mood || step.answer) return step;
+    const { text, failure: marked } = situation;
+    if (!this.#tellsSituation && (playback.playing || !this.#outweighs(situation, step))) return { ...step, heading: text };
+    if (playback.playing || (this.#tellsSituation && run.frame.next)) return { text, marked };
+    // A long headline hides its heading, and a user who steps must see each step.
+    return run.frame.next ? { text, marked, aside: step.text } : { ...step, text, marked, rule: undefined, heading: step.text };
+  }
+
+  /** True if a paused run's situation says more than its step. @param {import("./situation.js").Situation} situation @param {CaptionContent} step */
+  #outweighs({ isSettled, failure }, { pattern, changes = [] }) {
+    const { run, playback, undo } = this.page;
+    const { next, nodes, cursor } = run.frame;
+    if (!isSettled) return false;
+    if (!next) return playback.isQuiet || (undo.last !== null && (failure !== "" || nodes.some(({ status }) => status !== "up")));
+    if (undo.last?.index === cursor.index || authorText(run, this.page)) return false;
+    return !pattern || (failure !== "" && changes.length === 0);
   }
 
   /** @param {number} index @returns {CaptionContent} */

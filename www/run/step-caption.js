@@ -1,5 +1,6 @@
 // The caption of one step, as a paused page and an exported picture show it.
 
+import { plain } from "../core/names.js";
 import { inEnglish, phraseText } from "../core/phrase.js";
 import { addWords } from "../i18n/i18n.js";
 import english from "../locale/en.caption.js";
@@ -52,7 +53,7 @@ export function sentenceCaption({ playground, sheet, frame }, texts, index) {
 /** @param {{id: string, isMissed: boolean}} rule @param {Source["sheet"]} sheet @param {Texts} texts */
 function chipOf({ id, isMissed }, sheet, texts) {
   const text = sheet.rules.find((rule) => rule.id === id)?.text ?? "";
-  const label = texts.t(isMissed ? "caption.missedRule" : "caption.rule", { name: sheet.names?.[id] ?? id });
+  const label = texts.t(isMissed ? "caption.missedRule" : "caption.rule", { name: plain(id, sheet) });
   return { id, isMissed, label, text: isMissed ? texts.t("caption.missedRuleText", { text }) : text };
 }
 

@@ -10,6 +10,7 @@ import { licences } from "./licences.js";
 const KEYS = [
   ["Space", "help.play"],
   ["← →", "help.step"],
+  ["e", "help.event"],
   ["PageUp PageDown", "help.notes"],
   ["Home End", "help.ends"],
   ["↑ ↓ 1–9", "help.select"],

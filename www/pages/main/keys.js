@@ -79,6 +79,8 @@ function handler(app, controls, overlays, helpButton, event) {
       return () => app.playback.step(1);
     case "ArrowLeft":
       return () => app.playback.step(-1);
+    case "e":
+      return later(({ goToNextEvent }) => goToNextEvent(app));
     case "Home":
       return () => app.playback.seek(cursor.branch, 0);
     case "End":

@@ -46,6 +46,7 @@ export { openRunMenu } from "./run-menu.js";
 export { goToSlide } from "../../run/slide-keys.js";
 export { askAsClient, nextBranch, takeNext } from "./key-commands.js";
 export { openHelp } from "./help.js";
+export { goToNextEvent } from "./next-event.js";
 export { openOverflowMenu } from "./overflow-menu.js";
 export { repeatActions } from "./repeat-actions.js";
 export { openSpeedMenu } from "./speed-menu.js";

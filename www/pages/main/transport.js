@@ -1,4 +1,4 @@
-// The bar below the picture: step back, play, step on, the speed, the present and the next step, and the rules.
+// The bar below the picture: step back, play, step on, the next event, the speed, the present and the next step, and the rules.
 
 import { fill, h, icon } from "../../lib/dom.js";
 
@@ -22,6 +22,7 @@ export function createTransport(host, app, overlays, timeControls) {
     h("button", { type: "button", class: "edge square", onclick }, icon(name));
   const back = step("step-back", () => app.playback.step(-1));
   const forward = step("step-forward", () => app.playback.step(1));
+  const skip = step("skip", () => overlays.open(({ goToNextEvent }) => goToNextEvent(app)));
   const playIcon = h("span", { class: "play-icon" });
   const playWords = h("span", { class: "wide-only" });
   const play = h(
@@ -42,12 +43,13 @@ export function createTransport(host, app, overlays, timeControls) {
   const steps = h("button", { type: "button", id: "steps", class: "edge with-icon wide-only" });
   steps.addEventListener("click", () => app.panels.show(app.panels.current === "steps" ? "" : "steps"));
   app.on("panel", (id) => (steps.ariaExpanded = String(id === "steps")));
-  fill(host, back, play, forward, pace, now, timeControls, steps, rules);
+  fill(host, back, play, forward, skip, pace, now, timeControls, steps, rules);
 
   const relabel = () => {
     for (const [element, key] of /** @type {const} */ ([
       [back, "bar.back"],
       [forward, "bar.forward"],
+      [skip, "bar.event"],
     ])) {
       element.setAttribute("aria-label", app.t(key));
       element.title = app.t(key);

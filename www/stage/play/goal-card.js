@@ -30,8 +30,9 @@ export class GoalCard {
   /** The displayed data, as text. */
   #shown = "";
 
-  /** @param {import("../input/controls.js").StageControls} controls @param {(goal: Goal) => void} showSolution */
-  constructor({ app, overlays }, showSolution) {
+  /** @param {import("../input/controls.js").StageControls} controls @param {import("./again.js").Again} again @param {(goal: Goal) => void} showSolution */
+  constructor({ app, overlays }, again, showSolution) {
+    this.again = again;
     this.app = app;
     this.overlays = overlays;
     this.showSolution = showSolution;
@@ -83,6 +84,12 @@ export class GoalCard {
     return this.#list.appendChild(button);
   }
 
+  /** Without the remark, a goal would suggest that the protocol is unsafe. @param {Goal} goal */
+  #wording({ title, rulesOff }) {
+    const { app } = this;
+    return rulesOff.length > 0 ? app.t("play.needsRuleOff", { title: app.words(title) }) : app.words(title);
+  }
+
   /** @param {TickedGoal} goal */
   #title(goal) {
     const tick = isTicked(goal)
@@ -92,7 +99,7 @@ export class GoalCard {
       "span",
       { class: "goal-title", data: { state: goal.state } },
       tick,
-      h("span", null, this.app.words(goal.title)),
+      h("span", null, this.#wording(goal)),
     );
   }
 
@@ -110,6 +117,12 @@ export class GoalCard {
     return h("button", { type: "button", class: "edge", onclick }, label);
   }
 
+  #secondTry() {
+    const { app } = this;
+    const onclick = closing(() => void this.again.start(false));
+    return [h("p", null, app.t("play.momentPassed")), h("button", { type: "button", class: "edge", onclick }, app.t("play.retry"))];
+  }
+
   /** Of several goals, each hint stays folded until it is asked for. @param {TickedGoal[]} goals @param {HTMLElement} opener */
   #openHints(goals, opener) {
     const { app } = this;
@@ -120,6 +133,7 @@ export class GoalCard {
         "div",
         { class: "goal-help" },
         h("p", null, app.words(goal.hint)),
+        goal.reachedAt === null && this.again.isLate(goal.id) && this.#secondTry(),
         goal.rulesOff.map((id) => this.#ruleButton(id)),
         button,
       );
@@ -127,7 +141,7 @@ export class GoalCard {
     const folded = (/** @type {TickedGoal} */ goal) =>
       h("details", { name: "goal" }, h("summary", { class: "goal", "data-first": true }, this.#row(goal)), help(goal));
     const isSingle = goals.length === 1;
-    const title = isSingle ? app.t("play.goal", { title: app.words(goals[0].title) }) : app.t("play.goals");
+    const title = isSingle ? app.t("play.goal", { title: this.#wording(goals[0]) }) : app.t("play.goals");
     this.overlays.open(() => {
       const content = [popTitle(title), ...(isSingle ? goals.map(help) : goals.map(folded))];
       const panel = openPanel(opener.getBoundingClientRect(), { title, className: "pop-goals" }, content);

@@ -5,6 +5,7 @@ import { isCoreError } from "../../core/errors.js";
 import { addWords } from "../../i18n/i18n.js";
 import { h } from "../../lib/dom.js";
 import english from "../../locale/en.play.js";
+import { Again } from "./again.js";
 import { GoalCard } from "./goal-card.js";
 import { createMoves } from "./moves.js";
 import { CardPlacement } from "./placement.js";
@@ -17,7 +18,7 @@ import { Ticks } from "./ticks.js";
 addWords(english, () => import("../../locale/zh.play.js"));
 
 /** @type {PlayView} */
-const NOTHING = { moves: [], goals: [], setback: null, isPending: false };
+const NOTHING = { moves: [], goals: [], opening: 0, setback: null, isPending: false };
 
 /** Adds a row to a stage, which shows whenever the run has something for it. @param {import("../input/controls.js").StageControls} controls */
 export function addPlay(controls) {
@@ -26,11 +27,13 @@ export function addPlay(controls) {
   const moves = createMoves(app, stage.host);
   const solution = new Solution(app, () => card.focus());
   const ticks = new Ticks(app);
+  const again = new Again(app);
   /** @type {GoalCard} */
-  const card = new GoalCard(controls, (goal) => void solution.show(goal));
+  const card = new GoalCard(controls, again, (goal) => void solution.show(goal));
   new CardPlacement(stage, card.element);
   const setback = h("p", { class: "play-setback", role: "status" });
   const mistake = h("p", { class: "play-mistake", role: "alert" });
+  moves.element.append(again.element);
   const parts = [mistake, setback, solution.element, moves.element, card.element];
   const row = stage.host.appendChild(h("div", { class: "play-row", hidden: true }, parts));
   /** The state of the last update. @type {unknown[]} */
@@ -44,6 +47,8 @@ export function addPlay(controls) {
     setText(mistake, problem);
     setText(setback, solution.isOpen ? "" : app.words(view.setback));
     moves.update(view.moves, solution.isOpen);
+    // A challenge of the course has its own button.
+    again.update(view, solution.isOpen || Boolean(run.editor || app.lesson.id));
     // An author earns no ticks, and needs the room.
     card.update(run.editor ? [] : ticks.update(view.goals, !solution.isOpen));
     if (!view.isPending) return;
@@ -81,6 +86,11 @@ export function addPlay(controls) {
     }
   }
 
+  // A changed setting may earn a tick at a step that is shown already.
+  app.on("line", () => {
+    shown = [];
+    app.changed();
+  });
   app.on("change", () => app.guard(update));
   app.changed();
 }

@@ -14,26 +14,34 @@ export class Ticks {
   #earned = new Set();
   /** The earliest step at which the user has acted in this run. */
   #actedAt = Infinity;
+  /** The ids of the goals that the run has reached, and those of the run before it. @type {{now: string[], before: string[]}} */
+  #reached = { now: [], before: [] };
+  /** True if this run is the former one with a setting that the user has changed. */
+  #hasNewSetting = false;
 
   /** @param {import("../../run/run-page.js").RunPage} app */
   constructor(app) {
     this.app = app;
     app.on("act", ({ index }) => (this.#actedAt = Math.min(this.#actedAt, index)));
+    app.on("closing", () => (this.#reached.before = this.#reached.now));
+    app.on("line", (field) => (this.#hasNewSetting = field !== ""));
     app.on("open", ({ isSame }) => {
       if (isSame) return;
       // Without storage, ticks last as long as the page.
       this.#stored = new Set([...this.#stored, ...this.#earned, ...done()]);
       this.#earned.clear();
       this.#actedAt = Infinity;
+      this.#hasNewSetting = false;
     });
   }
 
   /** Stores the ticks that the present step earns. @param {Goal[]} goals @param {boolean} canEarn @returns {TickedGoal[]} */
   update(goals, canEarn) {
+    this.#reached.now = goals.filter(({ reachedAt }) => reachedAt !== null).map(({ id }) => id);
     return goals.map((goal) => {
       // Authors choose ids freely, so the title is part of the key. No lesson's id has a space.
       const key = `goal ${this.app.run.about.protocol} ${goal.id} ${goal.title.en || goal.title.zh}`;
-      const isNew = canEarn && !this.#earned.has(key) && this.#followsAction(goal.reachedAt);
+      const isNew = canEarn && !this.#earned.has(key) && this.#followsAction(goal);
       if (isNew) {
         this.#earned.add(key);
         keepDone(key);
@@ -42,9 +50,10 @@ export class Ticks {
     });
   }
 
-  /** @param {number | null} step */
-  #followsAction(step) {
+  /** @param {Goal} goal */
+  #followsAction({ id, reachedAt: step }) {
     if (step === null) return false;
+    if (this.#hasNewSetting && !this.#reached.before.includes(id)) return true;
     const { last } = this.app.undo;
     // A restored run has a last action, but has sent no `act` event.
     return last !== null && (step > this.#actedAt || step >= last.index);

@@ -1,0 +1,111 @@
+// “Start again”, and the offer of a second try after an attempt at a goal that came too late.
+
+import { h, icon } from "../../lib/dom.js";
+import { setText } from "./text.js";
+
+/** @import { PlayView } from "../../../src/page/play.js" */
+
+export class Again {
+  #label = h("span");
+  element = h("button", { type: "button", class: "play-again" }, icon("restart", 16), this.#label);
+  /** @type {Pick<PlayView, "goals" | "opening">} */
+  #view = { goals: [], opening: 0 };
+  /** By goal, the step at which the user made the first move of its solution. @type {Map<string, number>} */
+  #attempts = new Map();
+  /** The goals whose attempt has not been judged yet. @type {string[]} */
+  #unjudged = [];
+  #firstActionAt = Infinity;
+
+  /** @param {import("../../run/run-page.js").RunPage} app */
+  constructor(app) {
+    this.app = app;
+    this.element.addEventListener("click", () => void this.start(true));
+    app.on("act", ({ index }) => this.#noteAction(index));
+    app.on("open", ({ isSame }) => isSame || this.#forgetFrom(0));
+    app.on("refresh", () => app.run.frame.cursor.index < this.#lastAttemptAt && this.#forgetFrom(app.run.frame.cursor.index));
+    app.on("change", () => this.#judge());
+  }
+
+  get #lastAttemptAt() {
+    return Math.max(-1, ...this.#attempts.values());
+  }
+
+  /** @param {PlayView} view @param {boolean} isHidden */
+  update(view, isHidden) {
+    this.#view = view;
+    this.element.hidden = isHidden || view.moves.length + view.goals.length === 0;
+    this.element.title = this.element.ariaLabel = this.app.t("play.again");
+    setText(this.#label, this.element.title);
+  }
+
+  /** Returns to the opening. The user's attempt stays among the saved runs, or on its branch. @param {boolean} plays */
+  async start(plays) {
+    const { app } = this;
+    const { run, playback } = app;
+    try {
+      if (run.scenarioId === null) this.#branchAtOpening();
+      else await run.openScenario(run.scenarioId);
+    } catch (error) {
+      return app.reportError(error);
+    }
+    if (!plays) playback.pause();
+  }
+
+  #branchAtOpening() {
+    const { run, playback, undo } = this.app;
+    const { branch, index } = run.frame.cursor;
+    run.playground.seek(0, this.#view.opening);
+    run.playground.endHere();
+    this.#forgetFrom(0);
+    playback.pause();
+    playback.jump();
+    undo.push(() => playback.seek(branch, index), run.isModified);
+  }
+
+  /** True if the goal's solution would have worked at the opening, but not when the user began. @param {string} id */
+  isLate(id) {
+    const { playground, frame } = this.app.run;
+    const index = this.#attempts.get(id) ?? Math.min(this.#firstActionAt, frame.cursor.index);
+    try {
+      return playground.isLate(id, index);
+    } catch (error) {
+      // The caption fetches this code. A hint is useful without it.
+      if (Object(error).kind !== "part") this.app.reportError(error);
+      return false;
+    }
+  }
+
+  /** @param {number} index the step before the action */
+  #noteAction(index) {
+    const { action } = this.app.undo.last ?? {};
+    const isOff = (/** @type {string} */ id) => this.app.run.frame.rules.some((rule) => rule.id === id && !rule.on);
+    this.#firstActionAt = Math.min(this.#firstActionAt, index);
+    const begun = this.#view.goals.filter(
+      ({ id, moves, rulesOff, reachedAt }) =>
+        action?.move && moves[0] === action.move && reachedAt === null && !this.#attempts.has(id) && rulesOff.every(isOff),
+    );
+    for (const { id } of begun) this.#attempts.set(id, index);
+    this.#unjudged.push(...begun.map(({ id }) => id));
+  }
+
+  /** @param {number} index */
+  #forgetFrom(index) {
+    for (const [id, at] of this.#attempts) if (at >= index) this.#attempts.delete(id);
+    if (this.#firstActionAt >= index) this.#firstActionAt = Infinity;
+    this.#unjudged = [];
+  }
+
+  /** An attempt may still succeed until the run has settled. A user who has reached another goal has not failed. */
+  #judge() {
+    const { app } = this;
+    if (this.#unjudged.length === 0 || !app.caption.narrator?.isSettled) return;
+    const { goals } = this.#view;
+    const tried = goals.filter(({ id }) => this.#unjudged.includes(id));
+    const since = Math.min(...tried.map(({ id }) => this.#attempts.get(id) ?? 0));
+    this.#unjudged = [];
+    if (goals.some(({ reachedAt }) => reachedAt !== null && reachedAt > since)) return;
+    const late = tried.find(({ id }) => this.isLate(id));
+    const retry = { words: app.t("play.retry"), run: () => void this.start(false) };
+    if (late) app.toast(app.t("play.tooLate", { title: app.words(late.title) }), "info", retry);
+  }
+}
