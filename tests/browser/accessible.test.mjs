@@ -63,7 +63,6 @@ for (const [look, options] of Object.entries(LOOKS)) {
       client: page.locator("[data-endpoint]").last(),
     })) {
       if (["partition", "request"].includes(name)) await page.locator(".chooser").click();
-      // A node that is clicked is chosen; Enter opens its menu.
       if (["node", "inbox", "message"].includes(name)) await button.press("Enter");
       else await button.click();
       await page.locator(".pop, .gallery").waitFor();

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { idle } from "./idle.mjs";
 import { openScenario, openText, ready, seek, state } from "./internals.mjs";
-import { browser, keptWorks, open, openNewRun, scrollToLine, server, useBrowser } from "./lib.mjs";
+import { browser, fromNodeMenu, keptWorks, open, openNewRun, scrollToLine, server, useBrowser } from "./lib.mjs";
 
 useBrowser();
 
@@ -287,7 +287,7 @@ test("the editor names a function of the figure that fails, and the inspector na
   await page.keyboard.press("Shift+Home");
   await page.keyboard.type("return 1");
   await page.locator(".figure-warning").waitFor({ state: "detached" });
-  await page.locator("[data-endpoint]").first().click({ force: true });
+  await fromNodeMenu(page, 0, "More");
   const value = (within) => page.locator(`${within} > .facts td`).first().textContent();
   assert.deepEqual([await value(".panel.inspector"), await value(".source-values")], ["n2", "1"]);
   calm();

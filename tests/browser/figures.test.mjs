@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { idle } from "./idle.mjs";
 import { act } from "./internals.mjs";
-import { browser, hold, open, openNewRun, server, STILL, useBrowser } from "./lib.mjs";
+import { browser, fromNodeMenu, hold, open, openNewRun, server, STILL, useBrowser } from "./lib.mjs";
 
 useBrowser();
 
@@ -15,7 +15,7 @@ const columns = (page) =>
 test("the landing run explains a crash of its leader, and leads on to the lesson", async () => {
   const { page, calm } = await open(browser, server.address, "", { ...LAPTOP, landing: true, clock: true });
   await page.evaluate(() => probe.seek(20));
-  await page.getByRole("button", { name: /^Node n1, leader/ }).click();
+  await fromNodeMenu(page, 0, "More");
   await page.locator("#panel-inspector").waitFor();
   await idle(page);
   await act(page, { type: "crash", node: 0 });

@@ -207,6 +207,12 @@ export async function fromRunMenu(page, name) {
   await page.getByRole("menuitem", { name }).click();
 }
 
+/** Clicks a node, and chooses a row of its menu. */
+export async function fromNodeMenu(where, node, name) {
+  await where.locator(`[data-endpoint="${node}"]`).click();
+  await where.getByRole("menuitem", { name, exact: true }).click();
+}
+
 /** Opens or closes the diagram: from the bar, or on a narrow page from the header's menu. */
 export async function toggleDiagram(page) {
   if (await page.locator("#diagram-toggle").isVisible()) return page.locator("#diagram-toggle").click();

@@ -321,6 +321,7 @@ test("on a phone a finger that wipes changes nothing, and a tap opens a sheet", 
   });
   assert.deepEqual(after, { playing: true, cuts: [], undoCount: 0 });
   await page.locator("[data-endpoint='0']").tap();
+  await page.getByRole("menuitem", { name: "More" }).tap();
   await page.locator("#panel-inspector .who").waitFor();
   assert.equal(await page.evaluate(() => probe.undoCount), 0);
   const stage = await page.locator("#stage").boundingBox();

@@ -116,6 +116,8 @@ export default {
   "node.syncDisk": "Let the held writes reach the disk",
   "node.loseDisk": "Lose its disk",
   "node.isolate": "Cut off from all others",
+  "node.reconnect": "Reconnect",
+  "node.more": "More",
   "node.timers": "Timers",
   "node.fire": "Fire {timer}",
   "node.faster": "Clock twice as fast",
@@ -159,7 +161,7 @@ export default {
   "partition.chooseSome": "Choose some nodes, but not all.",
 
   "help.title": "Keys and gestures",
-  "help.pointer1": "Click a node to inspect it; right-click or Enter for what can happen to it.",
+  "help.pointer1": "Click a node, or press Enter on it, for what can happen to it. More shows all its fields.",
   "help.pointer2": "Click a message to deliver, drop, duplicate or delay it.",
   "help.pointer3": "While the run stands still, click in an inbox to deliver.",
   "help.pointer4":

@@ -117,6 +117,8 @@ export default {
   "node.syncDisk": "让挂起的写入落盘",
   "node.loseDisk": "丢失磁盘数据",
   "node.isolate": "与其余节点隔离",
+  "node.reconnect": "重新连通",
+  "node.more": "更多",
   "node.timers": "定时器",
   "node.fire": "触发 {timer}",
   "node.faster": "时钟加快一倍",
@@ -160,7 +162,7 @@ export default {
   "partition.chooseSome": "请选择一部分节点，不能全选。",
 
   "help.title": "快捷键与手势",
-  "help.pointer1": "点击节点可查看它；右键或回车可选择对它的操作。",
+  "help.pointer1": "点击节点或在节点上按回车，可选择对它的操作；“更多”显示它的全部字段。",
   "help.pointer2": "点击消息可将其送达、丢弃、复制或延迟。",
   "help.pointer3": "停住时，在收件箱中点击即可送达。",
   "help.pointer4": "用鼠标从一个节点拖到另一个节点，切断这个方向；把节点向外拖，使其隔离；点击切断处即可恢复。",

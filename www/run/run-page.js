@@ -36,7 +36,7 @@ export class RunPage extends Page {
   lesson = new Lesson();
   /** @type {Caption} */
   caption = new Caption(this);
-  /** Null where there is no room for panels: a click on a node opens its menu. @type {import("./panels.js").Panels | null} */
+  /** Null where there is no room for panels. @type {import("./panels.js").Panels | null} */
   panels = null;
 
   /** @param {import("../core/errors.js").Engine} engine */

@@ -102,11 +102,13 @@ function timers(app, node) {
 /** An operator's commands to a node, each with the node that it is about. @param {App} app @param {number} node */
 function commands(app, node) {
   const { frame, sheet } = app.run;
-  const others = frame.nodes.map(({ name }, index) => ({ name, index })).filter(({ index }) => index !== node);
-  const first = others[0]?.index ?? node;
-  const reasons = sheet.commands.map((_, command) =>
-    app.run.refusal({ type: "command", node, command, argument: first }),
-  );
+  // The node itself comes last: few commands are about it.
+  const targets = [...[...frame.nodes.keys()].filter((index) => index !== node), node];
+  const [first] = targets;
+  const reasons = sheet.commands.map((_, command) => {
+    const refusal = (/** @type {number} */ argument) => app.run.refusal({ type: "command", node, command, argument });
+    return takesNode(app.run, command) && targets.some((target) => refusal(target) === null) ? null : refusal(first);
+  });
   const rows = sheet.commands.map(({ name, text }, command) => {
     const send = (/** @type {Event} */ { currentTarget }) => {
       const select = /** @type {Element} */ (currentTarget).parentElement?.querySelector("select");
@@ -114,7 +116,7 @@ function commands(app, node) {
     };
     const target = html`
       <select aria-label=${app.t("inspector.commandTarget", { name: plain(name, sheet) })}>
-        ${others.map((other) => html`<option value=${other.index}>${other.name}</option>`)}
+        ${targets.map((index) => html`<option value=${index}>${frame.nodes[index].name}</option>`)}
       </select>`;
     return html`
       <span class="operator">

@@ -65,9 +65,9 @@ export class StageControls {
       });
   }
 
-  /** Handles a click. @param {Target | undefined} target @param {boolean} isByKeyboard */
-  activate(target, isByKeyboard) {
-    const { run, panels } = this.app;
+  /** Handles a click. @param {Target | undefined} target */
+  activate(target) {
+    const { run } = this.app;
     if (run.editor?.takeClick(target)) return;
     if (!target) {
       this.overlays.close();
@@ -78,14 +78,6 @@ export class StageControls {
       if (!target.isChosen) this.overlays.open(({ openLevel }) => openLevel(this.app, target.level));
     } else if (target.type === "state") {
       this.stage.setFocus({ state: target.state });
-    } else if (target.type === "node" && panels && !run.editor && !isByKeyboard) {
-      // The first click inspects a node, and the second opens its menu.
-      const isInspected =
-        panels.current === "inspector" && run.selection?.type === "node" && run.selection.node === target.node;
-      // The course asks for the menu, and has not yet explained the inspector's fields.
-      if (isInspected || (this.app.lesson.id && !panels.current)) return this.openNode(target.node);
-      run.select({ type: "node", node: target.node });
-      panels.show("inspector");
     } else this.openMenu(target);
   }
 

@@ -145,7 +145,7 @@ export class Gestures {
 
   /** @param {MouseEvent} event */
   #click(event) {
-    if (!this.#ignoresClick) return this.controls.activate(this.#targetOf(event), event.detail === 0);
+    if (!this.#ignoresClick) return this.controls.activate(this.#targetOf(event));
     this.#ignoresClick = false;
     event.preventDefault();
     event.stopPropagation();

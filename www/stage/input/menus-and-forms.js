@@ -4,7 +4,8 @@ import "../../ui/overlay-words.js";
 
 export { closePopover, moveFocus, openPanel, popoverIsOpen, standIn } from "../../ui/popover.js";
 export { openClientForm } from "./client-form.js";
-export { openMessageMenu, openNodeMenu, openTimerMenu } from "./menus.js";
+export { openMessageMenu, openTimerMenu } from "./menus.js";
+export { openNodeMenu } from "./node-menu.js";
 export { addDesignBar } from "./design-bar.js";
 export { openLevel } from "./level.js";
 export { dropNode } from "./drop-node.js";

@@ -1,19 +1,13 @@
-// The menus of the stage: the actions on a node or a message, with the reason for each disabled action.
+// The menus of messages and timers, with the reason for each disabled action.
 
 import { endpointName } from "../../run/names.js";
-import { takesNode } from "../../run/operations.js";
-import { isCoreError } from "../../core/errors.js";
-import { fetchMore, isMoreThere } from "../../core/engine.js";
-import { h, icon } from "../../lib/dom.js";
-import { menuItem, note, openMenu } from "../../ui/popover.js";
+import { h } from "../../lib/dom.js";
+import { note, openMenu } from "../../ui/popover.js";
 import { MESSAGE, MESSAGE_STRIDE } from "../../core/types.js";
-import { memberRows } from "./site-menus.js";
-import { typingRows } from "./text-fields.js";
 
 /** @typedef {import("../../run/run-page.js").RunPage} RunPage */
 /** @typedef {import("../../core/types.js").Action} Action */
 /** @typedef {import("../../ui/popover.js").Anchor} Anchor */
-/** @typedef {import("../../ui/popover.js").MenuItem} MenuItem */
 
 const DELAY_MS = 50;
 
@@ -25,7 +19,7 @@ const DELAY_MS = 50;
  * @param {Action} action
  * @returns {import("../../ui/popover.js").MenuRow}
  */
-function actionRow(app, label, iconName, action) {
+export function actionRow(app, label, iconName, action) {
   return { label, icon: iconName, reason: app.run.refusal(action), run: () => app.run.act(action) };
 }
 
@@ -94,125 +88,5 @@ export function openTimerMenu(app, node, timer, anchor) {
       detail: words?.text && !isName && note(words.text),
     },
     [actionRow(app, app.t("timer.fire"), "timer", { type: "fire", node, timer })],
-  );
-}
-
-/**
- * @param {RunPage} app
- * @param {number} node
- * @param {Anchor} anchor
- */
-export function openNodeMenu(app, node, anchor) {
-  const { name, status, clockRate, timers, diskHeld } = app.run.frame.nodes[node];
-  const corrupt = { type: "corrupt", node };
-  const against = app.run.playground.can(corrupt);
-  const isByzantine = against?.code === "nothing-to-do";
-  if (isByzantine && !isMoreThere()) {
-    fetchMore().then(
-      () => openNodeMenu(app, node, anchor),
-      (error) => app.fail(error),
-    );
-    return;
-  }
-  const rate = (/** @type {number} */ permille) => ({ type: "clock-rate", node, permille });
-  /** @type {MenuItem[]} */
-  const items = [
-    ...typingRows(app, node),
-    ...(isByzantine ? forgeryRows(app, node) : []),
-    ...(against ? [] : [actionRow(app, app.t("node.corrupt"), "warning", corrupt)]),
-    status === "down"
-      ? actionRow(app, app.t("node.restart"), "restart", { type: "restart", node })
-      : actionRow(app, app.t("node.crash"), "cross", { type: "crash", node }),
-    status === "paused"
-      ? actionRow(app, app.t("node.resume"), "play", { type: "resume", node })
-      : actionRow(app, app.t("node.pause"), "pause", { type: "pause", node }),
-    diskHeld
-      ? actionRow(app, app.t("node.syncDisk"), "disk", { type: "sync-disk", node })
-      : actionRow(app, app.t("node.holdDisk"), "disk", { type: "hold-disk", node }),
-    actionRow(app, app.t("node.loseDisk"), "warning", { type: "lose-disk", node }),
-    actionRow(app, app.t("node.isolate"), "cut", { type: "partition", side: [node] }),
-    ...memberRows(app, node, anchor),
-    { heading: app.t("node.timers") },
-    ...app.run.sheet.timers.map((words, timer) => ({
-      ...actionRow(app, app.t("node.fire", { timer: words.name }), "timer", { type: "fire", node, timer }),
-      hint: timerHint(app, timers.find((armed) => armed.timer === timer)?.dueMs ?? null),
-    })),
-    { heading: app.t("node.clock", { rate: clockRate / 1000 }) },
-    actionRow(app, app.t("node.faster"), "clock", rate(Math.min(10000, clockRate * 2))),
-    actionRow(app, app.t("node.slower"), "clock", rate(Math.max(1, Math.round(clockRate / 2)))),
-  ];
-  if (clockRate !== 1000) items.push(actionRow(app, app.t("node.trueClock"), "clock", rate(1000)));
-  if (app.run.sheet.commands.length > 0 && !isByzantine) {
-    items.push({ heading: app.t("node.commands") });
-    app.run.sheet.commands.forEach((command, at) => items.push(commandRow(app, node, at, command)));
-  }
-  openMenu(anchor, { title: app.t("node.menu", { name }) }, items);
-}
-
-/**
- * @param {RunPage} app
- * @param {number | null} dueMs
- */
-function timerHint(app, dueMs) {
-  return dueMs === null ? undefined : app.t("timer.due", { ms: Math.max(0, Math.round(dueMs - app.playback.viewMs)) });
-}
-
-/**
- * A command of the protocol: one button for every node it can be aimed at, if it takes one.
- * @param {RunPage} app
- * @param {number} node
- * @param {number} command
- * @param {{name: string, text: string}} words
- */
-function commandRow(app, node, command, words) {
-  const label = app.run.sheet.names?.[words.name] ?? words.name;
-  const action = { type: "command", node, command };
-  if (takesNode(app.run, command)) return { content: targetRow(app, label, words.text, action) };
-  return actionRow(app, label, "command", { ...action, argument: node });
-}
-
-/**
- * The messages that a Byzantine node can forge, each with its possible receivers.
- * @param {RunPage} app
- * @param {number} node
- * @returns {MenuItem[]}
- */
-function forgeryRows(app, node) {
-  /** @type {HTMLElement[]} */
-  let rows;
-  try {
-    /** @type {string[]} */
-    const claims = (app.run.playground.lies(node) ?? "").split("\n").filter(Boolean);
-    rows = claims.map((claim) => targetRow(app, claim, "", { type: "lie", node, claim }));
-    if (rows.length === 0) rows = [note(app.t("node.noLies"))];
-  } catch (error) {
-    if (!isCoreError(error)) throw error;
-    rows = [note(app.say(error.message))];
-  }
-  return [{ heading: app.t("node.lies") }, ...rows.map((content) => ({ content }))];
-}
-
-/**
- * @param {RunPage} app
- * @param {string} label
- * @param {string} about
- * @param {Action} base the action without the node that it is aimed at
- */
-function targetRow(app, label, about, base) {
-  const targets = app.run.frame.nodes.map((target, argument) => {
-    const action = { ...base, argument };
-    const reason = app.run.refusal(action);
-    const item = menuItem({ reason, run: () => app.run.act(action) });
-    return h(
-      "button",
-      { ...item, class: "target", title: reason, "aria-label": `${label} ${target.name}` },
-      target.name,
-    );
-  });
-  return h(
-    "div",
-    { class: "command", role: "presentation" },
-    h("div", { class: "command-words" }, icon("command"), h("span", null, label, h("small", null, about))),
-    h("div", { class: "targets", role: "presentation" }, targets),
   );
 }

@@ -28,7 +28,7 @@ const nameOf = ({ run: { frame } }, member) => (frame.nodes[member] ?? frame.cli
 export const moveMember = (app, member, site) => void editSites(app, "move", `${nameOf(app, member)} ${site}`);
 
 /** Cuts or heals both directions, as one change to undo. @type {(app: RunPage, type: string, one: number[], other: number[]) => void} */
-function actBothWays({ run }, type, one, other) {
+export function actBothWays({ run }, type, one, other) {
   const both = [
     { type, from: one, to: other },
     { type, from: other, to: one },
