@@ -2,6 +2,8 @@
 
 import { callCoreAsync } from "../../core/engine.js";
 import { CLIENT_BASE } from "../../core/types.js";
+import { rectAround } from "../../drawing/geometry.js";
+import { discOf } from "../../drawing/layouts/clients.js";
 import { fill, h } from "../../lib/dom.js";
 import { changeSetup } from "../../run/change-setup.js";
 import { workloadChoices } from "../../run/workloads.js";
@@ -16,8 +18,22 @@ import { memberRows } from "./site-menus.js";
 const field = (label, input) => h("div", { class: "field" }, h("label", { for: input.id }, label), input);
 const problemLine = () => h("p", { class: "problem", role: "alert" });
 
+/** @param {import("./controls.js").StageControls} controls @param {number} client */
+export function openClientForm(controls, client) {
+  const { app, stage } = controls;
+  const box = stage.layout?.context.clients[client];
+  const anchor = controls.anchorOf(box && rectAround(discOf(box), 2 * box.radius));
+  const panel = openForm(app, client, anchor);
+  // The form covers less of the picture below the client than beside it.
+  const below = anchor.bottom + 10;
+  if (below + panel.getBoundingClientRect().height > window.innerHeight - 8) return;
+  const left = Math.min(anchor.left - 40, window.innerWidth - panel.getBoundingClientRect().width - 8);
+  panel.style.left = `${Math.max(stage.area.getBoundingClientRect().left + 8, left)}px`;
+  panel.style.top = `${below}px`;
+}
+
 /** @param {RunPage} app @param {number} client @param {import("../../ui/popover.js").Anchor} anchor */
-export function openClientForm(app, client, anchor) {
+function openForm(app, client, anchor) {
   const { frame, sheet, about } = app.run;
   const title = app.t("client.title", { name: frame.clients[client].name });
   const body =

@@ -3,7 +3,6 @@
 import { SceneButtons } from "../../drawing/backends/buttons.js";
 import { groupBounds } from "../../drawing/backends/hit-test.js";
 import { centreOf, rectAround } from "../../drawing/geometry.js";
-import { discOf } from "../../drawing/layouts/clients.js";
 import { h } from "../../lib/dom.js";
 import { fetchCode } from "../lazy-code.js";
 import { nameEndpoints } from "./endpoint-names.js";
@@ -97,7 +96,7 @@ export class StageControls {
     const group = this.stage.surface.scene?.groups.findLast(
       ({ target }) => target?.type === "message" && target.id === id,
     );
-    const anchor = this.#anchor(group && rectAround(centreOf(groupBounds(group)), 12, 24));
+    const anchor = this.anchorOf(group && rectAround(centreOf(groupBounds(group)), 12, 24));
     playback.pause();
     run.select({ type: "message", id });
     const resume = () => wasPlaying && run.frame.last.violated.length === 0 && playback.play();
@@ -112,27 +111,17 @@ export class StageControls {
 
   /** @param {number} node */
   anchorOfNode(node) {
-    return this.#anchor(this.stage.layout?.context.tiles[node]);
+    return this.anchorOf(this.stage.layout?.context.tiles[node]);
   }
 
   /** @param {number} client */
   openClient(client) {
     this.app.run.select({ type: "client", client });
-    this.overlays.open(({ openClientForm }) => {
-      const box = this.stage.layout?.context.clients[client];
-      const anchor = this.#anchor(box && rectAround(discOf(box), 2 * box.radius));
-      const panel = openClientForm(this.app, client, anchor);
-      // The form covers less of the picture below the client than beside it.
-      const below = anchor.bottom + 10;
-      if (below + panel.getBoundingClientRect().height > window.innerHeight - 8) return;
-      const left = Math.min(anchor.left - 40, window.innerWidth - panel.getBoundingClientRect().width - 8);
-      panel.style.left = `${Math.max(this.stage.area.getBoundingClientRect().left + 8, left)}px`;
-      panel.style.top = `${below}px`;
-    });
+    this.overlays.open(({ openClientForm }) => openClientForm(this, client));
   }
 
   /** @param {import("../../drawing/geometry.js").Rect} [rect] the stage's corner while no layout exists */
-  #anchor(rect = { x: 0, y: 0, w: 0, h: 0 }) {
+  anchorOf(rect = { x: 0, y: 0, w: 0, h: 0 }) {
     return this.stage.surface.toViewport(rect);
   }
 }
