@@ -2,8 +2,22 @@
 // nothing more.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { idle } from "./idle.mjs";
 import { act, ready } from "./internals.mjs";
-import { browser, keptWorks, open, openGallery, server, STILL, titled, useBrowser, works } from "./lib.mjs";
+import {
+  browser,
+  fromNodeMenu,
+  keptWorks,
+  open,
+  openGallery,
+  server,
+  stepBack,
+  stepForward,
+  STILL,
+  titled,
+  useBrowser,
+  works,
+} from "./lib.mjs";
 
 useBrowser();
 
@@ -117,4 +131,69 @@ test("where the browser can keep nothing it is said, with a way to keep it all t
     await keptWorks(page);
     await context.close();
   }
+});
+
+/** The run as far as a reload must keep it. */
+const snapshot = (page) =>
+  page.evaluate(() => {
+    const { core, frame, undoCount } = probe;
+    return [core.branches(), frame.cursor.branch, frame.cursor.index, core.fingerprint(), undoCount];
+  });
+
+async function reload(page) {
+  await idle(page, { timersUpToMs: 1500 });
+  const before = await snapshot(page);
+  await page.reload();
+  await page.waitForFunction(() => probe.isOwnWork);
+  await idle(page);
+  assert.deepEqual(await snapshot(page), before);
+}
+
+test("a reload keeps both branches and Undo", async () => {
+  const { page, calm } = await open(browser, server.address, "?scenario=raft/play", STILL);
+  await stepBack(page);
+  await fromNodeMenu(page, 1, "Crash");
+  await reload(page);
+  assert.equal((await snapshot(page))[0].length, 2);
+  await page.getByRole("button", { name: /^Undo/ }).click();
+  await page.getByRole("button", { name: /^Node n2, follower/ }).waitFor();
+  assert.equal(await page.evaluate(() => probe.frame.cursor.branch), 0);
+  calm();
+  await page.close();
+});
+
+test("a reload keeps an attempt at a challenge, which can be finished or started again", async () => {
+  const { page, calm } = await open(browser, server.address, "?lesson=one-server", STILL);
+  await page.getByRole("button", { name: "Write x = tea" }).click();
+  for (let step = 0; step < 2; step++) await stepForward(page).then(() => idle(page));
+  await reload(page);
+  await fromNodeMenu(page, 0, "Crash");
+  await page.getByRole("button", { name: "Replace the machine" }).click();
+  await page.locator(".lesson-verdict.ok").waitFor();
+  await reload(page);
+  await page.locator(".lesson-verdict.ok").waitFor();
+
+  await page.getByRole("button", { name: "Start again" }).click();
+  await idle(page, { timersUpToMs: 1500 });
+  await page.reload();
+  await page.locator(".lesson.is-at-start").waitFor();
+  await idle(page);
+  assert.deepEqual(await page.evaluate(() => [probe.frame.cursor.length, probe.isOwnWork]), [0, false]);
+  calm();
+  await page.close();
+});
+
+test("a goal that was reached with a switched rule does not count after a reload either", async () => {
+  const { page, calm } = await open(browser, server.address, "?lesson=two-leaders", STILL);
+  await page.locator(".lesson.is-at-start").waitFor();
+  const rule = await page.evaluate(() => probe.frame.rules.find(({ on }) => on).id);
+  for (const on of [false, true]) assert.ok(await act(page, { type: "rule", rule, on }));
+  await fromNodeMenu(page, 0, "Cut off from all others");
+  await fromNodeMenu(page, 1, "Fire election");
+  for (let step = 0; step < 2; step++) await stepForward(page).then(() => idle(page));
+  await reload(page);
+  assert.equal(await page.getByRole("button", { name: /^Node n\d, leader/ }).count(), 2);
+  assert.equal(await page.locator(".lesson-verdict.ok").count(), 0);
+  calm();
+  await page.close();
 });

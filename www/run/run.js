@@ -18,6 +18,7 @@ import { DONE, inSlices, replayed, reportCut } from "./slices.js";
  * @property {boolean} [replaces] whether it replaces the present run in the browser's history, too
  * @property {boolean} [isPreview] whether the address keeps naming the present run, so that a reload returns to that run
  * @property {boolean} [plays] false if it must not start to play
+ * @property {(playground: Playground) => Promise<void>} [prepare] completes the replayed run before it is shown
  */
 
 /**
@@ -178,13 +179,15 @@ export class Run extends Simulation {
    * @param {OpenOptions & {text?: string, link?: string}} options
    * @param {() => unknown} retry
    */
-  async #open(make, { scenarioId = null, isModified = false, replaces, isPreview, text, link, plays = true }, retry) {
+  async #open(make, options, retry) {
+    const { scenarioId = null, isModified = false, replaces, isPreview, text, link, plays = true } = options;
     const { page } = this;
     const ticket = (this.#opening = ++this.#ticket);
     let playground, cut;
     try {
       if (link) await fetchLinkReader();
       ({ playground, cut } = await replayed(page, make, () => ticket !== this.#ticket));
+      if (cut === null) await options.prepare?.(playground);
       await attachTranslator(page, playground, playground.about().protocol);
     } catch (error) {
       if (ticket !== this.#ticket) return false;

@@ -11,7 +11,8 @@ import { recall, recallNames, remember } from "../lib/storage.js";
 /**
  * The stored format; `deed` is the user's last action.
  * @typedef {{name: string, link: string, text: string, title: import("../core/types.js").Words, savedAt: number,
- *   deed?: import("./undo.js").UserAction | null, drafts?: Drafts}} SavedRun
+ *   deed?: import("./undo.js").UserAction | null, drafts?: Drafts,
+ *   timeline?: import("./saved-timeline.js").SavedTimeline}} SavedRun
  */
 
 const PREFIX = "work.";
@@ -64,8 +65,10 @@ export class SavedRuns {
   #unstored = new Map();
   #hasWarned = false;
   #timer = 0;
+  /** Null until its code has come. @type {import("./saved-timeline.js").SavedTimelines | null} */
+  #timelines = null;
 
-  /** @param {import("./run-page.js").RunPage} page */
+  /** @param {import("./app.js").App} page */
   constructor(page) {
     this.page = page;
     migrate();
@@ -79,6 +82,11 @@ export class SavedRuns {
       if (!isSame) this.#leave();
       this.#savedCursor = "";
     });
+  }
+
+  /** Saves runs with their branches and Undo from now on. @param {typeof import("./saved-timeline.js").SavedTimelines} Timelines */
+  useTimelines(Timelines) {
+    return (this.#timelines ??= new Timelines(this.page));
   }
 
   /** All saved runs, the latest first. @returns {SavedRun[]} */
@@ -116,18 +124,25 @@ export class SavedRuns {
     return [this.#unstored.get(name) ?? read(name)].flat();
   }
 
-  /** @param {SavedRun | undefined} [saved] by default the latest */
+  /** @param {SavedRun | undefined} [saved] by default the latest @returns {Promise<boolean>} whether it was opened */
   async restore(saved = this.list()[0]) {
-    if (!saved) return;
+    if (!saved) return false;
     const { page } = this;
+    const { link, text, timeline } = saved;
+    const { ticket } = page.run;
+    let isWhole;
     try {
+      if (timeline) {
+        const { SavedTimelines } = await import("./saved-timeline.js");
+        isWhole = await this.useTimelines(SavedTimelines).open(text, timeline, ticket);
+      }
       // The link keeps the step; the text is for runs that no link holds.
-      if (!(await (saved.link ? page.run.openLink(saved.link) : page.run.openText(saved.text)))) return;
+      if (!(isWhole ?? (await (link ? page.run.openLink(link) : page.run.openText(text))))) return false;
     } catch (error) {
       throw withRetry(error, () => this.restore(saved));
     }
     page.run.setOrigin({ isModified: true });
-    page.undo.restore(saved.deed);
+    if (!isWhole) page.undo.restore(saved.deed);
     // A part of a run must not replace the whole.
     this.#setEntry(page.run.isCut ? { ...saved, savedAt: 0 } : saved);
     this.drafts = saved.drafts ?? {};
@@ -135,6 +150,7 @@ export class SavedRuns {
     this.#savedCursor = this.#cursor();
     page.emit("restored");
     page.playback.invite(false);
+    return true;
   }
 
   /** Says that the latest run is saved, with a button that opens it. @param {string} [except] a run's name */
@@ -201,17 +217,22 @@ export class SavedRuns {
     const { drafts } = this;
     // The time also tells which tab wrote last, so it differs each time.
     const savedAt = Math.max(Date.now(), this.#entry.savedAt + 1);
+    const timeline = this.#timelines?.capture(text);
     const isSame = (/** @type {SavedRun} */ saved) =>
-      link && saved.link === link && JSON.stringify(saved.drafts) === JSON.stringify(drafts);
+      link &&
+      saved.link === link &&
+      JSON.stringify([saved.drafts, saved.timeline]) === JSON.stringify([drafts, timeline]);
     let { name } = this.#entry;
     // If another tab has continued this entry, it is that tab's now. The same run keeps its name.
     if (this.#read(name)[0]?.savedAt !== this.#entry.savedAt)
       name = this.list().find(isSame)?.name ?? `${PREFIX}${savedAt}.${Math.random()}`;
     const unnamed = { [page.language]: page.t("header.unnamed", { nodes: about.nodes }) };
     const title = page.words(about.title) ? about.title : unnamed;
-    const saved = { link, text, title, savedAt, deed: page.undo.last, drafts };
-    const isStored = remember(name, JSON.stringify(saved));
+    const saved = { link, text, title, savedAt, deed: page.undo.last, drafts, timeline };
+    const isWhole = remember(name, JSON.stringify(saved));
+    const isStored = isWhole || remember(name, JSON.stringify({ ...saved, timeline: undefined }));
     if (isStored) {
+      this.#timelines?.report(!isWhole);
       this.#unstored.delete(name);
       remember(OLD_DRAFT + name, null);
     } else this.#unstored.set(name, { ...saved, name });
@@ -246,6 +267,6 @@ export class SavedRuns {
 
   #cursor() {
     const { branch, index, length } = this.page.run.frame.cursor;
-    return `${branch} ${index} ${length}`;
+    return `${branch} ${index} ${length} ${this.page.undo.count}`;
   }
 }

@@ -7,7 +7,9 @@ import { replayed } from "./slices.js";
 /** @typedef {import("../core/types.js").Action} Action */
 /** @typedef {import("../core/types.js").Cursor} Cursor */
 /** @typedef {{action: Action, branch: number, index: number}} UserAction an action, and the step after it */
-/** @typedef {{userAction: UserAction | null, undo: () => unknown, wasModified: boolean}} Entry */
+/** @typedef {{branch: number, index: number, length?: number}} Origin the step before a change, and its branch's length if that grew */
+/** @typedef {{userAction: UserAction | null, undo: Origin | (() => unknown), wasModified: boolean}} Entry */
+/** @typedef {{entries: Entry[], restored: UserAction | null}} UndoState */
 
 const ENTRIES_MAX = 200;
 
@@ -46,9 +48,19 @@ export class UndoStack {
 
   /** Empties the stack. @returns {() => void} brings its entries back */
   clear() {
-    const [entries, restored] = [this.#entries, this.#restored];
-    [this.#entries, this.#restored] = [[], null];
-    return () => ([this.#entries, this.#restored] = [entries, restored]);
+    const { state } = this;
+    this.setState({ entries: [], restored: null });
+    return () => this.setState(state);
+  }
+
+  /** @returns {UndoState} */
+  get state() {
+    return { entries: this.#entries, restored: this.#restored };
+  }
+
+  /** @param {UndoState} state */
+  setState({ entries, restored }) {
+    [this.#entries, this.#restored] = [[...entries], restored];
   }
 
   get count() {
@@ -65,11 +77,11 @@ export class UndoStack {
     const { branch, index, length } = this.page.run.frame.cursor;
     // An action that was recorded anyway changes nothing.
     if (branch === before.branch && length === before.length) return;
-    this.push(() => this.#rewind(before), wasModified, action && { action, branch, index });
+    this.push(before, wasModified, action && { action, branch, index });
   }
 
   /**
-   * @param {() => unknown} undo
+   * @param {Entry["undo"]} undo only a step to return to outlasts a reload
    * @param {boolean} wasModified whether the run was the user's own before
    * @param {UserAction | null} [userAction]
    */
@@ -84,7 +96,7 @@ export class UndoStack {
     page.run.editor?.finishTyping();
     const last = this.#entries.pop();
     if (!last) return false;
-    await last.undo();
+    await (typeof last.undo === "function" ? last.undo() : this.#rewind(last.undo));
     page.run.setOrigin({ isModified: last.wasModified });
     page.emit("undo");
     page.changed();
@@ -118,9 +130,9 @@ export class UndoStack {
 
   /**
    * Goes back to a step, with what was recorded after it at that time.
-   * @param {Cursor} before
+   * @param {Origin} origin
    */
-  async #rewind({ branch, index, length }) {
+  async #rewind({ branch, index, length = Infinity }) {
     const { run, playback, engine } = this.page;
     if (index < length) {
       playback.seek(branch, index);

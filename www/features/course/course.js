@@ -96,13 +96,17 @@ async function begin(app, item, onError) {
  * @param {App} app
  * @param {string} id
  * @param {number} step the place of a lesson's sentence
+ * @param {import("../../run/saved-runs.js").SavedRun} [attempt] what the user had done in it
  */
-export async function openItem(app, id, step) {
+export async function openItem(app, id, step, attempt) {
   items = (await chapters()).flatMap((chapter) => chapter.items);
   const item = items.find((each) => each.id === id);
   if (!item) throw { kind: "link", code: "no-such-lesson", message: app.t("course.noLesson", { id }) };
   const last = (item.task.lesson?.steps.length ?? 1) - 1;
   await open(app, item, Math.min(step, last));
+  if (!attempt || app.lesson.id !== id) return;
+  if (item.task.challenge) await guide?.resume(attempt);
+  else app.savedRuns.offerLatest();
 }
 
 /**

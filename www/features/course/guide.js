@@ -59,6 +59,8 @@ export class Guide extends Emitter {
   /** The number of actions that a challenge begins with. */
   #begun = 0;
   #isOpening = false;
+  /** True if the run is a saved attempt at the challenge. */
+  #isResumed = false;
   /** The lesson's run. @type {unknown} */
   #playground = null;
   /** The step that is played to. @type {number | null} */
@@ -151,6 +153,17 @@ export class Guide extends Emitter {
     this.emit("change");
   }
 
+  /** Continues an attempt at the open challenge. @param {import("../../run/saved-runs.js").SavedRun} attempt */
+  async resume(attempt) {
+    const { app, item } = this;
+    if (!item || !(await this.#opening(app.savedRuns.restore(attempt)))) return;
+    this.#begin();
+    this.#isResumed = true;
+    app.lesson.enter(item, 0);
+    app.emit("title");
+    app.run.refresh("jump");
+  }
+
   /** Plays the run that is stored with a challenge. */
   async showSolution() {
     const { app, item } = this;
@@ -240,7 +253,7 @@ export class Guide extends Emitter {
     const { app } = this;
     app.playback.pause();
     app.lesson.reveal(this.item?.task.lesson ? 0 : Infinity);
-    this.isAway = this.isTaken = false;
+    this.isAway = this.isTaken = this.#isResumed = false;
     this.prediction = this.#selection = null;
     this.#target = null;
     this.#seen = 0;
@@ -385,6 +398,23 @@ export class Guide extends Emitter {
     if (!keepDone(id)) this.app.toast(this.app.t("toast.notKept"), "bad");
   }
 
+  /**
+   * The steps of a saved attempt replay as a scenario's own, in which the core allows switched rules. So it judges
+   * them as a branch of the challenge's start.
+   */
+  #reachedFromStart() {
+    const { playground, frame } = this.app.run;
+    const { start = "", goal = "" } = this.item?.task.challenge ?? {};
+    const judged = this.app.engine.Playground.fromText(start);
+    try {
+      judged.branchLike(playground.text(), this.#begun);
+      judged.seek(1, frame.cursor.index);
+      return judged.reached(goal, this.#begun);
+    } finally {
+      judged.free();
+    }
+  }
+
   /** Looks for the goal at every moment since the last look. */
   #look() {
     const { app, item } = this;
@@ -394,6 +424,7 @@ export class Guide extends Emitter {
     if (this.reachedAt !== null || index <= this.#begun) return;
     try {
       this.reachedAt = app.run.playground.reached(item?.task.challenge?.goal ?? "", from);
+      if (this.reachedAt !== null && this.#isResumed) this.reachedAt = this.#reachedFromStart();
     } catch (error) {
       // The goal's module has not come yet; it is looked for again after the next action.
       if (!isCoreError(error)) app.fail(error);

@@ -166,7 +166,7 @@ export function createCard(host, app) {
     const { branch, index, nowMs } = app.run.frame.cursor;
     app.guard(() => {
       app.run.playground.replayWith(rule, from);
-      app.undo.push(() => app.playback.seek(branch, index), app.run.isModified);
+      app.undo.push({ branch, index }, app.run.isModified);
       app.run.markModified();
       app.playback.jump();
       // Switching the rule on is one more action.

@@ -31,7 +31,7 @@ export function editSteps(page, edit) {
   const { branch, index } = run.frame.cursor;
   playback.pause();
   if (!attempt(page, edit)) return;
-  page.undo.push(() => playback.seek(branch, index), run.isModified);
+  page.undo.push({ branch, index }, run.isModified);
   run.markModified();
   playback.jump();
 }

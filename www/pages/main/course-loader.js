@@ -52,11 +52,12 @@ export async function openQuiz(app) {
  * @param {App} app
  * @param {string} id
  * @param {number} [step] the place of its sentence
+ * @param {import("../../run/saved-runs.js").SavedRun} [attempt] what the user had done in it
  */
-export async function openLesson(app, id, step = 0) {
+export async function openLesson(app, id, step = 0, attempt) {
   try {
-    await (await course(app)).openItem(app, id, step);
+    await (await course(app)).openItem(app, id, step, attempt);
   } catch (error) {
-    throw withRetry(error, () => openLesson(app, id, step));
+    throw withRetry(error, () => openLesson(app, id, step, attempt));
   }
 }

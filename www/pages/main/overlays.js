@@ -5,6 +5,7 @@ import { offerLessonAfterCrash } from "./landing.js";
 import { fetchMore } from "../../core/engine.js";
 import { createWhyButton } from "../../features/why/button.js";
 import { addStyles } from "../../lib/workers.js";
+import { SavedTimelines } from "../../run/saved-timeline.js";
 import { submits } from "../../ui/popover.js";
 import { modules, openFile } from "./open-file.js";
 import { createSourceButtons } from "./source-buttons.js";
@@ -18,6 +19,12 @@ document.addEventListener("click", submits);
 export async function prepare(app) {
   offerLessonAfterCrash(app);
   announceFirstBranch(app);
+  app.savedRuns.useTimelines(SavedTimelines);
+  // Keys and stopwatches can change the run before this code has come.
+  if (app.run.isModified && app.undo.count > 0) {
+    app.run.markModified();
+    app.changed();
+  }
   // The bar needs the sentences to name the next step.
   void app.caption.load();
   // What was said of a run goes with it, but for a warning or a button: they may be about the work that is left.

@@ -55,7 +55,7 @@ async function openFromAddress(app, overlays) {
   else if (query.has("protocol")) await run.openQuery(location.search);
   else if (lesson) {
     const step = Number(query.get("step"));
-    await (await overlays.load()).openLesson(app, lesson, Number.isInteger(step) && step > 0 ? step - 1 : 0);
+    await (await overlays.load()).openLesson(app, lesson, Number.isInteger(step) && step > 0 ? step - 1 : 0, saved);
   } else if (id) {
     const hasStep = /^\d{1,6}$/.test(at);
     if (!(await run.openScenario(id, hasStep ? Number(at) : null))) return;
