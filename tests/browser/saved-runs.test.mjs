@@ -167,6 +167,10 @@ test("a reload keeps an attempt at a challenge, which can be finished or started
   await page.getByRole("button", { name: "Write x = tea" }).click();
   for (let step = 0; step < 2; step++) await stepForward(page).then(() => idle(page));
   await reload(page);
+  await fromNodeMenu(page, 0, "Pause");
+  await page.getByRole("button", { name: /^Undo/ }).click();
+  await idle(page);
+  assert.ok(await page.getByRole("button", { name: "Start again" }).isVisible(), "Undo stays in the challenge");
   await fromNodeMenu(page, 0, "Crash");
   await page.getByRole("button", { name: "Replace the machine" }).click();
   await page.locator(".lesson-verdict.ok").waitFor();

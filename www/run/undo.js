@@ -133,14 +133,15 @@ export class UndoStack {
    * @param {Origin} origin
    */
   async #rewind({ branch, index, length = Infinity }) {
-    const { run, playback, engine } = this.page;
+    const { run, playback, engine, lesson } = this.page;
     if (index < length) {
       playback.seek(branch, index);
       return;
     }
     playback.pause();
     run.playground.seek(branch, index);
-    if (run.frame.cursor.branches === 1) {
+    // A lesson ends when its run is replaced.
+    if (run.frame.cursor.branches === 1 && !lesson.id) {
       try {
         await fetchMore();
         // The note that links add at a user's first action must not become part of the run.
