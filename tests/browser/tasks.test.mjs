@@ -193,13 +193,12 @@ for (const [screen, options] of Object.entries(SCREENS)) {
     const followers = page.getByRole("button", { name: /^Node n\d, follower/ });
     for (let crashed = 0; crashed < 2; crashed++) {
       await followers.first().click();
-      await page.locator("#side:not(.arriving) [data-do=crash]").click();
+      await page.getByRole("menuitem", { name: "Crash" }).click();
       // The next follower is looked for once this one no longer counts as one.
       await page
         .getByRole("button", { name: /^Node n\d, .*crashed/ })
         .nth(crashed)
         .waitFor();
-      if (crashed === 0) await page.getByRole("button", { name: "Close the panel" }).click();
     }
     const broken = await card(page);
     assert.match(await broken.innerText(), /only 1 of 3 disks hold it/);
