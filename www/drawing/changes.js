@@ -5,7 +5,7 @@ import { groupBounds } from "./backends/hit-test.js";
 import { boundsOf, centreOf, clamp, contains, inflate, sum } from "./geometry.js";
 import { SceneBuilder } from "./scene.js";
 import { CELL } from "./sizes.js";
-import { addStrikethrough } from "./parts/symbols.js";
+import { addStrikethrough } from "./parts/value-marks.js";
 
 /**
  * @import { Rect } from "./geometry.js"

@@ -116,13 +116,4 @@ export const RACE = {
   maxLegendSize: 16,
 };
 
-export const DOTS = {
-  minPitch: 17,
-  maxDiameter: 38,
-  maxGridDiameter: 18,
-  nameWidth: 36,
-  legendHeight: 26,
-  legendGap: 16,
-};
-
 export const PARTITION = { grid: 14, reach: 150 };

@@ -21,10 +21,6 @@ export const roundFontSize = (size) => Math.max(TEXT.minSize, Math.round(size * 
 /** @type {(characters: string[], length: number) => string} */
 const keepStart = (characters, length) => `${characters.slice(0, length).join("").trimEnd()}…`;
 
-/** Starts at a space if possible, because the end of a number would read as another number. @type {typeof keepStart} */
-export const keepEnd = (characters, length) =>
-  `…${characters.slice(Math.max(0, characters.slice(-length - 1, -1).indexOf(" ")) - length).join("")}`;
-
 export class TextMeasurer {
   /** Widths by font and text. @type {Map<number, Map<string, number>>} */
   #cache = new Map();

@@ -19,12 +19,6 @@ export function manualLink(page, topic) {
   return href && h("a", { class: "manual", href, target: "_blank" }, page.t("manual.see"));
 }
 
-/** The same as the button of a toast. @param {Page} page @param {Topic} topic */
-export function manualOffer(page, topic) {
-  const href = manualAddress(topic);
-  return href ? { words: page.t("manual.see"), run: () => void open(href, "_blank", "noopener") } : undefined;
-}
-
 /** The page that helps with a run that cannot be opened. @param {import("../core/types.js").CoreError} error @returns {Topic} */
 export function topicOf({ kind, code }) {
   if (kind === "module" || code === "no-module") return "modules";

@@ -2,7 +2,7 @@
 
 import { between, centreOf, distance, rectAround, slicePath } from "../../www/drawing/geometry.js";
 import { LaneChart } from "../../www/drawing/layouts/lanes/chart.js";
-import { addPadlock } from "../../www/drawing/parts/symbols.js";
+import { addPadlock } from "../../www/drawing/parts/value-marks.js";
 import { LAYER, periodColour } from "../../www/drawing/scene.js";
 import { ARROW, BOUNDS, DASH, FAINT, NODE, OUTLINE, addNode, addSign, cellsOf, signOf, spread } from "./symbols.mjs";
 

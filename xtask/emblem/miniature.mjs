@@ -4,7 +4,7 @@ import { groupBounds } from "../../www/drawing/backends/hit-test.js";
 import { boundsOf, centreOf, curve, gapBetween, inflate, rectAround } from "../../www/drawing/geometry.js";
 import { partOf } from "../../www/drawing/layouts/context.js";
 import { bent, trimToBoxes } from "../../www/drawing/layouts/routes.js";
-import { addPadlock } from "../../www/drawing/parts/symbols.js";
+import { addPadlock } from "../../www/drawing/parts/value-marks.js";
 import { periodColour } from "../../www/drawing/scene.js";
 import {
   ARROW,

@@ -7,7 +7,8 @@ import { addCuts } from "../parts/cuts.js";
 import { addMessages } from "../parts/messages.js";
 import { createNetwork } from "../parts/network.js";
 import { LAYER, periodColour } from "../scene.js";
-import { DASH, DOTS, TEXT } from "../sizes.js";
+import { DASH, TEXT } from "../sizes.js";
+import { DOTS } from "../sizes/dots.js";
 import { ellipsePositions } from "./circle.js";
 import { boxOf, createContext, focusOf } from "./context.js";
 

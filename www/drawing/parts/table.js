@@ -3,7 +3,7 @@
 import { centreOf, clamp } from "../geometry.js";
 import { CELL, TEXT } from "../sizes.js";
 import { addCell } from "./cell.js";
-import { addPadlock, addStrikethrough } from "./symbols.js";
+import { addPadlock, addStrikethrough } from "./value-marks.js";
 
 /**
  * @import { Row, Table } from "../../../src/page/picture.js"

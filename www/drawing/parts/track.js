@@ -3,7 +3,7 @@
 import { centreOf, range, sum } from "../geometry.js";
 import { partOf } from "../layouts/context.js";
 import { CELL, DASH, TEXT } from "../sizes.js";
-import { addStrikethrough } from "./symbols.js";
+import { addStrikethrough } from "./value-marks.js";
 
 /**
  * @import { Step, StepState, Track } from "../../../src/page/picture.js"

@@ -5,7 +5,7 @@ import { termTable } from "../../core/search-terms.js";
 import { addModuleFile, nameOf, satisfies } from "../../core/user-modules.js";
 import { addWords, attachTranslator, fetchWords } from "../../i18n/i18n.js";
 import english from "../../locale/en.modules.js";
-import { manualOffer } from "../../ui/manual.js";
+import { manualOffer } from "../../ui/manual-offer.js";
 import { askForFile } from "./dialog.js";
 import { storeFile, storedFile } from "./store.js";
 

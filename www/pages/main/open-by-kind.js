@@ -10,7 +10,7 @@ import { DROPPED, exchange } from "../../lib/handover.js";
 import { pageSettings } from "../../lib/query.js";
 import { SITE } from "../../lib/root.js";
 import { readText } from "../../run/read-text.js";
-import { manualOffer } from "../../ui/manual.js";
+import { manualOffer } from "../../ui/manual-offer.js";
 
 /** @typedef {import("../../run/app.js").App} App */
 

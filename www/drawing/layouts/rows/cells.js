@@ -3,11 +3,11 @@
 import { centreOf, inflate } from "../../geometry.js";
 import { addCell } from "../../parts/cell.js";
 import { periodTexts } from "../../parts/header.js";
-import { addPadlock, addStrikethrough } from "../../parts/symbols.js";
+import { addPadlock, addStrikethrough } from "../../parts/value-marks.js";
 import { periodColour } from "../../scene.js";
 import { CELL, TEXT } from "../../sizes.js";
 import { ROWS_ENTRY } from "../../sizes/rows.js";
-import { keepEnd } from "../../text.js";
+import { keepEnd } from "./shortening.js";
 import { extentIn } from "./columns.js";
 import { isInConflict, runsOf } from "./content.js";
 

@@ -7,7 +7,7 @@ import { classifyCuts } from "../../parts/cuts.js";
 import { addHeader, periodTexts } from "../../parts/header.js";
 import { CARD, CELL, DASH, TEXT } from "../../sizes.js";
 import { ROWS, ROWS_RESULT } from "../../sizes/rows.js";
-import { keepEnd } from "../../text.js";
+import { keepEnd } from "./shortening.js";
 import { partOf } from "../context.js";
 
 /**
