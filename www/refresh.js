@@ -12,7 +12,8 @@ const RELOADS_MAX = 3;
 const WAIT_MS = { least: 1000, most: 60_000 };
 
 const scripts = [...document.scripts].filter(({ src }) => src.includes("/pkg/") && src !== import.meta.url);
-const sheets = [...document.querySelectorAll("link")].filter(({ href }) => /\/pkg\/.*\.css$/.test(href));
+/** Not those with a hash in their name: they may still be loading, and the script that added them reports a failure. */
+const sheets = [...document.querySelectorAll("link")].filter(({ href }) => /\/pkg\/[^.]*\.css$/.test(href));
 const timings = () => /** @type {PerformanceResourceTiming[]} */ (performance.getEntries());
 
 /** @param {string[]} addresses @param {RequestCache} cache */

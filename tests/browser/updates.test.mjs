@@ -9,7 +9,7 @@ import { buildOfCommit, hasCommit, readBuild, staticHost, successor, writtenBuil
 import { checkout } from "./files.mjs";
 import { idle } from "./idle.mjs";
 import { act, ready, seek, state } from "./internals.mjs";
-import { STILL, keptWorks, launch, showPanel } from "./lib.mjs";
+import { STILL, hold, keptWorks, launch, showPanel } from "./lib.mjs";
 import { fileServer } from "./servers.mjs";
 
 const RELEASE = "63b61e0c0994df38a72ae18dacb9728335645bb4";
@@ -93,6 +93,20 @@ test("a first visit fetches nothing twice, and a second one does not reload", as
   await idle(page);
   assert.equal(await page.evaluate(() => performance.getEntriesByType("navigation")[0].type), "navigate");
   assert.equal(count(host, "pkg/consensus_playground_bg.wasm"), 1);
+});
+
+test("a style sheet that is still loading is no failed download", async (context) => {
+  const { page, go } = await visitor(context);
+  // The page adds the gallery's sheet before refresh.js looks at the sheets.
+  const [script, sheet] = [await hold(page, "refresh.js"), await hold(page, "overlays.*.css")];
+  await go("?gallery");
+  await sheet.requested;
+  script.release();
+  await page.waitForLoadState("domcontentloaded");
+  sheet.release();
+  await ready(page);
+  await idle(page, { timersUpToMs: 1000 });
+  assert.equal(await page.getByText("A download failed").count(), 0);
 });
 
 test("a server whose files differ every time causes no endless reloading", async (context) => {
