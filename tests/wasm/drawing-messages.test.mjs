@@ -1,6 +1,7 @@
 // Messages, traces, partitions and violations in the layouts with cards.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { groupBounds } from "../../www/drawing/backends/hit-test.js";
 import {
   boundsOf,
   centreOf,
@@ -72,6 +73,12 @@ test("a partition names a side that is scattered", () => {
   const named = (side) =>
     textsOf(sceneAfter("multi_paxos\nnodes 5", `partition ${side}`)).filter((it) => it.startsWith("one side"));
   assert.deepEqual(["n2 n4", "n1 n2"].map(named), [["one side: n2 n4"], []]);
+});
+
+test("a cut between two acceptors lies between their cards, not in the empty row of proposers", () => {
+  const scene = sceneAfter("paxos\nnodes 3", "invoke A propose tea to n1\ndeliver A->n1\ncut n2->n3");
+  const [proposer] = withRole(scene, "card").map(({ shapes }) => shapes[0]);
+  assert.ok(groupBounds(withRole(scene, "cut")[0]).y > proposer.y + proposer.h);
 });
 
 test("a proposer that only answers a client is on its node's side of a partition", () => {

@@ -66,6 +66,15 @@ export function sceneFaults(scene) {
   ];
 }
 
+/** The buttons of nodes that lie on none of their node's cards. */
+function floatingButtons(scene) {
+  const isOnCard = ({ bounds, target }) =>
+    withRole(scene, "card").some((card) => card.target.node === target.node && overlaps(groupBounds(card), bounds));
+  return scene.controls
+    .filter((control) => control.key.startsWith("endpoint") && control.target.type === "node" && !isOnCard(control))
+    .map(({ key }) => `${key} is on no card`);
+}
+
 /** Callouts, violations and messages that a reader would miss. */
 function lostContent({ scene, context: { callouts, frame, next } }) {
   const isOmitted = (key) => scene.omitted.some((label) => label.key === key);
@@ -95,6 +104,7 @@ export function faults(drawn, { mayTruncate = false } = {}) {
   return [
     ...sceneFaults(scene),
     ...lostContent(drawn),
+    ...floatingButtons(scene),
     ...collisions(boxes),
     ...boxes.filter(({ rect }) => !contains(stage, rect)).map(({ name }) => `${name} leaves the stage`),
     ...texts.filter(({ size }) => size < context.minFontSize).map(({ text, size }) => `“${text}” has ${size} px`),

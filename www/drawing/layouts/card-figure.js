@@ -9,6 +9,7 @@ import { lazyParts } from "../parts/index.js";
 import { addMessages } from "../parts/messages.js";
 import { createNetwork } from "../parts/network.js";
 import { addTraces, visibleTraces } from "../parts/traces.js";
+import { homePort } from "./context.js";
 import { curvedRouter } from "./routes.js";
 
 /**
@@ -27,7 +28,8 @@ export function addCardFigure(context, { router = curvedRouter(context), groups,
   ].flat();
   context.tiles.forEach((box, index) => {
     const tile = context.figure.tiles[index];
-    if (!tile.isUnused || usedPorts.includes(index)) addCard(context, tile, box, { hasColourKey });
+    const isNeeded = usedPorts.includes(index) || homePort(context, tile.node) === index;
+    if (!tile.isUnused || isNeeded) addCard(context, tile, box, { hasColourKey });
   });
   addClients(context);
   const avoid = [...network.busyPaths, ...(context.isPlaying ? [] : traces.map(({ points }) => points))];

@@ -146,6 +146,19 @@ export function createContext(space, placement) {
 /** The box of a tile, or of a client from `CLIENT_BASE` on. @type {(boxes: {tiles: Rect[], clients: Rect[]}, port: number) => Rect} */
 export const boxOf = ({ tiles, clients }, port) => (port >= CLIENT_BASE ? clients[port - CLIENT_BASE] : tiles[port]);
 
+/**
+ * The port that stands for an endpoint as a whole. For a node, that is its first role in use, since others are not drawn.
+ * @type {(context: Pick<Context, "figure" | "tiles">, endpoint: number) => number}
+ */
+export const homePort = ({ figure, tiles }, endpoint) =>
+  Math.max(
+    endpoint,
+    figure.tiles.findIndex(({ node, isUnused }, tile) => node === endpoint && !isUnused && tiles[tile]),
+  );
+
+/** @type {(context: Context, endpoint: number) => Rect} */
+export const homeBox = (context, endpoint) => boxOf(context, homePort(context, endpoint));
+
 /** How a node is highlighted. @param {Input} input @param {number} node */
 export function focusOf({ frame: { last }, figure, selection, hover, blamed = figure.blamed, next, isPlaying }, node) {
   return {

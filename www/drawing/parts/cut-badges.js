@@ -3,7 +3,7 @@
 import { CLIENT_BASE } from "../../core/types.js";
 import { rectAround } from "../geometry.js";
 import { discOf } from "../layouts/clients.js";
-import { boxOf } from "../layouts/context.js";
+import { homeBox } from "../layouts/context.js";
 import { LAYER } from "../scene.js";
 import { CARD, DASH, NOTE } from "../sizes.js";
 
@@ -21,7 +21,7 @@ export function addCutBadges(context, cuts) {
   while (cuts.length > 0) {
     const counts = new Map();
     for (const end of cuts.flatMap(({ from, to }) => [from, to])) counts.set(end, (counts.get(end) ?? 0) + 1);
-    const ends = [...counts.keys()].filter((end) => boxOf(context, end));
+    const ends = [...counts.keys()].filter((end) => homeBox(context, end));
     if (ends.length === 0) return;
     const [owner] = ends.toSorted((a, b) => counts.get(b) - counts.get(a) || b - a);
     const receivers = cuts.filter(({ from }) => from === owner).map(({ to }) => to);
@@ -52,7 +52,7 @@ function notation({ frame }, owner, receivers, senders) {
 function addBadge(context, owner, receivers, senders) {
   const { scene, hover, small: size, isInteractive, t } = context;
   const client = context.clients[owner - CLIENT_BASE];
-  const box = client ? rectAround(discOf(client), 2 * client.radius) : boxOf(context, owner);
+  const box = client ? rectAround(discOf(client), 2 * client.radius) : homeBox(context, owner);
   const facesLeft = !client && box.x > context.width / 2;
   const centre = { x: facesLeft ? box.x : box.x + box.w - RADIUS / 2, y: box.y };
   const key = `cuts of ${owner}`;

@@ -2,6 +2,7 @@
 // cross on its link.
 
 import { inflate, lengthOf, pointAlong, range, rectAround, slicePath } from "../geometry.js";
+import { homePort } from "../layouts/context.js";
 import { LAYER } from "../scene.js";
 import { DASH, NOTE } from "../sizes.js";
 import { partitionLines } from "./partition-lines.js";
@@ -78,7 +79,7 @@ export function addCuts(
   const { scene, frame, hover, small, t } = context;
   const { sides, links } = classifyCuts(frame.cuts);
   for (const link of links) {
-    const route = network.routeOf(link);
+    const route = network.routeOf({ from: homePort(context, link.from), to: homePort(context, link.to) });
     if (route) addCutLink(context, link, route);
   }
   const lines = sides.length > 0 ? linesOf(sides) : [];

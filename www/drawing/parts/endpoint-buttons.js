@@ -1,13 +1,15 @@
 // The areas of the buttons over nodes and clients.
 
 import { CLIENT_BASE } from "../../core/types.js";
-import { centreOf, rectAround } from "../geometry.js";
+import { centreOf, range, rectAround } from "../geometry.js";
+import { homeBox } from "../layouts/context.js";
 import { CARD, CLIENT } from "../sizes.js";
 
 /** @import { Context } from "../layouts/context.js" */
 
 /** Puts the nodes and clients first in the tab order. @param {Context} context */
-export function addButtons({ scene, tiles, clients, count }) {
+export function addButtons(context) {
+  const { scene, clients, count } = context;
   /** @type {(box: import("../geometry.js").Rect, min: {w: number, h: number}, endpoint: number) => Omit<import("../scene.js").Control, "target">} */
   const control = (box, min, endpoint) => ({
     key: `endpoint ${endpoint}`,
@@ -16,7 +18,10 @@ export function addButtons({ scene, tiles, clients, count }) {
   });
   const minCard = { w: CARD.minButton, h: CARD.minButton };
   scene.controls.unshift(
-    ...tiles.slice(0, count).map((box, node) => ({ ...control(box, minCard, node), target: { type: "node", node } })),
+    ...range(count).map((node) => ({
+      ...control(homeBox(context, node), minCard, node),
+      target: { type: "node", node },
+    })),
     ...clients.map((box, client) => ({
       ...control(box, CLIENT.minButton, CLIENT_BASE + client),
       target: { type: "client", client },

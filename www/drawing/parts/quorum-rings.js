@@ -1,6 +1,7 @@
 // Marks the quorums of a formula that the reader points at.
 
 import { arc, inflate } from "../geometry.js";
+import { homeBox } from "../layouts/context.js";
 import { LAYER } from "../scene.js";
 import { CARD } from "../sizes.js";
 
@@ -15,8 +16,9 @@ const QUORUM_STYLES = [
 ];
 
 /** Rings around the members of each quorum of a formula, and a diamond at the nodes in all quorums. @param {Context} context @param {import("../../core/quorums.js").QuorumSets} quorums */
-export function addQuorumRings({ scene, tiles }, quorums) {
-  const boxesOf = (/** @type {Iterable<number>} */ nodes) => [...nodes].flatMap((node) => tiles[node] ?? []);
+export function addQuorumRings(context, quorums) {
+  const { scene } = context;
+  const boxesOf = (/** @type {Iterable<number>} */ nodes) => [...nodes].flatMap((node) => homeBox(context, node) ?? []);
   scene.group({ key: "quorums", role: "quorums", layer: LAYER.marks }, () => {
     quorums.sets.forEach(({ members }, index) => {
       const margin = 5 * (index + 1);

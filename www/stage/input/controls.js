@@ -3,6 +3,7 @@
 import { SceneButtons } from "../../drawing/backends/buttons.js";
 import { groupBounds } from "../../drawing/backends/hit-test.js";
 import { centreOf, rectAround } from "../../drawing/geometry.js";
+import { homeBox } from "../../drawing/layouts/context.js";
 import { h } from "../../lib/dom.js";
 import { fetchCode } from "../lazy-code.js";
 import { nameEndpoints } from "./endpoint-names.js";
@@ -111,7 +112,8 @@ export class StageControls {
 
   /** @param {number} node */
   anchorOfNode(node) {
-    return this.anchorOf(this.stage.layout?.context.tiles[node]);
+    const { layout } = this.stage;
+    return this.anchorOf(layout ? homeBox(layout.context, node) : undefined);
   }
 
   /** @param {number} client */

@@ -3,6 +3,7 @@
 
 import { hitTest } from "../../drawing/backends/hit-test.js";
 import { boundsOf, centreOf, contains, distance, inflate } from "../../drawing/geometry.js";
+import { homeBox } from "../../drawing/layouts/context.js";
 import { moveMember } from "./site-menus.js";
 
 /** Dragging a node this many pixels away from the cluster cuts its links. */
@@ -25,6 +26,6 @@ export function dropNode({ app, stage }, node, point) {
   const [centres, middle] = [layout.context.tiles.map(centreOf), centreOf(layout.context.bounds)];
   const isOutside =
     !contains(inflate(boundsOf(centres), ISOLATION_DISTANCE), point) ||
-    distance(point, middle) > distance(centres[node], middle) + ISOLATION_DISTANCE;
+    distance(point, middle) > distance(centreOf(homeBox(layout.context, node)), middle) + ISOLATION_DISTANCE;
   if (isOutside) run.act({ type: "partition", side: [node] });
 }

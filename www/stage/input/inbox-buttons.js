@@ -6,7 +6,7 @@ import { activeBeside, h, icon, ICON_PATHS } from "../../lib/dom.js";
 import { CLIENT_BASE } from "../../core/types.js";
 import { inboxes, takeItem } from "./inbox.js";
 import { centreOf } from "../../drawing/geometry.js";
-import { boxOf } from "../../drawing/layouts/context.js";
+import { homeBox } from "../../drawing/layouts/context.js";
 
 /** @typedef {import("./inbox.js").InboxItem} InboxItem */
 
@@ -73,7 +73,7 @@ export default class Inboxes {
    * @param {number} count
    */
   #chip(layout, receiver, count) {
-    const box = boxOf(layout, receiver);
+    const box = homeBox(layout, receiver);
     if (!box) return null;
     // A site has its state above its first card.
     const isAbove = !layout.figure.hasSites && receiver < CLIENT_BASE && centreOf(box).y < centreOf(layout.bounds).y;

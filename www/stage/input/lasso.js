@@ -1,6 +1,7 @@
 // A partition that the user draws: a line across the stage, or a loop around some nodes.
 
-import { centreOf, distance, isInPolygon, lengthOf, sideOf } from "../../drawing/geometry.js";
+import { centreOf, distance, isInPolygon, lengthOf, range, sideOf } from "../../drawing/geometry.js";
+import { homeBox } from "../../drawing/layouts/context.js";
 
 /** Makes the next drag over the stage a cut. @param {import("./controls.js").StageControls} controls */
 export function startLasso({ app, stage, gestures }) {
@@ -21,9 +22,8 @@ function cutAlong(app, layout, points) {
   const first = points[0];
   const last = points[points.length - 1];
   const closed = distance(first, last) < lengthOf(points) * 0.35;
-  const side = layout.tiles
-    .slice(0, layout.count)
-    .map(centreOf)
+  const side = range(layout.count)
+    .map((node) => centreOf(homeBox(layout, node)))
     .flatMap((centre, node) => ((closed ? isInPolygon(centre, points) : sideOf(first, last, centre) > 0) ? node : []));
   if (side.length === 0 || side.length === layout.count) {
     app.toast(app.t("partition.missed"), "bad");
