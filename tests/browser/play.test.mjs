@@ -4,9 +4,10 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { ELEMENT, opened, stateOf, useHost, visit } from "./host.mjs";
 import { idle } from "./idle.mjs";
-import { openScenario, openText, seek, seekEnd, state } from "./internals.mjs";
+import { act, openScenario, openText, seek, seekEnd, state } from "./internals.mjs";
 import {
   browser,
+  dragOnto,
   fromRunMenu,
   open,
   openGallery,
@@ -209,6 +210,36 @@ test("the card folds where a panel leaves no room for it, and unfolds again", as
   await page.locator(".goals-line").waitFor();
   await button(page, "Close the panel").click();
   await page.locator(".goals-list").waitFor();
+  await page.close();
+});
+
+test("the figure keeps its room after a cut, a move and later steps", async () => {
+  const { page } = await open(browser, server.address, "?scenario=paxos/play", LAPTOP);
+  const room = () => idle(page).then(() => page.locator(".stage-canvas").boundingBox());
+  for (const id of ["paxos/play", "written/lock-server-play", "written/or-set-play", "written/bully-play"]) {
+    await openScenario(page, id);
+    const first = await room();
+    await page.locator(".play-move").first().click();
+    await act(page, { type: "cut", from: [0], to: [1] });
+    for (let round = 0; round < 3; round++) {
+      assert.deepEqual(await room(), first, id);
+      await page.evaluate(() => Array.from({ length: 6 }, probe.step));
+    }
+  }
+  await page.close();
+});
+
+test("a node whose first role is unused has its button, inbox and cuts at the card that is drawn", async () => {
+  const { page, calm } = await open(browser, server.address, "?scenario=paxos/play", LAPTOP);
+  const node = (index) => page.locator(`[data-endpoint="${index}"]`);
+  await idle(page);
+  await dragOnto(node(1), node(2));
+  await page.getByText("n2 can no longer reach n3.").first().waitFor();
+  await idle(page);
+  const [proposer, second, third] = await Promise.all([0, 1, 2].map((index) => node(index).boundingBox()));
+  const inbox = await page.locator('.inbox-chip[data-receiver="2"]').boundingBox();
+  for (const box of [second, third, inbox]) assert.ok(box.y > proposer.y + proposer.height);
+  calm();
   await page.close();
 });
 

@@ -1,5 +1,6 @@
 // Chooses the place of the goals' card, so that the card neither covers the figure nor makes its layout poorer.
 // Within one run and one size of the stage, the card only moves down its list of places, so it cannot oscillate.
+// The run's first picture decides the figure's room: a later change of it would move the nodes.
 
 import { contains, crossesRect, inflate, overlaps, sum } from "../../drawing/geometry.js";
 import { STAGE } from "../../drawing/sizes.js";
@@ -58,6 +59,8 @@ export class CardPlacement {
   #comparedFrame = null;
   #comparedMs = -Infinity;
   #isStale = true;
+  /** The picture for which the place was chosen. @type {Layout["context"] | undefined} */
+  #first;
 
   /** @param {Stage} stage @param {HTMLElement} card */
   constructor(stage, card) {
@@ -83,13 +86,17 @@ export class CardPlacement {
     const { stage, card } = this;
     if (stage.surface.isPrinting) return;
     if (this.#isStale || card.hidden !== (this.#places.length === 0)) this.#restart();
-    while (this.#places.length > 1 && !this.#fits()) this.#moveTo(this.#places.slice(1));
+    const context = stage.layout?.context;
+    if (this.#first?.figure.arrangement !== context?.figure.arrangement) this.#first = context;
+    const keepsRoom = this.#first?.frame !== context?.frame;
+    while (this.#places.length > 1 && !this.#fits(keepsRoom)) this.#moveTo(this.#places.slice(keepsRoom ? -1 : 1));
   }
 
   #restart() {
     const { host, area } = this.stage;
     const kind = host.clientWidth < STAGE.narrowBelow ? "narrow" : "wide";
     this.#isStale = false;
+    this.#first = undefined;
     host.classList.toggle("is-narrow", host.clientWidth < SINGLE_ROW_WIDTH);
     host.dataset.goals = "folded";
     const height = area.clientHeight;
@@ -105,7 +112,8 @@ export class CardPlacement {
     if (layout?.context.width !== area.clientWidth || layout.context.height !== area.clientHeight) this.stage.render();
   }
 
-  #fits() {
+  /** @param {boolean} keepsRoom the figure gets the card's room only if it would otherwise lose parts */
+  #fits(keepsRoom) {
     const { layout, host, area, surface, source, page } = this.stage;
     const { offsetLeft: x, offsetTop: y, offsetWidth: w, offsetHeight: h } = this.card;
     const [place] = this.#places;
@@ -115,10 +123,12 @@ export class CardPlacement {
     if (place === "below" && layout.context.figure.arrangement === "lanes") return false;
     if (place === "corner") return !surface.scene || !covers(inflate({ x, y, w, h }, CLEARANCE), surface.scene);
     if (layout.context.count >= CROWDED.nodes && area.clientWidth < CROWDED.width) return false;
+    if (keepsRoom && layout.isComplete) return true;
     const isRecent = page.playback.playing && performance.now() - this.#comparedMs < COMPARE_EVERY_MS;
     if (isRecent || source.frame === this.#comparedFrame) return true;
     [this.#comparedFrame, this.#comparedMs] = [source.frame, performance.now()];
     const full = this.stage.layOut({ width: host.clientWidth, height: area.clientHeight + this.#extraHeight });
+    if (keepsRoom) return !full?.isComplete;
     const quality = qualityOf(layout);
     return !full || qualityOf(full).every((measure, index) => quality[index] >= measure);
   }
