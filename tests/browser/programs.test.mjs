@@ -198,6 +198,10 @@ test("a recorded run is opened from its file, and a wrong one is told @short", a
     .waitFor();
   await page.getByRole("button", { name: "Play" }).click();
   await page.waitForFunction(() => probe.programs.frame.messages.length > 0);
+  await page.getByRole("button", { name: "One event back" }).click();
+  await page.getByRole("button", { name: "Play" }).waitFor();
+  await page.keyboard.press("Space");
+  await page.getByRole("button", { name: "Pause" }).waitFor();
   calm();
   await page.close();
 });

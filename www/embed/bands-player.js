@@ -2,7 +2,7 @@
 
 import { fetchPart } from "../core/engine.js";
 import { isCoreError, reasonWords, whyOf } from "../core/errors.js";
-import { createBands, onPlaybackKey } from "../features/bands/bands.js";
+import { addPlaybackKeys, createBands } from "../features/bands/bands.js";
 import { ComparisonPage } from "../features/bands/compare/comparison.js";
 import { GuaranteesPage } from "../features/bands/guarantees.js";
 import { sentence } from "../features/bands/page.js";
@@ -69,7 +69,7 @@ export class BandsPlayer {
     // Another element of the page may have opened a menu last.
     const claimMenus = () => standIn(/** @type {ShadowRoot} */ (frame.getRootNode()), page.playback);
     for (const type of ["click", "keydown"]) frame.addEventListener(type, claimMenus, { capture: true });
-    frame.addEventListener("keydown", (event) => onPlaybackKey(page, event));
+    addPlaybackKeys(frame, page, this.#closing.signal);
     this.unwatch = watchHostTheme(() => this.#recolour());
     page.on("failure", (error) => this.#complain([whyOf(page, error)]));
     const notify = () => this.#send("consensus-change", this.state());

@@ -6,6 +6,7 @@
 import { goToSlide } from "../run/slide-keys.js";
 import { StageControls } from "../stage/input/controls.js";
 import { OverlayLoader } from "../ui/overlay-loader.js";
+import { toggleOnSpaceAfterClick } from "../ui/space-key.js";
 import { activeBeside } from "../lib/dom.js";
 
 /** The styles of what opens, for all runs of the page. @type {Promise<CSSStyleSheet> | null} */
@@ -23,8 +24,9 @@ function fetchSheet() {
  * @param {import("../stage/stage.js").Stage} stage
  * @param {import("./embedded.js").Embedded} app
  * @param {ShadowRoot} root
+ * @param {AbortSignal} signal
  */
-export function addInteraction(stage, app, root) {
+export function addInteraction(stage, app, root, signal) {
   const adoptStyles = async () => {
     // Other sheets may be adopted meanwhile.
     const sheet = await fetchSheet();
@@ -44,6 +46,13 @@ export function addInteraction(stage, app, root) {
   stage.area.addEventListener("pointerdown", load);
   stage.area.addEventListener("focusin", load);
   stage.overlay.addEventListener("keydown", (event) => moveFocus(event, stage, app));
+  const toggle = (/** @type {Element} */ control) => {
+    if (app.isEmpty) return false;
+    if (overlays.isOpen) return Boolean(overlays.module?.toggleFrom(control, app.playback));
+    app.togglePlay();
+    return true;
+  };
+  toggleOnSpaceAfterClick(root, toggle, signal);
   // An open menu belongs to the run that goes.
   app.on("closing", () => {
     if (root.querySelector(".pop")) overlays.close();

@@ -119,7 +119,7 @@ export class Player {
     this.stage = new Stage(this.picture, app, app.run, { watched: true, label: "embed.stage" });
     this.growth = new Growth(frame, this.stage, this.saying);
     app.on("layout", () => this.growth.fitFigure());
-    addInteraction(this.stage, app, /** @type {ShadowRoot} */ (frame.getRootNode()));
+    addInteraction(this.stage, app, /** @type {ShadowRoot} */ (frame.getRootNode()), this.#closing.signal);
     app.on("draw", () => this.stage.layout && this.#drawn());
     createBar(this.bar, app);
     createProgress(frame, app, this.#closing.signal);

@@ -39,6 +39,19 @@ export function closePopover() {
   open?.close();
 }
 
+/**
+ * Plays or pauses from a clicked control. An open menu closes, but a form or a dialog keeps its keys.
+ * @param {Element} control
+ * @param {import("../run/playback.js").Playback} toggled
+ * @returns {boolean} whether it did
+ */
+export function toggleFrom(control, toggled) {
+  if (control.closest("dialog") || open?.panel.querySelector("input, select, textarea")) return false;
+  closePopover();
+  toggled.toggle();
+  return true;
+}
+
 /** True if a menu or panel stands open. */
 export function popoverIsOpen() {
   return open !== null;

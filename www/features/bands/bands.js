@@ -3,7 +3,8 @@
 import { fill, h } from "../../lib/dom.js";
 import { printScaled } from "../../lib/print.js";
 import { render } from "../../ui/html.js";
-import { popoverIsOpen } from "../../ui/popover.js";
+import { popoverIsOpen, toggleFrom } from "../../ui/popover.js";
+import { toggleOnSpaceAfterClick } from "../../ui/space-key.js";
 import { createBar } from "./bar.js";
 import { createFigure } from "./figure.js";
 
@@ -53,8 +54,15 @@ function createHeadline(host, invitation, page) {
   new ResizeObserver(fit).observe(host);
 }
 
-/** The keys of playback. @param {BandsPage} page @param {KeyboardEvent} event */
-export function onPlaybackKey(page, event) {
+/** Listens for the keys of playback. @param {Document | HTMLElement} host @param {BandsPage} page @param {AbortSignal} [signal] */
+export function addPlaybackKeys(host, page, signal) {
+  const root = /** @type {Document | ShadowRoot} */ (host.getRootNode());
+  toggleOnSpaceAfterClick(root, (control) => !page.isEmpty && toggleFrom(control, page.playback), signal);
+  host.addEventListener("keydown", (event) => onPlaybackKey(page, /** @type {KeyboardEvent} */ (event)), { signal });
+}
+
+/** @param {BandsPage} page @param {KeyboardEvent} event */
+function onPlaybackKey(page, event) {
   const { key, target } = event;
   if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey || popoverIsOpen() || page.isEmpty)
     return;

@@ -106,6 +106,11 @@ export function replayPlayer({ keyframes, steps }, labels, show) {
   find("back").addEventListener("click", () => move(-1));
   find("on").addEventListener("click", () => move(1));
   find("at").addEventListener("input", () => seek(find("at").valueAsNumber));
+  // After a click, Space plays or pauses instead of pressing the button again.
+  document.addEventListener(
+    "click",
+    ({ detail, target }) => detail && /** @type {Element} */ (target).closest("button")?.blur(),
+  );
   document.addEventListener("keydown", (event) => {
     if (event.ctrlKey || event.metaKey || event.altKey) return;
     const distance = { ArrowLeft: -1, ArrowRight: 1, Home: -Infinity, End: Infinity }[event.key];

@@ -2,7 +2,7 @@
 
 import { fetchPart, start } from "../../core/engine.js";
 import { reasonWords, withRetry } from "../../core/errors.js";
-import { createBands, onPlaybackKey } from "../../features/bands/bands.js";
+import { addPlaybackKeys, createBands } from "../../features/bands/bands.js";
 import { sentence } from "../../features/bands/page.js";
 import { applyLanguage, attachTranslator, fetchWords } from "../../i18n/i18n.js";
 import { h } from "../../lib/dom.js";
@@ -44,7 +44,7 @@ export async function boot(page, ownParts) {
   createHeader(part("header"), page, ownParts);
   followEdits(page);
   createBands(part(page.kind), page);
-  document.addEventListener("keydown", (event) => onPlaybackKey(page, event));
+  addPlaybackKeys(document, page);
   page.on("open", () => document.body.classList.add("ready"));
   /** @returns {Promise<void>} */
   const openAddress = () =>

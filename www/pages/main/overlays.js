@@ -6,7 +6,9 @@ import { fetchMore } from "../../core/engine.js";
 import { createWhyButton } from "../../features/why/button.js";
 import { addStyles } from "../../lib/workers.js";
 import { SavedTimelines } from "../../run/saved-timeline.js";
-import { submits } from "../../ui/popover.js";
+import { submits, toggleFrom } from "../../ui/popover.js";
+import { toggleOnSpaceAfterClick } from "../../ui/space-key.js";
+import { viewHistory } from "../../ui/view-history.js";
 import { modules, openFile } from "./open-file.js";
 import { createSourceButtons } from "./source-buttons.js";
 
@@ -32,6 +34,9 @@ export async function prepare(app) {
     for (const toast of document.querySelectorAll(".toast:is(.offer, .info:not(:has(.edge)))")) toast.remove();
   });
   await addStyles("pages/main/overlays.css");
+  // The run waits behind a history.
+  const hasRun = () => !app.isEmpty && !document.querySelector("#main[inert]");
+  toggleOnSpaceAfterClick(document, (control) => hasRun() && toggleFrom(control, app.playback));
   app.on("file", (file) => void openFile(app, file));
   createWhyButton(app);
   createSourceButtons(app);

@@ -10,6 +10,7 @@ import { Stage } from "../../stage/stage.js";
 import { applyTheme, watchSystemTheme } from "../../lib/theme.js";
 import { button, icon } from "../../ui/components.js";
 import { html, render } from "../../ui/html.js";
+import { toggleOnSpaceAfterClick } from "../../ui/space-key.js";
 import { themeButton } from "../../ui/theme-button.js";
 import { createToasts } from "../../ui/toast.js";
 import { createBar } from "./bar.js";
@@ -60,6 +61,12 @@ async function boot() {
   });
   printScaled(part("time"));
   createBar(part("bar"), run);
+  toggleOnSpaceAfterClick(document, (control) => {
+    // Only the past of a run can be played.
+    if (run.moment === null || control.closest("dialog")) return false;
+    run.playback.toggle();
+    return true;
+  });
   takeClicks(part("stage"), stage, choose);
   takeDrops(run, (file) => void openFile(run, file));
   createStatus(part("told"), run);

@@ -2,7 +2,7 @@
 
 import "../../ui/overlay-words.js";
 
-export { closePopover, moveFocus, openPanel, popoverIsOpen, standIn } from "../../ui/popover.js";
+export { closePopover, moveFocus, openPanel, popoverIsOpen, standIn, toggleFrom } from "../../ui/popover.js";
 export { openClientForm } from "./client-form.js";
 export { openMessageMenu, openTimerMenu } from "./menus.js";
 export { openNodeMenu } from "./node-menu.js";
