@@ -109,6 +109,7 @@ export function installProbe() {
       scenarioId: () => app()?.run.scenarioId,
       selection: () => app()?.run.selection,
       playing: () => app()?.playback.playing,
+      timeMs: () => app()?.playback.simMs,
       speed: () => app()?.playback.speed,
       isOwnWork: () => app()?.run.isModified,
       undoCount: () => app()?.undo.count,
@@ -139,7 +140,8 @@ export function holdPlayback() {
   const set = (given) => {
     const { playback } = (app = given);
     const tick = playback.tick.bind(playback);
-    playback.tick = (passedMs) => tick(playback.playing ? grantedMs() : passedMs);
+    // A suspended run requests no frames by itself.
+    playback.tick = (passedMs) => tick(playback.playing ? grantedMs() : passedMs) || playback.playing;
   };
   Object.defineProperty(globalThis, "consensusPlayground", { get: () => app, set });
 }

@@ -3,6 +3,8 @@
 export default {
   "play.insert": "Insert after step {index}",
   "play.moves": "Your move",
+  "play.waiting": "Time waits:",
+  "play.replaced": "Nothing was done: that button had just changed to “{title}”.",
   "play.more": "More",
   "play.impossible": "Not possible at this step",
   "play.goals": "Can you…?",

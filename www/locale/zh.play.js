@@ -4,6 +4,8 @@
 export default {
   "play.insert": "在第 {index} 步后插入",
   "play.moves": "轮到你",
+  "play.waiting": "等你选：",
+  "play.replaced": "未执行任何操作：该按钮刚刚变成了“{title}”。",
   "play.more": "更多",
   "play.impossible": "在这一步无法执行",
   "play.goals": "你能否…？",

@@ -32,6 +32,8 @@ export class RunPlayback extends Playback {
   loop = null;
   /** True after Pause or a single step. A run also stands still at its end, at a violation, or after Undo. */
   isPausedByUser = false;
+  /** True while the user aims at a move. Time stands still, but the run counts as playing. */
+  #isSuspended = false;
   #beatMs = 0;
   #beatApplied = false;
   #readMs = 0;
@@ -73,6 +75,12 @@ export class RunPlayback extends Playback {
   /** Delays the next step while a caption is read. @param {number} ms at speed 1 */
   wait(ms) {
     this.#readMs = ms;
+  }
+
+  /** @param {boolean} isSuspended */
+  suspend(isSuspended) {
+    this.#isSuspended = isSuspended;
+    this.page.invalidate();
   }
 
   get isInvited() {
@@ -219,7 +227,7 @@ export class RunPlayback extends Playback {
   /** @param {number} passedMs */
   tick(passedMs) {
     if (this.#glide && (this.#glide.passedMs += passedMs) >= GLIDE_MS) this.#glide = null;
-    if (!this.playing) return this.#glide !== null;
+    if (!this.playing || this.#isSuspended) return this.#glide !== null;
     const { run, caption } = this.page;
     this.#readMs -= passedMs * Math.max(1, this.speed);
     if (!this.isWaiting) void caption.load();

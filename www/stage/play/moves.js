@@ -2,12 +2,16 @@
 
 import { h } from "../../lib/dom.js";
 import { prefersReducedMotion } from "../../lib/theme.js";
+import { suspendWhileAiming } from "./aim.js";
 import { setText } from "./text.js";
 
 /**
  * @import { PlayView } from "../../../src/page/play.js"
  * @import { RunPage } from "../../run/run-page.js"
  */
+
+/** A press this soon after playback has changed a button's move was meant for the former move. */
+const REACTION_MS = 400;
 
 /**
  * @param {RunPage} app
@@ -21,6 +25,21 @@ export function createMoves(app, host) {
   const element = h("div", { class: "play-moves", role: "group" }, label, more);
   /** By position, so that a button keeps the focus when its move changes. @type {HTMLElement[]} */
   const buttons = [];
+  /** When playback last replaced a button's move by another. @type {WeakMap<HTMLElement, number>} */
+  const replacedMs = new WeakMap();
+  /** Whether playback alone has changed the run since the last update. */
+  let isPlayed = true;
+  app.on("refresh", ({ kind }) => (isPlayed &&= kind === "play"));
+  const release = suspendWhileAiming(app, element, buttons);
+  element.addEventListener("click", ({ target }) => buttons.some((button) => button === target) || release());
+
+  /** @param {HTMLElement} button */
+  function press(button) {
+    if (performance.now() - (replacedMs.get(button) ?? -Infinity) < REACTION_MS)
+      return app.toast(app.t("play.replaced", { title: button.textContent }));
+    release();
+    makeMove(button);
+  }
 
   /** @param {HTMLElement} button */
   function makeMove({ ariaDisabled, dataset: { move = "" } }) {
@@ -35,25 +54,33 @@ export function createMoves(app, host) {
 
   function addButton() {
     const button = h("button", { type: "button", class: "play-move" });
-    button.addEventListener("click", () => makeMove(button));
+    button.addEventListener("click", () => press(button));
     return element.insertBefore(button, more);
   }
 
   /** @param {PlayView["moves"]} moves @param {boolean} isHidden */
   function update(moves, isHidden) {
+    const wasShown = !element.hidden;
     element.hidden = isHidden || moves.length === 0;
+    if (wasShown && element.hidden) release();
     host.classList.toggle("has-moves", moves.length > 0);
     element.ariaLabel = app.t(run.editor ? "play.insert" : "play.moves", { index: run.frame.cursor.index });
     setText(label, element.ariaLabel + app.t("page.colon"));
+    label.dataset.waiting = app.t("play.waiting");
     setText(more, app.t("play.more"));
     for (const button of buttons.splice(moves.length)) button.remove();
     moves.forEach(({ id, title, isPossible }, index) => {
       const button = (buttons[index] ??= addButton());
-      setText(button, app.words(title));
+      const text = app.words(title);
+      const isReplaced = isPossible && button.ariaDisabled === "false" && text !== button.textContent;
+      if (!isPlayed || !playback.playing) replacedMs.delete(button);
+      else if (isReplaced) replacedMs.set(button, performance.now());
+      setText(button, text);
       button.dataset.move = id;
       button.ariaDisabled = String(!isPossible);
       button.title = isPossible ? "" : app.t("play.impossible");
     });
+    isPlayed = true;
   }
 
   return { element, update };
