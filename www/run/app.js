@@ -5,15 +5,24 @@ import { Panels } from "./panels.js";
 import { RunPage } from "./run-page.js";
 import { SavedRuns } from "./saved-runs.js";
 
+/** @typedef {Pick<History, "pushState" | "replaceState"> & {takes(event: Event): boolean}} Views */
+
 export class App extends RunPage {
   /** @type {Panels} */
   panels = new Panels(this);
   /** @type {SavedRuns} */
   savedRuns = new SavedRuns(this);
+  /** Writes the browser's history, from the first view that fills the screen. @type {Views | undefined} */
+  views;
 
   /** @param {import("../core/errors.js").Engine} engine @param {RunPage["requestModule"]} [requestModule] */
   constructor(engine, requestModule) {
     super(engine);
     this.requestModule = requestModule;
+  }
+
+  /** @param {Views} views */
+  setViews(views) {
+    this.views = views;
   }
 }

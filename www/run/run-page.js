@@ -20,6 +20,8 @@ import { UndoStack } from "./undo.js";
  * @property {void} headline
  * @property {string} line a setup line was changed; empty if a change was taken back
  * @property {void} saved the run has a new recovery point, and a name if it is the user's own
+ * @property {void} address it was written by the history of views
+ * @property {void} gallery Forward has led to the gallery
  * @property {void} restored a saved run was opened
  * @property {{id: string, request?: import("./panels.js").PanelRequest}} panel-request
  * @property {string} panel the id of the panel that is now open

@@ -7,6 +7,7 @@ import { h } from "../../lib/dom.js";
 import { fileName, saveFile } from "../../lib/save.js";
 import { button, details, fileButton, icon, quiet } from "../../ui/components.js";
 import { guard, html, render } from "../../ui/html.js";
+import { viewHistory } from "../../ui/view-history.js";
 import { seeManual } from "../../ui/manual-views.js";
 import { FILE_BYTES_MAX, FileCheck } from "./file-check.js";
 import { fileEvidence } from "./file-evidence.js";
@@ -40,6 +41,7 @@ export function createFilePage(app, openAnother) {
   /** What the middle showed last; it is scrolled only when that changes. @type {unknown[]} */
   let shown = [];
   let frameRequest = 0;
+  let leave = () => {};
   const number = (/** @type {number} */ count) => count.toLocaleString(app.language);
 
   function showSoon() {
@@ -51,7 +53,8 @@ export function createFilePage(app, openAnother) {
 
   /** @param {string} name @param {string | null} text null if the file is too large @param {string[]} omitted */
   function open(name, text, omitted) {
-    check?.checker.close();
+    if (check) check.checker.close();
+    else leave = viewHistory(app).enter("history", close);
     app.playback.pause();
     [chosen, view] = ["", "evidence"];
     check = new FileCheck(name, text, omitted, showSoon);
@@ -66,6 +69,7 @@ export function createFilePage(app, openAnother) {
     if (!check) return;
     const hadFocus = root.contains(document.activeElement);
     check.checker.close();
+    leave();
     check = inTime = null;
     render(null, root);
     root.hidden = true;

@@ -11,6 +11,7 @@ import { button, details, icon, withValue } from "../../ui/components.js";
 import { createDialog } from "../../ui/dialog.js";
 import { html, keyed, render } from "../../ui/html.js";
 import { closePopover, moveFocus } from "../../ui/popover.js";
+import { GALLERY, viewHistory, viewsOfEntry } from "../../ui/view-history.js";
 import { catalogueOf } from "./catalogue.js";
 import { finder } from "./finder.js";
 import { showThumbnails } from "./thumbnails.js";
@@ -24,8 +25,8 @@ const SAVED_SHOWN = 3;
 
 const lessonList = keptJson("pkg/lessons.json");
 
-/** @type {HTMLDialogElement | null} */
-let openDialog = null;
+/** Closes the open gallery. @type {(() => void) | null} */
+let closeOpen = null;
 
 /**
  * @param {import("../../run/app.js").App} app
@@ -60,18 +61,30 @@ export async function openGallery(app, onError, options) {
   /** The subject whose runs are listed. @type {Subject | null} */
   let chosen = null;
 
-  openDialog?.close();
-  const dialog = (openDialog = createDialog({ class: "gallery", "aria-labelledby": "gallery-title" }));
+  const [firstView, subjectOfEntry] = viewsOfEntry();
   const resume = app.playback.hold();
-  dialog.addEventListener("close", resume);
+  closeOpen?.();
+  const dialog = createDialog({ class: "gallery", "aria-labelledby": "gallery-title" });
+  const views = viewHistory(app);
+  const leaveGallery = views.enter(GALLERY, close);
+  let leaveSubject = () => {};
+  closeOpen = close;
+  dialog.addEventListener("close", close);
+
+  /** Does not wait for the event `close`, which comes later, when another run may be open. */
+  function close() {
+    resume();
+    leaveSubject();
+    leaveGallery();
+    dialog.close();
+  }
+
   const focus = (/** @type {string} */ selector) =>
     /** @type {HTMLElement | null} */ (dialog.querySelector(selector))?.focus();
 
   /** A listener that closes the gallery and opens something. @param {() => unknown} open */
   const leaving = (open) => async () => {
-    // The event `close` comes later, when another run may be open.
-    resume();
-    dialog.close();
+    close();
     try {
       if (options.booted) await options.booted;
       await open();
@@ -220,7 +233,7 @@ export async function openGallery(app, onError, options) {
           ?hidden=${!app.run.playground || (chosen && !query)} @click=${leaving(() => options.newRun())}>
           ${icon("plus", 15)}${app.t("gallery.new")}
         </button>
-        ${button(icon("cross"), () => dialog.close(), { look: "plain square", label: app.t("toast.close") })}
+        ${button(icon("cross"), close, { look: "plain square", label: app.t("toast.close") })}
       </header>
       <div class="gallery-body"><p class="gallery-status" role="status">${status}</p>${body}</div>`;
     render(view, dialog);
@@ -238,11 +251,18 @@ export async function openGallery(app, onError, options) {
   function choose(subject) {
     const former = chosen;
     chosen = subject;
+    leaveSubject();
+    if (subject && dialog.open) leaveSubject = views.enter(subject.id, showAll);
     show();
     dialog.scrollTop = 0;
     if (!subject) focus(`[data-tile="${former?.id}"]`);
     else if (!hasRuns) focus(".gallery-back");
     else focus(subject.id === present?.subject ? "[aria-current]" : ".scenario-entry");
+  }
+
+  function showAll() {
+    query = /** @type {HTMLInputElement} */ (dialog.querySelector("input")).value = "";
+    choose(null);
   }
 
   const listed = addRuns().catch((error) => {
@@ -264,11 +284,16 @@ export async function openGallery(app, onError, options) {
       );
     } else moveFocus(event, dialog, "input, summary, .scenario-entry, .tile");
   });
+  // Android sends its Back button to an open dialog, not to the history.
+  dialog.addEventListener("cancel", (event) => {
+    if (!chosen || query || !event.cancelable) return;
+    event.preventDefault();
+    choose(null);
+  });
   show();
   dialog.showModal();
-  // The address says whether it is open.
-  app.changed();
-  dialog.addEventListener("close", () => app.changed());
   // On a touch screen the keyboard would cover half of the gallery.
   if (matchMedia("(pointer: coarse)").matches) focus("header .square");
+  const returnedTo = firstView === GALLERY && subjects.find(({ id }) => id === subjectOfEntry);
+  if (returnedTo) choose(returnedTo);
 }

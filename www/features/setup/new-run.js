@@ -24,6 +24,7 @@ import { createDialog } from "../../ui/dialog.js";
 import { html, live, render } from "../../ui/html.js";
 import { comparisonAddress } from "../../ui/comparison-address.js";
 import { closePopover } from "../../ui/popover.js";
+import { viewHistory } from "../../ui/view-history.js";
 import { Draft } from "./draft.js";
 import { protocolField, seedField } from "./setting-fields.js";
 
@@ -254,6 +255,10 @@ export async function openNewRun(app, onError, subjectId) {
 
   await change();
   dialog.showModal();
+  dialog.addEventListener(
+    "close",
+    viewHistory(app).enter("new-run", () => dialog.close()),
+  );
   /** @type {HTMLElement | null} */ (dialog.querySelector(".new-kinds :checked"))?.focus();
 }
 

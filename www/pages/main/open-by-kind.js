@@ -11,6 +11,7 @@ import { pageSettings } from "../../lib/query.js";
 import { SITE } from "../../lib/root.js";
 import { readText } from "../../run/read-text.js";
 import { manualOffer } from "../../ui/manual-offer.js";
+import { viewHistory } from "../../ui/view-history.js";
 
 /** @typedef {import("../../run/app.js").App} App */
 
@@ -117,6 +118,7 @@ async function openRun(app, name, text) {
   app.savedRuns.save();
   if (way === "query") {
     closeHistory();
+    await viewHistory(app).settled();
     history.pushState(null, "", value + pageSettings().replace("?", "&"));
     dispatchEvent(new PopStateEvent("popstate"));
   } else if (way !== "page") app.toast(app.t("file.document", { name }), "bad");

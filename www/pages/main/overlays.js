@@ -10,6 +10,7 @@ import { submits, toggleFrom } from "../../ui/popover.js";
 import { toggleOnSpaceAfterClick } from "../../ui/space-key.js";
 import { viewHistory } from "../../ui/view-history.js";
 import { modules, openFile } from "./open-file.js";
+import { repeatActions } from "./repeat-actions.js";
 import { createSourceButtons } from "./source-buttons.js";
 
 /** @typedef {import("../../ui/overlay-loader.js").OverlayLoader<typeof import("./overlays.js")>} Overlays */
@@ -49,6 +50,16 @@ export async function requestModule(app, missing) {
   await (await modules()).requestModule(app, missing);
 }
 
+/**
+ * Restores what an entry of the browser's history holds besides its run.
+ * @param {import("../../run/app.js").App} app
+ * @param {Parameters<typeof repeatActions>[1]} [unsaved]
+ */
+export async function resumeEntry(app, unsaved) {
+  viewHistory(app);
+  if (unsaved && app.run.frame) await repeatActions(app, unsaved);
+}
+
 export * from "../../stage/input/menus-and-forms.js";
 export { openBranchMenu } from "./branch-menu.js";
 export { createDiagramDrawer } from "./diagram-drawer.js";
@@ -60,7 +71,6 @@ export { askAsClient, nextBranch, takeNext } from "./key-commands.js";
 export { openHelp } from "./help.js";
 export { goToNextEvent } from "./next-event.js";
 export { openOverflowMenu } from "./overflow-menu.js";
-export { repeatActions } from "./repeat-actions.js";
 export { openSpeedMenu } from "./speed-menu.js";
 export { createTabs } from "./tabs.js";
 export { togglePresentation } from "./presentation.js";

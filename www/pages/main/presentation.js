@@ -1,6 +1,7 @@
 // Presentation mode: nothing but the figure, its caption, and the keys that step.
 
 import { h } from "../../lib/dom.js";
+import { viewHistory } from "../../ui/view-history.js";
 
 /** Ends it; null while it is off. @type {(() => void) | null} */
 let end = null;
@@ -12,11 +13,13 @@ export function togglePresentation(app) {
   const button = h("button", { type: "button", id: "end-presentation", class: "edge" }, app.t("view.endPresentation"));
   const stop = () => {
     end = null;
+    leave();
     listeners.abort();
     button.remove();
     document.body.classList.remove("presenting");
     document.getElementById("bar")?.focus();
   };
+  const leave = viewHistory(app).enter("presentation", stop);
   end = stop;
   button.addEventListener("click", stop);
   addEventListener(

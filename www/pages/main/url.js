@@ -84,7 +84,6 @@ function addressOf({ run: { view }, lesson, panels: { why } }, run, onShorter) {
     if (index !== run.about.openAt) query.set("at", String(index));
   } else hash = `#${shortLink(run.recoveryLink.replace(/^#/, ""), onShorter)}`;
   if (view !== "figure") query.set("view", view);
-  if (document.querySelector(".gallery[open]")) query.set("gallery", "1");
   if (why) query.set("why", why.property);
   const text = String(query).replaceAll("%2F", "/");
   return location.pathname + (text ? `?${text}` : "") + (hash.length > 1 ? hash : "");
@@ -135,7 +134,7 @@ export function followAddress(app, overlays, onError, hasShownGallery) {
     /** @type {State} */
     const state = { work: named.isModified ? named.work : "", plays: playback.playing };
     try {
-      history[isNew || (isOriginal && !panels.why) ? "pushState" : "replaceState"](
+      (app.views ?? history)[isNew || (isOriginal && !panels.why) ? "pushState" : "replaceState"](
         state,
         "",
         addressOf(app, named, writeSoon),
@@ -146,6 +145,9 @@ export function followAddress(app, overlays, onError, hasShownGallery) {
       // A page from a file or in a sandbox has no address of its own, and one that changes too often must wait.
     }
   };
+  const showGallery = () => overlays.open((all) => all.gallery(app, null, onError));
+  app.on("gallery", showGallery);
+  app.on("address", () => (known = location.href));
   // The run that is left keeps its last step.
   app.on("closing", () => navigations || write());
   app.on("open", ({ isSame, replaces, isPreview = false }) => {
@@ -183,14 +185,14 @@ export function followAddress(app, overlays, onError, hasShownGallery) {
     if (!isPlainAddress()) await repairAddress();
     known = location.href;
     await openFromAddress(app, overlays).catch((error) => (isCoreError(error) ? onError(error) : app.fail(error)));
-    const { unsaved } = history.state ?? {};
-    if (unsaved && run.frame)
+    const { unsaved, group } = history.state ?? {};
+    if (unsaved || group)
       await overlays
         .load()
-        .then((all) => all.repeatActions(app, unsaved))
+        .then((all) => all.resumeEntry(app, unsaved))
         .catch(app.fail);
     navigations--;
-    if (asksForGallery() && !hasShownGallery) overlays.open((all) => all.gallery(app, null, onError));
+    if (asksForGallery() && !hasShownGallery) showGallery();
     hasShownGallery = false;
     const property = new URLSearchParams(location.search).get("why");
     if (property !== null) overlays.open(() => app.emit("why", { property }));
@@ -199,8 +201,8 @@ export function followAddress(app, overlays, onError, hasShownGallery) {
     if (run.frame?.figure.hasSource && !run.scenarioId) fetchMore().then(showTask, () => {});
   };
   // A link that is pasted into the address bar fires both.
-  addEventListener("popstate", navigate);
-  addEventListener("hashchange", navigate);
+  for (const type of ["popstate", "hashchange"])
+    addEventListener(type, (event) => app.views?.takes(event) || navigate());
   keepStateOverReload();
   return navigate();
 }
