@@ -2,6 +2,10 @@
 
 export type GoalView = { id: string, title: Words, hint: Words, rulesOff: Array<string>,
 /**
+ * The ids of the moves that its solution makes.
+ */
+moves: Array<string>,
+/**
  * The step that met the goal, unless that step is after the present one.
  */
 reachedAt: number | null,
@@ -11,15 +15,56 @@ export type MoveView = { id: string, title: Words, isPossible: boolean,
 };
 
 /**
+ * A sentence or word, or something that is written the same in every language.
+ */
+export type Phrase = string | {
+/**
+ * The English sentence with numbered holes.
+ */
+template: string,
+/**
+ * The values in the holes, by their numbers.
+ */
+values: Array<Phrase>,
+/**
+ * The key of the translation, if a count of one made `template` singular.
+ */
+plural?: string,
+};
+
+/**
  * The moves and goals at the present step.
  */
 export type PlayView = { moves: Array<MoveView>, goals: Array<GoalView>,
+/**
+ * The step at which the scenario's own steps end, and from which the solutions begin.
+ */
+opening: number,
 /**
  * Why the present attempt has failed.
  */
 setback: Words | null,
 /**
  * True if the goals have not been checked up to the present step yet. Each call checks more steps.
+ */
+isPending: boolean,
+};
+
+export type SituationView = {
+/**
+ * Empty unless the run is steady at the present step.
+ */
+sentences: Array<Phrase>,
+/**
+ * The clause of the sentences that says what fails.
+ */
+failure: Phrase | null,
+/**
+ * True if the run is stuck, or if no node changes any more. Later steps then tell nothing new.
+ */
+isSettled: boolean,
+/**
+ * True while experiments are left. Each call does a slice of them.
  */
 isPending: boolean,
 };

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { openText } from "../../xtask/picture.mjs";
+import { situationOf } from "./situation.mjs";
 import { LAPTOP, draw } from "./drawn.mjs";
 
 /** A play scenario after further steps. */
@@ -94,11 +95,11 @@ test("a leader of Paxos Commit counts acceptors if there are other nodes too", (
 });
 
 test("a lost reply of Ricart–Agrawala ends in a deadlock that is named", () => {
-  const setback = (steps) => {
+  const failure = (steps) => {
     const playground = openText(readFileSync("scenarios/written/ricart-agrawala-play.txt", "utf8") + steps);
     playground.seek(0, playground.cursor().length);
-    return playground.play().setback;
+    return situationOf(playground).failure;
   };
-  assert.equal(setback("run 1000"), null);
-  assert.match(setback("drop n2->n1 REPLY\nrun 1000").en, /^Deadlock: n1 /);
+  assert.equal(failure("run 1000"), null);
+  assert.match(failure("drop n2->n1 REPLY\nrun 1000"), /^Deadlock: n1 /);
 });

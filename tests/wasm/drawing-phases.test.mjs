@@ -4,6 +4,7 @@ import { test } from "node:test";
 import { periodColour } from "../../www/drawing/scene.js";
 import { openPlayground, openText } from "../../xtask/picture.mjs";
 import { LAPTOP, PHONE, at, draw, textsOf, withRole } from "./drawn.mjs";
+import { situationOf } from "./situation.mjs";
 
 const [RETREAT, ATTACK] = [1, 2].map(periodColour);
 
@@ -82,17 +83,24 @@ test("PBFT's timeout stops doubling at the longest timer", () => {
 });
 
 test("free play says when the faults exceed the protocol's bound", () => {
-  for (const [id, tolerated] of [
-    ["pbft-log", [1]],
-    ["reliable-broadcast", []],
+  for (const [id, tolerated, excess] of [
+    ["pbft-log", [1], /request gets no result until one returns/],
+    ["reliable-broadcast", [], /two faults/],
   ]) {
     const playground = openPlayground(`written/${id}-play`);
     playground.seek(0, playground.cursor().length);
     for (const node of tolerated) playground.act({ type: "crash", node });
-    assert.equal(playground.play().setback, null);
+    assert.doesNotMatch(situationOf(playground, true).text, excess);
     playground.act({ type: "crash", node: 2 });
-    assert.match(playground.play().setback.en, /two faults/);
+    assert.match(situationOf(playground, true).text, excess);
   }
+});
+
+test("PBFT's client is not counted as a replica", () => {
+  const playground = openPlayground("written/pbft-log-play");
+  playground.seek(0, playground.cursor().length);
+  for (const node of [0, 4]) playground.act({ type: "crash", node });
+  assert.match(situationOf(playground, true).text, /No client sends requests until n5 restarts\.$/);
 });
 
 const TRUETIME = "truetime\nnodes 2\nclients 2\nnetwork delay 30..30\nset epsilon 50\nrun 50";

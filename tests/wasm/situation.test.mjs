@@ -3,9 +3,9 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { inEnglish } from "../../www/core/phrase.js";
 import { openText } from "../../xtask/picture.mjs";
 import { folder } from "./drawn.mjs";
+import { situationOf } from "./situation.mjs";
 import { playOf, randomBelow, subjects } from "./subjects.mjs";
 import { IS_ALL } from "./tier.mjs";
 
@@ -14,20 +14,7 @@ const SEEDS = Number(process.env.PLAYGROUND_SEEDS ?? (IS_ALL ? 6 : 1));
 const LATER_MS = 15_000;
 const counts = { runs: 0, stuck: 0, repairs: 0, requests: 0 };
 
-function situationOf(playground) {
-  for (;;) {
-    const { sentences, failure, isSettled, isPending } = playground.situation(false);
-    if (!isPending) return { text: sentences.map(inEnglish).join(" "), failure: failure && inEnglish(failure), isSettled };
-  }
-}
-
-function settled(playground) {
-  const endMs = playground.cursor().nowMs + LATER_MS;
-  for (;;) {
-    const situation = situationOf(playground);
-    if (situation.isSettled || playground.cursor().nowMs > endMs || !playground.forward()) return situation;
-  }
-}
+const sourceOf = (id) => readFileSync(new URL(`${id}.txt`, folder), "utf8");
 
 /** The run of this text, continued by more lines. */
 function continued(text, ...lines) {
@@ -38,7 +25,7 @@ function continued(text, ...lines) {
 
 function disturbed(id, seed) {
   const below = randomBelow(seed);
-  const playground = continued(readFileSync(new URL(`${id}.txt`, folder), "utf8"));
+  const playground = continued(sourceOf(id));
   const { nodes } = playground.about();
   const wait = () => Array.from({ length: below(20) }, () => playground.forward());
   for (let count = 0; count < 2; count++) {
@@ -48,7 +35,12 @@ function disturbed(id, seed) {
   }
   for (let count = 1 + below(3); count > 0; count--) {
     const node = below(nodes);
-    const faults = [{ type: "crash", node }, { type: "crash", node }, { type: "pause", node }, { type: "partition", side: [node] }];
+    const faults = [
+      { type: "crash", node },
+      { type: "crash", node },
+      { type: "pause", node },
+      { type: "partition", side: [node] },
+    ];
     const fault = faults[below(faults.length)];
     if (!playground.can(fault)) playground.act(fault);
     wait();
@@ -83,7 +75,8 @@ function succeeds(playground, operation) {
 
 /** The requests that a clause is about, if it is one of the core's own. */
 function requestsIn(clause, { operations }) {
-  const [, kinds = "", key] = clause.match(/(?:^|\. |No )(writes and reads|write or read|writes?|reads?) of (\w+) succeed/i) ?? [];
+  const [, kinds = "", key] =
+    clause.match(/(?:^|\. |No )(writes and reads|write or read|writes?|reads?) of (\w+) succeed/i) ?? [];
   const write = key === "log" && operations.some(({ name }) => name === "append") ? "append" : "put";
   return [/write/i.test(kinds) && `${write} ${key} 9`, /read/i.test(kinds) && `get ${key}`].filter(Boolean);
 }
@@ -93,21 +86,22 @@ function checkRun(id, seed) {
   const before = playground.fingerprint();
   situationOf(playground);
   assert.equal(playground.fingerprint(), before, "the experiments have changed the run");
-  const { text, failure } = settled(playground);
+  const { text, failure } = situationOf(playground, true);
   const [name, source, sheet] = [`seed ${seed}: ${text}`, playground.text(), playground.sheet()];
-  if (process.env.PLAYGROUND_VERBOSE) console.log(id, name);
   assert.ok(text, `${name} says nothing`);
   counts.runs++;
   const later = continued(source, `run ${LATER_MS}`);
   assert.equal(Boolean(situationOf(later).failure), Boolean(failure), `${name} Later: ${situationOf(later).text}`);
-  for (const request of requestsIn(failure ?? text, sheet)) assert.equal(succeeds(later, request), !failure, `${name} (${request})`);
+  for (const request of requestsIn(failure ?? text, sheet))
+    assert.equal(succeeds(later, request), !failure, `${name} (${request})`);
   if (!failure) return;
   counts.stuck++;
   for (const lines of waysOut(playground, text)) {
     counts.repairs++;
     const repaired = continued(source, ...lines, `run ${LATER_MS}`);
     assert.notEqual(situationOf(repaired).failure, failure, `${name} (${lines})`);
-    for (const request of requestsIn(failure, sheet)) assert.ok(succeeds(repaired, request), `${name} (${lines}, ${request})`);
+    for (const request of requestsIn(failure, sheet))
+      assert.ok(succeeds(repaired, request), `${name} (${lines}, ${request})`);
   }
 }
 
@@ -116,6 +110,13 @@ for (const [number, id] of subjects.map(playOf).filter(Boolean).entries()) {
     for (let seed = 1; seed <= SEEDS; seed++) checkRun(id, 7919 * seed + 101 * number);
   });
 }
+
+test("no subject is called stuck before the user has done anything", () => {
+  const ids = ["raft/who-leads", ...subjects.map(playOf).filter(Boolean)];
+  const stuck = ids.filter((id) => situationOf(continued(sourceOf(id)), true).failure);
+  // Its lieutenants wait for the user's commands.
+  assert.deepEqual(stuck, ["written/generals-play"]);
+});
 
 test("the random runs include stuck ones, repairs and requests", (context) => {
   context.diagnostic(JSON.stringify(counts));

@@ -29,6 +29,7 @@ const CEILINGS = {
   "part_render.wasm": 266,
   "part_sentence.wasm": 43,
   "part_sites.wasm": 17,
+  "part_situation.wasm": 74,
   "part_steps.wasm": 69,
   "part_texts.wasm": 2,
   "part_why.wasm": 162,

@@ -265,10 +265,13 @@ export class Narrator {
     const situation = this.#situation.present;
     if (!situation || step.mood || step.answer) return step;
     const { text, failure: marked } = situation;
-    if (!this.#tellsSituation && (playback.playing || !this.#outweighs(situation, step))) return { ...step, heading: text };
+    if (!this.#tellsSituation && (playback.playing || !this.#outweighs(situation, step)))
+      return { ...step, heading: text };
     if (playback.playing || (this.#tellsSituation && run.frame.next)) return { text, marked };
     // A long headline hides its heading, and a user who steps must see each step.
-    return run.frame.next ? { text, marked, aside: step.text } : { ...step, text, marked, rule: undefined, heading: step.text };
+    return run.frame.next
+      ? { text, marked, aside: step.text }
+      : { ...step, text, marked, rule: undefined, heading: step.text };
   }
 
   /** True if a paused run's situation says more than its step. @param {import("./situation.js").Situation} situation @param {CaptionContent} step */
@@ -276,7 +279,10 @@ export class Narrator {
     const { run, playback, undo } = this.page;
     const { next, nodes, cursor } = run.frame;
     if (!isSettled) return false;
-    if (!next) return playback.isQuiet || (undo.last !== null && (failure !== "" || nodes.some(({ status }) => status !== "up")));
+    if (!next)
+      return (
+        playback.isQuiet || (undo.last !== null && (failure !== "" || nodes.some(({ status }) => status !== "up")))
+      );
     if (undo.last?.index === cursor.index || authorText(run, this.page)) return false;
     return !pattern || (failure !== "" && changes.length === 0);
   }

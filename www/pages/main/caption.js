@@ -32,7 +32,9 @@ export function createCaption(host, log, app) {
     fit();
   };
   // The figure comes first.
-  app.on("layout", () => app.run.scenarioId === DEFAULT_SCENARIO || app.caption.load());
+  const isLanding = () => app.run.scenarioId === DEFAULT_SCENARIO;
+  app.on("layout", () => isLanding() || app.caption.load());
+  app.on("open", () => document.getElementById("stage")?.classList.toggle("is-landing", isLanding()));
   app.on(["change", "headline"], update);
   app.on("omitted", (text) => {
     omitted = text;

@@ -1,5 +1,5 @@
-// What follows the landing run: whoever has crashed a node in it, and has seen who leads afterwards, is offered the
-// lesson that explains the rest.
+// What follows the landing run's election: its moves and goals, and, for whoever has crashed a node and has seen who leads
+// afterwards, the lesson that explains the rest.
 
 import { openLesson } from "./course-loader.js";
 import { DEFAULT_SCENARIO } from "./url.js";
@@ -7,6 +7,19 @@ import { DEFAULT_SCENARIO } from "./url.js";
 const LESSON = "election";
 /** The shape of a leader: the name of its role depends on the language. */
 const LEADER = "double";
+
+/** @param {import("../../run/app.js").App} app */
+const hasLeader = ({ run }) => run.frame.nodes.some(({ status, view }) => status === "up" && view.shape === LEADER);
+
+/** @param {import("../../run/app.js").App} app */
+export function offerPlayAfterElection(app) {
+  const off = app.on("change", () => {
+    if (app.run.scenarioId !== DEFAULT_SCENARIO || !(app.undo.last || hasLeader(app))) return;
+    document.getElementById("stage")?.classList.add("offers-play");
+    off();
+  });
+  app.changed();
+}
 
 /** @param {import("../../run/app.js").App} app */
 export function offerLessonAfterCrash(app) {
@@ -17,14 +30,14 @@ export function offerLessonAfterCrash(app) {
   let hasCrashed = false;
   app.on("closing", () => (hasCrashed = false));
   const noticeCrash = () => {
-    if (hasCrashed || app.run.scenarioId !== DEFAULT_SCENARIO || app.undo.last?.action.type !== "crash") return;
+    if (hasCrashed || app.run.scenarioId !== DEFAULT_SCENARIO || !app.undo.last) return;
+    if (app.run.frame.nodes.every(({ status }) => status !== "down")) return;
     hasCrashed = true;
     // The panel would take the room of the timers, which explain who leads next.
     app.panels.show("");
   };
   const noticeLeader = () => {
-    if (!hasCrashed || !app.undo.last) return;
-    if (!app.run.frame.nodes.some(({ status, view }) => status === "up" && view.shape === LEADER)) return;
+    if (!hasCrashed || !app.undo.last || !hasLeader(app)) return;
     off();
     offer();
   };

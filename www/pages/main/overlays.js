@@ -1,7 +1,7 @@
 // Everything on the main page that opens on request. It is loaded at the first sign of the user.
 
 import { announceFirstBranch } from "./branch-menu.js";
-import { offerLessonAfterCrash } from "./landing.js";
+import { offerLessonAfterCrash, offerPlayAfterElection } from "./landing.js";
 import { fetchMore } from "../../core/engine.js";
 import { createWhyButton } from "../../features/why/button.js";
 import { addStyles } from "../../lib/workers.js";
@@ -20,6 +20,7 @@ document.addEventListener("click", submits);
 
 /** Called before anything opens. @param {import("../../run/app.js").App} app */
 export async function prepare(app) {
+  offerPlayAfterElection(app);
   offerLessonAfterCrash(app);
   announceFirstBranch(app);
   app.savedRuns.useTimelines(SavedTimelines);

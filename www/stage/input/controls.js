@@ -39,7 +39,9 @@ export class StageControls {
     nameEndpoints(this.buttons.host, app);
     app.on("change", () => {
       if (app.run.frame.figure.isDesign) this.#requestRow("addDesignBar");
-      if (!stage.watched && app.guard(app.run.playground.hasPlay)) this.#requestRow("addPlay");
+      // The first screen fetches its moves with its sentences, after the first note.
+      const isEarly = stage.host.matches(".is-landing") && !app.caption.loading;
+      if (!stage.watched && !isEarly && app.guard(app.run.playground.hasPlay)) this.#requestRow("addPlay");
     });
     app.on("layout", () => {
       if (!stage.layout) return;

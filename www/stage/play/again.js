@@ -22,7 +22,10 @@ export class Again {
     this.element.addEventListener("click", () => void this.start(true));
     app.on("act", ({ index }) => this.#noteAction(index));
     app.on("open", ({ isSame }) => isSame || this.#forgetFrom(0));
-    app.on("refresh", () => app.run.frame.cursor.index < this.#lastAttemptAt && this.#forgetFrom(app.run.frame.cursor.index));
+    app.on(
+      "refresh",
+      () => app.run.frame.cursor.index < this.#lastAttemptAt && this.#forgetFrom(app.run.frame.cursor.index),
+    );
     app.on("change", () => this.#judge());
   }
 
@@ -59,7 +62,7 @@ export class Again {
     this.#forgetFrom(0);
     playback.pause();
     playback.jump();
-    undo.push(() => playback.seek(branch, index), run.isModified);
+    undo.push({ branch, index }, run.isModified);
   }
 
   /** True if the goal's solution would have worked at the opening, but not when the user began. @param {string} id */
@@ -82,7 +85,11 @@ export class Again {
     this.#firstActionAt = Math.min(this.#firstActionAt, index);
     const begun = this.#view.goals.filter(
       ({ id, moves, rulesOff, reachedAt }) =>
-        action?.move && moves[0] === action.move && reachedAt === null && !this.#attempts.has(id) && rulesOff.every(isOff),
+        action?.move &&
+        moves[0] === action.move &&
+        reachedAt === null &&
+        !this.#attempts.has(id) &&
+        rulesOff.every(isOff),
     );
     for (const { id } of begun) this.#attempts.set(id, index);
     this.#unjudged.push(...begun.map(({ id }) => id));

@@ -95,12 +95,7 @@ export class GoalCard {
     const tick = isTicked(goal)
       ? h("span", { class: "goal-tick", role: "img", "aria-label": this.app.t("play.ticked") }, icon("check", 13))
       : h("span", { class: "goal-tick" });
-    return h(
-      "span",
-      { class: "goal-title", data: { state: goal.state } },
-      tick,
-      h("span", null, this.#wording(goal)),
-    );
+    return h("span", { class: "goal-title", data: { state: goal.state } }, tick, h("span", null, this.#wording(goal)));
   }
 
   /** @param {TickedGoal} goal */
@@ -120,7 +115,10 @@ export class GoalCard {
   #secondTry() {
     const { app } = this;
     const onclick = closing(() => void this.again.start(false));
-    return [h("p", null, app.t("play.momentPassed")), h("button", { type: "button", class: "edge", onclick }, app.t("play.retry"))];
+    return [
+      h("p", null, app.t("play.momentPassed")),
+      h("button", { type: "button", class: "edge", onclick }, app.t("play.retry")),
+    ];
   }
 
   /** Of several goals, each hint stays folded until it is asked for. @param {TickedGoal[]} goals @param {HTMLElement} opener */

@@ -18,6 +18,8 @@ const PLACES = {
   narrow: ["below", "folded"],
   // An embedded run would grow to make up for any room that the card takes.
   embedded: ["corner", "folded"],
+  // The first screen has reserved the room of one row.
+  landing: ["folded"],
 };
 /** From this width of the stage, the moves and the folded card share one row. */
 const SINGLE_ROW_WIDTH = 820;
@@ -100,7 +102,8 @@ export class CardPlacement {
     host.classList.toggle("is-narrow", host.clientWidth < SINGLE_ROW_WIDTH);
     host.dataset.goals = "folded";
     const height = area.clientHeight;
-    this.#moveTo(this.card.hidden ? [] : PLACES[this.isEmbedded ? "embedded" : kind]);
+    const places = host.matches(".is-landing") ? PLACES.landing : PLACES[this.isEmbedded ? "embedded" : kind];
+    this.#moveTo(this.card.hidden ? [] : places);
     this.#extraHeight = Math.max(0, height - area.clientHeight);
   }
 

@@ -1,0 +1,14 @@
+// The situation of a run, in English.
+import { inEnglish } from "../../www/core/phrase.js";
+
+const WAIT_MS_MAX = 15_000;
+
+/** Does all experiments. If `settles`, the run first plays on until it has settled. */
+export function situationOf(playground, settles = false) {
+  const endMs = playground.cursor().nowMs + WAIT_MS_MAX;
+  for (;;) {
+    const { sentences, failure, isSettled, isPending } = playground.situation(false);
+    if (isPending || (settles && !isSettled && playground.cursor().nowMs < endMs && playground.forward())) continue;
+    return { text: sentences.map(inEnglish).join(" "), failure: failure && inEnglish(failure) };
+  }
+}
