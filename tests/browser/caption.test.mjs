@@ -11,7 +11,7 @@ test("a step's sentence marks its change and is logged, and its chip explains an
   await stepForward(page);
   const marked = await page.locator("#sentence mark").innerText();
   assert.ok((await page.locator("#log p").last().textContent()).includes(marked));
-  const chip = page.getByRole("button", { name: "rule locks-until-decision" });
+  const chip = page.getByRole("button", { name: "rule locks until decision" });
   await chip.hover();
   assert.match(await chip.evaluate((element) => getComputedStyle(element, "::after").content), /lock/);
   await chip.click();

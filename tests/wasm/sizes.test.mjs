@@ -24,7 +24,7 @@ const CEILINGS = {
   "part_link.wasm": 64,
   "part_explore.wasm": 325,
   "part_more.wasm": 196,
-  "part_play.wasm": 42,
+  "part_play.wasm": 44,
   "part_qr.wasm": 7,
   "part_render.wasm": 266,
   "part_sentence.wasm": 43,

@@ -23,7 +23,7 @@ const HOLD_MS = 3500;
 /** A held sentence gives way to the situation after this time: sooner if later steps would tell nothing new. */
 const SITUATION_MS = { settled: 2000, busy: 6000 };
 /** While no significant step happens, the speed-up grows by 1 every `rampMs`. */
-const HURRY = { rampMs: 500, usual: 2, afterMove: 10, afterMoveMs: 10_000 };
+const HURRY = { rampMs: 500, usual: 2, afterMove: 10, afterMoveMs: 10_000, untilSteady: 6 };
 /** The outcome of a move is shown within `ms`. Each sentence on the way takes at least `stopMs`. */
 const OUTCOME = { ms: 8400, stopMs: 2100 };
 /** Larger clusters have too many steps to examine each while playing. */
@@ -63,7 +63,7 @@ export class Narrator {
   /** @param {import("./run-page.js").RunPage} page */
   constructor(page) {
     this.page = page;
-    this.#situation = new SituationWatch(page);
+    this.#situation = new SituationWatch(page, () => this.#hasMoves);
     page.on("refresh", ({ kind, former }) => kind === "play" || this.#restart(kind, former?.cursor.index ?? 0));
     page.on("open", ({ isSame, isPreview = false }) => isSame || (this.#isPreview = isPreview));
     page.on("play", () => page.playback.playing || page.isEmpty || this.#holdPresent());
@@ -102,6 +102,8 @@ export class Narrator {
       return Math.max(1, usualMs / Math.max(1, this.#arrivalMs - this.#clockMs));
     }
     const followsMove = this.#move && this.#clockMs - this.#move.atMs < HURRY.afterMoveMs;
+    // By now the user has seen the first effects of the move, and waits for its result.
+    if (this.#move && !followsMove && this.#hasMoves && !this.#situation.present) return HURRY.untilSteady;
     const isNarrated = run.note && !this.#hasMoves;
     const limit = followsMove ? HURRY.afterMove : isNarrated ? 1 : HURRY.usual;
     return Math.max(1, Math.min(limit, (this.#clockMs - this.#significant.leftMs) / HURRY.rampMs));

@@ -23,9 +23,10 @@ export class SituationWatch {
   /** The run for which code is being fetched, or that has no situation because of an error. @type {unknown} */
   #unavailable = null;
 
-  /** @param {import("./run-page.js").RunPage} page */
-  constructor(page) {
+  /** @param {import("./run-page.js").RunPage} page @param {() => boolean} hasMoves answers without the core, which may have panicked */
+  constructor(page, hasMoves) {
     this.page = page;
+    this.hasMoves = hasMoves;
     page.on("tick", () => this.#work());
     page.on(["language", "act", "undo"], () => (this.#frame = null));
   }
@@ -43,7 +44,7 @@ export class SituationWatch {
     if (run.playground === this.#unavailable || lesson.revealedUntil !== Infinity || run.editor || playback.loop)
       return false;
     const { index, length } = run.frame.cursor;
-    return run.playground.hasPlay() || (index === length && (undo.last !== null || (!run.note && index > 0)));
+    return this.hasMoves() || (index === length && (undo.last !== null || (!run.note && index > 0)));
   }
 
   #work() {

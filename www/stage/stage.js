@@ -203,7 +203,7 @@ export class Stage {
       );
     const states = [
       LAZY_LAYOUTS[arrangement] && fetchCode(`${arrangement} layout`, load),
-      needsLazyParts(figure) && fetchCode("parts", loadParts),
+      needsLazyParts(figure, frame.cuts) && fetchCode("parts", loadParts),
     ];
     if (states.includes("loading")) return null;
     const preferred = loadedLayouts[arrangement];

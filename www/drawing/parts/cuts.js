@@ -5,7 +5,7 @@ import { inflate, lengthOf, pointAlong, range, rectAround, slicePath } from "../
 import { homePort } from "../layouts/context.js";
 import { LAYER } from "../scene.js";
 import { DASH, NOTE } from "../sizes.js";
-import { partitionLines } from "./partition-lines.js";
+import { lazyParts } from "./index.js";
 
 /**
  * @import { Point } from "../geometry.js"
@@ -123,7 +123,7 @@ function linesBetweenTiles({ figure, tiles, bounds }, sides, usedPorts) {
       : { x, y, w, h, side: sides.findIndex((side) => side.includes(node)) };
   });
   // A line across the stage would also cross the working links that pass a single node.
-  if (sides.filter((side) => side.length > 1).length > 1) return partitionLines(boxes, bounds);
+  if (sides.filter((side) => side.length > 1).length > 1) return lazyParts?.partitionLines(boxes, bounds) ?? [];
   return boxes.filter(({ side }) => sides[side].length === 1).map((box) => enclosure(inflate(box, ENCLOSURE_GAP)));
 }
 

@@ -7,8 +7,10 @@ export async function loadParts() {
   lazyParts = (await import("./lazy-parts.js")).default;
 }
 
-/** @param {import("../../../src/page/picture.js").Picture} figure */
-export const needsLazyParts = (figure) =>
+/** @param {import("../../../src/page/picture.js").Picture} figure @param {number[][]} cuts */
+export const needsLazyParts = (figure, cuts) =>
+  // A line is drawn only between sides of two nodes or more.
+  cuts.filter((unreached) => unreached.length > 1).length > 3 ||
   figure.hasGroups ||
   figure.clientCuts.length > 0 ||
   [figure, ...figure.tiles].some(({ parts }) => parts.some(({ kind }) => ["group", "table", "track"].includes(kind)));

@@ -2,7 +2,8 @@
 
 import { addCutBadges } from "./cut-badges.js";
 import { addGroups } from "./groups.js";
+import { partitionLines } from "./partition-lines.js";
 import { addTable } from "./table.js";
 import { addBanner, addTrack } from "./track.js";
 
-export default { addBanner, addCutBadges, addGroups, addTable, addTrack };
+export default { addBanner, addCutBadges, addGroups, addTable, addTrack, partitionLines };

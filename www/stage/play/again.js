@@ -12,8 +12,8 @@ export class Again {
   #view = { goals: [], opening: 0 };
   /** By goal, the step at which the user made the first move of its solution. @type {Map<string, number>} */
   #attempts = new Map();
-  /** The goals whose attempt has not been judged yet. @type {string[]} */
-  #unjudged = [];
+  /** For each attempt that has not been judged, the moves that it still lacks. @type {Map<string, string[]>} */
+  #unjudged = new Map();
   #firstActionAt = Infinity;
 
   /** @param {import("../../run/run-page.js").RunPage} app */
@@ -91,25 +91,30 @@ export class Again {
         !this.#attempts.has(id) &&
         rulesOff.every(isOff),
     );
-    for (const { id } of begun) this.#attempts.set(id, index);
-    this.#unjudged.push(...begun.map(({ id }) => id));
+    for (const { id, moves } of begun) {
+      this.#attempts.set(id, index);
+      this.#unjudged.set(id, [...moves]);
+    }
+    // After any other action, the user is probably not trying for that goal.
+    for (const [id, lacking] of this.#unjudged)
+      if (!action?.move || lacking.shift() !== action.move) this.#unjudged.delete(id);
   }
 
   /** @param {number} index */
   #forgetFrom(index) {
     for (const [id, at] of this.#attempts) if (at >= index) this.#attempts.delete(id);
     if (this.#firstActionAt >= index) this.#firstActionAt = Infinity;
-    this.#unjudged = [];
+    this.#unjudged.clear();
   }
 
   /** An attempt may still succeed until the run has settled. A user who has reached another goal has not failed. */
   #judge() {
     const { app } = this;
-    if (this.#unjudged.length === 0 || !app.caption.narrator?.isSettled) return;
     const { goals } = this.#view;
-    const tried = goals.filter(({ id }) => this.#unjudged.includes(id));
+    const tried = goals.filter(({ id }) => this.#unjudged.get(id)?.length === 0);
+    if (tried.length === 0 || !app.caption.narrator?.isSettled) return;
     const since = Math.min(...tried.map(({ id }) => this.#attempts.get(id) ?? 0));
-    this.#unjudged = [];
+    for (const { id } of tried) this.#unjudged.delete(id);
     if (goals.some(({ reachedAt }) => reachedAt !== null && reachedAt > since)) return;
     const late = tried.find(({ id }) => this.isLate(id));
     const retry = { words: app.t("play.retry"), run: () => void this.start(false) };
