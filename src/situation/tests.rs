@@ -6,7 +6,8 @@ use crate::page::session::Session;
 use crate::scenario::Language;
 use crate::timeline::BranchId;
 
-const RAFT: &str = "protocol raft\nnodes 5\nclients 2\ntimeout n1 election\nrun 150\ninvoke A put x 1 to n1\nrun 150\n";
+const RAFT: &str = "protocol raft\nnodes 5\nclients 2\ntimeout n1 election\n\
+    run 150\ninvoke A put x 1 to n1\nrun 150\n";
 
 fn at_end(text: &str) -> Session {
     let mut session = Session::from_text(text).unwrap();
@@ -35,11 +36,12 @@ fn a_stuck_run_names_the_repairs_that_were_tried() {
         ),
         (
             "crash n1 n2 n3 n4",
-            "Only n5 runs. No write or read of x succeeds. One way out: n1 and n2 restart.",
+            "Only n5 is running. No write or read of x succeeds. One way out: n1 and n2 restart.",
         ),
         (
             "crash n1 n2\npause n3",
-            "n1 and n2 are down. n3 is paused. No write or read of x succeeds until n3 resumes or n1 or n2 restarts.",
+            "n1 and n2 are down. n3 is paused. \
+             No write or read of x succeeds until n3 resumes or n1 or n2 restarts.",
         ),
         (
             "crash n1 n2 n3\npartition n1",
@@ -95,7 +97,8 @@ fn a_users_protocol_is_judged_by_its_liveness() {
     let source = "program\nmemory(heard = False)\ndef on_start():\n    set_timer(\"again\", 100)\n\
         def timeout_again():\n    broadcast(Hello())\n    set_timer(\"again\", 100)\n\
         def on_Hello(sender):\n    my.heard = True\n\
-        def eventually_heard(nodes):\n    \"\"\"All have heard.\"\"\"\n    return all(a.heard for a in nodes)\n";
+        def eventually_heard(nodes):\n    \"\"\"All have heard.\"\"\"\n    \
+        return all(a.heard for a in nodes)\n";
     let run = |steps: &str| {
         said(&format!("protocol written\nnodes 3\nclients 0\n{steps}\nrun 300\n{source}"))
     };
@@ -131,11 +134,11 @@ fn a_job_block_gives_its_words_and_its_repair_ends_what_they_say() {
 
 #[test]
 fn a_fault_without_a_cure_is_said_to_have_none() {
-    let text = "protocol written vr\nnodes 3\nclients 1\nrun 300\ninvoke A put x 1\nrun 300\ncrash n1 n2\nrun 100";
+    let text = "protocol written vr\nnodes 3\nclients 1\nrun 300\n\
+        invoke A put x 1\nrun 300\ncrash n1 n2\nrun 100";
     assert!(
-        said(text).ends_with(
-            "No write or read of x succeeds. Repairing the faults would not change that."
-        )
+        said(text)
+            .ends_with("No write or read of x succeeds. Repairs alone would not change that.")
     );
 }
 

@@ -23,7 +23,12 @@ impl Situation {
     pub fn words(&self, language: Language) -> (Vec<Phrase>, Option<Phrase>) {
         let world = &self.world;
         let failure = self.failure(language);
-        let heals = matches!(&self.remedy, Some(Remedy::Any { repairs, .. } | Remedy::Together { repairs, .. }) if repairs.contains(&ActionKind::HealAll));
+        let heals = match &self.remedy {
+            Some(Remedy::Any { repairs, .. } | Remedy::Together { repairs, .. }) => {
+                repairs.contains(&ActionKind::HealAll)
+            }
+            _ => false,
+        };
         let mut clauses = faults(world);
         clauses.extend(cuts(world, heals));
         clauses.extend(leadership(
@@ -139,9 +144,9 @@ fn faults(world: &World) -> Vec<Phrase> {
         ([], _) => None,
         ([node], _) => Some(phrase!("{0} is down", node)),
         (_, []) if paused.is_empty() => Some(phrase!("All nodes are down")),
-        ([_, _, _, ..], [node]) if paused.is_empty() => Some(phrase!("Only {0} runs", node)),
+        ([_, _, _, ..], [node]) if paused.is_empty() => Some(phrase!("Only {0} is running", node)),
         _ if paused.is_empty() && down.len() > up.len().max(2) => {
-            Some(phrase!("Only {0} of {1} nodes run", up.len(), world.config().nodes))
+            Some(phrase!("Only {0} of {1|node|nodes} run", up.len(), world.config().nodes))
         }
         _ => Some(phrase!("{0} are down", listed(&down))),
     });
@@ -198,7 +203,7 @@ fn with_remedy(failure: Phrase, remedy: Option<&Remedy>, world: &World) -> Vec<P
     let (condition, is_needed) = match remedy {
         None | Some(Remedy::NoFault) => return vec![failure],
         Some(Remedy::Incurable) => {
-            return vec![failure, phrase!("Repairing the faults would not change that")];
+            return vec![failure, phrase!("Repairs alone would not change that")];
         }
         Some(Remedy::Any { repairs, is_needed }) => (any_of(repairs, world), *is_needed),
         Some(Remedy::Together { repairs, is_needed }) => (all_of(repairs, world), *is_needed),

@@ -56,7 +56,7 @@ impl<'a> Solved<'a> {
         run
     }
 
-    /// A fault is unrelated if the run still passes through the step that met the goal, apart from its victim.
+    /// A fault is unrelated if the run still has the step that met the goal, apart from its victim.
     fn is_like_goal(&self, world: &World, victim: Option<NodeId>) -> bool {
         let summary = |world: &World| {
             let nodes = (0..world.config().nodes).map(NodeId).filter(|node| Some(*node) != victim);
@@ -128,7 +128,7 @@ fn missed_ticks(name: &str, source: &str) -> (Vec<String>, usize) {
 fn unrelated_faults_leave_every_shipped_goal_reachable() {
     let (mut missed, mut unrelated) = (Vec::new(), 0);
     for preset in presets::all().iter().filter(|it| it.id.ends_with("play")) {
-        let (own, count) = missed_ticks(&preset.id, preset.text);
+        let (own, count) = missed_ticks(preset.id, preset.text);
         missed.extend(own);
         unrelated += count;
     }

@@ -163,7 +163,8 @@ mod tests {
 
     #[test]
     fn the_next_event_is_neither_a_heartbeat_nor_a_lost_request() {
-        let text = "protocol raft\nnodes 3\nwithout pre-vote\ntimeout n1 election\nrun 120\ncrash n1\ninvoke A put x 1 to n1";
+        let text = "protocol raft\nnodes 3\nwithout pre-vote\ntimeout n1 election\n\
+            run 120\ncrash n1\ninvoke A put x 1 to n1";
         let mut session = Session::from_text(text).unwrap();
         let (branch, from) = (session.timeline.cursor().branch, session.timeline.own_length());
         session.timeline.seek(branch, from);

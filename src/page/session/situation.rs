@@ -34,7 +34,7 @@ pub(crate) struct SituationView {
 
 /// The experiments and their result, for a run in which nobody has interfered since they began.
 pub(super) struct Watch {
-    /// Runs by itself beside the timeline. Its fingerprint differs once the user has acted or left the branch.
+    /// Runs by itself beside the timeline. Its fingerprint differs after an action or on another branch.
     follower: World,
     assessment: Option<Assessment>,
     expires_ms: u64,
