@@ -36,7 +36,7 @@ export function toggleOnSpaceAfterClick(root, toggle, signal) {
   });
   listen("keydown", (event, target) => {
     isPointerLast = false;
-    if (event.key === "Tab") clicked.clear();
+    if (event.key === "Tab" || event.key === "Enter") clicked.clear();
     if (event.key !== " " || event.ctrlKey || event.metaKey || event.altKey) return;
     if (clicked.has(target) && target.matches(CONTROL) && toggle(target)) event.preventDefault();
   });
