@@ -4151,6 +4151,7 @@ export interface InitOutput {
     readonly playground_hunts: (a: number) => [number, number, number];
     readonly playground_inspect: (a: number, b: number, c: number) => [number, number, number];
     readonly playground_invariantsConclusion: (a: number) => [number, number, number];
+    readonly playground_isLate: (a: number, b: number, c: number, d: number) => [number, number, number];
     readonly playground_json: (a: number, b: number, c: number) => [number, number, number];
     readonly playground_jsonActions: (a: number, b: number) => [number, number, number];
     readonly playground_keepLaterSteps: (a: number, b: number, c: number) => [number, number];
@@ -4178,6 +4179,7 @@ export interface InitOutput {
     readonly playground_newUserWords: (a: number) => [number, number, number];
     readonly playground_next: (a: number) => [number, number, number];
     readonly playground_nextClause: (a: number) => [number, number, number];
+    readonly playground_nextEvent: (a: number) => [number, number, number];
     readonly playground_nextMs: (a: number) => [number, number];
     readonly playground_nodes: (a: number) => [number, number, number];
     readonly playground_notableRulesOff: (a: number) => number;
@@ -4219,6 +4221,7 @@ export interface InitOutput {
     readonly playground_setup: (a: number) => [number, number, number];
     readonly playground_sheet: (a: number) => [number, number, number];
     readonly playground_sites: (a: number) => [number, number, number];
+    readonly playground_situation: (a: number, b: number) => [number, number, number];
     readonly playground_slides: (a: number) => [number, number, number];
     readonly playground_snapshotCut: (a: number) => [number, number];
     readonly playground_solution: (a: number, b: number, c: number) => [number, number, number, number];

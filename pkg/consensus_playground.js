@@ -1381,6 +1381,27 @@ export class Playground {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
+     * True if the solution of this challenge works from the opening, but not from step `index`.
+     * @param {string} id
+     * @param {number} index
+     * @returns {boolean}
+     */
+    isLate(id, index) {
+        if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
+            throw new Error('Invalid stale object from previous Wasm instance');
+        }
+        const val2 = +index;
+        const ptr0 = passStringToWasm0(id, wasm.__wbindgen_malloc, wasm.__wbindgen_realloc);
+        const len0 = WASM_VECTOR_LEN;
+        let ret;
+        __wbg_call_guard();
+        ret = wasm.playground_isLate(this.__wbg_ptr, ptr0, len0, val2);
+        if (ret[2]) {
+            throw takeFromExternrefTable0(ret[1]);
+        }
+        return ret[0] !== 0;
+    }
+    /**
      * One slice of the actions of `json`, after the first `from`.
      * @param {number} from
      * @returns {object[]}
@@ -1849,6 +1870,22 @@ export class Playground {
         let ret;
         __wbg_call_guard();
         ret = wasm.playground_nextClause(this.__wbg_ptr);
+        if (ret[2]) {
+            throw takeFromExternrefTable0(ret[1]);
+        }
+        return takeFromExternrefTable0(ret[0]);
+    }
+    /**
+     * The index of the next significant event, or null if none is near. For our page only.
+     * @returns {any}
+     */
+    nextEvent() {
+        if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
+            throw new Error('Invalid stale object from previous Wasm instance');
+        }
+        let ret;
+        __wbg_call_guard();
+        ret = wasm.playground_nextEvent(this.__wbg_ptr);
         if (ret[2]) {
             throw takeFromExternrefTable0(ret[1]);
         }
@@ -2582,6 +2619,23 @@ export class Playground {
         let ret;
         __wbg_call_guard();
         ret = wasm.playground_sites(this.__wbg_ptr);
+        if (ret[2]) {
+            throw takeFromExternrefTable0(ret[1]);
+        }
+        return takeFromExternrefTable0(ret[0]);
+    }
+    /**
+     * The `SituationView` of `play.d.ts`. Each call does a slice of the experiments.
+     * @param {boolean} is_chinese
+     * @returns {any}
+     */
+    situation(is_chinese) {
+        if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
+            throw new Error('Invalid stale object from previous Wasm instance');
+        }
+        let ret;
+        __wbg_call_guard();
+        ret = wasm.playground_situation(this.__wbg_ptr, is_chinese);
         if (ret[2]) {
             throw takeFromExternrefTable0(ret[1]);
         }
@@ -4155,7 +4209,7 @@ function __wbg_get_imports() {
             const ret = BigInt.asUintN(64, arg0);
             return ret;
         },
-        build_bc3cf210acdaffc704b55ca9e: function() {
+        build_44701f367a99c94c86f9bfacd: function() {
             const table = wasm.__wbindgen_externrefs;
             table.set(0, undefined);
             table.set(1024, undefined);

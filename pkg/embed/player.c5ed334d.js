@@ -1,1 +1,0 @@
-import{Fa as c,Ga as d,Ha as e}from"./shared.a309fa5b.js";import{e as a,g as b}from"./shared.6f136375.js";import"./shared.7151cd06.js";import"./shared.d7e81291.js";import"./shared.0552f199.js";import"./shared.f76dc4f4.js";export{e as createPlayer,c as fetchCore,a as lastPanic,b as panicOnPurpose,d as repairFrameAddress};

@@ -1,0 +1,1 @@
+function x(a,{x:h,y:r},t,d){let o={x:h-.22*t,y:r-.48*t,w:.44*t,h:.8*t};a.rect(o,{radius:t,stroke:d,lineWidth:t/7}),a.rect({x:h-.43*t,y:r-.1*t,w:.86*t,h:.62*t},{radius:2,fill:d})}function k(a,{x:h,y:r},t,d,o=0){let n=Math.max(2,o-t)/2+1;a.path([-n,t+n].map(c=>({x:h+c,y:r+1})),{stroke:d,lineWidth:Math.max(1.3,o/13)})}export{x as a,k as b};

@@ -1,1 +1,0 @@
-import{Ga as c,Ha as d,Ia as e}from"./shared.703ada7e.js";import{e as a,g as b}from"./shared.6fd6eb2b.js";import"./shared.0552f199.js";import"./shared.d6bb6cd1.js";import"./shared.f76dc4f4.js";export{e as createPlayer,c as fetchCore,a as lastPanic,b as panicOnPurpose,d as repairFrameAddress};

@@ -1,0 +1,1 @@
+import{a}from"./shared.d52581e4.js";import"./main.js";export{a as SavedTimelines};
