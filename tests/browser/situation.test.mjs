@@ -36,7 +36,7 @@ for (const [language, stuck, served] of [
   ],
   ["zh", /^5 个节点中只有 2 个在运行。.*对 x 的读写都不会成功，除非有一个节点恢复。$/, /对 x 的读写都能成功。$/],
 ]) {
-  test(`without a majority the headline says so, and keeps saying it, ${language} @short`, async (context) => {
+  test(`without a majority the headline says so, and keeps saying it, ${language}${language === "en" ? " @short" : ""}`, async (context) => {
     const page = await start(context, `?lang=${language}&scenario=raft/play`, { held: true });
     for (const node of [1, 2, 3]) await act(page, { type: "crash", node });
     await page.locator('[data-move="write"]').click();

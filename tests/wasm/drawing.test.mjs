@@ -161,7 +161,9 @@ test("a message to a crashed node passes a partition that does not concern the m
 });
 
 test("the time axis of a short election is to scale", () => {
-  assert.equal(withRole(at("raft/who-leads", 9999, LAPTOP, { view: "lanes" }).scene, "axis").length, 1);
+  const playground = openText("protocol raft\nclients 0\nseed 34\nwithout pre-vote\nstep 7\nrun 300");
+  playground.seek(0, playground.cursor().length);
+  assert.equal(withRole(draw(playground, LAPTOP, { view: "lanes" }).scene, "axis").length, 1);
 });
 
 test("a request to the unused role of a crashed node ends at a card", () => {
