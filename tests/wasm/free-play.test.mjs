@@ -54,6 +54,7 @@ for (const subject of subjects.filter(playOf)) {
     const [{ index, length }, { moves, goals }] = [playground.cursor(), view(playground)];
     assert.ok(index > 0 && index === length, `opens at ${index} of ${length}`);
     assert.ok(moves.filter((move) => move.isPossible).length >= 2);
+    assert.doesNotMatch(template(), /^ +title(\.zh)? (Start (over|again)|重新开始)$/m, "the page has that button");
     assert.equal(goals.length, 3);
     for (const { title, hint } of goals) for (const words of [title, hint]) assert.match(words.zh, /\p{Script=Han}/u);
     for (const goal of goals) {
