@@ -1,8 +1,9 @@
 //! Whether the latest acknowledged write is in danger. Only a danger that a read has shown is reported, and
 //! never that the write is safe.
 
-use super::job::{act, ask, askers, copies, running};
+use super::job::{Claim, Verdict};
 use super::lab::{Lab, Undecided};
+use super::probe::{act, ask, askers, copies, running};
 use crate::model::action::ActionKind;
 use crate::model::history::OperationRecord;
 use crate::model::ids::NodeId;
@@ -13,8 +14,15 @@ use crate::world::World;
 pub(super) struct Danger {
     pub key: Text,
     pub value: Text,
-    /// The node whose crash makes a read miss the write; `None` if a read misses it already.
-    pub crash: Option<NodeId>,
+    pub miss: Miss,
+}
+
+/// When a read misses the write.
+#[derive(Debug, PartialEq)]
+pub(super) enum Miss {
+    /// Already, if the client sends it to this node.
+    At(NodeId),
+    AfterCrashOf(NodeId),
 }
 
 /// The latest acknowledged `put`, with the values that it has overwritten for certain.
@@ -49,23 +57,38 @@ impl<'a> Write<'a> {
         Some(Write { key, value, overwritten })
     }
 
-    async fn is_missed(&self, lab: &Lab, mut world: World) -> Result<bool, Undecided> {
-        let Some(client) = askers(&world).next() else { return Ok(false) };
-        let asker = (client, running(&world).first().copied());
-        Ok(match ask(lab, &mut world, asker, &Operation::Get { key: self.key.clone() }).await? {
-            Some(Outcome::Absent) => true,
-            Some(Outcome::Found(value)) => self.overwritten.contains(&&value),
-            _ => false,
-        })
+    /// The first running node at which a read misses this write.
+    async fn missed_at(&self, lab: &Lab, world: &World) -> Result<Option<NodeId>, Undecided> {
+        let Some(client) = askers(world).next() else { return Ok(None) };
+        let read = Operation::Get { key: self.key.clone() };
+        for node in running(world) {
+            // A read may repair other replicas, so each gets its own copy of the world.
+            match ask(lab, &mut world.clone(), (client, Some(node)), &read).await? {
+                Some(Outcome::Absent) => return Ok(Some(node)),
+                Some(Outcome::Found(old)) if self.overwritten.contains(&&old) => {
+                    return Ok(Some(node));
+                }
+                _ => {}
+            }
+        }
+        Ok(None)
     }
 }
 
-pub(super) async fn danger(lab: &Lab, world: &World) -> Result<Option<Danger>, Undecided> {
+pub(super) async fn danger(
+    lab: &Lab,
+    world: &World,
+    verdicts: &[Verdict],
+) -> Result<Option<Danger>, Undecided> {
     let is_tried = world.sheet().operations.contains(&GET) && world.config().workload.is_none();
     let Some(write) = Write::latest(world).filter(|_| is_tried) else { return Ok(None) };
-    let danger = |crash| Danger { key: write.key.clone(), value: write.value.clone(), crash };
-    if write.is_missed(lab, world.clone()).await? {
-        return Ok(Some(danger(None)));
+    let danger = |miss| Danger { key: write.key.clone(), value: write.value.clone(), miss };
+    // Unanswered reads are the costliest experiments, so they are not repeated.
+    let is_read = |it: &&Verdict| matches!(&it.claim, Claim::Request(_, Operation::Get { key }) if key == write.key);
+    if verdicts.iter().find(is_read).is_none_or(|read| read.works)
+        && let Some(node) = write.missed_at(lab, world).await?
+    {
+        return Ok(Some(danger(Miss::At(node))));
     }
     let holders =
         copies(world, write.key).filter(|(_, value)| value.as_deref() == Some(write.value));
@@ -73,5 +96,5 @@ pub(super) async fn danger(lab: &Lab, world: &World) -> Result<Option<Danger>, U
     let mut crashed = world.clone();
     act(&mut crashed, ActionKind::Crash(holder))?;
     lab.run_round(&mut crashed).await?;
-    Ok(write.is_missed(lab, crashed).await?.then(|| danger(Some(holder))))
+    Ok(write.missed_at(lab, &crashed).await?.map(|_| danger(Miss::AfterCrashOf(holder))))
 }

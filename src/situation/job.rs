@@ -1,17 +1,14 @@
 //! The jobs of a system, and the experiments that show whether it does them.
 
 use super::lab::{Lab, ROUNDS, Undecided};
+use super::probe::{act, ask, askers, copies, is_served, running};
 use crate::course::Words;
 use crate::course::play::Play;
 use crate::course::play::job::Statement;
-use crate::model::action::ActionKind;
-use crate::model::ids::{ClientId, Endpoint, NodeId};
-use crate::model::operation::{Operation, Outcome, Text};
-use crate::world::{Status, World};
+use crate::model::ids::{ClientId, NodeId};
+use crate::model::operation::{Operation, Text};
+use crate::world::World;
 use consistency::Model;
-
-/// The most clients whose requests are tried, where clients differ by their place in the network.
-const CLIENTS_MAX: u8 = 6;
 
 pub(super) enum Job<'a> {
     /// A client's request succeeds.
@@ -29,7 +26,7 @@ pub(super) enum Job<'a> {
 pub(super) enum Claim {
     Request(ClientId, Operation),
     Copies(Text),
-    /// The properties that are false; or all of them, if all hold.
+    /// The first property that is false; or all of them, if all hold.
     Liveness(Vec<&'static str>),
     Declared(Words, Option<Statement>),
 }
@@ -61,7 +58,16 @@ impl<'a> Job<'a> {
         jobs
     }
 
-    /// The verdict of a job that is a condition on one world; `None` for a job that takes steps.
+    /// False if the job takes steps in every world.
+    pub fn may_be_condition(&self) -> bool {
+        match self {
+            Job::Request(..) => false,
+            Job::Copies(_) | Job::Liveness => true,
+            Job::Declared(play, id) => play.job_has_block_without_steps(id),
+        }
+    }
+
+    /// The verdict of a job that is a condition on this world; `None` for a job that takes steps.
     pub fn condition(&self, world: &World) -> Option<(bool, Claim)> {
         match self {
             Job::Request(..) => None,
@@ -74,14 +80,15 @@ impl<'a> Job<'a> {
             Job::Liveness if running(world).is_empty() => None,
             Job::Liveness => {
                 let meters = world.meters();
-                let works = meters.iter().all(|meter| meter.value == meter.of);
-                let named = meters.into_iter().filter(|meter| works || meter.value != meter.of);
-                Some((works, Claim::Liveness(named.map(|meter| meter.name).collect())))
+                Some(match meters.iter().find(|meter| meter.value != meter.of) {
+                    Some(unmet) => (false, Claim::Liveness(vec![unmet.name])),
+                    None => (true, Claim::Liveness(meters.iter().map(|it| it.name).collect())),
+                })
             }
-            Job::Declared(play, id) if play.job_takes_steps(id) => None,
+            Job::Declared(..) if !self.may_be_condition() => None,
             Job::Declared(play, id) => {
-                let mut attempt = play.attempt(world, id)?;
-                let works = attempt.is_met(play, world);
+                let mut attempt = play.attempt(world, id).filter(|it| it.actions.is_empty())?;
+                let works = attempt.is_met(play, world)?;
                 Some((works, Claim::Declared(attempt.words(works), attempt.statement())))
             }
         }
@@ -131,9 +138,10 @@ impl<'a> Job<'a> {
                 for action in std::mem::take(&mut attempt.actions) {
                     act(world, action)?;
                 }
-                let mut works = lab.count(|| attempt.is_met(play, world)).await?;
+                let mut works =
+                    lab.count(|| attempt.is_met(play, world)).await?.ok_or(Undecided)?;
                 while !works && attempt.has_goal() && lab.step(world, until_ms).await? {
-                    works = lab.count(|| attempt.is_met(play, world)).await?;
+                    works = lab.count(|| attempt.is_met(play, world)).await?.ok_or(Undecided)?;
                 }
                 Ok(Some((works, Claim::Declared(attempt.words(works), attempt.statement()))))
             }
@@ -155,60 +163,19 @@ pub(super) async fn verdicts(
     Ok(verdicts)
 }
 
-/// The refusal of a lock that is taken is a proper answer. The refusal of a write is not.
-pub(super) fn is_served(operation: &Operation, outcome: &Outcome) -> bool {
-    match outcome {
-        Outcome::Aborted => false,
-        Outcome::Refused => matches!(operation, Operation::Lock { .. } | Operation::Unlock { .. }),
-        _ => true,
-    }
-}
-
-pub(super) fn nodes_where(world: &World, test: impl Fn(NodeId) -> bool) -> Vec<NodeId> {
-    (0..world.config().nodes).map(NodeId).filter(|node| test(*node)).collect()
-}
-
-pub(super) fn running(world: &World) -> Vec<NodeId> {
-    nodes_where(world, |node| world.status(node) == Status::Up)
-}
-
-pub(super) fn act(world: &mut World, action: ActionKind) -> Result<(), Undecided> {
-    world.apply(&action.at(world.now_ms())).map_err(|_| Undecided)
-}
-
-/// Makes a request, and runs the world until it is answered or the client gives up.
-pub(super) async fn ask(
+/// True if a job that worked fails in a later world. Failures need no such check: they were tried until the horizon.
+pub(super) async fn has_stopped_working(
     lab: &Lab,
-    world: &mut World,
-    (client, node): (ClientId, Option<NodeId>),
-    operation: &Operation,
-) -> Result<Option<Outcome>, Undecided> {
-    let waits = |world: &World| world.client(client).is_some_and(|it| it.open.is_some());
-    if waits(world) {
-        act(world, ActionKind::GiveUp(client))?;
+    jobs: &[Job<'_>],
+    verdicts: &[Verdict],
+    later: &World,
+) -> Result<bool, Undecided> {
+    for verdict in verdicts.iter().filter(|verdict| verdict.works) {
+        if jobs[verdict.job].verdict(lab, later).await?.is_some_and(|(works, _)| !works) {
+            return Ok(true);
+        }
     }
-    let index = world.history().records().len();
-    act(world, ActionKind::Invoke { client, node, operation: operation.clone() })?;
-    while waits(world) && lab.step(world, u64::MAX).await? {}
-    Ok(world.history().records()[index].completion.as_ref().map(|it| it.outcome.clone()))
-}
-
-/// One client stands for all, unless clients differ by their sites or links.
-pub(super) fn askers(world: &World) -> impl Iterator<Item = ClientId> {
-    let clients = (0..world.config().clients).map(ClientId);
-    let running = clients.filter(|client| !world.is_stopped(Endpoint::Client(*client)));
-    running.take(if world.locates_clients() { CLIENTS_MAX.into() } else { 1 })
-}
-
-/// The running nodes that keep a key, each with its value.
-pub(super) fn copies(world: &World, key: &str) -> impl Iterator<Item = (NodeId, Option<String>)> {
-    let keepers = nodes_where(world, |node| {
-        world.status(node) != Status::Down && world.keeps_copy(node, key)
-    });
-    keepers.into_iter().map(move |node| {
-        let data = world.node_view(node).data;
-        (node, data.into_iter().find(|field| field.name == key).map(|field| field.value))
-    })
+    Ok(false)
 }
 
 /// A write like the run's latest one, and a read of the same key, as far as the protocol offers them.

@@ -3,7 +3,8 @@
 use std::cell::Cell;
 use std::task::Poll;
 
-use super::job::running;
+use super::probe::running;
+use crate::model::action::Action;
 use crate::world::bounds::ACTION_WORK_MAX;
 use crate::world::repair::{PROGRESS_MS, progress_ms};
 use crate::world::{Schedule, World};
@@ -13,7 +14,7 @@ use stdx::meter::Meter;
 const SLICE_WORK: u64 = 10_000;
 /// The units of work for all experiments on one world.
 const WORK_MAX: u64 = 30_000_000;
-/// The units of work of a look at a world, beside those of interpreted code.
+/// The fixed cost of evaluating a condition, since the meter counts only interpreted code.
 const INSPECTION_WORK: u64 = 300;
 /// The least number of attempts, spread over the horizon, after which a job counts as failed.
 pub(super) const ROUNDS: u64 = 3;
@@ -73,9 +74,13 @@ impl Lab {
         else {
             return Ok(false);
         };
+        self.apply(world, &action).await.map(|()| true)
+    }
+
+    pub async fn apply(&self, world: &mut World, action: &Action) -> Result<(), Undecided> {
         let before = world.work();
-        world.apply(&action).map_err(|_| Undecided)?;
-        self.spend(world.work() - before).await.map(|()| true)
+        world.apply(action).map_err(|_| Undecided)?;
+        self.spend(world.work() - before).await
     }
 
     /// The time at which a round that begins now ends, after every timer that is running.

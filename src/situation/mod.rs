@@ -13,6 +13,7 @@
 mod acknowledged;
 mod job;
 mod lab;
+mod probe;
 mod remedy;
 mod steady;
 #[cfg(test)]
@@ -29,6 +30,7 @@ use acknowledged::Danger;
 use job::{Job, Verdict};
 use lab::{Lab, Undecided};
 use remedy::{Failure, Remedy};
+pub(crate) use words::Sentences;
 
 /// How things stand from some step on, as long as nobody interferes with the run.
 pub(crate) struct Situation {
@@ -82,11 +84,20 @@ impl Assessment {
 async fn assess(lab: &Lab, world: World, play: &Play) -> Result<Option<Situation>, Undecided> {
     let jobs = Job::all(&world, play);
     let Some(steady) = steady::find(lab, world, &jobs).await? else { return Ok(None) };
-    let world = steady.calm.clone().unwrap_or_else(|| steady.first.clone());
-    let verdicts = job::verdicts(lab, &jobs, &world).await?;
+    let mut world = steady.calm.clone().unwrap_or_else(|| steady.first.clone());
+    let mut verdicts = job::verdicts(lab, &jobs, &world).await?;
+    // A lease runs out although no node changes.
+    for later in steady.samples {
+        if later.step() > world.step()
+            && job::has_stopped_working(lab, &jobs, &verdicts, &later).await?
+        {
+            verdicts = job::verdicts(lab, &jobs, &later).await?;
+            world = later;
+        }
+    }
     let holds_earlier = steady.first.step() == world.step()
         || job::verdicts(lab, &jobs, &steady.first).await? == verdicts;
-    let danger = acknowledged::danger(lab, &world).await.ok().flatten();
+    let danger = acknowledged::danger(lab, &world, &verdicts).await.ok().flatten();
     let remedy = match Failure::of(&jobs, &verdicts) {
         Some(failure) => remedy::find(lab, failure, &world).await.ok(),
         None => None,

@@ -1,7 +1,8 @@
 //! Finds the repairs after which a failed job works again.
 
-use super::job::{Claim, Job, Verdict, act};
+use super::job::{Claim, Job, Verdict};
 use super::lab::{Lab, ROUNDS, Undecided};
+use super::probe::act;
 use crate::model::action::ActionKind;
 use crate::model::command::Command;
 use crate::world::World;
@@ -11,10 +12,11 @@ use crate::world::repair::repairs;
 pub(super) enum Remedy {
     /// Nothing is broken that could be repaired.
     NoFault,
-    /// Each of these repairs is enough. One `is_needed` if the other repairs do not help.
+    /// Each of these repairs is enough. `is_needed` is true if the job still fails after all other repairs.
     Any { repairs: Vec<ActionKind>, is_needed: bool },
-    /// No single repair is enough, but these together are. Each `is_needed` if fewer do not help.
-    Together { repairs: Vec<ActionKind>, is_needed: bool },
+    /// These repairs are enough together. `is_needed` is true if the job fails when any one is left out.
+    /// `is_simultaneous` is true if the job fails when a round passes after each repair.
+    Together { repairs: Vec<ActionKind>, is_needed: bool, is_simultaneous: bool },
     /// The job still fails after all repairs.
     Incurable,
 }
@@ -52,7 +54,13 @@ pub(super) async fn find(
         }
     }
     let is_needed = needed.len() == others.len() && !failure.has_partly_ended;
-    Ok(Remedy::Together { repairs: needed, is_needed })
+    let (earlier, last) = needed.split_at(needed.len() - 1);
+    let mut partly_repaired = world.clone();
+    for repair in earlier.chunks(1) {
+        partly_repaired = repaired(lab, &partly_repaired, repair).await?;
+    }
+    let is_simultaneous = !failure.ends_after(lab, &partly_repaired, last).await?;
+    Ok(Remedy::Together { repairs: needed, is_needed, is_simultaneous })
 }
 
 /// The recovery of a site restarts its nodes, so they are no repairs of their own.
@@ -111,8 +119,7 @@ impl<'a> Failure<'a> {
     }
 }
 
-/// # Errors
-/// Also if the job cannot be tried in this world, which shows neither result.
+/// True if the failure that `claim` states is over in a repaired world. Undecided if the job no longer applies.
 async fn has_ended(
     lab: &Lab,
     job: &Job<'_>,
@@ -130,8 +137,14 @@ async fn has_ended(
             lab.run_round(&mut world).await?;
         }
     }
-    match statement {
-        Some((play, statement)) => lab.count(|| !statement.holds(play, &world)).await,
-        None => Ok(job.verdict(lab, &world).await?.ok_or(Undecided)?.0),
+    match (statement, claim) {
+        (Some((play, statement)), _) => {
+            Ok(!lab.count(|| statement.holds(play, &world)).await?.ok_or(Undecided)?)
+        }
+        (_, Claim::Liveness(names)) => {
+            let meters = lab.count(|| world.meters()).await?;
+            Ok(meters.iter().all(|it| it.value == it.of || !names.contains(&it.name)))
+        }
+        _ => Ok(job.verdict(lab, &world).await?.ok_or(Undecided)?.0),
     }
 }

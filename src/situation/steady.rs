@@ -1,7 +1,8 @@
 //! Finds the step from which a run is steady.
 
-use super::job::{Claim, Job, is_served, nodes_where};
+use super::job::{Claim, Job};
 use super::lab::{Lab, ROUNDS, Undecided};
+use super::probe::{is_served, nodes_where};
 use crate::explore::leads;
 use crate::model::ids::NodeId;
 use crate::sentence::Transition;
@@ -12,6 +13,8 @@ pub(super) struct Steady {
     pub first: World,
     /// The first world from which no node changes either; `None` if the nodes stay busy.
     pub calm: Option<World>,
+    /// Worlds at doubling intervals, up to the middle of the horizon.
+    pub samples: Vec<World>,
 }
 
 /// The facts of one world that a situation states, or that would outdate it.
@@ -56,11 +59,13 @@ pub(super) async fn find(
     let (middle_ms, mut end_ms) =
         (world.now_ms() + lab.horizon_ms / 2, world.now_ms() + lab.horizon_ms);
     let mut extensions = 0..ROUNDS;
+    let sample_ms = [16, 8, 4, 2].map(|part| world.now_ms() + lab.horizon_ms / part);
+    let mut samples = Vec::new();
+    let reads_messages = jobs.iter().any(Job::may_be_condition);
     let mut outline = lab.count(|| Outline::of(&world, jobs)).await?;
     let (mut first, mut calm) = (world.clone(), world.clone());
     while let Some(action) = world.next_action(Schedule::ByTime) {
-        let before = world.clone();
-        if !lab.step(&mut world, end_ms).await? {
+        if action.at_ms > end_ms {
             let has_long_timer = lab.long_timers_end_ms(&world).is_some();
             if !has_long_timer || extensions.next().is_none() {
                 break;
@@ -68,13 +73,17 @@ pub(super) async fn find(
             end_ms = lab.round_end_ms(&world);
             continue;
         }
+        let before = world.clone();
+        lab.apply(&mut world, &action).await?;
+        if sample_ms.get(samples.len()).is_some_and(|at_ms| *at_ms <= world.now_ms()) {
+            samples.push(world.clone());
+        }
         let step = Transition { before: &before, action: &action.kind, after: &world };
         if calm.now_ms() <= middle_ms && lab.count(|| step.changes_a_node()).await? {
             calm = world.clone();
         }
         // Most steps are heartbeats, and an outline costs more than a step. Conditions may read messages.
         let is_same = |node| before.fields_hash(node) == world.fields_hash(node);
-        let reads_messages = outline.conditions.iter().any(Option::is_some);
         if !reads_messages
             && world.touched_nodes().all(is_same)
             && world.history().is_same(before.history())
@@ -88,5 +97,5 @@ pub(super) async fn find(
     }
     let has_ended = world.next_action(Schedule::ByTime).is_none();
     let lasts = |world: &World| has_ended || world.now_ms() <= middle_ms;
-    Ok(lasts(&first).then(|| Steady { calm: lasts(&calm).then_some(calm), first }))
+    Ok(lasts(&first).then(|| Steady { calm: lasts(&calm).then_some(calm), first, samples }))
 }

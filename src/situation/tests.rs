@@ -9,6 +9,11 @@ use crate::timeline::BranchId;
 const RAFT: &str = "protocol raft\nnodes 5\nclients 2\ntimeout n1 election\n\
     run 150\ninvoke A put x 1 to n1\nrun 150\n";
 
+/// Only n1 stores a write, and n2 answers reads once n1 is down.
+const ONE_COPY: &str = "memory(data = {})\n\
+    def client_put(client, key, value):\n    my.data[key] = value\n    reply(client, True)\n\
+    def client_get(client, key):\n    if me == 0 or not is_up(0):\n        reply(client, my.data.get(key))\n";
+
 fn at_end(text: &str) -> Session {
     let mut session = Session::from_text(text).unwrap();
     session.timeline_mut().seek(BranchId(0), u64::MAX);
@@ -82,9 +87,11 @@ fn a_write_on_one_replica_is_in_danger_and_then_missed() {
     let alone = format!("{quorum}crash n2 n3\n{write}");
     assert!(
         said(&format!("{alone}crash n1\nrestart n2"))
-            .ends_with("A read misses the acknowledged write x = 1.")
+            .ends_with("A read sent to n2 misses the acknowledged write x = 1.")
     );
-    let danger = said(&format!("{quorum}partition n1\n{write}"));
+    let stale = said(&format!("{quorum}partition n1\n{write}"));
+    assert!(stale.ends_with("A read sent to n2 misses the acknowledged write x = 1."), "{stale}");
+    let danger = said(&format!("protocol written\nnodes 2\nclients 1\n{write}program\n{ONE_COPY}"));
     assert!(
         danger.ends_with("If n1 crashes, a read misses the acknowledged write x = 1."),
         "{danger}"
@@ -107,6 +114,29 @@ fn a_users_protocol_is_judged_by_its_liveness() {
         run("partition n3"),
         "n3 is cut off. “All have heard.” stays false until the network heals."
     );
+}
+
+#[test]
+fn a_claim_about_liveness_covers_only_the_named_property_and_no_untried_action() {
+    let run = |more: &str| {
+        said(&format!(
+            "protocol written\nnodes 2\nclients 0\ncrash n2\nprogram\nmemory(done = False)\n\
+             def eventually_both(nodes):\n    return len(nodes) == 2\n\
+             def eventually_done(nodes):\n    return nodes[0].done\n{more}"
+        ))
+    };
+    assert_eq!(run(""), "n2 is down. “both” stays false until n2 restarts.");
+    assert_eq!(
+        run("def action_finish():\n    my.done = True\n"),
+        "n2 is down. Without a further action, “both” stays false until n2 restarts."
+    );
+}
+
+#[test]
+fn a_clock_that_is_far_off_is_named() {
+    let run = |ms: u32| said(&format!("protocol abd\nclock n2 ahead {ms}"));
+    assert!(run(250).starts_with("n2’s clock is off by 250 ms."), "{}", run(250));
+    assert!(!run(20).contains("clock"));
 }
 
 #[test]

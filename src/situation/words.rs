@@ -1,8 +1,9 @@
 //! A situation in words: the faults, the leader, the jobs that work, and the job that fails with its remedy.
 
 use super::Situation;
-use super::acknowledged::Danger;
-use super::job::{Claim, Verdict, nodes_where, running};
+use super::acknowledged::{Danger, Miss};
+use super::job::{Claim, Verdict};
+use super::probe::{nodes_where, running};
 use super::remedy::Remedy;
 use super::steady::leaders;
 use crate::model::action::ActionKind;
@@ -14,13 +15,17 @@ use crate::scenario::Language;
 use crate::world::{Status, World};
 use stdx::{Phrase, Say, phrase};
 
-/// The roles of leading nodes that are worth a sentence.
+/// The leading roles that pass between nodes. Coordinators and masters are drawn as leaders too, but are no news.
 const OFFICES: [&str; 4] = ["leader", "primary", "sequencer", "holder"];
+/// A smaller offset of a clock is ordinary skew, and not worth a sentence.
+const CLOCK_OFFSET_MS_MIN: u64 = 200;
+
+/// The sentences, and the clause among them that says what fails.
+pub(crate) type Sentences = (Vec<Phrase>, Option<Phrase>);
 
 impl Situation {
-    /// The sentences, and the clause among them that says what fails. The language is that of a scenario's
-    /// own wording; the page translates the rest.
-    pub fn words(&self, language: Language) -> (Vec<Phrase>, Option<Phrase>) {
+    /// The language is that of a scenario's own wording; the page translates the rest.
+    pub fn words(&self, language: Language) -> Sentences {
         let world = &self.world;
         let failure = self.failure(language);
         let heals = match &self.remedy {
@@ -83,6 +88,10 @@ impl Situation {
             (Claim::Liveness(names), true) => {
                 names.iter().map(|name| phrase!("“{0}” holds", name)).collect()
             }
+            (Claim::Liveness(names), false) if !self.world.possible_actions().is_empty() => names
+                .iter()
+                .map(|name| phrase!("Without a further action, “{0}” stays false", name))
+                .collect(),
             (Claim::Liveness(names), false) => {
                 names.iter().map(|name| phrase!("“{0}” stays false", name)).collect()
             }
@@ -107,7 +116,7 @@ impl Situation {
             _ => None,
         });
         Some(phrase!(
-            "Other clients are served, but {0} cannot complete “{1}”",
+            "Other clients can complete “{1}”, but {0} cannot",
             listed(clients),
             operation.kind().name
         ))
@@ -151,11 +160,33 @@ fn faults(world: &World) -> Vec<Phrase> {
         _ => Some(phrase!("{0} are down", listed(&down))),
     });
     faults.extend(paused.iter().map(|node| phrase!("{0} is paused", node)));
-    let liars = up.iter().filter(|node| world.is_liar(**node));
-    faults.extend(liars.map(|node| phrase!("{0} is Byzantine", node)));
+    faults.extend(match &liars(world)[..] {
+        [] => None,
+        [node] => Some(phrase!("{0} is Byzantine", node)),
+        nodes => Some(phrase!("{0} are Byzantine", listed(nodes))),
+    });
     let stalled = up.iter().filter(|node| world.is_disk_held(**node));
     faults.extend(stalled.map(|node| phrase!("{0}’s disk is stalled", node)));
+    faults.extend(wrong_clock(world, &up));
     faults
+}
+
+fn liars(world: &World) -> Vec<NodeId> {
+    nodes_where(world, |node| world.status(node) == Status::Up && world.is_liar(node))
+}
+
+/// Names one clock only, since a protocol about clocks may give each node its own error.
+fn wrong_clock(world: &World, running: &[NodeId]) -> Option<Phrase> {
+    let offset_ms = |node: &NodeId| world.clock(*node).0.abs_diff(world.now_ms());
+    let node = running.iter().copied().max_by_key(offset_ms)?;
+    match world.clock(node) {
+        (_, ..=999) => Some(phrase!("{0}’s clock runs slow", node)),
+        (_, 1001..) => Some(phrase!("{0}’s clock runs fast", node)),
+        _ if offset_ms(&node) < CLOCK_OFFSET_MS_MIN => None,
+        // A command may have corrected the clock within the node, where the world does not see it.
+        _ if !world.sheet().commands.is_empty() => None,
+        _ => Some(phrase!("{0}’s clock is off by {1} ms", node, offset_ms(&node))),
+    }
 }
 
 /// Names the smaller side of a partition into two. A cut around crashed nodes alone matters only if the
@@ -181,7 +212,7 @@ fn cuts(world: &World, is_in_remedy: bool) -> Option<Phrase> {
     }
 }
 
-/// A scenario with its own words says itself that a leader is missing.
+/// Names the leaders. “No node leads” is left out beside `job` blocks, which would repeat it.
 fn leadership(world: &World, has_own_words: bool) -> Option<Phrase> {
     let role_of = |node: &NodeId| world.node_view(*node).role;
     let leaders =
@@ -198,7 +229,8 @@ fn leadership(world: &World, has_own_words: bool) -> Option<Phrase> {
     }
 }
 
-/// “Until” also says that no other repair helps, so it is used only where that was tried.
+/// “Until” also says that nothing else helps. So it needs a trial of all other repairs, and no Byzantine node, whose
+/// messages are never tried.
 fn with_remedy(failure: Phrase, remedy: Option<&Remedy>, world: &World) -> Vec<Phrase> {
     let (condition, is_needed) = match remedy {
         None | Some(Remedy::NoFault) => return vec![failure],
@@ -206,9 +238,13 @@ fn with_remedy(failure: Phrase, remedy: Option<&Remedy>, world: &World) -> Vec<P
             return vec![failure, phrase!("Repairs alone would not change that")];
         }
         Some(Remedy::Any { repairs, is_needed }) => (any_of(repairs, world), *is_needed),
-        Some(Remedy::Together { repairs, is_needed }) => (all_of(repairs, world), *is_needed),
+        // After repairs one by one, a command may still help.
+        Some(Remedy::Together { repairs, is_simultaneous: true, .. }) => {
+            (phrase!("{0}, all while the run is paused", all_of(repairs, world)), false)
+        }
+        Some(Remedy::Together { repairs, is_needed, .. }) => (all_of(repairs, world), *is_needed),
     };
-    match is_needed {
+    match is_needed && liars(world).is_empty() {
         true => vec![phrase!("{0} until {1}", failure, condition)],
         false => vec![failure, phrase!("One way out: {0}", condition)],
     }
@@ -267,10 +303,12 @@ fn event(repair: &ActionKind, world: &World) -> Phrase {
     }
 }
 
-fn danger(Danger { key, value, crash }: &Danger) -> Phrase {
-    match crash {
-        None => phrase!("A read misses the acknowledged write {0} = {1}", key, value),
-        Some(node) => phrase!(
+fn danger(Danger { key, value, miss }: &Danger) -> Phrase {
+    match miss {
+        Miss::At(node) => {
+            phrase!("A read sent to {2} misses the acknowledged write {0} = {1}", key, value, node)
+        }
+        Miss::AfterCrashOf(node) => phrase!(
             "If {2} crashes, a read misses the acknowledged write {0} = {1}",
             key,
             value,

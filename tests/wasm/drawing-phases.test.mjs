@@ -100,7 +100,7 @@ test("PBFT's client is not counted as a replica", () => {
   const playground = openPlayground("written/pbft-log-play");
   playground.seek(0, playground.cursor().length);
   for (const node of [0, 4]) playground.act({ type: "crash", node });
-  assert.match(situationOf(playground, true).text, /No client sends requests until n5 restarts\.$/);
+  assert.match(situationOf(playground, true).text, /The replicas get no request to order until n5 restarts\.$/);
 });
 
 const TRUETIME = "truetime\nnodes 2\nclients 2\nnetwork delay 30..30\nset epsilon 50\nrun 50";

@@ -92,9 +92,10 @@ function checkRun(id, seed) {
   counts.runs++;
   const later = continued(source, `run ${LATER_MS}`);
   assert.equal(Boolean(situationOf(later).failure), Boolean(failure), `${name} Later: ${situationOf(later).text}`);
-  for (const request of requestsIn(failure ?? text, sheet))
-    assert.equal(succeeds(later, request), !failure, `${name} (${request})`);
+  for (const request of requestsIn(text.replace(failure ?? "", ""), sheet))
+    assert.ok(succeeds(later, request), `${name} (${request})`);
   if (!failure) return;
+  for (const request of requestsIn(failure, sheet)) assert.ok(!succeeds(later, request), `${name} (${request})`);
   counts.stuck++;
   for (const lines of waysOut(playground, text)) {
     counts.repairs++;
@@ -110,6 +111,49 @@ for (const [number, id] of subjects.map(playOf).filter(Boolean).entries()) {
     for (let seed = 1; seed <= SEEDS; seed++) checkRun(id, 7919 * seed + 101 * number);
   });
 }
+
+/** The headline after these moves or lines, at once and when the run has settled. */
+function headlines(subject, ...steps) {
+  let playground = continued(sourceOf(`written/${subject}-play`));
+  for (const step of steps) {
+    if (step.startsWith("move ")) playground.makeMove(step.slice(5));
+    else playground = continued(playground.text(), step);
+  }
+  return [situationOf(playground).text, situationOf(playground, true).text];
+}
+
+test("reads do not count as served on a lease that is about to run out", () => {
+  const [first, last] = headlines("craq-chain", "partition n3", "crash n1");
+  assert.doesNotMatch(first, /Reads of x succeed/);
+  assert.match(last, /No write or read of x succeeds/);
+});
+
+test("a job that has steps still waits for the conditions of its other blocks", () => {
+  const [first, last] = headlines("counter", "command n1 add n1", "crash n2");
+  assert.doesNotMatch(first, /agree/);
+  assert.match(last, /agree on the total/);
+  assert.match(headlines("ricart-agrawala", "command n3 enter n3", "crash n1 n2")[1], /Deadlock: n3 waits/);
+});
+
+test("a remedy says if it needs its repairs at once, and is not the only one beside a Byzantine node", () => {
+  assert.match(
+    headlines("ring-election", "crash n1 n4", "partition n1 n2")[1],
+    /One way out: .* restart, all while the run is paused\.$/,
+  );
+  const [, text] = headlines("reliable-broadcast", "move confirm", "move attack", "crash n4");
+  assert.match(text, /n3 still waits\. One way out: n4 restarts\.$/);
+});
+
+test("a headline says that a primary's view has not started, and that a new member of the ring is down", () => {
+  const [, pbft] = headlines("pbft-log", "crash n1 n3");
+  assert.match(pbft, /n2 is the primary\. Its view has not started/);
+  const [, ring] = headlines("hash-ring", "crash n5", "command n1 join n5");
+  assert.match(ring, /n5 is on the ring, but its keys are unavailable until n5 restarts/);
+});
+
+test("a clock that a command has corrected is not called wrong", () => {
+  assert.doesNotMatch(headlines("hlc", "move ahead", "move back", "move back")[1], /clock/);
+});
 
 test("no subject is called stuck before the user has done anything", () => {
   const ids = ["raft/who-leads", ...subjects.map(playOf).filter(Boolean)];

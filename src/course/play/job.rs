@@ -22,10 +22,11 @@ pub(crate) struct Attempt {
 pub(crate) struct Statement(Vec<String>);
 
 impl Statement {
-    pub fn holds(&self, play: &Play, world: &World) -> bool {
+    /// `None` if the conditions cannot be evaluated.
+    pub fn holds(&self, play: &Play, world: &World) -> Option<bool> {
         let found =
             Evaluator::default().solve((&play.scenario, world), &self.0, &[Assignment::default()]);
-        found.is_ok_and(|all| !all.is_empty())
+        Some(!found.ok()?.is_empty())
     }
 }
 
@@ -40,14 +41,15 @@ impl Attempt {
     }
 
     /// A block without a goal states its result: it fails if it has words for a failure.
-    pub fn is_met(&mut self, play: &Play, world: &World) -> bool {
+    /// `None` if the goal cannot be evaluated.
+    pub fn is_met(&mut self, play: &Play, world: &World) -> Option<bool> {
         if !self.has_goal() {
-            return self.fails.en.is_empty();
+            return Some(self.fails.en.is_empty());
         }
         let given = std::slice::from_ref(&self.assignment);
         let found = self.evaluator.solve((&play.scenario, world), &self.goal, given);
-        let first = found.ok().and_then(|all| all.into_iter().next());
-        first.map(|assignment| self.assignment = assignment).is_some()
+        let first = found.ok()?.into_iter().next();
+        Some(first.map(|assignment| self.assignment = assignment).is_some())
     }
 
     pub fn words(&self, works: bool) -> Words {
@@ -60,8 +62,8 @@ impl Play {
         names(&self.jobs)
     }
 
-    pub fn job_takes_steps(&self, id: &str) -> bool {
-        self.jobs.iter().any(|block| block.id == id && !block.steps.is_empty())
+    pub fn job_has_block_without_steps(&self, id: &str) -> bool {
+        self.jobs.iter().any(|block| block.id == id && block.steps.is_empty())
     }
 
     /// The first block of this name whose conditions hold and whose steps are possible.

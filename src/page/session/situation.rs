@@ -9,7 +9,7 @@ use crate::model::figure::TILED_NODES_MAX;
 #[cfg(test)]
 use crate::model::phrase::declared;
 use crate::scenario::Language;
-use crate::situation::{Assessment, Situation};
+use crate::situation::{Assessment, Sentences, Situation};
 use crate::world::{Schedule, World};
 use stdx::Phrase;
 
@@ -39,6 +39,8 @@ pub(super) struct Watch {
     assessment: Option<Assessment>,
     expires_ms: u64,
     situation: Option<Situation>,
+    /// The situation in the language that was last asked for.
+    words: Option<(Language, Sentences)>,
 }
 
 impl Watch {
@@ -72,6 +74,7 @@ impl Session {
                         assessment: None,
                         expires_ms: 0,
                         situation: None,
+                        words: None,
                     })
                 });
             if watch.assessment.is_none() && world.now_ms() >= watch.expires_ms {
@@ -81,14 +84,17 @@ impl Session {
                 && let Poll::Ready(situation) = assessment.advance()
             {
                 (watch.expires_ms, watch.situation) = (assessment.expires_ms, situation);
-                watch.assessment = None;
+                (watch.assessment, watch.words) = (None, None);
             }
             let mut view = SituationView {
                 is_pending: watch.assessment.is_some(),
                 ..SituationView::default()
             };
             if let Some(situation) = watch.situation.as_ref().filter(|it| it.from <= world.step()) {
-                (view.sentences, view.failure) = situation.words(language);
+                watch.words.take_if(|(cached, _)| *cached != language);
+                let (_, words) =
+                    watch.words.get_or_insert_with(|| (language, situation.words(language)));
+                (view.sentences, view.failure) = words.clone();
                 view.is_settled = situation.is_settled_at(world.step());
             }
             state.watch = Some(watch);
