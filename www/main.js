@@ -25,6 +25,7 @@ import { StageControls } from "./stage/input/controls.js";
 import { Stage } from "./stage/stage.js";
 import { createErrorDialog } from "./ui/error-dialog.js";
 import { OverlayLoader } from "./ui/overlay-loader.js";
+import { createRunScrubber } from "./ui/run-scrubber.js";
 import { createToasts } from "./ui/toast.js";
 
 /** The events at which the overlays are fetched, so that they are there when the user asks for one. */
@@ -82,8 +83,11 @@ async function boot() {
   const { more } = createHeader(part("header"), app, overlays, showError);
   const controls = new StageControls(new Stage(part("stage"), app, app.run), app, overlays);
   createRunName(part("name"), app, overlays, controls, showError);
-  createCaption(part("sentence"), part("log"), app);
-  createTransport(part("bar"), app, overlays, createTimeControls(part("time"), app, overlays));
+  const scrubber = createRunScrubber(app);
+  createCaption(part("sentence"), app, async () =>
+    (await import("./pages/main/caption-details.js")).loadDetails(part("log"), scrubber, app),
+  );
+  createTransport(part("bar"), app, overlays, createTimeControls(part("time"), app, overlays, scrubber.input));
   prepareSide(part("side"), app, overlays);
   watchViolations(part("card"), app, overlays);
   watchSites(part("stage"), app);

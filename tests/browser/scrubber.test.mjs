@@ -140,3 +140,18 @@ test("on a phone a toast stands above the scrubber", async () => {
   assert.ok(toast.y + toast.height <= scrubber.y, JSON.stringify({ toast, scrubber }));
   await page.close();
 });
+
+test("on a phone the scrubber has the page's width, and the buttons share one row", async () => {
+  for (const width of [390, 320]) {
+    const phone = { viewport: { width, height: 844 }, hasTouch: true, isMobile: true, ...STILL };
+    const { page } = await open(browser, server.address, FIGURE_8, phone);
+    assert.ok((await scrubberOf(page).boundingBox()).width > 0.9 * width);
+    await scrubberOf(page).tap();
+    const { index, length } = await cursorOf(page);
+    assert.ok(Math.abs(index / length - 0.5) < 0.05, `step ${index} of ${length}`);
+    const buttons = page.getByRole("toolbar").getByRole("button");
+    const tops = await buttons.evaluateAll((all) => all.map((button) => button.offsetTop));
+    assert.ok(Math.max(...tops) - Math.min(...tops) < 5, `${width} px: ${tops}`);
+    await page.close();
+  }
+});

@@ -2,6 +2,8 @@
 
 import { fill, h, icon } from "../lib/dom.js";
 import { SPEEDS } from "../run/run-playback.js";
+import "../ui/return-icons.js";
+import { addRunMarks } from "../ui/run-marks.js";
 import { createRunScrubber } from "../ui/run-scrubber.js";
 
 /**
@@ -18,7 +20,9 @@ export function createBar(host, app) {
   const back = button("step-back", () => app.playback.step(-1));
   const play = button("play", () => app.togglePlay());
   const forward = button("step-forward", () => app.playback.step(1));
-  const scrub = createRunScrubber(app);
+  const scrubber = createRunScrubber(app);
+  addRunMarks(app, scrubber);
+  const scrub = scrubber.input;
   scrub.part.add("slider");
   scrub.disabled = true;
   // A host page colours the slider with `accent-color`, which browsers apply only to their own track and thumb.

@@ -70,7 +70,6 @@ export function fill(element, ...children) {
 export const ICON_PATHS = {
   play: "M5 3.2v9.6l7.6-4.8z",
   pause: "M5.5 3.5v9M10.5 3.5v9",
-  start: "M4 3.5v9M12.5 3.8v8.4L6.5 8z",
   "step-back": "M10.5 3.5 6 8l4.5 4.5",
   skip: "M3 3.5 7.5 8 3 12.5M8.5 3.5 13 8l-4.5 4.5",
   "step-forward": "M5.5 3.5 10 8l-4.5 4.5",
@@ -83,15 +82,10 @@ export const ICON_PATHS = {
   cut: "M8 1.5v2M8 6v4M8 12.5v2M2 8h3M11 8h3",
   restart: "M13 8a5 5 0 1 1-1.6-3.7M13 2v3h-3",
   more: "M3 8h.2M8 8h.2M13 8h.2",
-  pen: "M3 13l.8-3.2 6.8-6.8 2.4 2.4-6.8 6.8zM9.4 4.2l2.4 2.4",
   list: "M6 4h8M6 8h8M6 12h8M2 4h.5M2 8h.5M2 12h.5",
   branch: "M2 5h12M4.5 5c3 0 2 6 5.5 6h4",
-  copy: "M6 6h7.5v7.5H6zM3.5 10h-1V2.5H10v1",
-  hourglass: "M4 2.5h8l-8 11h8z",
-  plus: "M8 3v10M3 8h10",
   up: "M4 10l4-4 4 4",
   rule: "M4.8 4.5h6.4a3.5 3.5 0 0 1 0 7h-6.4a3.5 3.5 0 0 1 0-7M11 6.6v2.8",
-  history: "M3 8a5 5 0 1 0 1.6-3.7M3 2v3h3M8 5.2V8l2 1.4",
   mask: "M1.5 4.5c4 1 9 1 13 0 0 5-1.5 7-3.5 7-1.5 0-2-1.5-3-1.5s-1.5 1.5-3 1.5c-2 0-3.5-2-3.5-7zM4.3 7.7l1.6.5M11.7 7.7l-1.6.5",
 };
 

@@ -1,6 +1,7 @@
 // Adds the icons that only menus and panels show.
 
 import { ICON_PATHS } from "../lib/dom.js";
+import "./return-icons.js";
 
 Object.assign(ICON_PATHS, {
   sun: "M8 5.2a2.8 2.8 0 1 1 0 5.6a2.8 2.8 0 1 1 0-5.6M8 1v1.6M8 13.4V15M1 8h1.6M13.4 8H15M3 3l1.1 1.1M11.9 11.9 13 13M13 3l-1.1 1.1M4.1 11.9 3 13",
@@ -16,6 +17,8 @@ Object.assign(ICON_PATHS, {
   chevron: "M6 4l4 4-4 4",
   timer: "M5 2h6M5 14h6M5.6 2c0 3 4.8 3.6 4.8 6s-4.8 3-4.8 6M10.4 2c0 3-4.8 3.6-4.8 6s4.8 3 4.8 6",
   person: "M8 2.5a2.6 2.6 0 1 1 0 5.2a2.6 2.6 0 1 1 0-5.2M3 14c0-5 10-5 10 0",
+  pen: "M3 13l.8-3.2 6.8-6.8 2.4 2.4-6.8 6.8zM9.4 4.2l2.4 2.4",
+  plus: "M8 3v10M3 8h10",
   minus: "M4 8h8",
   check: "M3 8.5l3.2 3.2L13 4.8",
   copy: "M5.5 5.5h8v8h-8zM10.5 5.5v-3h-8v8h3",

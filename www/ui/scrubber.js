@@ -1,22 +1,13 @@
-// A native slider over the steps of a run. Its marks are background layers, so the slider is a single element.
+// A native slider over the steps of a run.
 
 import { h, stopShortcuts } from "../lib/dom.js";
 
-/** @typedef {Partial<Record<typeof MARK_KINDS[number], number[]>>} Marks the steps that have each kind of mark */
-
-/** From front to back. */
-const MARK_KINDS = /** @type {const} */ (["violation", "note", "fault"]);
-/** The track is divided into slots, and each slot shows at most one mark of a kind. */
-const MARK_SLOTS = 50;
-/** A press within this distance of a violation, or half this distance of a note, goes to that step. */
-const SNAP_PX = 8;
 /** @type {Record<string, 1 | -1 | undefined>} */
 const ARROW_STEPS = { ArrowRight: 1, ArrowUp: 1, ArrowLeft: -1, ArrowDown: -1 };
 
 export class Scrubber {
   input = h("input", { type: "range", class: "scrubber", min: 0, max: 0 });
-  /** @type {Marks} */
-  #marks = {};
+  #snap = (/** @type {number} */ index) => index;
   #index = 0;
   /** The type of pointer, from a press until the first value that the press yields. */
   #pressedBy = "";
@@ -62,26 +53,8 @@ export class Scrubber {
     this.input.style.setProperty("--progress", String(index / Math.max(1, length)));
   }
 
-  /** Marks beyond the slider's end are left out. @param {Marks} marks */
-  setMarks(marks) {
-    const length = Number(this.input.max);
-    const visible = (/** @type {number[]} */ steps = []) => steps.filter((step) => step <= length);
-    this.#marks = { violation: visible(marks.violation), note: visible(marks.note) };
-    const layers = MARK_KINDS.flatMap((kind) => {
-      const fractions = visible(marks[kind]).map((step) => step / Math.max(1, length));
-      const slots = new Map(fractions.map((fraction) => [Math.round(fraction * MARK_SLOTS), fraction]));
-      return [...slots.values()].map((fraction) => `${(100 * fraction).toFixed(1)}% 50% / var(--${kind}-mark)`);
-    });
-    this.input.style.setProperty("--marks", layers.join());
-  }
-
-  /** @param {number} index */
-  #snap(index) {
-    const range = (SNAP_PX / this.input.clientWidth) * Number(this.input.max);
-    const distance = (/** @type {number} */ step) => Math.abs(step - index);
-    /** @type {(steps: number[] | undefined, max: number) => number | undefined} */
-    const nearest = (steps, max) =>
-      steps?.filter((step) => distance(step) <= max).sort((a, b) => distance(a) - distance(b))[0];
-    return nearest(this.#marks.violation, range) ?? nearest(this.#marks.note, range / 2) ?? index;
+  /** @param {(index: number) => number} snap gives the step that a press near `index` means */
+  setSnap(snap) {
+    this.#snap = snap;
   }
 }

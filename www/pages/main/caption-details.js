@@ -1,21 +1,24 @@
-// The lazily loaded parts of the main page's caption: marked clause, rule chip and heading, the meters above the
-// caption, and the screen reader's log.
+// What the main page loads with its sentences: the caption's marked clause, rule chip and heading, the meters above the
+// caption, the screen reader's log, and the scrubber's marks.
 
 import { fill, h } from "../../lib/dom.js";
 import { addStyles } from "../../lib/workers.js";
 import { captionNodes } from "../../ui/caption.js";
+import { addRunMarks } from "../../ui/run-marks.js";
 import { createMeters } from "./meters.js";
 
 const LOG_LINES_MAX = 30;
 
 /**
  * @param {HTMLElement} log an element with role="log"
+ * @param {import("../../ui/scrubber.js").Scrubber} scrubber
  * @param {import("../../run/app.js").App} app
  * @returns {Promise<(content: import("../../run/caption.js").CaptionContent) => ReturnType<typeof captionNodes>>}
  */
-export async function loadDetails(log, app) {
+export async function loadDetails(log, scrubber, app) {
   await Promise.all([addStyles("ui/caption.css"), addStyles("pages/main/meters.css")]);
   createMeters(/** @type {HTMLElement} */ (document.getElementById("name")), app);
+  addRunMarks(app, scrubber);
   app.on(["open", "language"], () => fill(log));
   app.on("change", () => {
     // Speech cannot keep up with a fast run.

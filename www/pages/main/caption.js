@@ -6,21 +6,19 @@ import { DEFAULT_SCENARIO } from "./url.js";
 
 /**
  * @param {HTMLElement} host
- * @param {HTMLElement} log an element with role="log"
  * @param {import("../../run/app.js").App} app
+ * @param {() => ReturnType<typeof import("./caption-details.js").loadDetails>} loadDetails
  */
-export function createCaption(host, log, app) {
+export function createCaption(host, app, loadDetails) {
   const body = h("span");
   const caption = h("p", { class: "sentence-words" }, body);
   fill(host, caption);
   const fit = () => fitCaption(caption, host);
   let omitted = "";
   let shown = "";
-  /** @type {Awaited<ReturnType<typeof import("./caption-details.js").loadDetails>> | undefined} */
+  /** @type {Awaited<ReturnType<typeof loadDetails>> | undefined} */
   let nodesOf;
-  app.caption.setViewLoader(
-    async () => (nodesOf ??= await (await import("./caption-details.js")).loadDetails(log, app)),
-  );
+  app.caption.setViewLoader(async () => (nodesOf ??= await loadDetails()));
   const update = () => {
     const content = app.caption.read();
     content.text += omitted;

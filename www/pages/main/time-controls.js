@@ -1,15 +1,14 @@
 // The part of the bar that moves through the whole run: the scrubber, the choice of branch and the diagram's button.
 
 import { fill, h, icon } from "../../lib/dom.js";
-import { createRunScrubber } from "../../ui/run-scrubber.js";
 
 /**
  * @param {HTMLElement} drawer the diagram's host
  * @param {import("../../run/app.js").App} app
  * @param {import("./overlays.js").Overlays} overlays
+ * @param {HTMLInputElement} scrubber
  */
-export function createTimeControls(drawer, app, overlays) {
-  const scrubber = createRunScrubber(app);
+export function createTimeControls(drawer, app, overlays, scrubber) {
   const number = h("span");
   const branchButton = h(
     "button",
