@@ -180,6 +180,18 @@ test("the steps of a presentation stay after Back, and its next run gets an entr
   await page.waitForFunction(() => probe.scenarioId === "raft/figure-8" && probe.frame.cursor.index === 4);
 });
 
+test("on a phone, Back closes a panel, and a closed panel leaves no entry behind", async (context) => {
+  const page = await start(context, "scenario=raft/play", { ...PHONE, ...STILL });
+  const first = await position(page);
+  for (const close of [() => page.goBack(), () => page.keyboard.press("Escape")]) {
+    await showPanel(page, "consistency");
+    await reaches(page, first + 1);
+    await close();
+    await page.locator("#side").waitFor({ state: "hidden" });
+    await reaches(page, first);
+  }
+});
+
 // ---- moves
 
 const BULLY = "scenario=written/bully-play";

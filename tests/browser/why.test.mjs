@@ -163,7 +163,7 @@ test("a long run is reduced, and the original keeps the user's branch", async ()
   await page.close();
 });
 
-test("both runs come back after a reload and by the Back button, and a shared link asks why", async () => {
+test("both runs come back after a reload, each has an entry after Close, and a shared link asks why", async () => {
   const { page, calm } = await visit(`?why${sweepLink("election", "one-vote-a-term", 2)}`);
   const runs = async () => (await showsReduced(page), page.locator(".why-runs").innerText());
   const both = await runs();
@@ -171,14 +171,39 @@ test("both runs come back after a reload and by the Back button, and a shared li
   assert.equal(await runs(), both);
   const shared = await (await showPanel(page, "share")).getByRole("textbox").first().inputValue();
   assert.match(shared, /\?why=#v1\./);
+  const original = new URL(page.url()).hash;
   await press(page.locator("#why"), /^Close$/);
-  await page.waitForURL((address) => !address.searchParams.has("why"));
-  const reduced = page.url();
+  await page.waitForURL(({ search, hash }) => !search.includes("why") && hash !== original);
+  const { length } = await cursor(page);
   await page.goBack();
-  assert.equal(await runs(), both);
+  await page.waitForFunction((reduced) => probe.frame.cursor.length > reduced, length);
   await page.goForward();
-  await page.locator("#why").waitFor({ state: "detached" });
-  assert.equal(page.url(), reduced);
+  await page.waitForFunction((reduced) => probe.frame.cursor.length === reduced, length);
+  calm();
+  await page.close();
+});
+
+test("Back closes Why and returns to the original run, and Forward opens it again", async () => {
+  const { page, calm } = await visit(sweepLink("election", "one-vote-a-term", 2));
+  const place = () => page.evaluate(() => [navigation.currentEntry.index, probe.frame.cursor.length]);
+  const before = await place();
+  for (const show of [
+    () => press(page, "Why did it break?"),
+    () => page.goForward(),
+    () =>
+      page
+        .goForward()
+        .then(() => showsReduced(page))
+        .then(() => page.reload()),
+  ]) {
+    await show();
+    await showsReduced(page);
+    await page.goBack();
+    await page.locator("#why").waitFor({ state: "hidden" });
+    await idle(page, { timersUpToMs: 500 });
+    assert.deepEqual(await place(), before);
+    assert.doesNotMatch(page.url(), /[?&]why/);
+  }
   calm();
   await page.close();
 });

@@ -2,15 +2,17 @@
 // top of the run's own, and share its address and state. Moving among them never opens the run again.
 
 /**
- * @typedef {{name: string, close: () => void}} View
+ * @typedef {{name: string, close: (keepsRun: boolean) => void}} View
  * @typedef {object} Marks added to the state of an entry
  * @property {number} [group] the same in a run's entry and in those of its views
  * @property {string[]} [views] the names of the views that the entry shows, from the bottom
  * @typedef {{state: object | null, address: string}} Entry
  */
 
-/** The only view that an address names. */
 export const GALLERY = "gallery";
+export const WHY = "why";
+/** The views that an address names, by a parameter of the same name. A reload and Forward open them again. */
+const ADDRESSED = [GALLERY, WHY];
 /** A browser that has dropped the earlier entries does not answer a request to go back. */
 const TRAVERSAL_MS_MAX = 2000;
 
@@ -55,7 +57,7 @@ class ViewHistory {
   /**
    * Notes that a view has opened.
    * @param {string} name
-   * @param {() => void} close called on Back
+   * @param {View["close"]} close called on Back, with false if that leads to another run
    * @returns {() => void} notes that it has closed
    */
   enter(name, close) {
@@ -129,7 +131,9 @@ class ViewHistory {
   /** @param {"pushState" | "replaceState"} method @param {string[]} views */
   #write(method, views) {
     const address = new URL(this.#entry.address, location.href);
-    const others = address.search.split(/[?&]/).filter((pair) => pair && pair.split("=")[0] !== GALLERY);
+    // The run's address has Why's parameter, whose value is the property.
+    const dropped = views.includes(WHY) ? [GALLERY] : ADDRESSED;
+    const others = address.search.split(/[?&]/).filter((pair) => pair && !dropped.includes(pair.split("=")[0]));
     address.search = [...others, ...(views.includes(GALLERY) ? [`${GALLERY}=1`] : [])].join("&");
     try {
       history[method]({ ...this.#entry.state, group: this.#group, views }, "", address.href);
@@ -153,21 +157,23 @@ class ViewHistory {
     }
     if (isOwn) return this.#update();
     const views = viewsOfEntry();
+    const property = new URLSearchParams(location.search).get(WHY) ?? "";
     this.#closeFrom(views.length);
     this.#write("replaceState", views);
     if (views.length === this.#open.length) return;
     if (views.includes(GALLERY)) this.app.emit("gallery");
+    else if (views.at(-1) === WHY) this.app.emit("why", { property });
     else this.#update();
   }
 
   /** Leaves the entries of views that cannot be opened again, such as a form. */
   #resume() {
     const views = viewsOfEntry();
-    if (views.length > 0 && !views.includes(GALLERY)) this.#update();
+    if (views.length > 0 && !views.some((name) => ADDRESSED.includes(name))) this.#update();
   }
 
   /** @param {number} depth */
   #closeFrom(depth) {
-    for (const { close } of this.#open.splice(depth).reverse()) close();
+    for (const { close } of this.#open.splice(depth).reverse()) close(this.#isInGroup);
   }
 }

@@ -25,8 +25,8 @@ export class RunPair {
     return this.isReduced ? 0 : this.#originalBranch;
   }
 
-  /** Opens the other run. @param {string} text its scenario, for the first time */
-  async switch(text) {
+  /** Opens the other run, at once if it was open before. @param {string} [text] its scenario, for the first time */
+  async switch(text = "") {
     const { app } = this;
     let left = this.#other;
     const off = app.on("closing", () => {

@@ -13,6 +13,7 @@ import { throttle } from "../../lib/throttle.js";
 import { addStyles } from "../../lib/workers.js";
 import { loadSentences } from "../../run/sentences.js";
 import { html, render } from "../../ui/html.js";
+import { viewHistory, WHY } from "../../ui/view-history.js";
 import { Analysis } from "./analysis.js";
 import { headlineView, outcomeView } from "./answer.js";
 import { createPlot } from "./plot.js";
@@ -65,6 +66,7 @@ export class WhyView {
   /** Pictures are requested one at a time, and again if anything has changed meanwhile. */
   #isDrawing = false;
   #isOutdated = false;
+  #leaveEntry = () => {};
 
   /** @param {App} app @param {string} property empty for the first violation */
   constructor(app, property) {
@@ -129,6 +131,7 @@ export class WhyView {
     app.panels.show("");
     this.#goToViolation();
     app.playback.invite(false);
+    if (this.#host.hidden) this.#leaveEntry = viewHistory(app).enter(WHY, (keepsRun) => this.#onBack(keepsRun));
     this.#host.hidden = false;
     app.panels.setWhy(this);
     if (this.#isSuspended) this.analysis.setRunning(true);
@@ -148,9 +151,20 @@ export class WhyView {
     if (this.#host.hidden) return;
     if (this.#host.contains(document.activeElement)) document.getElementById("bar")?.focus({ preventScroll: true });
     this.#host.hidden = true;
+    this.#leaveEntry();
     this.app.panels.setWhy(null);
     this.notice = null;
     this.app.changed();
+  }
+
+  /** The entry that Back leads to names the original run, so the reduced one must not stay. @param {boolean} keepsRun */
+  #onBack(keepsRun) {
+    if (keepsRun && this.#pair.isReduced) {
+      this.#pair.switch().catch(this.analysis.fail);
+      this.diagram = null;
+      this.#hasSelected = false;
+    }
+    this.close();
   }
 
   close() {
@@ -177,7 +191,13 @@ export class WhyView {
     if (this.#isSelecting) return;
     this.#isSelecting = true;
     try {
-      if (index !== this.runIndex && !(await this.#pair.switch(await this.analysis.scenario(index)))) return this.end();
+      if (index !== this.runIndex) {
+        const text = await this.analysis.scenario(index);
+        // A view that was closed meanwhile must not replace the run.
+        this.#hasSelected = !this.#host.hidden;
+        if (this.#host.hidden) return;
+        if (!(await this.#pair.switch(text))) return this.end();
+      }
     } finally {
       this.#isSelecting = false;
     }

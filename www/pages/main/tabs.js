@@ -10,6 +10,7 @@ import { addStyles } from "../../lib/workers.js";
 import { createSheet } from "../../ui/bottom-sheet.js";
 import { button, icon } from "../../ui/components.js";
 import { html, render } from "../../ui/html.js";
+import { viewHistory } from "../../ui/view-history.js";
 
 /** @typedef {import("../../run/app.js").App} App */
 /** @typedef {{update(request?: PanelRequest): void}} Panel */
@@ -93,6 +94,7 @@ export function createTabs(host, app) {
   /** The tabs beside the current one, and itself. @type {typeof entries} */
   let visible = [];
   const sheet = createSheet(host, hide);
+  let leaveEntry = () => {};
 
   /** Updates the current panel, after loading it if need be. */
   function updatePanel() {
@@ -134,6 +136,7 @@ export function createTabs(host, app) {
     if (host.hidden) return;
     if (host.contains(document.activeElement)) document.getElementById("bar")?.focus({ preventScroll: true });
     host.hidden = true;
+    leaveEntry();
     sheet.lower();
     current = undefined;
     app.panels.markShown("");
@@ -145,6 +148,8 @@ export function createTabs(host, app) {
     if (!entry) return hide();
     if (host.hidden) {
       host.hidden = false;
+      // A sheet hides the bar and may fill the screen. A panel beside the stage hides nothing.
+      if (matchMedia("(max-width: 860px)").matches) leaveEntry = viewHistory(app).enter("panel", hide);
       host.classList.add("arriving");
       window.setTimeout(() => host.classList.remove("arriving"), ARRIVES_MS);
     }
