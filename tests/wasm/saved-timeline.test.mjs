@@ -5,6 +5,7 @@ import { newApp, stored } from "./app.mjs";
 
 const { callCoreAsync, fetchPart } = await import("../../www/core/engine.js");
 const { editSteps, writeNote, writeTitle } = await import("../../www/features/steps/edits.js");
+const { changeSetup } = await import("../../www/run/change-setup.js");
 const { SavedTimelines } = await import("../../www/run/saved-timeline.js");
 await fetchPart("steps");
 
@@ -82,15 +83,31 @@ test("free play comes back with its moves, also for a Python model and a manual 
   }
 });
 
-test("each branch keeps its own notes, and Undo reaches back to the last written text", async () => {
+test("each branch keeps its own notes, and Undo takes back edits of notes and of the title", async () => {
   const tab = await branched(3);
   tab.savedRuns.save();
   writeTitle(tab.app, ["Mine", ""]);
   writeNote(tab.app, { branch: 1, index: 4, position: 0 }, [{ label: "", texts: ["Only here", "这里"] }]);
   tab.run.act(crash(1));
-  const other = await reloaded(tab);
-  assert.deepEqual([everything(other), other.undo.count], [everything(tab), 1]);
+  const other = await reloaded(await reloaded(tab));
   assert.equal(other.run.playground.notes().at(-1).zh, "这里");
+  for (let left = 4; left >= 0; left--) {
+    assert.deepEqual([everything(other), other.undo.count], [everything(tab), left]);
+    await Promise.all([tab.undo.pop(), other.undo.pop()]);
+  }
+  assert.deepEqual([other.run.about.title, other.toasts], [(await branched()).run.about.title, []]);
+});
+
+test("Undo says that it ends at a change of the setup", async () => {
+  const tab = await branched();
+  assert.equal(await changeSetup(tab.app, "nodes", "5"), null);
+  tab.run.act(crash(1));
+  const other = await reloaded(await reloaded(tab));
+  await other.undo.pop();
+  assert.deepEqual(other.toasts, []);
+  await other.undo.pop();
+  assert.match(other.toasts.join(), /^Undo ends here/);
+  assert.deepEqual([other.undo.count, other.run.about.nodes], [0, 5]);
 });
 
 test("what cannot be rebuilt exactly opens as its last branch, with a warning", async () => {

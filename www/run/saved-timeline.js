@@ -2,20 +2,24 @@
 
 import { callCoreAsync, fetchMore } from "../core/engine.js";
 import { isCoreError } from "../core/errors.js";
-import { fieldsOf } from "../core/fields.js";
 import { addWords, fetchWords } from "../i18n/i18n.js";
 import words from "../locale/en.saved.js";
 import { yieldToBrowser } from "./page.js";
+import { notesForm, textUndo } from "./text-edits.js";
 
 /**
  * @import { Note, Playground } from "../core/types.js"
  * @import { App } from "./app.js"
- * @import { UndoState } from "./undo.js"
+ * @import { FormerTexts } from "./text-edits.js"
+ * @import { Entry, Origin, UndoState } from "./undo.js"
+ * @typedef {Omit<Entry, "undo"> & {undo: Origin | {texts: FormerTexts}}} SavedEntry
+ * @typedef {{entries: SavedEntry[], restored: UndoState["restored"], isCut?: boolean}} SavedUndo
+ *   `isCut` if earlier entries could not be saved
  * @typedef {{text: string, notes: string}} Content a branch as a scenario, and its notes as JSON
  * @typedef {[head: number, middle: string, tail: number]} Delta a text, by the lengths of the ends it shares with another
  * @typedef {{parent: number | null, at: number, length: number, text: Delta, notes: Delta}} SavedBranch
  *   its deltas are against its parent, or against the run's text
- * @typedef {{branches: SavedBranch[], branch: number, index: number, fingerprint: string, undo: UndoState}} SavedTimeline
+ * @typedef {{branches: SavedBranch[], branch: number, index: number, fingerprint: string, undo: SavedUndo}} SavedTimeline
  */
 
 addWords(words, () => import("../locale/zh.saved.js"));
@@ -34,25 +38,38 @@ function deltaOf(base, text) {
 /** @type {(base: string, delta: Delta) => string} */
 const patched = (base, [head, middle, tail]) => base.slice(0, head) + middle + base.slice(base.length - tail);
 
-/** The part of an undo stack that is data: the entries after the last one that is a function. @param {UndoState} state */
+/**
+ * The entries after the last change of the setup or the source. Such a change keeps a whole former run, which is not saved.
+ * @param {UndoState} state
+ * @returns {SavedUndo}
+ */
 function storable({ entries, restored }) {
-  const from = entries.findLastIndex(({ undo }) => typeof undo === "function") + 1;
+  const from = entries.findLastIndex(({ undo }) => typeof undo === "function" && !("texts" in undo)) + 1;
   const lastLeftOut = entries.slice(0, from).findLast(({ userAction }) => Number.isFinite(userAction?.index));
-  return { entries: entries.slice(from), restored: lastLeftOut?.userAction ?? restored };
+  const kept = entries.slice(from).map(({ undo, ...entry }) => ({
+    ...entry,
+    undo: typeof undo === "function" ? { texts: Object(undo).texts } : undo,
+  }));
+  return { entries: kept, restored: lastLeftOut?.userAction ?? restored, isCut: from > 0 };
+}
+
+/** In place of the entries that were left out, the stack gets one that says so. @param {App} page @param {SavedUndo} saved @returns {UndoState} */
+function revived(page, { entries, restored, isCut }) {
+  const kept = entries.map(({ undo, ...entry }) => ({
+    ...entry,
+    undo: "texts" in undo ? textUndo(page, undo.texts) : undo,
+  }));
+  const limit = { userAction: null, undo: () => page.toast(page.t("saved.undoEnds")), wasModified: true };
+  return { entries: isCut ? [limit, ...kept] : kept, restored };
 }
 
 /** Gives the present branch these notes, where it has others. @param {Playground} playground @param {Note[]} notes */
 async function restoreNotes(playground, notes) {
   const { branch } = playground.cursor();
   const present = playground.notes();
-  /** @type {(all: Note[], step: number) => string} */
-  const formOf = (all, step) => {
-    const here = all.filter(({ index }) => index === step);
-    return fieldsOf({ en: here.map(({ en }) => en ?? ""), zh: here.map(({ zh }) => zh ?? "") });
-  };
   for (const step of new Set([...present, ...notes].map(({ index }) => index))) {
-    const form = formOf(notes, step);
-    if (form !== formOf(present, step)) await callCoreAsync(() => playground.restoreNotes(branch, step, form));
+    const form = notesForm(notes, step);
+    if (form !== notesForm(present, step)) await callCoreAsync(() => playground.restoreNotes(branch, step, form));
   }
 }
 
@@ -128,7 +145,7 @@ export class SavedTimelines {
     const { playground } = this.page.run;
     const undo = storable(this.page.undo.state);
     const { branch, index, branches: count } = playground.cursor();
-    if (count === 1 && undo.entries.length === 0) return undefined;
+    if (count === 1 && this.page.undo.count === 0) return undefined;
     const contents = this.#contents();
     const branches = playground.branches().map(({ id, parent = null, at, length }) => {
       const [base, own] = [parent === null ? { text, notes: "" } : contents[parent], contents[id]];
@@ -177,7 +194,7 @@ export class SavedTimelines {
     const contents = contentsOf(text, timeline);
     const isOpen = contents && (await this.#replay(timeline, contents));
     if (isOpen && !page.run.isCut) {
-      page.undo.setState(timeline.undo);
+      page.undo.setState(revived(page, timeline.undo));
       page.playback.seek(timeline.branch, timeline.index);
       page.emit("undo");
       page.run.saveRecoveryPoint();

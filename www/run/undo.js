@@ -81,7 +81,7 @@ export class UndoStack {
   }
 
   /**
-   * @param {Entry["undo"]} undo only a step to return to outlasts a reload
+   * @param {Entry["undo"]} undo a function outlasts a reload only if it comes from `textUndo`
    * @param {boolean} wasModified whether the run was the user's own before
    * @param {UserAction | null} [userAction]
    */

@@ -2,6 +2,7 @@
 
 import { isCoreError, reasonWords } from "../../core/errors.js";
 import { fieldsOf } from "../../core/fields.js";
+import { notesForm, showEditedTexts, textUndo } from "../../run/text-edits.js";
 
 /**
  * @import { Remark } from "../../../src/page/steps.js"
@@ -36,29 +37,18 @@ export function editSteps(page, edit) {
   playback.jump();
 }
 
-/** @param {RunPage} page @param {() => void} write @param {() => void} restore */
-function changeText(page, write, restore) {
-  const { run } = page;
-  const { isModified } = run;
-  const apply = (/** @type {() => void} */ change) => {
-    change();
-    run.reread();
-    run.markModified();
-    page.emit("title");
-    run.refresh("jump");
-  };
-  apply(write);
-  page.undo.push(() => apply(restore), isModified);
+/** @param {RunPage} page @param {import("../../run/text-edits.js").FormerTexts} former */
+function recordTextEdit(page, former) {
+  const { isModified } = page.run;
+  showEditedTexts(page);
+  page.undo.push(textUndo(page, former), isModified);
 }
 
 /** Throws if the title is too long. @param {RunPage} page @param {Remark["texts"]} texts */
 export function writeTitle(page, texts) {
   const { en, zh } = page.run.about.title;
-  changeText(
-    page,
-    () => page.run.playground.setTitle(...texts),
-    () => page.run.playground.setTitle(en ?? "", zh ?? ""),
-  );
+  page.run.playground.setTitle(...texts);
+  recordTextEdit(page, { title: [en ?? "", zh ?? ""] });
 }
 
 /**
@@ -79,12 +69,6 @@ export function writeNote(
   const { run } = page;
   const [en, zh] = [0, 1].map((column) => remarks.map(({ texts }) => texts[column].replaceAll("\0", " ")));
   const form = fieldsOf({ label: remarks.map(({ label }) => label), en, zh });
-  const restore = () => {
-    for (const step of [index, to]) {
-      const notes = before.filter((note) => note.index === step);
-      const texts = { en: notes.map((note) => note.en ?? ""), zh: notes.map((note) => note.zh ?? "") };
-      run.playground.restoreNotes(branch, step, fieldsOf(texts));
-    }
-  };
-  changeText(page, () => run.playground.writeNote(branch, index, position, to, form), restore);
+  run.playground.writeNote(branch, index, position, to, form);
+  recordTextEdit(page, { notes: [index, to].map((step) => [branch, step, notesForm(before, step)]) });
 }
