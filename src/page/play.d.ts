@@ -45,6 +45,10 @@ opening: number,
  */
 setback: Words | null,
 /**
+ * The text for which the stage keeps room; empty if the scenario has no setback.
+ */
+longestSetback: Words,
+/**
  * True if the goals have not been checked up to the present step yet. Each call checks more steps.
  */
 isPending: boolean,

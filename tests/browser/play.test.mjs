@@ -96,6 +96,25 @@ test("moves follow the state in place, a setback shows without goals, and Undo t
   await page.close();
 });
 
+test("a setback moves no node and covers none, also without moves", async () => {
+  const long = MOVES.replace("is left.", "is left to vote, so no leader can be elected until two of the nodes return.");
+  for (const [text, options] of [
+    [long, LAPTOP],
+    [long, PHONE],
+    [long.replace(/^move[^]*(?=^setback)/m, ""), LAPTOP],
+  ]) {
+    const { page, calm } = await start(text, options);
+    const figure = () => page.locator(".stage-area").boundingBox();
+    const before = await figure();
+    for (const node of [0, 2]) await act(page, { type: "crash", node });
+    const line = await page.getByText("Nobody is left").boundingBox();
+    assert.deepEqual(await figure(), before);
+    assert.ok(line.y >= before.y + before.height);
+    calm();
+    await page.close();
+  }
+});
+
 test("a run plays on after a move, also after Undo, unless the user has paused it", async () => {
   const { page } = await start(MOVES);
   await page.emulateMedia({ reducedMotion: "no-preference" });

@@ -112,6 +112,16 @@ impl Play {
         })
     }
 
+    /// In each language, the longest text of a setback, with its variables unfilled.
+    #[cfg_attr(not(any(test, target_arch = "wasm32")), expect(dead_code, reason = "for the page"))]
+    pub fn longest_setback(&self) -> Words {
+        let longest = |text: fn(&Words) -> &String| {
+            let texts = self.setbacks.iter().map(|setback| text(&setback.title));
+            texts.max_by_key(|text| text.len()).cloned().unwrap_or_default()
+        };
+        Words { en: longest(|words| &words.en), zh: longest(|words| &words.zh) }
+    }
+
     /// The run of the start, at its end.
     pub(super) fn started(&self, challenge: &Block) -> Result<Timeline, TextError> {
         let mut timeline =

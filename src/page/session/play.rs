@@ -25,6 +25,8 @@ pub(crate) struct PlayView {
     pub opening: u64,
     /// Why the present attempt has failed.
     pub setback: Option<Words>,
+    /// The text for which the stage keeps room; empty if the scenario has no setback.
+    pub longest_setback: Words,
     /// True if the goals have not been checked up to the present step yet. Each call checks more steps.
     pub is_pending: bool,
 }
@@ -112,6 +114,7 @@ impl Session {
                 goals,
                 opening: timeline.own_length(),
                 setback: play.setback(timeline),
+                longest_setback: play.longest_setback(),
                 is_pending,
             })
         })

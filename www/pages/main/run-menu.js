@@ -2,6 +2,7 @@
 
 import { openPartitionForm } from "../../stage/input/partition-form.js";
 import { editSites } from "../../stage/input/site-menus.js";
+import { startAgain } from "../../stage/play/again.js";
 import { anchorOf, openMenu, standBelow } from "../../ui/popover.js";
 import { openBranchMenu } from "./branch-menu.js";
 import { askAsClient } from "./key-commands.js";
@@ -35,7 +36,7 @@ export function openRunMenu(app, button, controls, onError) {
         label: app.t("run.again"),
         hint: app.t("run.againHint"),
         icon: "restart",
-        run: () => void app.run.openScenario(scenarioId).catch((error) => app.reportError(error)),
+        run: () => void startAgain(app),
       },
     { label: app.t("run.narrated"), icon: "book", run: () => void gallery(app, button, onError, { atSubject: true }) },
     { label: app.t("gallery.new"), icon: "plus", run: () => void newRun(app, onError) },

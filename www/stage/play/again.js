@@ -3,20 +3,50 @@
 import { h, icon } from "../../lib/dom.js";
 import { setText } from "./text.js";
 
-/** @import { PlayView } from "../../../src/page/play.js" */
+/**
+ * @import { PlayView } from "../../../src/page/play.js"
+ * @import { RunPage } from "../../run/run-page.js"
+ */
+
+/**
+ * Returns to the opening. The user's attempt stays among the saved runs, or on its branch.
+ * @param {RunPage} app
+ * @returns {Promise<boolean>} false if that failed, or another run was opened meanwhile
+ */
+export async function startAgain(app) {
+  const { run } = app;
+  try {
+    if (run.scenarioId !== null) return await run.openScenario(run.scenarioId);
+    branchAtOpening(app);
+    return true;
+  } catch (error) {
+    app.reportError(error);
+    return false;
+  }
+}
+
+/** @param {RunPage} app */
+function branchAtOpening({ run, playback, undo }) {
+  const { branch, index } = run.frame.cursor;
+  run.playground.seek(0, run.playground.play().opening);
+  run.playground.endHere();
+  playback.pause();
+  playback.jump();
+  undo.push({ branch, index }, run.isModified);
+}
 
 export class Again {
   #label = h("span");
   element = h("button", { type: "button", class: "play-again" }, icon("restart", 16), this.#label);
-  /** @type {Pick<PlayView, "goals" | "opening">} */
-  #view = { goals: [], opening: 0 };
+  /** @type {Pick<PlayView, "goals">} */
+  #view = { goals: [] };
   /** By goal, the step at which the user made the first move of its solution. @type {Map<string, number>} */
   #attempts = new Map();
   /** For each attempt that has not been judged, the moves that it still lacks. @type {Map<string, string[]>} */
   #unjudged = new Map();
   #firstActionAt = Infinity;
 
-  /** @param {import("../../run/run-page.js").RunPage} app */
+  /** @param {RunPage} app */
   constructor(app) {
     this.app = app;
     this.element.addEventListener("click", () => void this.start(true));
@@ -41,28 +71,11 @@ export class Again {
     setText(this.#label, this.element.title);
   }
 
-  /** Returns to the opening. The user's attempt stays among the saved runs, or on its branch. @param {boolean} plays */
+  /** @param {boolean} plays */
   async start(plays) {
-    const { app } = this;
-    const { run, playback } = app;
-    try {
-      if (run.scenarioId === null) this.#branchAtOpening();
-      else await run.openScenario(run.scenarioId);
-    } catch (error) {
-      return app.reportError(error);
-    }
-    if (!plays) playback.pause();
-  }
-
-  #branchAtOpening() {
-    const { run, playback, undo } = this.app;
-    const { branch, index } = run.frame.cursor;
-    run.playground.seek(0, this.#view.opening);
-    run.playground.endHere();
+    if (!(await startAgain(this.app))) return;
     this.#forgetFrom(0);
-    playback.pause();
-    playback.jump();
-    undo.push({ branch, index }, run.isModified);
+    if (!plays) this.app.playback.pause();
   }
 
   /** True if the goal's solution would have worked at the opening, but not when the user began. @param {string} id */

@@ -9,6 +9,7 @@ import { Again } from "./again.js";
 import { GoalCard } from "./goal-card.js";
 import { createMoves } from "./moves.js";
 import { CardPlacement } from "./placement.js";
+import { createSetback } from "./setback.js";
 import { Solution } from "./solution.js";
 import { setText } from "./text.js";
 import { Ticks } from "./ticks.js";
@@ -18,7 +19,14 @@ import { Ticks } from "./ticks.js";
 addWords(english, () => import("../../locale/zh.play.js"));
 
 /** @type {PlayView} */
-const NOTHING = { moves: [], goals: [], opening: 0, setback: null, isPending: false };
+const NOTHING = {
+  moves: [],
+  goals: [],
+  opening: 0,
+  setback: null,
+  longestSetback: { en: "", zh: "" },
+  isPending: false,
+};
 
 /** Adds a row to a stage, which shows whenever the run has something for it. @param {import("../input/controls.js").StageControls} controls */
 export function addPlay(controls) {
@@ -31,10 +39,10 @@ export function addPlay(controls) {
   /** @type {GoalCard} */
   const card = new GoalCard(controls, again, (goal) => void solution.show(goal));
   new CardPlacement(stage, card.element);
-  const setback = h("p", { class: "play-setback", role: "status" });
+  const setback = createSetback();
   const mistake = h("p", { class: "play-mistake", role: "alert" });
   moves.element.append(again.element);
-  const parts = [mistake, setback, solution.element, moves.element, card.element];
+  const parts = [mistake, setback.element, solution.element, moves.element, card.element];
   const row = stage.host.appendChild(h("div", { class: "play-row", hidden: true }, parts));
   /** The state of the last update. @type {unknown[]} */
   let shown = [];
@@ -43,9 +51,10 @@ export function addPlay(controls) {
 
   /** @param {PlayView} view @param {string} [problem] */
   function show(view, problem = "") {
-    row.hidden = view.moves.length + view.goals.length === 0 && !view.setback && !problem && !solution.isOpen;
+    const longest = app.words(view.longestSetback);
+    row.hidden = view.moves.length + view.goals.length === 0 && !longest && !problem && !solution.isOpen;
     setText(mistake, problem);
-    setText(setback, solution.isOpen ? "" : app.words(view.setback));
+    setback.update(solution.isOpen ? "" : app.words(view.setback), longest);
     moves.update(view.moves, solution.isOpen);
     // A challenge of the course has its own button.
     again.update(view, solution.isOpen || Boolean(run.editor || app.lesson.id));
