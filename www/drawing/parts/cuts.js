@@ -1,7 +1,8 @@
 // Cuts of the network. A partition is a dashed line between its sides, or around a single node; any other cut is a
 // cross on its link.
 
-import { inflate, lengthOf, pointAlong, range, rectAround, slicePath } from "../geometry.js";
+import { crossesRect, inflate, lengthOf, pointAlong, range, rectAround, slicePath } from "../geometry.js";
+import { fitLabel } from "../label-box.js";
 import { homePort } from "../layouts/context.js";
 import { LAYER } from "../scene.js";
 import { DASH, NOTE } from "../sizes.js";
@@ -15,6 +16,8 @@ import { lazyParts } from "./index.js";
 
 const MARK_RADIUS = 10;
 const NAMED_MAX = 4;
+/** A label that is farther from its lines seems to be about another node. */
+const LABEL_REACH = 24;
 export const ENCLOSURE_GAP = 6;
 
 /** A closed line from the top right corner. @param {import("../geometry.js").Rect} rect */
@@ -92,25 +95,32 @@ export function addCuts(
       scene.path(points, { stroke: "bad", lineWidth: hover?.key === key ? 3.5 : 2.5, dash: DASH.partition });
   });
   const title = t("stage.partition");
-  const texts = context.isInteractive
-    ? [`${title} · ${t("stage.heal")}`, { title, text: t("stage.heal") }, title]
-    : [title];
-  const [minority] = sides.toSorted((a, b) => a.length - b.length);
-  // With several lines, two sides look like many, so the label names the smaller side's nodes.
-  if (sides.length === 2 && lines.length > 1 && minority.length > 1 && minority.length <= NAMED_MAX) {
-    const nodes = minority.map((node) => frame.nodes[node].name).join(" ");
-    texts.unshift({ title, text: t("stage.oneSide", { nodes }) }, { title, text: nodes });
-  }
-  scene.label({
+  const textsOf = (/** @type {string} */ name) =>
+    context.isInteractive ? [`${name} · ${t("stage.heal")}`, { title: name, text: t("stage.heal") }, name] : [name];
+  /** @type {import("../label-box.js").LabelRequest} */
+  const label = {
     key: "partition label",
+    // Its next position may be on the other side of a card, which a gliding label would cover.
+    motion: "none",
     target,
-    texts,
+    texts: textsOf(title),
     style: { size: small, colour: "bad", fill: "bg", radius: NOTE.radius, paddingX: NOTE.padding, paddingY: 2 },
     anchor: rectAround(lines[0][0]),
     gap: NOTE.padding,
     avoid: [...(network.busyPaths ?? []), ...lines],
     ...placementOf?.(lines[0]),
-  });
+  };
+  const [minority] = sides.toSorted((a, b) => a.length - b.length);
+  if (sides.length === 2 && minority.length <= NAMED_MAX) {
+    const nodes = minority.map((node) => frame.nodes[node].name).join(" ");
+    const rect = fitLabel(scene, label)?.rect;
+    const isFar = rect && !lines.some((line) => crossesRect(line, inflate(rect, LABEL_REACH)));
+    if (isFar) label.texts = [...textsOf(title + t("page.colon") + nodes), { title, text: nodes }];
+    // With several lines, two sides look like many.
+    else if (lines.length > 1 && minority.length > 1)
+      label.texts.unshift({ title, text: t("stage.oneSide", { nodes }) }, { title, text: nodes });
+  }
+  scene.label(label);
   return lines;
 }
 
