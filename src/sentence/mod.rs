@@ -54,8 +54,14 @@ pub(crate) struct WordedStep<'a> {
 
 impl<'a> Transition<'a> {
     pub fn worded(self) -> WordedStep<'a> {
+        self.worded_for_figure(true)
+    }
+
+    /// Without `shows_data`, the wording leaves out logs and values, although the run has clients.
+    pub fn worded_for_figure(self, shows_data: bool) -> WordedStep<'a> {
         let _meter = Meter::start(ACTION_WORK_MAX);
         let step = self.after.node_step(self.before, self.action);
+        let step = step.map(|step| NodeStep { has_data: step.has_data && shows_data, ..step });
         let wording = step.as_ref().and_then(|step| crate::protocols::wording(self.after, step));
         WordedStep { transition: self, step, wording }
     }

@@ -195,7 +195,7 @@ fn client_cuts(world: &World) -> Vec<Link> {
 }
 
 /// The number of keys that a scenario uses. Prepared disks count as one at least.
-fn key_count(scenario: &Scenario) -> u64 {
+pub(super) fn key_count(scenario: &Scenario) -> u64 {
     if scenario.config.workload.is_some() {
         return KEYS_MAX as u64;
     }

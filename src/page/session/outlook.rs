@@ -43,17 +43,17 @@ impl FutureStep {
     }
 
     /// A client that asks a crashed node again and again is no news.
-    fn is_event(&self) -> bool {
+    fn is_event(&self, session: &Session) -> bool {
         let is_repetition = match self.action {
             ActionKind::Drop(id) => self.before.message(id).is_some_and(|it| it.lost),
             ActionKind::Retry(_) => true,
             _ => false,
         };
-        !is_repetition && self.is_significant()
+        !is_repetition && self.is_significant(session)
     }
 
-    fn is_significant(&self) -> bool {
-        self.transition().worded().is_significant()
+    fn is_significant(&self, session: &Session) -> bool {
+        session.worded(self.transition()).is_significant()
     }
 
     fn transition(&self) -> Transition<'_> {
@@ -90,9 +90,9 @@ impl Session {
         let Some(steps) = self.steps_to_outcome(from) else { return Vec::new() };
         let last = steps.len() - 1;
         let causes: Vec<usize> =
-            causal_chain(&steps).skip(1).filter(|at| steps[*at].is_significant()).collect();
+            causal_chain(&steps).skip(1).filter(|at| steps[*at].is_significant(self)).collect();
         let others =
-            (0..last).rev().filter(|at| !causes.contains(at) && steps[*at].is_significant());
+            (0..last).rev().filter(|at| !causes.contains(at) && steps[*at].is_significant(self));
         // A long chain keeps its first cause and its end.
         let (later, first) = causes.split_at(causes.len().saturating_sub(1));
         let chosen: Vec<usize> =
@@ -104,7 +104,7 @@ impl Session {
     /// The index of the next significant step; `None` if none is near.
     pub(crate) fn next_event(&self) -> Option<u64> {
         let mut steps = self.future(EVENT_WORK_MAX).take(EVENT_STEPS_MAX);
-        steps.find(FutureStep::is_event).map(|step| step.after.step())
+        steps.find(|step| step.is_event(self)).map(|step| step.after.step())
     }
 
     /// The recorded steps after the present one, then those that happen by themselves, for so much work.

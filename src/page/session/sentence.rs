@@ -3,6 +3,7 @@
 use serde::Serialize;
 
 use super::Session;
+use super::figure::key_count;
 use super::opening::SLICE_WORK;
 use crate::model::action::{Action, ActionKind};
 use crate::model::command::Command;
@@ -10,7 +11,7 @@ use crate::model::ids::{RuleId, RuleSet};
 #[cfg(test)]
 use crate::model::phrase::declared;
 use crate::sentence::difference::{Difference, differences};
-use crate::sentence::{Transition, upcoming};
+use crate::sentence::{Transition, WordedStep, upcoming};
 use crate::world::{Status, World};
 use stdx::{Phrase, phrase};
 
@@ -69,7 +70,7 @@ impl Session {
         let before = &self.world_after(index - 1, None);
         let after = &self.world_after(index, Some(before));
         let transition = Transition { before, action: &action.kind, after };
-        let worded = transition.worded();
+        let worded = self.worded(transition);
         let rules = self.cited_rules(transition, action, worded.named_rules());
         let (sentence, is_significant) = (worded.sentence(), worded.is_significant());
         let changes =
@@ -89,6 +90,12 @@ impl Session {
         })
     }
 
+    /// A figure shows data once a client has made a request, or if the scenario has one to come.
+    pub(super) fn worded<'a>(&self, transition: Transition<'a>) -> WordedStep<'a> {
+        let has_requests = !transition.after.history().records().is_empty();
+        transition.worded_for_figure(has_requests || key_count(self.timeline.scenario()) > 0)
+    }
+
     /// The latest significant step with `from < index <= to`. Only the end of a long range is searched.
     pub(crate) fn last_significant(&self, from: u64, to: u64) -> Option<u64> {
         let branch = self.timeline.cursor().branch;
@@ -103,7 +110,7 @@ impl Session {
             let (before, after) = (&pair[0], &pair[1]);
             let action = &self.timeline.action(branch, before.step())?.kind;
             let is_significant = !self.is_in_prelude(before.step())
-                && Transition { before, action, after }.worded().is_significant();
+                && self.worded(Transition { before, action, after }).is_significant();
             is_significant.then_some(after.step())
         })
     }

@@ -122,7 +122,7 @@ impl Session {
             let Some(action) = timeline.action(end.branch, index) else { break };
             let after = timeline.world_from(&before, end.branch, index + 1);
             let transition = Transition { before: &before, action: &action.kind, after: &after };
-            if !self.is_in_prelude(index) && transition.worded().is_significant() {
+            if !self.is_in_prelude(index) && self.worded(transition).is_significant() {
                 steps.push((index + 1, importance(transition)));
             }
             before = after;

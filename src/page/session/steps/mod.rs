@@ -73,7 +73,7 @@ impl Session {
         let before = self.timeline.world_at(branch, step - 1);
         let after = self.timeline.world_from(&before, branch, step);
         let transition = Transition { before: &before, action: &action.kind, after: &after };
-        Some(transition.worded().sentence().body.to_text())
+        Some(self.worded(transition).sentence().body.to_text())
     }
 
     /// Returns the orphans. The note of a step that is left out stays at the gap, behind the note there.

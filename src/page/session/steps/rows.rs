@@ -55,7 +55,7 @@ impl Session {
             {
                 let after = self.timeline.world_from(&world, end.branch, index);
                 let step =
-                    Transition { before: &world, action: &action.kind, after: &after }.worded();
+                    self.worded(Transition { before: &world, action: &action.kind, after: &after });
                 (row.text, row.is_routine) = (Some(step.sentence().body), !step.is_significant());
                 drop(step);
                 world = after;
