@@ -1,6 +1,7 @@
 // Runs and their pictures for the build and the tests, without waiting for code: the whole core is loaded at once.
 // Users have the command `render`.
 
+import { withNames } from "../www/core/node-names.js";
 import { existsSync, readFileSync } from "node:fs";
 import { pathToFileURL } from "node:url";
 import { fetchWords, pick, translate } from "../www/i18n/i18n.js";
@@ -83,7 +84,7 @@ export async function picture(
   } = {},
 ) {
   await fetchWords(lang);
-  const words = (/** @type {any} */ said) => pick(lang, said);
+  const words = (/** @type {any} */ said) => withNames(playground, pick(lang, said));
   const t = (/** @type {string} */ key, /** @type {any} */ values) => translate(lang, key, values);
   const style = { width, height, view, measurer: estimatedText, t, words, language: lang };
   const note = told && { ...told.say, index: playground.cursor().index };

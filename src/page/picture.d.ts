@@ -297,6 +297,11 @@ arrangement: Arrangement | "sites",
  */
 tiers: Array<string>,
 /**
+ * By node, the name of its fixed role, which the page shows in place of the id. A node without an entry, or
+ * with an empty one, keeps its id.
+ */
+names: Array<string>,
+/**
  * One tile for each node in order, then the tiles of nodes that stand in a second tier.
  */
 tiles: Array<Tile>,

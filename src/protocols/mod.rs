@@ -14,6 +14,7 @@ pub mod paxos_commit;
 pub mod primary_backup;
 pub mod quorum;
 pub mod raft;
+mod role_names;
 pub mod shared_memory;
 pub mod store;
 pub mod three_phase_commit;

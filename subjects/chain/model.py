@@ -161,6 +161,8 @@ def always_reads_current():
 
 # The figure. Nothing from here on changes a run.
 
+NAMES = ["master"]
+show(names="NAMES")
 show(arrange="line", apart=0, order="chain", ends="ends", role="position", log="configuration")
 show(table="replica", rows=2, main="is_main")
 show(node="chain")

@@ -173,6 +173,8 @@ def always_committed_everywhere(everyone):
 
 # The figure. Nothing from here on changes a run.
 
+NAMES = ["master"]
+show(names="NAMES")
 show(arrange="line", apart=0, order="chain", ends="ends", role="position", log="configuration")
 show(table="replica", rows=3, main="is_main")
 show(node="chain")

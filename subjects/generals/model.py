@@ -69,6 +69,8 @@ def colour(plan):
 
 # The figure.
 
+NAMES = ["commander"]
+show(names = "NAMES")
 show(arrange = "lanes", phase = "round_of", quorums = "received", need = "lieutenants")
 show(stamp = "instruction")
 show(stamp = "decision", name = "decision")
@@ -76,7 +78,7 @@ show(table = "reports", rows = 2)
 
 def round_of(message):
     if message["kind"] == "Order":
-        return (1, "OM(1): command", "n1 is the commander")
+        return (1, "OM(1): command", "from the commander")
     return (2, "OM(0): relay", "each waits for all (no timeout)")
 
 def lieutenants():
@@ -119,7 +121,7 @@ def sentence(event, before):
     if kind in ["crash", "start"]:
         return None
     if "sender" not in event and my.plan == before.plan:
-        return {"refuses": "only n1 is the commander" if me else ("it has already commanded “{}”", my.plan)}
+        return {"refuses": "it is not the commander" if me else ("it has already commanded “{}”", my.plan)}
     if my.plan != before.plan and (me == 0 or kind == "Order" and not rule("compare-notes")):
         return ("decides to {}", my.plan)
     if my.plan != before.plan and 2 * votes == node_count() - 1:

@@ -120,6 +120,8 @@ def keys_label(log):
 
 # The figure.
 
+NAMES = ["directory"]
+show(names = "NAMES")
 show(arrange = "ring", apart = 0, order = "members", ticks = "letters", place = "place", keys = "all_keys")
 show(role = "duty", table = "held", rows = 2, log = "directory", main = "is_main")
 

@@ -311,6 +311,8 @@ def metadata_label(leader, isr):
 
 # The figure.
 
+NAMES = ["controller"]
+show(names = "NAMES")
 show(arrange = "rows", apart = 0, log = "log", name = "offset", first = 0)
 show(mark = "high_watermark", name = "high watermark")
 show(group = "isr", name = "ISR: in-sync replicas")

@@ -66,6 +66,8 @@ aliases(Ask = "Acquire", Lock = "Grant", number = "last_token", lock = "token")
 
 # The figure. Nothing from here on changes a run.
 
+NAMES = ["server"]
+show(names = "NAMES")
 show(arrange = "lanes", order = "lanes", span = "grant", role = "part")
 show(span = "belief", during = "work")
 show(stamp = "outcome")

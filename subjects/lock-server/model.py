@@ -72,6 +72,8 @@ def letter(who):
 
 # The figure.
 
+NAMES = ["server"]
+show(names = "NAMES")
 show(arrange = "lanes", order = "lanes", span = "tenure", main = "is_between_nodes")
 show(stamp = "refusal")
 show(role = "duty", table = "locks", rows = 2)

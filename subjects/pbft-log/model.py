@@ -363,6 +363,8 @@ def change_label(p):
 
 # The figure.
 
+NAMES = [None] * CLIENT + ["client"]
+show(names = "NAMES")
 show(arrange = "lanes", order = "lanes", phase = "phase_of", quorums = "quorums", need = "needed")
 show(stamp = "outcome", name = "result")
 show(role = "position")

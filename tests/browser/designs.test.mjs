@@ -35,7 +35,7 @@ const linkOf = async (page) => (await page.evaluate(() => probe.link())).replace
 test("a user takes an action and picks its outcome, which a link keeps and undo takes back", async () => {
   const { page, calm } = await open(browser, server.address, "?lang=en", STILL);
   await openText(page, SCENARIO);
-  await page.getByRole("button", { name: "n2: order" }).focus();
+  await page.getByRole("button", { name: "Guest: order" }).focus();
   assert.equal(await page.locator(".design-actions button").count(), 1);
   assert.match(await page.locator('[data-endpoint="1"]').getAttribute("aria-label"), /guest/);
   for (const key of ["Enter", "ArrowDown", "Enter"]) await page.keyboard.press(key);

@@ -184,3 +184,15 @@ test("a quiet run says so without a toast, and the next action resumes it", asyn
   run.act({ type: "restart", node: 0 });
   assert.deepEqual([playback.playing, caption.read().aside], [true, ""]);
 });
+
+test("a free play that never has a situation stops hurrying towards one", async () => {
+  const { run, playback, caption } = await opened(
+    "protocol raft\npace at-random\nmove stop\n  title Stop\n  crash n1\n",
+  );
+  run.act(crash(0));
+  playback.play();
+  animate(15_000);
+  const { hurry } = caption.narrator;
+  animate(30_000);
+  assert.ok(playback.playing && caption.narrator.hurry < hurry);
+});

@@ -34,7 +34,11 @@ function draw(actions, { index = actions.length, zoom = 1, operations = [], flyi
   ]);
   const cursor = { branch: 0, index, length: actions.length, nowMs: index };
   const frame = { cursor, messages: flying.flat(), checks: [], clients: [] };
-  const page = { t: (key) => key, run: { frame, sheet: { timers: [{ name: "election" }] } } };
+  const page = {
+    t: (key) => key,
+    withNames: (text) => text,
+    run: { frame, sheet: { timers: [{ name: "election" }] } },
+  };
   const records = () => ({
     diagram: (_, from, to) => Int32Array.from(rows.slice(from, to).flat()),
     statuses: () => [],

@@ -62,6 +62,6 @@ test("a callout moves into the caption", () => {
   const { scene } = at(DEADLOCK, 7, LAPTOP, { input: { figure } });
   assert.deepEqual(
     scene.omitted.map(({ text }) => text),
-    ["[n1] Holds both rows."],
+    ["[Database] Holds both rows."],
   );
 });

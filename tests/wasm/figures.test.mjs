@@ -19,7 +19,7 @@ test("a figure says what its idea turns on, and no more than a node knows", () =
     ["quorum/quorums-overlap", 12, /^(?=.*x = 5, late).*in both, because R \+ W > N/, /kept/],
     ["quorum/quorums-overlap", 6, /x=5/, /late/],
     ["shared_memory/with-a-lock", 10, /x is half written/],
-    ["shared_memory/with-a-lock", 12, /memory/, /half written/],
+    ["shared_memory/with-a-lock", 12, /Memory holds the data/, /half written|Writer writer/],
     ["written/all-stand-for-election", 4, /election n1/, /stops|passed/],
     ["written/all-stand-for-election", 12, /n1 stops/, /n4 stops/],
     ["written/three-votes-of-five", 22, /the leader’s voters/],

@@ -132,7 +132,7 @@ test("without sites, a client's cut link has a mark that heals it", () => {
     playground.act(cut);
     const drawn = draw(playground, LAPTOP);
     assert.deepEqual(faults(drawn, { mayTruncate: true }), [], picture.scenario);
-    labelled += textsOf(drawn.scene).includes("A → n1");
+    labelled += textsOf(drawn.scene).includes(`A → ${drawn.context.frame.nodes[0].name}`);
     for (const action of withRole(drawn.scene, "cut").at(-1).target.actions) playground.act(action);
     assert.deepEqual(playground.picture().clientCuts, [], picture.scenario);
     playground.free();

@@ -1,14 +1,18 @@
 // The present moment of a playground as plain data: everything that draws uses only this copy.
 
+import { setNodeNames, withNames } from "./node-names.js";
+
 /**
  * @param {import("./types.js").Playground} playground
  * @returns {import("./types.js").Frame}
  */
 export function frameOf(playground) {
+  const figure = playground.picture();
+  setNodeNames(playground, figure.names);
   return {
     cursor: playground.cursor(),
-    nodes: playground.nodes(),
-    figure: playground.picture(),
+    nodes: withNames(playground, playground.nodes()),
+    figure: withNames(playground, figure),
     clients: playground.clients(),
     messages: playground.messages(),
     cuts: playground.cuts(),

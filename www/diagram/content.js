@@ -3,6 +3,9 @@
 import { A, B, CODE, Code, KIND, MESSAGE, SENT, VIOLATED } from "../core/action-rows.js";
 import { MESSAGE as FLYING, MESSAGE_STRIDE } from "../core/types.js";
 import { ActionCache } from "../core/action-cache.js";
+import { ICON_PATHS } from "../lib/dom.js";
+
+Object.assign(ICON_PATHS, { hourglass: "M4 2.5h8l-8 11h8z" });
 
 /**
  * @import { Content, Interval, Message, Operation } from "../drawing/layouts/diagram/types.js"
@@ -159,7 +162,7 @@ export class ContentReader {
     }
     const [title, names] = [page.t("timeline.violated"), source.named?.(ids)];
     const texts = names ? [title + page.t("page.colon") + names, title] : [title];
-    return { step, texts, reason: broken.map(({ violated }) => violated?.why).join(" ") };
+    return { step, texts, reason: page.withNames(broken.map(({ violated }) => violated?.why).join(" ")) };
   }
 }
 

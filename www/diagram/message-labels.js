@@ -61,7 +61,7 @@ export class MessageLabels {
     const { index } = this.app.run.frame.cursor;
     const isInFlight = sent <= index && (action < 0 || action >= index);
     const label = isInFlight
-      ? /** @type {Label | undefined} */ (this.app.run.playground.label(message, true))
+      ? /** @type {Label | undefined} */ (this.app.withNames(this.app.run.playground.label(message, true)))
       : undefined;
     if (label) this.#labels.set(message, label);
     else if (action >= 0) this.#want(message, action);
@@ -87,7 +87,7 @@ export class MessageLabels {
       for (const [message, action] of wanted) {
         if (performance.now() > end || this.#length <= action) break;
         this.#copy.seek(0, action);
-        this.#labels.set(message, this.#copy.label(message, true) ?? null);
+        this.#labels.set(message, this.app.withNames(this.#copy.label(message, true)) ?? null);
         this.#wanted.delete(message);
       }
     } catch {

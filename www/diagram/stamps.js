@@ -28,7 +28,7 @@ export function followStamps(page, changed) {
   page.on(["open", "language"], () => (known = fresh()));
 
   function read() {
-    const { first, known: kept, events } = run.playground.lanes(STEPS, known.first, known.count);
+    const { first, known: kept, events } = run.page.withNames(run.playground.lanes(STEPS, known.first, known.count));
     const former = known.stamps.filter(({ step }) => step >= first && step < first + kept);
     Object.assign(known, {
       first,

@@ -12,6 +12,10 @@ export function endpointName({ frame: { nodes, clients } }, endpoint) {
   return (endpoint >= CLIENT_BASE ? clients[endpoint - CLIENT_BASE]?.name : nodes[endpoint]?.name) ?? "?";
 }
 
+/** A node or client as scenario text writes it, whatever its name. @type {typeof endpointName} */
+export const endpointId = (source, endpoint) =>
+  endpoint >= CLIENT_BASE ? endpointName(source, endpoint) : `n${endpoint + 1}`;
+
 /**
  * "Node n3, candidate, term 4, log 2, commit 1".
  * @param {import("./page.js").Page} page

@@ -20,10 +20,13 @@ import "./sentences.js";
 const WAIT_MS = { first: 1600, repeated: 1000 };
 /** The longest time for which a held sentence keeps a later significant sentence from being shown. */
 const HOLD_MS = 3500;
-/** A held sentence gives way to the situation after this time: sooner if later steps would tell nothing new. */
+/**
+ * How long a step's sentence stays in the headline before the situation replaces it. A `busy` run still has significant
+ * steps, so it waits longer for the next one; a `settled` run has none.
+ */
 const SITUATION_MS = { settled: 2000, busy: 6000 };
 /** While no significant step happens, the speed-up grows by 1 every `rampMs`. */
-const HURRY = { rampMs: 500, usual: 2, afterMove: 10, afterMoveMs: 10_000, untilSteady: 6 };
+const HURRY = { rampMs: 500, usual: 2, afterMove: 10, afterMoveMs: 10_000, untilSteady: 6, untilSteadyMs: 40_000 };
 /** The outcome of a move is shown within `ms`. Each sentence on the way takes at least `stopMs`. */
 const OUTCOME = { ms: 8400, stopMs: 2100 };
 /** Larger clusters have too many steps to examine each while playing. */
@@ -101,9 +104,11 @@ export class Narrator {
       const usualMs = ((this.#stops[0][1] - playback.simMs) / RATE) * 1000;
       return Math.max(1, usualMs / Math.max(1, this.#arrivalMs - this.#clockMs));
     }
-    const followsMove = this.#move && this.#clockMs - this.#move.atMs < HURRY.afterMoveMs;
-    // By now the user has seen the first effects of the move, and waits for its result.
-    if (this.#move && !followsMove && this.#hasMoves && !this.#situation.present) return HURRY.untilSteady;
+    const sinceMoveMs = this.#move ? this.#clockMs - this.#move.atMs : Infinity;
+    const followsMove = sinceMoveMs < HURRY.afterMoveMs;
+    // By now the user has seen the first effects of the move, and waits for its result. Some runs never have one.
+    const awaitsResult = !followsMove && sinceMoveMs < HURRY.untilSteadyMs && this.#hasMoves;
+    if (awaitsResult && !this.#situation.present) return HURRY.untilSteady;
     const isNarrated = run.note && !this.#hasMoves;
     const limit = followsMove ? HURRY.afterMove : isNarrated ? 1 : HURRY.usual;
     return Math.max(1, Math.min(limit, (this.#clockMs - this.#significant.leftMs) / HURRY.rampMs));
@@ -168,7 +173,7 @@ export class Narrator {
   /** @param {number} index @returns {Partial<CaptionContent>} */
   #questionAt(index) {
     const { page } = this;
-    const found = page.run.note?.index === index && questionOf(page.run.note, page.language);
+    const found = page.run.note?.index === index && page.withNames(questionOf(page.run.note, page.language));
     if (!found) return {};
     const answer = found.answer ? { label: page.t("caption.answer"), text: found.answer } : undefined;
     return { marked: found.question, answer };

@@ -1,6 +1,7 @@
 // The base of every page that shows runs: its events, language and theme, and its animation frames.
 
 import { isCoreError, whyOf } from "../core/errors.js";
+import { withNames } from "../core/node-names.js";
 import { attachTranslator, fetchWords, keepLanguage, pick, startLanguage, translate } from "../i18n/i18n.js";
 import { Emitter } from "../lib/events.js";
 import { keepTheme, startTheme } from "../lib/theme.js";
@@ -124,9 +125,18 @@ export class Page extends Emitter {
     return translate(this.language, key, parameters);
   }
 
-  /** @param {import("../core/types.js").Words | null | undefined} words */
+  /** An author's text about the open run. @param {import("../core/types.js").Words | null | undefined} words */
   words(words) {
-    return pick(this.language, words);
+    return this.withNames(pick(this.language, words));
+  }
+
+  /**
+   * A text or view of the open run, with its nodes' names in place of their ids.
+   * @template T
+   * @param {T} view
+   */
+  withNames(view) {
+    return withNames(this.runs()[0]?.playground, view);
   }
 
   /**

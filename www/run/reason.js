@@ -7,13 +7,14 @@ const WITH_STATE = "{0} State: {1}.";
 
 /**
  * Why an invariant is false: the sentence, and apart from it the state that it is about, if the reason has any.
- * @param {{say: (english: string) => string}} app
+ * @param {Pick<import("./page.js").Page, "say" | "withNames">} app
  * @param {import("../core/types.js").Check["violated"] | undefined} violated
  */
 export function reasonOf(app, violated) {
   const said = violated?.said;
-  if (typeof said !== "object" || said.template !== WITH_STATE) return { why: violated?.why ?? "", state: "" };
+  if (typeof said !== "object" || said.template !== WITH_STATE)
+    return { why: app.withNames(violated?.why ?? ""), state: "" };
   // Variables keep the names and the notation of their source.
   const [why, state] = said.values.map(inEnglish);
-  return { why: app.say(why), state };
+  return app.withNames({ why: app.say(why), state });
 }

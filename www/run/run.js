@@ -318,7 +318,7 @@ export class Run extends Simulation {
     const { page } = this;
     try {
       const reason = this.playground.can(action);
-      return reason ? reasonWords(page, reason) : null;
+      return reason ? page.withNames(reasonWords(page, reason)) : null;
     } catch (error) {
       if (isCoreError(error)) return page.say(error.message);
       page.fail(error);

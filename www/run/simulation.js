@@ -38,7 +38,7 @@ export class Simulation {
 
   /** The label of a message in flight. @param {number} id */
   label(id) {
-    return this.playground.label(id);
+    return this.page.withNames(this.playground.label(id));
   }
 
   /** The messages that were dropped since an earlier step. @param {number} from */

@@ -2,7 +2,7 @@
 
 import { addWords } from "../i18n/i18n.js";
 import english from "../locale/en.steps.js";
-import { phraseText } from "../core/phrase.js";
+import { translated } from "../core/phrase.js";
 // Registers the Chinese of the steps' sentences.
 import "../run/sentences.js";
 
@@ -27,8 +27,8 @@ const FORMS = [
 export function eventWords(app, line) {
   const parts = FORMS.map((form) => form.exec(line)?.groups).find(Boolean);
   if (!parts) return app.t("step.other", { line: app.say(line) });
-  if (parts.verb === "choose" && line.endsWith(" at start")) return app.t("step.choose.start", parts);
-  return app.t(`step.${parts.verb}`, { ...parts, timer: app.say(parts.timer ?? "") });
+  if (parts.verb === "choose" && line.endsWith(" at start")) return app.withNames(app.t("step.choose.start", parts));
+  return app.withNames(app.t(`step.${parts.verb}`, { ...parts, timer: app.say(parts.timer ?? "") }));
 }
 
 /**
@@ -42,7 +42,7 @@ export function reasonWords(app, story, place) {
   if (!reasons[place]) return "";
   const { missed } = reasons[place];
   const sentences = [
-    phraseText(app.run.playground, story.sentences?.[place] ?? ""),
+    translated(app.run.playground, story.sentences?.[place] ?? ""),
     missed.length > 0 && app.t("step.missed", { rules: app.run.named(missed) }),
     needWords(app, story, place, 0),
   ];

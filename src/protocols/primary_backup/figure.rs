@@ -10,6 +10,7 @@ use crate::model::picture::{
 use crate::protocol::observation::{LocalState, Observation};
 use crate::protocols::arrows;
 use crate::protocols::parts::{self, row};
+use crate::protocols::role_names::role_names;
 use stdx::worded;
 
 type Seen<'a> = Observation<'a, PrimaryBackup>;
@@ -58,10 +59,11 @@ pub fn figure(seen: &Seen<'_>) -> Picture {
         Some((id, None, view)) => worded!("{0}, the primary of view {1}, has crashed.", id, view),
         Some((id, _, view)) => worded!("{0} is the primary of view {1}.", id, view),
     };
+    let names = role_names(&["view service"], seen.history(), &[]);
     if seen.is_large() {
-        return Picture { summary, ..Picture::default() };
+        return Picture { summary, names, ..Picture::default() };
     }
-    let mut figure = Picture { summary, ..parts::tiers(&["", ""], &[]) };
+    let mut figure = Picture { summary, names, ..parts::tiers(&["", ""], &[]) };
     figure.tiles.push(service(seen));
     figure.tiles.extend(seen.ids().skip(1).map(|id| server(seen, id, latest)));
     let steps = steps(seen, latest.and_then(|id| seen.node(id)));

@@ -11,6 +11,7 @@ use crate::model::picture::{
 };
 use crate::protocol::observation::{LocalState, Observation};
 use crate::protocols::parts::{self, row};
+use crate::protocols::role_names::role_names;
 use crate::protocols::{arrows, copies};
 use stdx::worded;
 
@@ -74,7 +75,13 @@ pub fn figure(seen: &Seen<'_>) -> Picture {
     let count = seen.keys().min(WORDS_MAX / words).max(1);
     let memory = &seen.disk(MEMORY).memory;
     let keys = copies::shown_keys(seen.history(), &mut memory.registers.keys(), count);
-    let mut figure = parts::tiers(&["Memory", "Threads"], &[]);
+    let mut figure = parts::tiers(&["", "Threads"], &[]);
+    let roles = seen.ids().map(|id| match id {
+        MEMORY => "memory",
+        WRITER => "writer",
+        _ => "reader",
+    });
+    figure.names = role_names(&Vec::from_iter(roles), seen.history(), &[]);
     let (guard, summary) = match (has_counter, memory.counter, memory.lock) {
         (true, count, _) if count % 2 == 1 => (
             row("counter", &worded!("{0}, odd", count), 0, Locked),
@@ -93,7 +100,7 @@ pub fn figure(seen: &Seen<'_>) -> Picture {
     let is_guarded = guard.state == Locked;
     let mut cells = Vec::new();
     let own = node_picture(&seen.local(MEMORY));
-    let mut status = own.status.clone();
+    let mut status = own.activity.clone();
     for key in keys {
         let is_whole = own.value(&address(key, 0)).is_none_or(|word| word.is_committed);
         if !is_whole {
@@ -173,9 +180,7 @@ fn thread(seen: &Seen<'_>, id: NodeId, has_counter: bool, words: u64) -> Tile {
     if is_unused && seen.history().records().len() > 1 && id != WRITER {
         parts.clear();
     }
-    let role = if id == WRITER { "writer" } else { "reader" };
-    let chip = Chip::Text { texts: vec![role.to_owned()], colour: 0 };
-    Tile { chip, leads: Some(false), ..parts::tile(id, 1, &status, parts) }
+    Tile { chip: Chip::None, leads: Some(false), ..parts::tile(id, 1, &status, parts) }
 }
 
 /// A thread's way in, through the words, and out. Without its rule, a thread skips the way in.

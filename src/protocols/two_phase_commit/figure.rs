@@ -12,6 +12,7 @@ use crate::protocols::bank::{
     COORDINATOR, Record, Shard, State, Tx, accounts_of, figure as bank, shard_of,
 };
 use crate::protocols::parts;
+use crate::protocols::role_names::role_names;
 use stdx::worded;
 
 type Seen<'a> = Observation<'a, TwoPhaseCommit>;
@@ -36,6 +37,7 @@ fn yes_votes(voting: &Voting) -> Tally {
 
 pub fn figure(seen: &Seen<'_>) -> Picture {
     let mut figure = parts::tiers(&["Coordinator", "Participants"], &[]);
+    figure.names = role_names(&["coordinator"], seen.history(), &[]);
     figure.tiles.push(coordinator(seen));
     let shards: Vec<&Shard> = seen.ids().map(|id| &seen.disk(id).shard).collect();
     let focus = coordinated(seen);

@@ -8,6 +8,7 @@ use stdx::{phrase, worded};
 
 use super::Scene;
 use super::axis::{Axis, BUCKET};
+use super::lanes::name_and_role;
 use super::lanes::visible_lanes;
 use crate::why::Remedy;
 use crate::why::report::{Distance, Events, Message, RunReport};
@@ -241,9 +242,10 @@ impl Scene<'_> {
                 _ => stops.push((at, self.right)),
             }
         }
+        let (name, role) = name_and_role(self.events, lane, self.translate);
         Lane {
-            name: self.events.lanes[lane].clone(),
-            role: self.events.role(lane).map(|role| self.say(role)),
+            name,
+            role,
             is_node: lane < self.events.nodes,
             stops,
             epochs: self.epoch_spans(lane, epochs),

@@ -34,10 +34,28 @@ pub(super) fn visible_lanes(events: &Events) -> Vec<usize> {
     lanes
 }
 
-/// `n2 cache`.
-pub(super) fn lane_name(events: &Events, lane: usize) -> String {
-    let name = &events.lanes[lane];
-    events.role(lane).map_or_else(|| name.clone(), |role| format!("{name} {role}"))
+/// The name and the role of a lane. The page translates an id into the node's name, which makes the role needless.
+pub(super) fn name_and_role(
+    events: &Events,
+    lane: usize,
+    translate: &dyn Fn(&str) -> String,
+) -> (String, Option<String>) {
+    let id = &events.lanes[lane];
+    let name = if lane < events.nodes { translate(id) } else { id.clone() };
+    let role = events.role(lane).filter(|_| name == *id).map(translate);
+    (name, role)
+}
+
+/// `n2 cache`, or `Cache`.
+pub(super) fn lane_name(
+    events: &Events,
+    lane: usize,
+    translate: &dyn Fn(&str) -> String,
+) -> String {
+    match name_and_role(events, lane, translate) {
+        (name, Some(role)) => format!("{name} {role}"),
+        (name, None) => name,
+    }
 }
 
 /// A message as a quadratic Bézier curve.
@@ -173,7 +191,7 @@ impl Lanes<'_> {
             true => (Font::bold(size + 1, INK), 2 * size),
             false => (Font::plain(size - 1, SOFT), size + 7),
         };
-        let name = Label::new(&lane_name(events, lane), font, width - 4, 1);
+        let name = Label::new(&lane_name(events, lane, self.scene.translate), font, width - 4, 1);
         canvas.pill(&name, Rect { x: *margin, y: y - height / 2, width, height }, PANEL);
     }
 

@@ -103,7 +103,9 @@ pub fn draw(
         _ => (15, 18, width - 150),
     };
     let lanes = visible_lanes(events);
-    let names = lanes.iter().map(|lane| Font::bold(size + 1, INK).width(&lane_name(events, *lane)));
+    let names = lanes
+        .iter()
+        .map(|lane| Font::bold(size + 1, INK).width(&lane_name(events, *lane, translate)));
     let left = margin + 22 + names.fold(2 * size, i32::max).min(width / 8);
     let axis = Axis::new(run, events, left, right);
     let scene = Scene { run, events, translate, axis, lanes: &lanes, margin, left, right, size };

@@ -6,6 +6,7 @@ import { addClients } from "../parts/clients.js";
 import { addCuts } from "../parts/cuts.js";
 import { addMessages } from "../parts/messages.js";
 import { createNetwork } from "../parts/network.js";
+import { initials } from "../node-name.js";
 import { LAYER, periodColour } from "../scene.js";
 import { DASH, TEXT } from "../sizes.js";
 import { DOTS } from "../sizes/dots.js";
@@ -98,7 +99,7 @@ function cohortsOf({ frame, t }) {
 /** @type {(context: Context, node: number, dot: Dot, cohort: Cohort) => void} */
 function addDot(context, node, dot, { style, period }) {
   const { scene, frame, measurer } = context;
-  const { name, status, view } = frame.nodes[node];
+  const { status, view } = frame.nodes[node];
   const { isSelected, isHovered, isTouched, isChanged, isBlamed } = focusOf(context, node);
   const [centre, radius, isDown] = [centreOf(dot), dot.w / 2, status === "down"];
   const colour = isDown ? "soft" : "ink";
@@ -119,7 +120,7 @@ function addDot(context, node, dot, { style, period }) {
   if (!dot.isNamed && !isSelected && !isHovered) return;
   scene.group({ key: `name ${node}`, layer: LAYER.marks }, () => {
     scene.placer.reserve(
-      rectAround(dot.namePosition, scene.text(name, dot.namePosition, { ...FONT, colour }), FONT.size),
+      rectAround(dot.namePosition, scene.text(initials(frame, node), dot.namePosition, { ...FONT, colour }), FONT.size),
     );
   });
 }

@@ -6,6 +6,7 @@ import { focusOf, partOf } from "../layouts/context.js";
 import { periodColour } from "../scene.js";
 import { CARD, CELL } from "../sizes.js";
 import { addCell } from "./cell.js";
+import { nameForms } from "../node-name.js";
 import { addCrown, addTimer, nextTimer } from "./symbols.js";
 
 /**
@@ -71,7 +72,7 @@ function linesOf(box, em, { emblem }) {
 }
 
 /** @type {(context: Context, header: Header, line: Line) => void} */
-function addName({ scene, measurer, em }, { tile, node, colour, emblem, hasColourKey }, line) {
+function addName({ scene, measurer, frame, em, minFontSize }, { tile, node, colour, emblem, hasColourKey }, line) {
   const isWinner = emblem === "crown";
   const style = {
     size: (isWinner ? 1.3 : 1.2) * em,
@@ -79,15 +80,21 @@ function addName({ scene, measurer, em }, { tile, node, colour, emblem, hasColou
     colour,
     maxWidth: line.right - line.left - (isWinner ? 4.2 * em : 0),
   };
+  const forms = nameForms(frame, tile.node);
+  // A long name gets smaller letters before it is abbreviated.
+  if (forms.length > 1) {
+    const fitting = Math.floor((style.size * style.maxWidth) / measurer.width(node.name, style));
+    style.size = Math.max(minFontSize, Math.min(em, fitting));
+  }
   const keyPadding = hasColourKey && colour === "ink" ? 0.3 * em : 0;
   if (keyPadding) {
-    const w = measurer.width(node.name, style);
+    const w = Math.min(style.maxWidth, measurer.width(node.name, style));
     scene.rect(rectAround({ x: line.left + w / 2, y: line.y }, w + 2 * keyPadding, 1.6 * em), {
       radius: em,
       fill: periodColour(tile.colour),
     });
   }
-  const names = isWinner ? [`${node.name} ${node.view.role}`, node.name] : node.name;
+  const names = isWinner ? [`${node.name} ${node.view.role}`, node.name] : forms;
   line.left += scene.text(names, { x: line.left, y: line.y }, style) + keyPadding;
 }
 

@@ -2,6 +2,7 @@
 
 import { centreOf, rectAround } from "../geometry.js";
 import { CELL, DASH } from "../sizes.js";
+import { initials } from "../node-name.js";
 
 /** Dark colours that match the fills of the periods. */
 const PERIOD_INKS = /** @type {const} */ (["client", "append", "ok", "vote", "client", "append", "vote"]);
@@ -46,7 +47,7 @@ export function addTally({ scene, measurer, frame, small: size, t }, tally, box)
     for (let index = 0; index < count; index++, x += pitch) {
       const centre = { x: x + pitch / 2, y };
       scene.circle(centre, radius, { fill });
-      if (fitting) scene.text(frame.nodes[voters[index]].name, centre, { ...bold, colour: "bg", align: "center" });
+      if (fitting) scene.text(initials(frame, voters[index]), centre, { ...bold, colour: "bg", align: "center" });
     }
     for (let index = 0; index < missing; index++, x += emptyPitch) {
       scene.circle({ x: x + emptyPitch / 2, y }, Math.min(radius, emptyPitch / 2 - 1), {

@@ -22,6 +22,7 @@ export const LANE_HEAD = {
   slimEm: 6.6,
   phoneEm: 7.5,
   nameEm: 2.6,
+  namePaddingEm: 2.8,
   minStatusEm: 5.8,
   minNameEm: 2.4,
   slimStatusEm: 4.9,

@@ -8,7 +8,7 @@ import { Guide } from "./guide.js";
 import { icon } from "../../ui/components.js";
 import { html, nodesOf } from "../../ui/html.js";
 import { callCoreAsync } from "../../core/engine.js";
-import { addWords } from "../../i18n/i18n.js";
+import { addWords, pick } from "../../i18n/i18n.js";
 import english from "../../locale/en.course.js";
 import { isCoreError, withRetry } from "../../core/errors.js";
 import { pageSettings } from "../../lib/query.js";
@@ -121,8 +121,8 @@ export async function openList(app, button, onError) {
   const known = items.filter(({ id }) => finished.has(id)).length;
   const sections = all.map(
     (chapter) => html`
-      <section class="course-chapter" aria-label=${app.words(chapter.title)}>
-        <h2>${app.words(chapter.title)}</h2>
+      <section class="course-chapter" aria-label=${pick(app.language, chapter.title)}>
+        <h2>${pick(app.language, chapter.title)}</h2>
         ${chapter.id === "consistency" && figureEntry(app)}
         ${chapter.items.map((item) => entry(app, item, finished.has(item.id), onError))}
       </section>`,
@@ -154,11 +154,11 @@ function entry(app, item, isDone, onError) {
     <button type="button" class="scenario-entry" data-item=${item.id} aria-current=${guide?.item === item}
       @click=${() => begin(app, item, onError)}>
       <b>
-        ${isDone && icon("check", 14)}${app.words(item.title)}
+        ${isDone && icon("check", 14)}${pick(app.language, item.title)}
         ${!item.task.lesson && html`<i class="course-kind" data-kind=${kind}>${app.t(`course.${kind}`)}</i>`}
         ${isDone && html`<span class="unseen">${app.t("course.isDone")}</span>`}
       </b>
-      <span>${app.words(item.about)}</span>
+      <span>${pick(app.language, item.about)}</span>
     </button>`;
 }
 

@@ -1,6 +1,7 @@
 // The strip of a lesson or challenge above the stage: its text, the buttons that move through it, the question and the
 // verdict on the prediction, the goal and whether it was reached.
 
+import { pick } from "../../i18n/i18n.js";
 import { h } from "../../lib/dom.js";
 import { icon } from "../../ui/components.js";
 import { html, render } from "../../ui/html.js";
@@ -56,7 +57,7 @@ export function createStrip(host, app, guide, showList, following) {
     const inChallenge = { isShown: isChallenge && !guide.isAway };
     const unsolved = { isShown: inChallenge.isShown && !later };
     const forward = "edge with-icon lesson-next";
-    const onward = later ? app.t("course.onward", { title: app.words(later.title) }) : "";
+    const onward = later ? app.t("course.onward", { title: pick(app.language, later.title) }) : "";
     const back = html`<span class="wide-only">${app.t("course.back")}</span>`;
     const toggleHint = () => {
       hinted = hinted ? null : item;

@@ -37,7 +37,7 @@ export function createCheck(app, code, onChange) {
     clear();
     const { playground, sheet, about } = app.run;
     const text = playground.checkStart(without.join(" "));
-    const from = { sheet, title: about.title, index: 0 };
+    const from = { sheet, title: about.title, index: 0, names: app.run.frame.figure.names.join() };
     const request = { text, form: playground.searchForm(true), plan: playground.checkPlan(), from };
     const caption = (/** @type {import("../../core/search/search.js").View} */ { why }) => ({
       language: app.language,
@@ -115,7 +115,7 @@ export function createCheck(app, code, onChange) {
       </header>
       ${quiet([counts, " ", off.length > 0 && app.t("explore.rulesOff", { names: app.run.named(off) })])}
       ${outcome === "exhausted" && html`<p>${app.say(own.reported?.conclusion?.summary ?? "")}</p>`}
-      ${why && html`<p class="warn">${app.say(why)}</p>`}
+      ${why && html`<p class="warn">${app.withNames(app.say(why))}</p>`}
       ${own.isOpen && html`<progress aria-label=${stateWords(app, own)}></progress>`}
       ${parts}
       ${buttons(

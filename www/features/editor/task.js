@@ -113,7 +113,7 @@ export function createTask(app) {
     const demand = /** @type {const} */ (`task.${isGoal ? "reach" : property}`);
     const states = view?.distinct.toLocaleString(app.language) ?? "";
     const why = problem ?? (isGoal ? null : view?.why);
-    const outcome = why ? app.say(why) : app.t(`task.row.${story ? "found" : grade}`, { states });
+    const outcome = why ? app.withNames(app.say(why)) : app.t(`task.row.${story ? "found" : grade}`, { states });
     const showRun = story && link(app.t("task.showRun"), () => play(story).catch((error) => app.reportError(error)));
     return html`
       <li class=${grade}>

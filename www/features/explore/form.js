@@ -52,7 +52,12 @@ export function createForm(app, onStart) {
         text: beginning ?? app.run.playground.searchText(),
         form: { ...values },
         plan: planOf(isKnown),
-        from: { sheet: app.run.sheet, title: app.run.about.title, index: beginning ? 0 : app.run.frame.cursor.index },
+        from: {
+          sheet: app.run.sheet,
+          title: app.run.about.title,
+          index: beginning ? 0 : app.run.frame.cursor.index,
+          names: app.run.frame.figure.names.join(),
+        },
       });
     } catch (error) {
       problem = whyOf(app, error);

@@ -1,6 +1,7 @@
 // A search's result: the run that it found, or what it has covered and what it has not.
 
 import { whyOf } from "../../core/errors.js";
+import { pick } from "../../i18n/i18n.js";
 import { pageAddress } from "../../lib/root.js";
 import { prefersReducedMotion } from "../../lib/theme.js";
 import { button, buttons, details, heading, quiet } from "../../ui/components.js";
@@ -40,6 +41,10 @@ export function resultView(app, search, statistics) {
 /** The searched protocol need not be the open one; if it is, that has the page's language. @param {App} app @param {Search} search */
 const sheetOf = (app, { from }) => (from.sheet.id === app.run.sheet.id ? app.run.sheet : from.sheet);
 
+/** The open run's names would be wrong for the nodes of another protocol. @param {App} app @param {Search} search @param {string} text */
+const withNames = (app, { from }, text) =>
+  from.names === app.run.frame.figure.names.join() ? app.withNames(text) : text;
+
 /** @param {App} app @param {Search} search */
 const invariantOf = (app, search) =>
   sheetOf(app, search).invariants.find(({ id }) => id === search.found?.view?.property);
@@ -48,7 +53,7 @@ const invariantOf = (app, search) =>
 export function originWords(app, search) {
   return app.t("explore.searchedFrom", {
     protocol: sheetOf(app, search).title,
-    title: app.words(search.from.title) || app.t("header.untitled"),
+    title: pick(app.language, search.from.title) || app.t("header.untitled"),
     index: search.from.index,
     goal: goalWords(app, search.form),
   });
@@ -80,7 +85,7 @@ function foundRun(app, search) {
         <b>${violationWords(app, search) || app.t("explore.reached", { goal: goalWords(app, search.form) })}</b>
         ${invariant && ` ${invariant.text}`}
       </p>
-      ${property && html`<p class="why">${app.say(why ?? "")}</p>`}
+      ${property && html`<p class="why">${withNames(app, search, app.say(why ?? ""))}</p>`}
       ${quiet(app.t(within, { budget: budgetWords(app, found.budget) }) + seedWords(app, found.seed))}
     </div>
     ${caveatList(app, search)}
@@ -92,7 +97,8 @@ function foundRun(app, search) {
     ${heading(app.t("explore.run"), app.t("explore.actions", { count: story.lines.length }))}
     <ol class="explore-run">
       ${story.lines.map(
-        (line, index) => html`<li><code>${app.say(line)}</code><small>${reasonWords(app, story, index)}</small></li>`,
+        (line, index) =>
+          html`<li><code>${app.say(line)}</code><small>${withNames(app, search, reasonWords(app, story, index))}</small></li>`,
       )}
     </ol>
     ${copyable(link, html`<input type="text" readonly .value=${address} aria-label=${link}>`)}

@@ -48,7 +48,7 @@ function graph(app) {
         html`<li>${button(label, () => {}, { disabled: true })}<span class="quiet">${reason}</span></li>`,
     );
   const states = new Set(possible.map(({ after }) => after.state));
-  const back = button(app.t("explore.before", { action: last.text }), () => app.playback.step(-1));
+  const back = button(app.t("explore.before", { action: app.withNames(last.text) }), () => app.playback.step(-1));
   return html`
     ${heading(app.t("explore.around"), app.t("explore.aroundHint", { actions: possible.length, states: states.size }))}
     ${cursor.index > 0 && html`<p class="graph-before">${back}</p>`}

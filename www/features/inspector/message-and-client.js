@@ -18,7 +18,7 @@ export function messageView(app, id) {
   const row = messageRow(app, id);
   if (row === null)
     return html`<div class="who"><h2>${app.t("inspector.message")}</h2></div>${quiet(app.t("inspector.messageGone"))}`;
-  const label = playground.label(id, true);
+  const label = app.withNames(playground.label(id, true));
   if (!label) return null;
   const read = (/** @type {keyof typeof MESSAGE} */ field) => frame.messages[row + MESSAGE[field]];
   const kind = read("kind");

@@ -1,5 +1,6 @@
 // The inspector's view of a node: its durable and volatile state, its timers and clock, and the actions on it.
 
+import { endpointId } from "../../run/names.js";
 import { button, details, heading, options, quiet, withValue } from "../../ui/components.js";
 import { html, keyed } from "../../ui/html.js";
 import { plain } from "../../core/names.js";
@@ -20,7 +21,7 @@ const CLOCK_JUMP_MS = 50;
 export function nodeView(app, node) {
   const { frame, sheet, playground } = app.run;
   const { name, status, diskHeld } = frame.nodes[node];
-  const inspection = playground.inspect(node, true);
+  const inspection = app.withNames(playground.inspect(node, true));
   if (!inspection) return null;
   const { now, before } = inspection;
   const logs = (/** @type {boolean} */ isDurable) =>
@@ -46,6 +47,7 @@ export function nodeView(app, node) {
     <div class="who">
       <h2 class="unseen">${name}</h2>
       <span class="role shape-${now.shape}">${(frame.figure?.isDeclared && status !== "down" && frame.figure.tiles[node]?.status[0]) || now.role}</span>
+      ${frame.figure.names[node] && html`<code>${endpointId(app.run, node)}</code>`}
       ${status === "paused" && html`<span class="role status">${app.t("node.paused")}</span>`}
       ${diskHeld && html`<span class="role status">${app.t("inspector.diskHeld")}</span>`}
       ${sheet.period && html`<span class="quiet">${sheet.period} ${period}</span>`}

@@ -64,8 +64,8 @@ export function lastAction(app) {
   };
   return [
     heading(app.t("inspector.justApplied")),
-    html`<p class="last">${last.text}</p>`,
-    last.refused && html`<p>${last.refused}</p>`,
+    html`<p class="last">${app.withNames(last.text)}</p>`,
+    last.refused && html`<p>${app.withNames(last.refused)}</p>`,
     last.applied.length > 0 ? list(last.applied, false) : quiet(app.t("inspector.noRule")),
     last.missed.length > 0 && [heading(app.t("inspector.missed")), list(last.missed, true)],
   ];

@@ -32,7 +32,7 @@ export function create(host, app) {
     const content = html`
       <p class="state"><b>${plain(id, app.run.sheet)}</b> · ${state}</p>
       <p>${text}</p>
-      ${violated && html`<p class="why">${violated.why}</p>${buttons(whyButton(app, id), goTo(violated.index))}`}
+      ${violated && html`<p class="why">${app.withNames(violated.why)}</p>${buttons(whyButton(app, id), goTo(violated.index))}`}
       ${quiet(source)}`;
     return row(violated ? "bad" : "ok", content);
   }

@@ -4,6 +4,7 @@
 import { isCoreError, withRetry } from "../../core/errors.js";
 import { keptJson, scenarioList, thumbnailTable } from "../../core/json-files.js";
 import { termTable } from "../../core/search-terms.js";
+import { pick } from "../../i18n/i18n.js";
 import { pageSettings } from "../../lib/query.js";
 import { SITE } from "../../lib/root.js";
 import { isPlayScenario, subjectIn, subjectOf } from "../../run/subjects.js";
@@ -107,11 +108,11 @@ export async function openGallery(app, onError, options) {
 
   /** A search result names its subject. @param {Entry} entry */
   function entryRow(entry) {
-    const [title, about] = [app.words(entry.title), app.words(entry.about)];
+    const [title, about] = [pick(app.language, entry.title), pick(app.language, entry.about)];
     if (entry.kind === "page")
       return html`<a class="scenario-entry" href=${addressOf(entry)}><b>${title}</b><span>${about}</span></a>`;
     const subject = query && subjects.find(({ id }) => id === entry.subject);
-    const words = subject ? `${app.words(subject.name)} · ${about}` : about;
+    const words = subject ? `${pick(app.language, subject.name)} · ${about}` : about;
     if (entry.kind === "run") return row(title, words, () => app.run.openScenario(entry.id), entry === present);
     const marked = [title, query && html`<i class="gallery-kind">${app.t("gallery.lesson")}</i>`];
     return row(marked, words, () => options.lesson(nameOf(entry)), entry === present);
@@ -119,10 +120,10 @@ export async function openGallery(app, onError, options) {
 
   function savedRuns() {
     const all = app.savedRuns.list().map((run) => {
-      const title = [icon("history", 14), app.words(run.title) || app.t("header.untitled")];
+      const title = [icon("history", 14), pick(app.language, run.title) || app.t("header.untitled")];
       const date = new Date(run.savedAt).toLocaleString(app.language, { dateStyle: "medium", timeStyle: "short" });
       const subject = subjects.find(({ id }) => id === subjectIn(run.text));
-      const about = subject ? `${app.words(subject.name)} · ${date}` : date;
+      const about = subject ? `${pick(app.language, subject.name)} · ${date}` : date;
       return row(title, about, () => app.savedRuns.restore(run), app.savedRuns.name === run.name, "own-run");
     });
     if (all.length === 0) return null;
@@ -155,8 +156,8 @@ export async function openGallery(app, onError, options) {
       .filter(({ kind }) => kind === "page")
       .map(
         (page) => html`
-          <a class="tile" href=${addressOf(page)} title=${app.words(page.about)}>
-            ${thumbnail(nameOf(page))}<span>${app.words(page.title)}</span>
+          <a class="tile" href=${addressOf(page)} title=${pick(app.language, page.about)}>
+            ${thumbnail(nameOf(page))}<span>${pick(app.language, page.title)}</span>
           </a>`,
       );
     const first = [
@@ -165,12 +166,12 @@ export async function openGallery(app, onError, options) {
       tile("own", app.t("gallery.own"), app.t("gallery.ownHint"), leaving(writeOwn)),
     ];
     const subjectTile = (/** @type {Subject} */ subject) =>
-      tile(subject.id, app.words(subject.name), app.words(subject.about), () => choose(subject));
+      tile(subject.id, pick(app.language, subject.name), pick(app.language, subject.about), () => choose(subject));
     return html`
       ${savedRuns()}
       <div class="families">
         ${family(app.t("gallery.first"), first)}
-        ${table.families.map(({ name, subjects }) => family(app.words(name), subjects.map(subjectTile)))}
+        ${table.families.map(({ name, subjects }) => family(pick(app.language, name), subjects.map(subjectTile)))}
       </div>`;
   }
 
@@ -189,10 +190,10 @@ export async function openGallery(app, onError, options) {
       ${button([icon("chevron", 12), app.t("gallery.back")], () => choose(null), { look: "plain with-icon gallery-back" })}
       <div class="gallery-subject">
         ${thumbnail(id)}
-        <div><h3>${app.words(name)}</h3><p>${app.words(about)}</p></div>
+        <div><h3>${pick(app.language, name)}</h3><p>${pick(app.language, about)}</p></div>
       </div>
       <div class="gallery-list gallery-start">
-        ${play && row(playTitle, app.words(play.about), () => app.run.openScenario(play.id), play === present, "gallery-play")}
+        ${play && row(playTitle, pick(app.language, play.about), () => app.run.openScenario(play.id), play === present, "gallery-play")}
         ${app.run.playground && row(newTitle, app.t("gallery.newHint"), () => options.newRun(id), false, "gallery-new")}
       </div>
       ${list("run", app.t("gallery.runs"))}${list("lesson", app.t("gallery.lessons"))}`;

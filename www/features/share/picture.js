@@ -1,6 +1,7 @@
 // A step of a run as a picture to save: title, figure, caption and step. Runs in a browser and in Node.
 
 import { frameOf } from "../../core/frame.js";
+import { withNames } from "../../core/node-names.js";
 import { markChanges } from "../../drawing/changes.js";
 import { figureInView, layoutFigure } from "../../drawing/figure.js";
 import { flightsAt } from "../../drawing/flights.js";
@@ -113,7 +114,7 @@ export function layoutMoment(moment, { width, height, measurer, t, language }, o
   const preferred = loadedLayouts[figure.arrangement];
   const data = preferred?.query?.({ playground, frame, view, language, isNarrow: width < STAGE.narrowBelow });
   const isManual = about.pace !== "by-time";
-  const labelOf = (/** @type {number} */ id) => playground.label(id);
+  const labelOf = (/** @type {number} */ id) => withNames(playground, playground.label(id));
   const input = {
     frame,
     figure,

@@ -1,5 +1,6 @@
 // A run as 16:9 slides: one for each note, with the note as its headline.
 
+import { withNames } from "../../core/node-names.js";
 import { slideFrame, stack } from "../../drawing/framing.js";
 import { sum } from "../../drawing/geometry.js";
 import { questionOf } from "../../run/question.js";
@@ -31,7 +32,7 @@ export function* slideScenes(playground, style) {
     const moment = momentOf(playground, style, { note: noteIndex === null ? null : notes[noteIndex] });
     // A step's figure has the callouts of its last note only.
     if (noteIndex !== null && slides[index + 1]?.step === step)
-      moment.frame.figure.callouts = playground.noteCallouts(noteIndex);
+      moment.frame.figure.callouts = withNames(playground, playground.noteCallouts(noteIndex));
     return { moment, layOut: slideLayout(moment, style, `${index + 1} / ${count}`) };
   };
   const costs = spreadOver([...slides.keys()]).map((index) => WIDTHS.map(open(index).layOut).map(costOf));
@@ -54,7 +55,7 @@ function slideLayout(moment, style, number) {
   const { text, changes } = captionOf(moment, style);
   const title = titleOf(moment, style.words);
   // A caption ends with its question. The question moves below the figure, unless it is the whole caption.
-  const { question = "" } = questionOf(moment.frame.note, style.language) ?? {};
+  const question = withNames(moment.playground, questionOf(moment.frame.note, style.language)?.question ?? "");
   const statement = text.slice(0, text.length - question.length).trim();
   const texts = {
     headline: statement || question || title,

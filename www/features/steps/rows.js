@@ -11,7 +11,8 @@ import { obstacleText } from "./edits.js";
  */
 
 /** @param {StepsPanel} panel @param {Remark | undefined} remark */
-const textOf = ({ app }, remark) => remark && (remark.texts[Number(app.language === "zh")] || remark.texts.join(""));
+const textOf = ({ app }, remark) =>
+  remark && app.withNames(remark.texts[Number(app.language === "zh")] || remark.texts.join(""));
 
 /** @param {ListedNote | undefined} note @param {string} label */
 const remarkOf = (note, label) => note?.remarks.find((remark) => remark.label === label);

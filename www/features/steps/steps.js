@@ -5,6 +5,7 @@ import { clamp, range } from "../../drawing/geometry.js";
 import { addWords } from "../../i18n/i18n.js";
 import { h, ICON_PATHS } from "../../lib/dom.js";
 import english from "../../locale/en.talk.js";
+import { endpointId } from "../../run/names.js";
 import { button, icon } from "../../ui/components.js";
 import { html, render, repeat } from "../../ui/html.js";
 import { enableDragging } from "./drag.js";
@@ -104,7 +105,7 @@ export class StepsPanel {
   takeClick(target) {
     if (!this.isPlacing) return false;
     const { nodes, cursor } = this.app.run.frame;
-    if (nodes[target?.node]) this.write(cursor.index, nodes[target?.node].name);
+    if (nodes[target?.node]) this.write(cursor.index, endpointId(this.app.run, target?.node));
     else this.app.toast(this.app.t("talk.place"));
     return true;
   }
@@ -296,7 +297,7 @@ export class StepsPanel {
     // Rows that come later change the heights, so the present step is scrolled into view until all are there.
     if (this.#fetchRows(indices)) this.#revealed = index;
     else app.changed();
-    const next = index === length && !app.playback.playing && app.run.playground.nextClause();
+    const next = index === length && !app.playback.playing && app.withNames(app.run.playground.nextClause());
     const add = () => this.finishTyping() && app.playback.step(1);
     const view = html`
       <ol .style=${padding} aria-label=${app.t("tabs.steps")} ?data-placing=${this.isPlacing}>

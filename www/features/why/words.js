@@ -21,8 +21,8 @@ addWords(english, async () => {
 /** Translates a sentence of the analysis. @param {import("../../run/app.js").App} app @param {string} text */
 export function say(app, text) {
   const { translator } = app.run.playground;
-  if (!translator || !table) return text;
+  if (!translator || !table) return app.withNames(text);
   const own = translators.get(translator) ?? translator.with(table);
   translators.set(translator, own);
-  return own.phrase(text);
+  return app.withNames(own.phrase(text));
 }

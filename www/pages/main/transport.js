@@ -112,7 +112,7 @@ function wordsAhead(app) {
   if (run.hidesNext) return "";
   if (loop?.end === index && loop.start < index) return app.t("design.again", { step: loop.start + 1 });
   try {
-    return caption.isLoaded ? run.playground.nextClause() : "";
+    return caption.isLoaded ? run.page.withNames(run.playground.nextClause()) : "";
   } catch {
     // The error dialog reports a panic of the core.
     return "";

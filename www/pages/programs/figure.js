@@ -16,6 +16,7 @@ export const figureOf = ({ nodes, clients }) => ({
   tiles: nodes.length > CARDS_MAX ? [] : nodes.map(tileOf),
   traces: clients.flatMap(({ open, contact }, client) => (open ? waitingTrace(CLIENT_BASE + client, contact) : [])),
   tiers: [],
+  names: [],
   parts: [],
   kinds: [],
   messages: [],

@@ -83,7 +83,8 @@ export async function addDesignBar(controls) {
     const groups = run.frame.nodes.map(({ name }, node) => {
       const own = possible.filter(([at]) => at === node).map(([, command]) => actionButton(node, command));
       own.unshift(...initial.filter((choice) => choice.node === node).map(initialButton));
-      return own.length > 0 && h("span", { class: "design-node" }, h("b", null, name), app.say(roles[node]), own);
+      const role = !run.frame.figure.names[node] && app.say(roles[node]);
+      return own.length > 0 && h("span", { class: "design-node" }, h("b", null, name), role, own);
     });
     actions.ariaLabel = app.t("design.actions");
     fill(actions, h("span", null, app.t(groups.some(Boolean) ? "design.take" : "design.none")), groups);

@@ -31,7 +31,7 @@ export function actionRow(app, label, iconName, action) {
  */
 export function openMessageMenu(app, id, anchor, onclose) {
   const row = messageRow(app, id);
-  const label = row === null ? null : app.run.playground.label(id, true);
+  const label = row === null ? null : app.withNames(app.run.playground.label(id, true));
   if (row === null || !label) return;
   const { messages } = app.run.frame;
   const from = endpointName(app.run, messages[row + MESSAGE.from]);

@@ -1,10 +1,10 @@
 // The menus and forms of sites: their faults, and the edits that start the run anew.
 
-import { CLIENT_BASE } from "../../core/types.js";
 import { addWords } from "../../i18n/i18n.js";
 import { h } from "../../lib/dom.js";
 import words from "../../locale/en.boxes.js";
 import { changeSetup } from "../../run/change-setup.js";
+import { endpointId, endpointName } from "../../run/names.js";
 import { closePopover, closing, note, openMenu, openPanel, popTitle } from "../../ui/popover.js";
 
 /**
@@ -21,11 +21,8 @@ export async function editSites(app, edit, value = "") {
   if (problem) app.toast(problem, "bad");
 }
 
-/** @type {(app: RunPage, member: number) => string} */
-const nameOf = ({ run: { frame } }, member) => (frame.nodes[member] ?? frame.clients[member - CLIENT_BASE]).name;
-
 /** @type {(app: RunPage, member: number, site: number) => void} */
-export const moveMember = (app, member, site) => void editSites(app, "move", `${nameOf(app, member)} ${site}`);
+export const moveMember = (app, member, site) => void editSites(app, "move", `${endpointId(app.run, member)} ${site}`);
 
 /** Cuts or heals both directions, as one change to undo. @type {(app: RunPage, type: string, one: number[], other: number[]) => void} */
 export function actBothWays({ run }, type, one, other) {
@@ -154,7 +151,7 @@ function openEditForm(app, anchor, { title, label, edit, sites, value, extra }) 
 /** The row that opens the edits of a node or client; none while its site is not drawn. @type {(app: RunPage, member: number, anchor: Anchor) => MenuRow[]} */
 export function memberRows(app, member, anchor) {
   if (!app.run.frame.figure.hasSites || app.run.view !== "figure") return [];
-  const name = nameOf(app, member);
+  const name = endpointName(app.run, member);
   const run = () =>
     openMenu(anchor, { title: name, detail: note(app.t("site.startsAnew")) }, [
       ...app.run.playground.sites().sites.flatMap((site, index) =>
@@ -166,7 +163,11 @@ export function memberRows(app, member, anchor) {
               run: () => moveMember(app, member, index),
             },
       ),
-      { label: app.t("site.remove", { name }), icon: "minus", run: () => void editSites(app, "removeMember", name) },
+      {
+        label: app.t("site.remove", { name }),
+        icon: "minus",
+        run: () => void editSites(app, "removeMember", endpointId(app.run, member)),
+      },
     ]);
   return [{ label: app.t("site.moveOrRemove"), icon: "columns", run }];
 }

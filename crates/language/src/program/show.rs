@@ -13,9 +13,10 @@ use stdx::worded;
 /// Fields that may be shown in a way of their own, by the words of `show(…)`.
 pub const SHOWN: [&str; 6] = ["role", "period", "log", "badge", "cut", "node"];
 /// The further words, which describe a figure.
-const DRAWN: [&str; 20] = [
+const DRAWN: [&str; 21] = [
     "arrange", "apart", "order", "ticks", "place", "keys", "table", "rows", "tally", "need",
     "group", "mark", "matrix", "name", "first", "arcs", "ends", "track", "colour", "editor",
+    "names",
 ];
 /// The words that put something on the lanes of a space-time diagram.
 const ON_LANES: [&str; 9] =

@@ -54,10 +54,12 @@ pub(super) fn resolve(picture: &mut Picture, world: &World, defaults: &mut Vec<T
         let activity = tile.activity.as_deref().unwrap_or(&own.card.activity);
         // The role of a node in several tiers does not describe each of its tiles.
         let has_role = !twins.contains(&tile.node) && tile.activity.as_deref() != Some("");
+        let name = picture.names.get(usize::from(tile.node)).map_or("", String::as_str);
+        let activity = without_role(activity, name);
         if !activity.is_empty() {
             tile.status.insert(0, activity.to_owned());
         }
-        if has_role && !own.role.is_empty() && own.role != activity {
+        if has_role && !without_role(own.role, name).is_empty() && own.role != activity {
             tile.status.push(own.role.to_owned());
         }
         match &mut tile.chip {
@@ -65,6 +67,16 @@ pub(super) fn resolve(picture: &mut Picture, world: &World, defaults: &mut Vec<T
             Chip::Period { period } => *period = own.period,
             _ => {}
         }
+    }
+}
+
+/// Beside the name “app 2”, the status “app · waiting” becomes “waiting”, and the default role is left out.
+fn without_role<'a>(status: &'a str, name: &str) -> &'a str {
+    let (role, rest) = status.split_once(" · ").unwrap_or((status, ""));
+    match name.strip_prefix(role).map(str::as_bytes) {
+        Some([] | [b' ', b'1'..=b'9', ..]) => rest,
+        _ if role == "node" && !name.is_empty() => rest,
+        _ => status,
     }
 }
 

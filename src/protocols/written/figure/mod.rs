@@ -7,6 +7,7 @@ pub(super) mod datum;
 pub(super) mod failure;
 pub(super) mod label;
 pub(super) mod lanes;
+mod names;
 mod panel;
 pub(super) mod schedule;
 pub(super) mod sentence;
@@ -35,14 +36,16 @@ pub fn figure(seen: &Seen<'_>) -> Picture {
         true => "plain",
         false => "about",
     };
+    let sources = Sources::new(seen, program);
     Picture {
+        names: names::names(&sources),
         is_design: design.actions > 0
             || design.has_choices
             || design.ghost.is_some()
             || program.show_calls().any(|call| Call(call).text("editor").is_some()),
         is_declared: design.is_declared,
         commands: program.commands.iter().enumerate().map(form).collect(),
-        ..arranged(&Sources::new(seen, program))
+        ..arranged(&sources)
     }
 }
 

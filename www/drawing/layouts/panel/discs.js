@@ -9,6 +9,7 @@ import { statusTexts } from "../../parts/header.js";
 import { addMessages } from "../../parts/messages.js";
 import { createNetwork } from "../../parts/network.js";
 import { isOfPresentStep } from "../../parts/focus.js";
+import { initials } from "../../node-name.js";
 import { addTraces, visibleTraces } from "../../parts/traces.js";
 import { periodColour } from "../../scene.js";
 import { ROUTE } from "../../sizes.js";
@@ -63,7 +64,7 @@ export function addDiscFigure(context, colours, bendOf, avoid = []) {
 /** @type {(context: Context, tile: import("../../../../src/page/picture.js").Tile, period: number) => void} */
 function addDisc(context, tile, period) {
   const { scene, frame, measurer, small } = context;
-  const [box, { name, status }] = [context.tiles[tile.node], frame.nodes[tile.node]];
+  const [box, { status }] = [context.tiles[tile.node], frame.nodes[tile.node]];
   const [{ x, y }, { w }] = [centreOf(box), box];
   const inverted = tile.isByzantine ? "bad" : tile.isLeader && "ink";
   addOutline(context, tile.node, box, { radius: w, fill: inverted || periodColour(period) });
@@ -72,7 +73,7 @@ function addDisc(context, tile, period) {
   const style = { size, align: "center", colour: status === "down" ? "bad" : inverted ? "bg" : "ink" };
   const text = w > 4.5 * size && measurer.firstFitting(statusTexts(context, tile), style, maxWidth);
   scene.text(
-    name,
+    initials(frame, tile.node),
     { x, y: text ? y - 0.12 * w : y },
     { ...style, size: Math.max(size, DISC.nameShare * w), weight: 700 },
   );

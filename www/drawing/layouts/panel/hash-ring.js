@@ -3,6 +3,7 @@
 
 import { arc, centreOf, clamp, contains, polar, range, rectAround } from "../../geometry.js";
 import { cellStyle } from "../../parts/cell.js";
+import { initials } from "../../node-name.js";
 import { LAYER, periodColour } from "../../scene.js";
 import { DASH } from "../../sizes.js";
 import { HASH_RING } from "../../sizes/panel.js";
@@ -100,7 +101,7 @@ function addTicks({ scene, frame, measurer, small: size }, { ticks, members, rad
           dash: isDown ? DASH.dashed : undefined,
         });
         const font = { size: Math.max(size, 0.85 * memberRadius), weight: 700 };
-        scene.text(frame.nodes[member.node].name, centre, { ...font, colour, align: "center" });
+        scene.text(initials(frame, member.node), centre, { ...font, colour, align: "center" });
       });
     } else if (measurer.width(text, { size }) <= maxWidth) {
       scene.group({ key: `tick ${tick}`, role: "tick" }, () => scene.text(text, centre, { size, align: "center" }));

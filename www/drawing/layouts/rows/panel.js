@@ -3,6 +3,7 @@
 import { CLIENT_BASE } from "../../../core/types.js";
 import { angleOf, centreOf, inflate, polar, range, rectAround } from "../../geometry.js";
 import { periodTexts } from "../../parts/header.js";
+import { initials } from "../../node-name.js";
 import { LAYER, periodColour } from "../../scene.js";
 import { CARD, CELL, DASH } from "../../sizes.js";
 import { ROWS_PANEL, ROWS_ROUTE } from "../../sizes/rows.js";
@@ -85,7 +86,7 @@ export function addPanel(context) {
 /** Adds the disc of a node or client. `index` counts the nodes first, and then the clients. @type {(context: RowsContext, index: number, centre: Point, radius: number, isHighlighted: boolean) => void} */
 function addDisc({ scene, frame, rows, count, small: size }, index, centre, radius, isHighlighted) {
   const target = index < count ? { type: "node", node: index } : { type: "client", client: index - count };
-  const { name } = frame.nodes[index] ?? frame.clients[index - count];
+  const name = index < count ? initials(frame, index) : frame.clients[index - count].name;
   const isDown = frame.nodes[index]?.status === "down";
   const isLeader = !isDown && rows[index]?.tile.isLeader;
   scene.placer.reserve(rectAround(centre, 2 * radius - CELL.gap));
@@ -124,7 +125,7 @@ function addCount(context, { x, y, w, h }) {
     range(Math.max(slots, count)).forEach((slot, _, { length }) => {
       const centre = { x: x + w / 2 + (slot - (length - 1) / 2) * pitch, y: y + h - pitch / 2 };
       scene.circle(centre, pitch / 2 - 1.5, slot < count ? { fill: colour } : { stroke: "soft", dash: DASH.dotted });
-      const voter = frame.nodes[voters[slot]]?.name ?? "";
+      const voter = slot < voters.length ? initials(frame, voters[slot]) : "";
       scene.text([voter, ""], centre, {
         size,
         weight: 700,

@@ -23,7 +23,8 @@ export function addStore(grid, store) {
       chart.band(chart.start, chart.start + 2 * sizes.rowNameEm * em, v, grid.rowPitch);
     rows.forEach((v, row) => addLines(grid, box(v), [{ texts: [view.keys[row]], size: em, weight: 700 }]));
   });
-  const title = `${name} · ${t(status === "up" ? "versions.store" : `node.${status}`)}`;
+  const isSelfEvident = status === "up" && grid.frame.figure.names[0];
+  const title = isSelfEvident ? name : `${name} · ${t(status === "up" ? "versions.store" : `node.${status}`)}`;
   scene.group({ key: "node 0", role: "card", target: { type: "node", node: 0 } }, () =>
     addLines(grid, grid.tiles[0], [{ texts: [title, name], colour: "soft" }]),
   );

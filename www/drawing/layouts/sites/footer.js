@@ -1,6 +1,7 @@
 // Below the sites: the nodes that are left for a quorum, and the buttons.
 
 import { centreOf, inflate, range, sum } from "../../geometry.js";
+import { initials } from "../../node-name.js";
 import { DASH, NOTE, STAGE } from "../../sizes.js";
 import { SITE_FOOTER } from "../../sizes/sites.js";
 import { addControl } from "./boxes.js";
@@ -65,7 +66,7 @@ export function addQuorumLine(context, quorum, box) {
     if (!hasDiscs) return;
     scene.rect({ x, y: y - pitch / 2, w: needed * pitch, h: pitch }, { radius: pitch, stroke: colour, lineWidth: 1.8 });
     for (const slot of range(count)) {
-      const [centre, name] = [{ x: x + (slot + 0.5) * pitch, y }, frame.nodes[nodes[slot]]?.name];
+      const [centre, name] = [{ x: x + (slot + 0.5) * pitch, y }, slot < nodes.length && initials(frame, nodes[slot])];
       scene.circle(centre, 0.39 * pitch, name ? { fill: "ok" } : { stroke: "soft", dash: DASH.dotted, lineWidth: 1.3 });
       if (!name) scene.icon("cross", centre, 0.4 * pitch, { stroke: "soft" });
       else if (pitch >= 2.1 * small)

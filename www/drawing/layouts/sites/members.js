@@ -6,6 +6,7 @@ import { addCard, addOutline, addPart, groupTile } from "../../parts/card.js";
 import { addDisc, textsOf } from "../../parts/clients.js";
 import { addHeader } from "../../parts/header.js";
 import { addLog } from "../../parts/log.js";
+import { nameForms } from "../../node-name.js";
 import { CARD, CELL, CLIENT } from "../../sizes.js";
 import { SITE } from "../../sizes/sites.js";
 import { partOf } from "../context.js";
@@ -28,11 +29,11 @@ export function addNode(context, node) {
 /** @type {(context: SitesContext, node: number, box: Rect) => void} */
 function addChip(context, node, box) {
   const { scene, frame, small: size } = context;
-  const { name, status, view } = frame.nodes[node];
+  const { status, view } = frame.nodes[node];
   const leads = status !== "down" && view.shape === "double";
   scene.group({ key: `chip ${node}`, role: "card", target: { type: "node", node } }, () => {
     addOutline(context, node, box, { fill: leads ? "ink" : "panel" });
-    scene.text(name, centreOf(box), {
+    scene.text(nameForms(frame, node), centreOf(box), {
       size,
       weight: 700,
       colour: leads ? "bg" : "ink",

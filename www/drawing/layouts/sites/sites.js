@@ -1,6 +1,7 @@
 // The arrangement of every run with sites: a named box for each site, with its nodes and clients.
 
 import { fetchPart } from "../../../core/engine.js";
+import { withNames } from "../../../core/node-names.js";
 import { CLIENT_BASE } from "../../../core/types.js";
 import { addWords } from "../../../i18n/i18n.js";
 import words from "../../../locale/en.boxes.js";
@@ -34,7 +35,7 @@ addWords(words, () => import("../../../locale/zh.boxes.js"));
 /** Null if the core's part could not be fetched. @param {Query} query */
 function query({ playground }) {
   try {
-    return playground.sites();
+    return withNames(playground, playground.sites());
   } catch (error) {
     if (Object(error).kind !== "part") throw error;
     return null;

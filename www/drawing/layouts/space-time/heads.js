@@ -12,8 +12,9 @@ import { hasManyStamps } from "./stamps.js";
  * @typedef {{em: number, lines: number}} Variant a head has its status if `lines` is 0, and only its name if -1
  */
 
-/** @param {Space} space */
-const hasStatus = ({ figure, clients }) => clients.length > 0 || figure.tiles.some(({ status }) => status[0]);
+/** A head with a name is wide anyway, so it has room to say “crashed”. @param {Space} space */
+const hasStatus = ({ figure, clients }) =>
+  clients.length > 0 || figure.names?.some(Boolean) || figure.tiles.some(({ status }) => status[0]);
 
 /** For each node, the position of its lane among the lanes, ordered by tier. @param {Space} space */
 function ranksOf({ figure: { tiles }, count }) {
@@ -54,7 +55,9 @@ function headWidth(space, em) {
     measurer.fits(status[0] ?? "", { size: em }, HEAD.slimStatusEm * em),
   );
   const needsLength = space.data && (space.data.phases || hasManyStamps(space.data));
-  return (width < HEAD.slimBelow || (isShort && needsLength) ? HEAD.slimEm : HEAD.wideEm) * em;
+  const names = space.frame.nodes.map(({ name }) => measurer.width(name, { size: em, weight: 700 }));
+  const needed = Math.min(HEAD.wideEm * em, Math.max(...names) + HEAD.namePaddingEm * em);
+  return Math.max(needed, (width < HEAD.slimBelow || (isShort && needsLength) ? HEAD.slimEm : HEAD.wideEm) * em);
 }
 
 /** @param {Space} space @param {Variant} variant @param {{count: number, pitch: number}} idle */

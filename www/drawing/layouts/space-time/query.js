@@ -1,6 +1,7 @@
 // Reads the diagram of the steps around the present one from the core.
 
 import { fetchPart } from "../../../core/engine.js";
+import { withNames } from "../../../core/node-names.js";
 import { fetchWords } from "../../../i18n/i18n.js";
 
 /**
@@ -53,7 +54,7 @@ function pageSize({ playground, frame, view, isNarrow }) {
 /** @param {Query} query @returns {SpaceTime & {isLive: boolean} | null} null until the core's code for lanes has arrived */
 export function querySpaceTime(query) {
   const { playground, frame, language, focus = -1 } = query;
-  const run = `${frame.cursor.branch} ${language} ${Boolean(playground.translator)}`;
+  const run = `${frame.cursor.branch} ${language} ${Boolean(playground.translator)} ${frame.figure.names}`;
   const [last, size] = [answers.get(playground), pageSize(query)];
   /** @type {Update} */
   let update;
@@ -65,7 +66,7 @@ export function querySpaceTime(query) {
     query.fetchCode?.("spaceTime", () => Promise.all([fetchPart("lanes"), fetchTexts()]));
     return null;
   }
-  const { revision, keptSteps, keptMessages, diagram } = update;
+  const { revision, keptSteps, keptMessages, diagram } = withNames(playground, update);
   if (last) {
     diagram.steps = last.diagram.steps.slice(0, keptSteps).concat(diagram.steps);
     diagram.messages = last.diagram.messages.slice(0, keptMessages).concat(diagram.messages);

@@ -1,6 +1,7 @@
 // The quorums at the end of a phase: who has answered a node, and an empty slot for each answer that it still needs.
 
 import { centreOf, range, rectAround } from "../../geometry.js";
+import { initials } from "../../node-name.js";
 import { LAYER, periodColour } from "../../scene.js";
 import { DASH } from "../../sizes.js";
 import { LANES, PHASE } from "../../sizes/lanes.js";
@@ -15,9 +16,9 @@ import { votesOf } from "./votes.js";
  */
 
 /** The diameter of a voter's slot. @param {Context} context */
-function slotSize({ chart, scene, spacing, em, small, names }) {
+function slotSize({ chart, scene, spacing, em, small, count }) {
   const isLarge = !chart.isVertical && spacing > PHASE.largeSlotsFromEm * em;
-  const name = scene.measurer.width(names[names.length - 1], { size: small, weight: 700 });
+  const name = scene.measurer.width(`n${count}`, { size: small, weight: 700 });
   return Math.max(PHASE.slotEm * small, name + (isLarge ? small : small / 2));
 }
 
@@ -30,7 +31,7 @@ export function tallyLength(context, need, hasVoters) {
 
 /** @param {Context} context @param {PlacedColumn} column @param {Tally} tally */
 export function addTally(context, column, tally) {
-  const { chart, scene, spacing, small, names } = context;
+  const { chart, scene, spacing, small, frame } = context;
   const { node, voters, need, outcome } = tally;
   const { colour, receiveAt, to } = column;
   const votes = votesOf(context, column, tally);
@@ -61,7 +62,13 @@ export function addTally(context, column, tally) {
     });
     for (const index of range(slots)) {
       const point = { x: centre.x + (index - (slots - 1) / 2) * slot, y: centre.y };
-      addSlot(context, rectAround(point, slot - 2, height - 2), colour, names[voters[index]], votes.counted[index]);
+      addSlot(
+        context,
+        rectAround(point, slot - 2, height - 2),
+        colour,
+        index < voters.length ? initials(frame, voters[index]) : "",
+        votes.counted[index],
+      );
     }
   });
   if (!outcome && tally.value) addRivals(context, key, rect, votes.others);
