@@ -37,7 +37,7 @@ test("a user takes an action and picks its outcome, which a link keeps and undo 
   await openText(page, SCENARIO);
   await page.getByRole("button", { name: "Guest: order" }).focus();
   assert.equal(await page.locator(".design-actions button").count(), 1);
-  assert.match(await page.locator('[data-endpoint="1"]').getAttribute("aria-label"), /guest/);
+  assert.match(await page.locator('[data-endpoint="1"]').getAttribute("aria-label"), /^Node Guest/);
   for (const key of ["Enter", "ArrowDown", "Enter"]) await page.keyboard.press(key);
   await page.getByText("ghost.orders = 1").waitFor();
   await page.getByText("No action is possible now.").waitFor();

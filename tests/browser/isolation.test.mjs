@@ -12,7 +12,7 @@ const button = (page, name, pressed) => page.getByRole("button", { name, exact: 
 test("the checker names the anomaly of the user's interleaving, which another level keeps and undo restores", async () => {
   const query = "?lang=en&scenario=written/isolation-lost-update&at=0";
   const { page, calm } = await open(browser, server.address, query, STILL);
-  for (const transaction of "22112211") await button(page, `n1: step T${transaction}`).click();
+  for (const transaction of "22112211") await button(page, `Database: step T${transaction}`).click();
   await button(page, "read committed: lost update", true).waitFor();
   await button(page, "snapshot isolation: T1 aborts", false).click();
   await button(page, "snapshot isolation: T1 aborts", true).waitFor();
@@ -57,7 +57,7 @@ test("on a phone, a toast leaves the actions free", async () => {
   const query = "?lang=en&scenario=written/sql-isolation-deadlock&at=1";
   const viewport = { width: 390, height: 844 };
   const { page, calm } = await open(browser, server.address, query, { ...STILL, viewport });
-  await button(page, "n1: step T1").click();
+  await button(page, "Database: step T1").click();
   await page.locator(".toast", { hasText: "Branch 2" }).waitFor();
   // The styles that raise the toast load after the first picture.
   await page.waitForFunction(() => {

@@ -424,7 +424,7 @@ fn memory_shows_half_a_write_and_a_torn_read() {
     shows(
         "shared_memory/early-release",
         16,
-        &["n3 | reader | get x | [lock, load, unlock (Now)] | [x = new|old torn (Bad)]"],
+        &["n3 | get x | [lock, load, unlock (Now)] | [x = new|old torn (Bad)]"],
     );
 }
 
