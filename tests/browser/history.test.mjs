@@ -347,6 +347,7 @@ test("one column can hold both the added values and the items that were read", a
   await viewOf(page).getByLabel("Field of the column data").selectOption("value, items");
   await headline(page, /^Not linearizable/);
   await drop(page, "whole.csv", `${rows.join("\n").replace("{1}", "{1,2}")}\n`);
+  await viewOf(page).getByText("whole.csv").waitFor();
   await viewOf(page).getByLabel("Field of the column data").selectOption("value, items");
   await headline(page, /^Linearizable/);
   calm();
