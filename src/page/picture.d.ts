@@ -297,8 +297,8 @@ arrangement: Arrangement | "sites",
  */
 tiers: Array<string>,
 /**
- * By node, the name of its fixed role, which the page shows in place of the id. A node without an entry, or
- * with an empty one, keeps its id.
+ * By node, the name of its fixed role, which the page shows in place of the id. A node without
+ * an entry, or with an empty one, keeps its id.
  */
 names: Array<string>,
 /**

@@ -84,8 +84,9 @@ pub(super) async fn danger(
     let Some(write) = Write::latest(world).filter(|_| is_tried) else { return Ok(None) };
     let danger = |miss| Danger { key: write.key.clone(), value: write.value.clone(), miss };
     // Unanswered reads are the costliest experiments, so they are not repeated.
-    let is_read = |it: &&Verdict| matches!(&it.claim, Claim::Request(_, Operation::Get { key }) if key == write.key);
-    if verdicts.iter().find(is_read).is_none_or(|read| read.works)
+    let read = Operation::Get { key: write.key.clone() };
+    let is_read = |it: &&Verdict| matches!(&it.claim, Claim::Request(_, asked) if *asked == read);
+    if verdicts.iter().find(is_read).is_none_or(|verdict| verdict.works)
         && let Some(node) = write.missed_at(lab, world).await?
     {
         return Ok(Some(danger(Miss::At(node))));

@@ -163,7 +163,7 @@ pub(super) async fn verdicts(
     Ok(verdicts)
 }
 
-/// True if a job that worked fails in a later world. Failures need no such check: they were tried until the horizon.
+/// True if a job that worked fails in a later world. Failures were tried until the horizon already.
 pub(super) async fn has_stopped_working(
     lab: &Lab,
     jobs: &[Job<'_>],

@@ -119,7 +119,7 @@ impl<'a> Failure<'a> {
     }
 }
 
-/// True if the failure that `claim` states is over in a repaired world. Undecided if the job no longer applies.
+/// True if the claimed failure is over in a repaired world. Undecided if the job no longer applies.
 async fn has_ended(
     lab: &Lab,
     job: &Job<'_>,

@@ -15,7 +15,7 @@ use crate::scenario::Language;
 use crate::world::{Status, World};
 use stdx::{Phrase, Say, phrase};
 
-/// The leading roles that pass between nodes. Coordinators and masters are drawn as leaders too, but are no news.
+/// The leading roles that pass between nodes. Coordinators and masters keep their role, so are no news.
 const OFFICES: [&str; 4] = ["leader", "primary", "sequencer", "holder"];
 /// A smaller offset of a clock is ordinary skew, and not worth a sentence.
 const CLOCK_OFFSET_MS_MIN: u64 = 200;
@@ -229,8 +229,8 @@ fn leadership(world: &World, has_own_words: bool) -> Option<Phrase> {
     }
 }
 
-/// “Until” also says that nothing else helps. So it needs a trial of all other repairs, and no Byzantine node, whose
-/// messages are never tried.
+/// “Until” also says that nothing else helps. So it needs a trial of all other repairs, and no
+/// Byzantine node, whose messages are never tried.
 fn with_remedy(failure: Phrase, remedy: Option<&Remedy>, world: &World) -> Vec<Phrase> {
     let (condition, is_needed) = match remedy {
         None | Some(Remedy::NoFault) => return vec![failure],

@@ -36,8 +36,8 @@ picture_types! {
         /// The names of the tiers, from the top; a name may be empty.
         #[serde(serialize_with = "text::names")]
         pub(crate) tiers: Vec<String>,
-        /// By node, the name of its fixed role, which the page shows in place of the id. A node without an entry, or
-        /// with an empty one, keeps its id.
+        /// By node, the name of its fixed role, which the page shows in place of the id. A node without
+        /// an entry, or with an empty one, keeps its id.
         #[serde(serialize_with = "text::names")]
         pub(crate) names: Vec<String>,
         /// One tile for each node in order, then the tiles of nodes that stand in a second tier.

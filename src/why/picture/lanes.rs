@@ -34,7 +34,7 @@ pub(super) fn visible_lanes(events: &Events) -> Vec<usize> {
     lanes
 }
 
-/// The name and the role of a lane. The page translates an id into the node's name, which makes the role needless.
+/// The name and the role of a lane. A node whose id the page replaces by a name needs no role.
 pub(super) fn name_and_role(
     events: &Events,
     lane: usize,
