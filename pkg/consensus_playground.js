@@ -4209,7 +4209,7 @@ function __wbg_get_imports() {
             const ret = BigInt.asUintN(64, arg0);
             return ret;
         },
-        build_44701f367a99c94c86f9bfacd: function() {
+        build_b2fd1baf5faca9dd4263cd817: function() {
             const table = wasm.__wbindgen_externrefs;
             table.set(0, undefined);
             table.set(1024, undefined);

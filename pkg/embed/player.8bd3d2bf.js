@@ -1,1 +1,0 @@
-import{oa as c,pa as d,qa as e}from"./shared.9be5a3ee.js";import{e as a,g as b}from"./shared.65ac0310.js";import"./shared.9d488f63.js";import"./shared.d7e81291.js";import"./shared.0552f199.js";import"./shared.f76dc4f4.js";export{e as createPlayer,c as fetchCore,a as lastPanic,b as panicOnPurpose,d as repairFrameAddress};

@@ -1,1 +1,0 @@
-import{pa as c,qa as d,ra as e}from"./shared.4b74ffd1.js";import{e as a,g as b}from"./shared.d30ca1ba.js";import"./shared.0552f199.js";import"./shared.30723174.js";import"./shared.f76dc4f4.js";export{e as createPlayer,c as fetchCore,a as lastPanic,b as panicOnPurpose,d as repairFrameAddress};
