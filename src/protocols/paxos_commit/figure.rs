@@ -231,8 +231,10 @@ fn accepted(seen: &Seen<'_>, id: NodeId, instance: &Instance, index: u64) -> Ent
                 Some(_) if knows_choice(seen, id, instance, vote) => CellState::Settled,
                 _ => CellState::Open,
             };
-            let text = if vote.is_ok() { "yes" } else { "no" };
-            Entry::new(index, text.to_owned(), instance.tx.0.into(), state)
+            // Only a yes has the transaction's colour, so that the two votes differ at a glance.
+            let (text, period) =
+                if vote.is_ok() { ("yes", instance.tx.0.into()) } else { ("no", 0) };
+            Entry::new(index, text.to_owned(), period, state)
         },
     );
     Entry { note: notes.join(" · "), ..cell }

@@ -107,7 +107,9 @@ pub fn figure(seen: &Seen<'_>, ghost: &Ghost) -> Picture {
     if seen.is_large() {
         return figure;
     }
-    let has_data = seen.keys() > 0 || !seen.history().records().is_empty();
+    let has_data = seen.keys() > 0
+        || !seen.history().records().is_empty()
+        || seen.ids().any(|id| seen.disk(id).configuration_up_to(u64::MAX).is_some());
     for id in seen.ids() {
         let own = node_picture(&seen.local(id));
         let votes = match own.tally.count {
