@@ -86,17 +86,18 @@ async fn assess(lab: &Lab, world: World, play: &Play) -> Result<Option<Situation
     let Some(steady) = steady::find(lab, world, &jobs).await? else { return Ok(None) };
     let mut world = steady.calm.clone().unwrap_or_else(|| steady.first.clone());
     let mut verdicts = job::verdicts(lab, &jobs, &world).await?;
+    let mut has_changed = false;
     // A lease runs out although no node changes.
     for later in steady.samples {
         if later.step() > world.step()
             && job::has_stopped_working(lab, &jobs, &verdicts, &later).await?
         {
             verdicts = job::verdicts(lab, &jobs, &later).await?;
-            world = later;
+            (world, has_changed) = (later, true);
         }
     }
     let holds_earlier = steady.first.step() == world.step()
-        || job::verdicts(lab, &jobs, &steady.first).await? == verdicts;
+        || !has_changed && job::verdicts(lab, &jobs, &steady.first).await? == verdicts;
     let danger = acknowledged::danger(lab, &world, &verdicts).await.ok().flatten();
     let remedy = match Failure::of(&jobs, &verdicts) {
         Some(failure) => remedy::find(lab, failure, &world).await.ok(),

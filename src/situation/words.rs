@@ -15,7 +15,7 @@ use crate::scenario::Language;
 use crate::world::{Status, World};
 use stdx::{Phrase, Say, phrase};
 
-/// The leading roles that pass between nodes. Coordinators and masters keep their role, so are no news.
+/// The leading roles whose holder the sentences name.
 const OFFICES: [&str; 4] = ["leader", "primary", "sequencer", "holder"];
 /// A smaller offset of a clock is ordinary skew, and not worth a sentence.
 const CLOCK_OFFSET_MS_MIN: u64 = 200;
