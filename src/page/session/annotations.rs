@@ -10,6 +10,9 @@ use crate::scenario::bounds::WORDS_BYTES_MAX;
 use crate::scenario::{DEPARTURE, Expectation, Language, Scenario, Step, Words};
 use crate::timeline::{BranchId, Moment, Note, Timeline};
 
+/// Ends the title of a changed run.
+const CHANGED: [&str; 2] = [" (changed)", "（已改动）"];
+
 #[derive(Default)]
 pub(super) struct Annotations {
     /// Replaces the scenario's title.
@@ -121,13 +124,9 @@ impl Session {
 
     /// The run up to a moment as a scenario, with its annotations.
     pub(super) fn export(&self, until: Moment) -> Scenario {
-        let Annotations { title, notes: edited, interventions, .. } = &self.annotations;
         let mut notes = self.notes_of(until.branch);
-        let is_exported =
-            |at: &&Moment| at.index <= until.index && self.timeline.passes(until.branch, **at);
-        let first = interventions.iter().find(is_exported);
-        // A scenario with moves is meant to be changed, and a user who writes notes is the author.
-        if let Some(first) = first.filter(|_| self.blocks.is_empty() && edited.is_none()) {
+        // A user who writes notes is the author.
+        if let Some(first) = self.first_change(until).filter(|_| self.annotations.notes.is_none()) {
             add_departure(&mut notes, first.index);
         }
         let mut lines = Vec::new();
@@ -146,10 +145,32 @@ impl Session {
             true => self.timeline.export_with_notes(until, &lines),
             false => self.timeline.export(until),
         };
-        if let Some(title) = title {
-            scenario.title.clone_from(title);
-        }
+        scenario.title = self.title(until);
         scenario
+    }
+
+    /// The first intervention up to a moment. A scenario with moves is meant to be changed, so has none.
+    fn first_change(&self, until: Moment) -> Option<Moment> {
+        let is_passed =
+            |at: &Moment| at.index <= until.index && self.timeline.passes(until.branch, *at);
+        let interventions = &self.annotations.interventions;
+        interventions.iter().copied().find(is_passed).filter(|_| self.blocks.is_empty())
+    }
+
+    /// The user's title, or else the scenario's, which may be untrue of a changed run and is marked then.
+    pub(super) fn title(&self, until: Moment) -> Words {
+        let own = self.annotations.title.as_ref();
+        let mut title = own.unwrap_or(&self.timeline.scenario().title).clone();
+        if own.is_none() && self.first_change(until).is_some() {
+            for (language, mark) in Language::ALL.into_iter().zip(CHANGED) {
+                let has_room = |text: &&String| text.len() + mark.len() <= WORDS_BYTES_MAX;
+                let text = title.get(&language).filter(|it| !it.ends_with(mark)).filter(has_room);
+                if let Some(marked) = text.map(|text| text.clone() + mark) {
+                    title.insert(language, marked);
+                }
+            }
+        }
+        title
     }
 }
 
@@ -284,6 +305,22 @@ mod tests {
         assert_eq!(copy.text().matches(DEPARTURE[0]).count(), 1);
         session.timeline.seek(BranchId(0), 0);
         assert_eq!(session.text(), RUN, "the first branch is unchanged");
+    }
+
+    #[test]
+    fn a_changed_run_says_so_in_its_title_until_the_user_names_it() {
+        let title = |session: &Session| session.about().title.en.unwrap();
+        let mut session = Session::from_text(RUN).unwrap();
+        intervene(&mut session, 3);
+        assert_eq!(title(&session), "Old (changed)");
+        let mut copy = Session::from_link(&session.link(true).unwrap()).unwrap();
+        assert_eq!(title(&copy), "Old (changed)");
+        intervene(&mut copy, 1);
+        assert_eq!(title(&copy), "Old (changed)");
+        session.timeline.seek(BranchId(1), 2);
+        assert_eq!(title(&Session::from_link(&session.link(false).unwrap()).unwrap()), "Old");
+        session.set_title("Mine", "").unwrap();
+        assert_eq!(title(&Session::from_link(&session.link(true).unwrap()).unwrap()), "Mine");
     }
 
     #[test]

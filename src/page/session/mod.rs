@@ -143,7 +143,7 @@ impl Session {
         let (sheet, config) = (scenario.sheet(), &scenario.config);
         About {
             protocol: sheet.id,
-            title: by_language(self.annotations.title.as_ref().unwrap_or(&scenario.title)),
+            title: by_language(&self.title(self.branch_end())),
             about: by_language(&scenario.about),
             nodes: config.nodes,
             clients: config.clients,
