@@ -1,6 +1,6 @@
 //! The WebAssembly modules that have been loaded. Native builds contain everything; in the page each
 //! protocol's code is a module of its own, fetched when the first scenario asks for it, and so is the code
-//! that judges histories or reads sites.
+//! that judges histories, reads sites or checks symmetry.
 
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod frozen;
@@ -59,19 +59,19 @@ pub fn take_missing() -> Option<Missing> {
 
 thread_local! {
     static MISSING_FILE: Cell<Option<String>> = const { Cell::new(None) };
-    static LACKS_SITES: Cell<bool> = const { Cell::new(false) };
+    static MISSING_PART: Cell<Option<&'static str>> = const { Cell::new(None) };
 }
 
-/// Notes that the code that reads sites was asked for; the message where nobody can fetch it.
-pub(crate) fn ask_for_sites() -> &'static str {
-    LACKS_SITES.set(true);
+/// Notes that the code of a part was asked for; the message where nobody can fetch it.
+pub(crate) fn ask_for_part(id: &'static str) -> &'static str {
+    MISSING_PART.set(Some(id));
     "this part of the core has not been fetched"
 }
 
-/// True if that code was asked for since the last call.
+/// The id of that part, if one was asked for since the last call.
 #[cfg(target_arch = "wasm32")]
-pub(crate) fn take_missing_sites() -> bool {
-    LACKS_SITES.take()
+pub(crate) fn take_missing_part() -> Option<&'static str> {
+    MISSING_PART.take()
 }
 
 /// Notes that a scenario names a user's module whose file has not been added.

@@ -168,8 +168,8 @@ fn thrown(mut error: SessionError) -> JsValue {
         }
         None => {}
     }
-    if lazy_modules::take_missing_sites() {
-        (error.kind, error.code) = ("part", "sites".to_owned());
+    if let Some(id) = lazy_modules::take_missing_part() {
+        (error.kind, error.code) = ("part", id.to_owned());
     }
     if let Some(names) = lazy_modules::frozen::take_missing() {
         (error.kind, error.code) = ("frozen", names);

@@ -64,8 +64,6 @@ pub(crate) struct Declarations {
     pub uncalled: Vec<Text>,
     /// The unused functions and constants that have the form of a property or a promise, but not the name.
     pub misnamed: Vec<Text>,
-    /// The line and the kind of each message that is built and discarded.
-    pub unsent: Vec<(u32, Text)>,
     /// The `eventually_` properties whose names suggest `eventually_always_`.
     pub lasting: Vec<Text>,
 }

@@ -7,7 +7,6 @@ use std::sync::Arc;
 use language::{Environment, Event, Graph, Handler, Program, Step, Surroundings};
 
 use super::cluster::ClusterState;
-use super::machine::Renamer;
 use super::{Context, Opaque, Protocol};
 use crate::model::ids::{Endpoint, NodeId};
 use crate::model::operation::Operation;
@@ -135,13 +134,6 @@ pub(crate) trait SourceCode: Send + Sync {
     /// True if `later` has the pieces of `earlier` in any order; marked times may be greater by `shift`.
     fn is_shifted(&self, later: &[Piece<'_>], earlier: Vec<Piece<'_>>, shift: i64) -> bool;
 
-    /// See [`Program::symmetry`]. The error is a line that tells nodes apart.
-    fn renamer(
-        &self,
-        nodes: u16,
-        settings: &[u32],
-        is_ordered: bool,
-    ) -> Result<Box<dyn Renamer>, u32>;
     /// What `tolerates(…)` says of a fault at a node now, or why its function failed.
     fn tolerance(
         &self,
@@ -155,10 +147,6 @@ pub(crate) trait SourceCode: Send + Sync {
     fn sentence_failure(&self, step: &super::wording::NodeStep<'_>) -> Option<super::Fault>;
     /// The label that `show(request = …)` gives to a client's operation.
     fn request_label(&self, operation: &Operation) -> Option<String>;
-    /// The lines that a search can reach.
-    fn handler_lines(&self) -> Vec<u32>;
-    /// See [`Program::untested_asserts`].
-    fn untested_asserts(&self, ran: &[u32]) -> Vec<u32>;
     /// Whether a property is true, or why its function failed.
     fn is_true(&self, property: &Handler, cluster: ClusterState<'_>) -> Result<bool, String>;
     /// Why a property is false, with the nodes to blame.

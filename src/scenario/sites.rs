@@ -33,7 +33,7 @@ pub(super) fn read(text: &str, scenario: &mut Scenario) -> Parsed<()> {
     set_reader();
     match READER.get() {
         Some(reader) => reader(text, scenario),
-        None => Line::new(1, "").error(crate::lazy_modules::ask_for_sites()),
+        None => Line::new(1, "").error(crate::lazy_modules::ask_for_part("sites")),
     }
 }
 

@@ -339,7 +339,7 @@ impl Config {
             );
             caveats.push(Caveat::gap("declarations", text));
         }
-        for (line, kind) in &declared.unsent {
+        for (line, kind) in self.code().iter().flat_map(|code| code.program().unsent_messages()) {
             let text = worded!(
                 "Line {0} builds the message {1}, which is discarded and never sent. Pass the message to \
                  send or broadcast.",

@@ -107,8 +107,9 @@ impl Tracing {
     pub fn is_in_handler(&self, line: u32) -> bool {
         let functions = self.tracer.functions(self.program());
         let function = functions.iter().find(|(_, lines)| lines.contains(&line));
-        function
-            .is_some_and(|(_, lines)| self.code.handler_lines().iter().any(|it| lines.contains(it)))
+        function.is_some_and(|(_, lines)| {
+            self.code.program().handler_lines().iter().any(|it| lines.contains(it))
+        })
     }
 }
 

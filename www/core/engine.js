@@ -121,6 +121,8 @@ function install(name, module) {
   if (name === INTERPRETER) addSubject("index");
   if (name === "part_judge") glue.judgeLoaded();
   if (name === "part_sites") glue.sitesLoaded();
+  // @ts-expect-error The package does not declare the functions that only the page uses.
+  if (name === "part_symmetry") glue.symmetryLoaded();
 }
 
 /**

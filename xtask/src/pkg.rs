@@ -46,7 +46,8 @@ const BUNDLES: [&str; 5] = ["page", "embed", "programs", "consistency", "render"
 /// The folder with the element for bundlers, which the npm package exports. It names every module.
 const FOR_BUNDLERS: &str = "npm";
 
-/// The interpreter of Python models. npm's has the models inside; the page's, in pkg/subjects/, has none.
+/// The interpreter of Python models. npm's has the models and the check of symmetry inside; the page's, in
+/// pkg/subjects/, has neither.
 const INTERPRETER: &str = "protocol_written.wasm";
 
 /// The sources that make pkg/ a crate. No build writes them, and no site has them.
@@ -82,13 +83,13 @@ pub fn write_subjects(project: &Project) -> Result<()> {
 fn make_page(project: &Project) -> Result<Files> {
     setup::npm_packages(project)?;
     let mut files = read(project)?;
-    files.retain(|name, _| is_compiled(name) || name == CHECKSUM);
+    files.retain(|name, _| is_compiled(name) || name == CHECKSUM || name == INTERPRETER);
     files.extend(plain(project)?);
     files.extend(derived(project, &files)?);
     Ok(files)
 }
 
-/// True if it takes the Rust compiler to make this file of the package.
+/// True if the Rust compiler alone decides this file of the package.
 fn is_compiled(name: &str) -> bool {
     name.ends_with(".wasm") && name != INTERPRETER
         || name.starts_with("modules/")
@@ -181,6 +182,9 @@ fn make(project: &Project) -> Result<Files> {
     files.extend(traces);
     let interpreter = files.remove(INTERPRETER).context("the interpreter's module is missing")?;
     files.insert(format!("{FETCHED}/{INTERPRETER}"), interpreter);
+    let joined = files.remove(&format!("{}.wasm", split::JOINED));
+    let joined = joined.context("the interpreter was not joined with the check of symmetry")?;
+    files.insert(INTERPRETER.to_owned(), self_contained::with_start(&joined)?);
     for name in types {
         let text = shell.read_file(bound.join(name))?;
         let lines = text.lines().filter(|line| !split::is_for_modules(line));
@@ -225,7 +229,7 @@ fn derived(project: &Project, package: &Files) -> Result<Files> {
     for (name, content) in package {
         shell.write_file(folder.join(name), content)?;
     }
-    let interpreter = shell.read_binary_file(folder.join(FETCHED).join(INTERPRETER))?;
+    let interpreter = shell.read_binary_file(folder.join(INTERPRETER))?;
     let models = Subjects::read(shell)?.core_files(shell)?;
     shell
         .write_file(folder.join(INTERPRETER), self_contained::with_files(&interpreter, &models)?)?;

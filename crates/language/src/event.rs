@@ -293,7 +293,8 @@ impl Program {
     /// # Errors
     /// They cannot be read, or name no field that survives a crash.
     pub fn disk_with(&self, values: &str) -> Result<Node, Problem> {
-        let given = Program::read(&format!("disk({values})\n{}", self.class_declarations()))?;
+        let source = format!("disk({values})\n{}", self.class_declarations());
+        let given = Program::read_using(&source, |_| Vec::new())?;
         let mut heap = crate::value::Heap::default();
         let mut roots = heap.load(&self.initial);
         roots.truncate(self.durable());

@@ -162,14 +162,23 @@ pub struct Handler {
     pub(crate) detects_failures: bool,
 }
 
+/// Finds the problems of a program that declares symmetric nodes.
+type SymmetryCheck = fn(&Program) -> Vec<Problem>;
+
 impl Program {
     /// Reads a text.
     ///
     /// # Errors
     /// The first thing that is wrong with it.
     pub fn read(source: &str) -> Result<Self, Problem> {
+        Self::read_using(source, Self::asymmetries)
+    }
+
+    /// The same, with the caller's way to reach [`Program::asymmetries`]: a page fetches that code later.
+    #[doc(hidden)]
+    pub fn read_using(source: &str, symmetry: SymmetryCheck) -> Result<Self, Problem> {
         let mut problems = Problems::default();
-        let program = read::read(source, &mut problems);
+        let program = read::read(source, symmetry, &mut problems);
         problems.all.into_iter().next().map_or(Ok(program), Err)
     }
 
@@ -181,8 +190,18 @@ impl Program {
     /// The same, with those that `check` finds in the declarations. Its program lacks what could not be read,
     /// and must not be run.
     pub fn problems_with(source: &str, check: &dyn Fn(&Program) -> Vec<Problem>) -> Vec<Problem> {
+        Self::problems_using(source, Self::asymmetries, check)
+    }
+
+    /// See [`Program::read_using`].
+    #[doc(hidden)]
+    pub fn problems_using(
+        source: &str,
+        symmetry: SymmetryCheck,
+        check: &dyn Fn(&Program) -> Vec<Problem>,
+    ) -> Vec<Problem> {
         let mut problems = Problems::default();
-        let program = read::read(source, &mut problems);
+        let program = read::read(source, symmetry, &mut problems);
         check(&program).into_iter().for_each(|problem| problems.add(problem));
         problems.all
     }

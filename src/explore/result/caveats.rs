@@ -112,7 +112,7 @@ fn without_evidence(origin: &World, properties: Properties, evidence: &Evidence)
 }
 
 fn untested_asserts(origin: &World, evidence: &Evidence) -> Option<Caveat> {
-    let lines = origin.config().code()?.untested_asserts(&evidence.lines);
+    let lines = origin.config().code()?.program().untested_asserts(&evidence.lines);
     let lines: Vec<String> = lines.iter().map(ToString::to_string).collect();
     let text = || worded!("No assert ran (lines: {0}).", lines.join(", "));
     (!lines.is_empty()).then(|| Caveat::gap("assertions", text()))

@@ -89,7 +89,7 @@ pub fn search_report(
     let is_complete = progress == Progress::Exhausted || evidence.cycles.follows_complete_search;
     let is_telling = is_complete || finding.is_none();
     let mut unreached_lines =
-        code.filter(|_| is_telling).map_or_else(Vec::new, |code| code.handler_lines());
+        code.filter(|_| is_telling).map_or_else(Vec::new, |code| code.program().handler_lines());
     unreached_lines.retain(|line| !evidence.lines.contains(line));
     let (budget, absent_kinds) = (worlds.plan().budget, absent_kinds(origin, worlds.plan()));
     let mut not_tried: Vec<String> = absent_in_words(&absent_kinds).into_iter().collect();

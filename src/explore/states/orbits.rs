@@ -19,6 +19,7 @@ use crate::model::budget::Surprise;
 use crate::model::ids::NodeId;
 use crate::protocol::machine::Renamer;
 use crate::protocol::symmetry::Renaming;
+use crate::protocols::written::symmetry;
 use crate::world::{Component, SplitWorld, World};
 use stdx::fingerprint_table::FingerprintTable;
 use stdx::stable_hash::{hash_of, scramble};
@@ -90,7 +91,8 @@ impl Orbits {
         let marking =
             |node| Renaming::new((0..config.nodes).map(|it| NodeId((it != node).into())).collect());
         let markings = (0..config.nodes).map(marking).collect();
-        Some(match code.renamer(config.nodes, &config.settings, origin.keeps_order()) {
+        let is_ordered = origin.keeps_order();
+        Some(match symmetry::renamer(code.program(), config.nodes, &config.settings, is_ordered) {
             Ok(renamer) => Ok(Orbits { renamer, markings, history_since, cache: Mutex::default() }),
             Err(line) => Err(worded!("with these options, line {0} tells nodes apart", line)),
         })

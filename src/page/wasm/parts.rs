@@ -182,6 +182,7 @@ pub(crate) const PARTS: &[Part] = &[
         ],
     },
     Part { id: "sites", exports: &["playground_sites", "sitesLoaded"] },
+    Part { id: "symmetry", exports: &["symmetryLoaded"] },
     Part { id: "texts", exports: &["playground_newUserWords", "playground_sourceWords"] },
     Part { id: "render", exports: &["renderFile", "renderName"] },
 ];

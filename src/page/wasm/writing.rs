@@ -14,7 +14,7 @@ use crate::world::Refusal;
 /// The code for it has to be fetched first.
 #[wasm_bindgen(js_name = protocolText, unchecked_return_type = "ProtocolText")]
 pub fn protocol_text(source: &str) -> Result<JsValue, JsValue> {
-    plain(&session::protocol_text(source).map_err(thrown)?)
+    plain(&unless_missing(session::protocol_text(source))?)
 }
 
 /// All that is wrong with a protocol's text, by line.
@@ -23,7 +23,21 @@ pub fn protocol_text(source: &str) -> Result<JsValue, JsValue> {
 /// The code for it has to be fetched first.
 #[wasm_bindgen(js_name = protocolProblems, unchecked_return_type = "TextProblem[]")]
 pub fn protocol_problems(source: &str) -> Result<JsValue, JsValue> {
-    plain(&session::protocol_problems(source).map_err(thrown)?)
+    plain(&unless_missing(session::protocol_problems(source))?)
+}
+
+/// A missing part is no problem of the text, although the reader reports it as one.
+fn unless_missing<T>(answer: Result<T, SessionError>) -> Result<T, JsValue> {
+    match crate::lazy_modules::take_missing_part() {
+        Some(id) => Err(thrown(SessionError::text(crate::lazy_modules::ask_for_part(id).into()))),
+        None => answer.map_err(thrown),
+    }
+}
+
+/// Tells that the code that checks symmetric designs is there from now on.
+#[wasm_bindgen(js_name = symmetryLoaded, skip_typescript)]
+pub fn symmetry_loaded() {
+    crate::protocols::written::symmetry::provide();
 }
 
 /// Adds an entry of `pkg/subjects/NAME.json`. An error of the kind `subject` has that name as its `code`.

@@ -18,7 +18,7 @@ mod shared_actions;
 mod sheet;
 mod source_code;
 mod state;
-mod symmetry;
+pub(crate) mod symmetry;
 mod view;
 
 use std::sync::Arc;

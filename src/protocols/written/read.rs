@@ -9,6 +9,7 @@ use super::comments::is_word_in;
 use super::examples;
 use super::sheet::{self, SETTING_MAX};
 use super::state::{Code, Disk};
+use super::symmetry;
 use crate::model::budget::{Budget, Surprise};
 use crate::model::operation::{OPERATION_KINDS, OperationKind};
 use crate::protocol::definition::Declarations;
@@ -24,7 +25,7 @@ pub fn faults(text: &str) -> Vec<Fault> {
     let problem =
         |Fault { line, column, message }| Problem { spot: Spot { line, column }, text: message };
     let check = |program: &Program| misfits(program, text).into_iter().map(problem).collect();
-    Program::problems_with(text, &check).into_iter().map(fault_of).collect()
+    Program::problems_using(text, symmetry::check, &check).into_iter().map(fault_of).collect()
 }
 
 pub(super) fn fault_of(Problem { spot, text }: Problem) -> Fault {
@@ -113,7 +114,7 @@ pub(super) fn budget(design: &Design) -> Result<Option<Budget>, Fault> {
 }
 
 fn read(text: &str) -> Result<Definition, Fault> {
-    let program = Program::read(text).map_err(fault_of)?;
+    let program = Program::read_using(text, symmetry::check).map_err(fault_of)?;
     if let Some(first) = misfits(&program, text).into_iter().next() {
         return Err(first);
     }
@@ -155,7 +156,6 @@ fn declarations(code: &Arc<Code>) -> Declarations {
         has_shared_actions: program.has_shared_actions(),
         has_liveness: !program.goals.is_empty(),
         has_obsolete: program.has_obsolete(),
-        unsent: program.unsent_messages(),
         lasting: program.goals.iter().filter(suggests_lasting).map(|it| it.name.clone()).collect(),
         ..Declarations::default()
     };

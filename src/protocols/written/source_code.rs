@@ -14,7 +14,6 @@ use crate::model::operation::Operation;
 use crate::model::schedule::Schedule;
 use crate::model::view::Field;
 use crate::protocol::cluster::ClusterState;
-use crate::protocol::machine::Renamer;
 use crate::protocol::source_code::{ChangedPart, GhostVariables, MapSymbolic, Piece, SourceCode};
 use crate::protocol::tolerance::{FaultKind, Tolerance};
 use crate::protocol::wording::NodeStep;
@@ -133,18 +132,6 @@ impl SourceCode for Code {
         all_match && earlier.is_empty()
     }
 
-    fn renamer(
-        &self,
-        nodes: u16,
-        settings: &[u32],
-        is_ordered: bool,
-    ) -> Result<Box<dyn Renamer>, u32> {
-        match self.program.symmetry(nodes, &Setup::new(nodes, settings).settings, is_ordered) {
-            Ok(symmetry) => Ok(Box::new(symmetry)),
-            Err(problems) => Err(problems[0].spot.line),
-        }
-    }
-
     fn tolerance(
         &self,
         fault: FaultKind,
@@ -176,14 +163,6 @@ impl SourceCode for Code {
 
     fn request_label(&self, operation: &Operation) -> Option<String> {
         super::figure::label::of_request(&self.program, operation)
-    }
-
-    fn handler_lines(&self) -> Vec<u32> {
-        self.program.handler_lines()
-    }
-
-    fn untested_asserts(&self, ran: &[u32]) -> Vec<u32> {
-        self.program.untested_asserts(ran)
     }
 
     fn is_true(&self, property: &Handler, cluster: ClusterState<'_>) -> Result<bool, String> {

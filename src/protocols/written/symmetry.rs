@@ -1,12 +1,65 @@
-//! The state of a symmetric design with its nodes renamed.
+//! Symmetric designs: their check, and their states with the nodes renamed. The analysis is an eighth of the
+//! interpreter and no part of watching a run, so the interpreter's module must not reach it.
 
 use std::hash::Hash;
+use std::sync::OnceLock;
 
+use language::{Problem, Program, Spot};
+
+use super::state::Setup;
 use super::{Disk, Message, Node};
 use crate::protocol::machine::{Renamer, Value};
 use crate::protocol::seen;
 use crate::protocol::symmetry::Renaming;
 use stdx::stable_hash::StableHasher;
+
+/// The entry points of the analysis.
+struct Analysis {
+    check: fn(&Program) -> Vec<Problem>,
+    renamer: fn(&Program, u16, &[u32], bool) -> Result<Box<dyn Renamer>, u32>,
+}
+
+static ANALYSIS: OnceLock<Analysis> = OnceLock::new();
+
+/// Makes the analysis available. The page calls this once it has fetched the code.
+pub(crate) fn provide() {
+    let analysis = Analysis {
+        check: Program::asymmetries,
+        renamer: |program, nodes, settings, is_ordered| {
+            let settings = Setup::new(nodes, settings).settings;
+            match program.symmetry(nodes, &settings, is_ordered) {
+                Ok(symmetry) => Ok(Box::new(symmetry)),
+                Err(problems) => Err(problems[0].spot.line),
+            }
+        },
+    };
+    // The optimiser would turn the only possible values into direct calls.
+    ANALYSIS.get_or_init(|| std::hint::black_box(analysis));
+}
+
+/// The problems of a design that declares symmetric nodes.
+pub(super) fn check(program: &Program) -> Vec<Problem> {
+    #[cfg(not(target_arch = "wasm32"))]
+    provide();
+    match ANALYSIS.get() {
+        Some(analysis) => (analysis.check)(program),
+        None => {
+            let text = crate::lazy_modules::ask_for_part("symmetry").to_owned();
+            vec![Problem { spot: Spot::default(), text }]
+        }
+    }
+}
+
+/// See [`Program::symmetry`]. The error is a line that tells nodes apart.
+pub(crate) fn renamer(
+    symmetric: &Program,
+    nodes: u16,
+    settings: &[u32],
+    is_ordered: bool,
+) -> Result<Box<dyn Renamer>, u32> {
+    let analysis = ANALYSIS.get().expect("a symmetric design is only read with the analysis");
+    (analysis.renamer)(symmetric, nodes, settings, is_ordered)
+}
 
 impl Renamer for language::Symmetry {
     fn hash_renamed(&self, value: Value<'_>, names: &Renaming, hasher: &mut StableHasher) {

@@ -2,7 +2,7 @@
 // was touched: a word that is half written may make most of it impossible, and the next letter brings it back.
 
 import { MESSAGE, ROW } from "../../core/action-rows.js";
-import { callCoreAsync, fetchMore, fetchProtocol } from "../../core/engine.js";
+import { callCoreAsync, fetchMore, fetchPart, fetchProtocol } from "../../core/engine.js";
 import { inSlices } from "../../run/slices.js";
 
 /** @typedef {import("../../run/app.js").App} App */
@@ -37,7 +37,8 @@ export class Rewriting {
   /** Fetches all that a change needs, so that it comes at once. */
   async prepare() {
     const { app } = this;
-    await Promise.all([fetchMore(), fetchProtocol(app.run.about.protocol)]);
+    // Typed source code may declare symmetric nodes.
+    await Promise.all([fetchMore(), fetchProtocol(app.run.about.protocol), app.run.hasSource && fetchPart("symmetry")]);
     // Put into the core, too, where nobody waits for it.
     await callCoreAsync(() => app.run.playground.program());
   }

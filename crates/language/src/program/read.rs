@@ -18,7 +18,11 @@ const SETTING_OPTIONS_MAX: usize = 60;
 const START: Spot = Spot { line: 1, column: 1 };
 
 /// The program is of use only if there are no problems.
-pub(super) fn read(source: &str, problems: &mut Problems) -> Program {
+pub(super) fn read(
+    source: &str,
+    symmetry: super::SymmetryCheck,
+    problems: &mut Problems,
+) -> Program {
     // All constants together have the limit of one function.
     let _meter = stdx::meter::Meter::start(crate::WORK_MAX);
     let mut program = Program::empty();
@@ -80,7 +84,9 @@ pub(super) fn read(source: &str, problems: &mut Problems) -> Program {
     program.initial.roots.insert(0, Value::Int(0));
     program.design.ghost = ghost.filter(|it| !it.roots.is_empty());
     program.initialisers = program.design.is_declared.then_some(initialisers);
-    program.check_symmetry(problems);
+    if program.design.is_symmetric() && problems.all.is_empty() {
+        problems.all = symmetry(&program);
+    }
     program.declared = Some(declared).filter(|it| !it.is_literal());
     program
 }

@@ -62,12 +62,9 @@ impl Program {
         if problems.all.is_empty() { Ok(symmetry) } else { Err(problems.all) }
     }
 
-    pub(super) fn check_symmetry(&self, problems: &mut Problems) {
-        if self.design.is_symmetric()
-            && problems.all.is_empty()
-            && let Err(found) = self.symmetry(self.usual_nodes, &[], self.design.is_ordered)
-        {
-            problems.all = found;
-        }
+    /// The places at which the code tells its usual nodes apart.
+    #[doc(hidden)]
+    pub fn asymmetries(&self) -> Vec<Problem> {
+        self.symmetry(self.usual_nodes, &[], self.design.is_ordered).err().unwrap_or_default()
     }
 }
