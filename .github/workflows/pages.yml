@@ -1,55 +1,45 @@
-# Tests the project, and publishes what `cargo xtask dist` writes when main passes.
+# Publishes the committed build after a short check. tests.yml runs the tests, and does not hold up the site.
 name: pages
 on:
   push:
     branches: [main]
-  pull_request:
   workflow_dispatch:
 permissions:
   contents: read
 concurrency:
-  group: pages-${{ github.ref }}
-  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
+  group: pages
 jobs:
   build:
     runs-on: ubuntu-latest
-    timeout-minutes: 90
+    timeout-minutes: 30
     permissions:
       contents: read
       pages: read
     steps:
+      # Fails at once unless Settings → Pages → Source is GitHub Actions.
+      - id: pages
+        uses: actions/configure-pages@v6
       - uses: actions/checkout@v7
-        with:
-          # The list of files without lints is compared with its earlier versions.
-          fetch-depth: 0
       - uses: actions/setup-node@v7
         with:
           node-version: 20
-      - uses: actions/setup-python@v7
-        with:
-          python-version: "3.12"
       - uses: actions/cache@v6
         with:
           path: |
             ~/.cargo/registry
             target
-          key: ${{ runner.os }}-${{ hashFiles('Cargo.lock', 'rust-toolchain.toml', 'examples/package-lock.json', 'examples/requirements.txt') }}
-      # The short tier reports most failures early. The runner has Chrome and PostgreSQL.
-      - run: bash .ci/run
-      - run: bash .ci/run --all
-      - if: github.ref == 'refs/heads/main'
-        id: pages
-        uses: actions/configure-pages@v6
-      - if: github.ref == 'refs/heads/main'
-        run: cargo xtask dist --site "$SITE"
+          key: pages-${{ runner.os }}-${{ hashFiles('Cargo.lock', 'rust-toolchain.toml') }}
+      - name: pkg/ was built from these sources
+        run: cargo xtask test --only pkg
+      - name: Fonts for the Chinese link previews
+        run: sudo apt-get update && sudo apt-get install -y --no-install-recommends fonts-noto-cjk
+      - run: cargo xtask dist --site "$SITE"
         env:
           SITE: ${{ steps.pages.outputs.base_url }}
-      - if: github.ref == 'refs/heads/main'
-        uses: actions/upload-pages-artifact@v5
+      - uses: actions/upload-pages-artifact@v5
         with:
           path: dist
   publish:
-    if: github.ref == 'refs/heads/main'
     needs: build
     runs-on: ubuntu-latest
     permissions:
