@@ -4,6 +4,7 @@
 import { openCourse, openQuiz } from "./course-loader.js";
 import { fetchMore, isMoreThere } from "../../core/engine.js";
 import { openHelp } from "./help.js";
+import { offlineRows } from "./offline-copy.js";
 import { chooseFile } from "./open-file.js";
 import { togglePresentation } from "./presentation.js";
 import { closePopover, openMenu, standBelow } from "../../ui/popover.js";
@@ -66,6 +67,7 @@ export function openOverflowMenu(app, button, onError) {
     { label: app.t("more.quiz"), icon: "help", run: () => void openQuiz(app) },
     { heading: app.t("more.page") },
     { label: app.t("header.help"), icon: "help", hint: "?", run: () => openHelp(app, button) },
+    ...offlineRows(app),
     ...["auto", "light", "dark"].map((theme) => ({
       label: app.t("header.theme", { theme: app.t(`theme.${theme}`) }),
       icon: { auto: "auto", light: "sun", dark: "moon" }[theme],

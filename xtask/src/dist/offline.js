@@ -1,8 +1,27 @@
-// Keeps VERSION of the playground for times without a network, where the browser can.
+// Tells the service worker of VERSION which files this page has used, so that they are kept for offline use.
 
-try {
-  // A frame is somebody else's page, which need not hold all of the playground.
-  if (parent === window) navigator.serviceWorker?.register(new URL("sw.js", import.meta.url)).catch(() => {});
-} catch {
-  // A page that a sandboxed frame has opened may not.
+/** The worker's own files must not take the line from the first run. */
+async function firstRunDrawn() {
+  const poster = document.getElementById("poster");
+  if (!poster?.parentNode) return;
+  const { parentNode } = poster;
+  await new Promise((resolve) => {
+    new MutationObserver(() => poster.isConnected || resolve(null)).observe(parentNode, { childList: true });
+  });
 }
+
+async function report() {
+  await firstRunDrawn();
+  const registration = await navigator.serviceWorker.register(new URL("sw.js", import.meta.url));
+  // The worker sees later requests itself, but not those made before it took over.
+  const used = [];
+  const tell = () => registration.active?.postMessage(used);
+  new PerformanceObserver((list) => {
+    used.push(...list.getEntries().map(({ name }) => name));
+    tell();
+  }).observe({ type: "resource", buffered: true });
+  navigator.serviceWorker.addEventListener("controllerchange", tell);
+}
+
+// A frame is part of somebody else's page. Without a worker, as in a sandbox, nothing is kept.
+if (parent === window) report().catch(() => {});

@@ -33,11 +33,14 @@ pub fn bind(parts: Files, pages: &[(&str, String)]) -> Result<Files> {
         if !text.contains(&package) {
             bail!("{path} loads nothing from {up}pkg/");
         }
-        let script = format!("  <script type=\"module\" src=\"{up}offline.js\"></script>\n</body>");
-        let text = text
+        let mut text = text
             .replace(&package, &format!("\"{up}{version}/pkg/"))
-            .replace(&format!("{version}/{REFRESH}"), REFRESH)
-            .replace("</body>", &script);
+            .replace(&format!("{version}/{REFRESH}"), REFRESH);
+        // The only page in a folder is the frame, which is part of somebody else's page.
+        if up.is_empty() {
+            let script = "  <script type=\"module\" src=\"offline.js\"></script>\n</body>";
+            text = text.replace("</body>", script);
+        }
         files.insert((*path).to_owned(), text.into_bytes());
     }
     for (name, exports) in ENTRIES {
@@ -50,8 +53,10 @@ pub fn bind(parts: Files, pages: &[(&str, String)]) -> Result<Files> {
         files.insert(REFRESH.to_owned(), [format!("// {version}\n").as_bytes(), script].concat());
     }
     let names: Vec<&String> = files.keys().collect();
+    // A poster only bridges a download, so offline use needs none.
+    let kept = parts.iter().filter(|(path, _)| !path.starts_with("posters/"));
     let lengths: Map<String, Value> =
-        parts.iter().map(|(path, content)| (path.clone(), content.len().into())).collect();
+        kept.map(|(path, content)| (path.clone(), content.len().into())).collect();
     let worker = format!(
         "const VERSION = \"{version}\";\nconst PAGES = {};\nconst FILES = {};\n{WORKER}",
         serde_json::to_string(&names)?,
@@ -91,7 +96,7 @@ mod tests {
         for (path, up) in [("index.html", ""), ("embed/index.html", "../")] {
             let page = text(&files, path);
             assert!(page.contains(&format!("\"{up}{version}/pkg/page/main.js\"")), "{page}");
-            assert!(page.contains(&format!("\"{up}offline.js\"")), "{page}");
+            assert_eq!(page.contains("offline.js"), up.is_empty(), "{page}");
         }
         for entry in ["pkg/embed/auto.js", "pkg/embed/element.js"] {
             assert!(text(&files, entry).contains(&format!("../../{version}/{entry}")));
