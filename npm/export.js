@@ -7,9 +7,11 @@ import { dirname, join, posix, relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import { fail, keepMode, readArguments } from "./command.js";
 import { isCrateFile } from "./crate-files.js";
+import { POSTER_SCRIPTS, builtInRuns, postersOf, withPosters } from "./posters.js";
 
 const ROOT = fileURLToPath(new URL("../", import.meta.url));
-const USAGE = `Writes the files that a site must host, for the page and for embedded runs.
+const USAGE = `Writes the files that a site must host, for the page and for embedded runs,
+with a poster for each built-in run.
 
 Usage: npx consensus-playground export DIR
 
@@ -28,7 +30,7 @@ const CONFLICTS_SHOWN = 5;
 /** @typedef {Map<string, string[]>} Manifest the hashes that an export may have left at each path */
 
 /** @param {string[]} words */
-export function run(words) {
+export async function run(words) {
   const { positionals } = readArguments(words, {}, USAGE);
   const [folder] = positionals;
   if (!folder || positionals.length > 1) fail(`expected one folder\n\n${USAGE}`);
@@ -38,6 +40,11 @@ export function run(words) {
     if (statSync(folder, { throwIfNoEntry: false })?.isDirectory() === false)
       fail(`${folder} is a file; expected a folder`);
     const files = hostedFiles();
+    // A conflict is refused before the long wait.
+    plan(folder, files);
+    const runs = builtInRuns();
+    console.error(`Drawing the posters of ${runs.length} built-in runs…`);
+    for (const [path, content] of await postersOf(runs)) files.set(path, content);
     const { written, removed } = update(folder, files);
     console.log(`Exported ${files.size} files to ${folder}: ${written} written, ${removed} removed.`);
     console.log('Where HOST is its address, load <script type="module" src="HOST/pkg/embed/auto.js"></script>');
@@ -55,11 +62,17 @@ function hostedFiles() {
     readdirSync(join(ROOT, folder), { recursive: true }).map((name) => `${folder}/${name}`.replaceAll("\\", "/")),
   ).filter((path) => isHosted(path) && statSync(join(ROOT, path)).isFile());
   const licences = readdirSync(ROOT).filter((name) => name.startsWith("LICENSE-"));
-  return new Map([...paths.toSorted(), ...licences, ...PAGES].map((path) => [path, readFileSync(join(ROOT, path))]));
+  return new Map([...paths.toSorted(), ...licences, ...PAGES].map((path) => [path, hostedContent(path)]));
 }
 
-/** @param {string} folder @param {Map<string, Buffer>} files */
-function update(folder, files) {
+/** @param {string} path */
+function hostedContent(path) {
+  const content = readFileSync(join(ROOT, path));
+  return POSTER_SCRIPTS.includes(path) ? Buffer.from(withPosters(String(content))) : content;
+}
+
+/** Compares the folder with the files, and exits if a user's file is in the way. @param {string} folder @param {Map<string, Buffer>} files */
+function plan(folder, files) {
   const earlier = readManifest(folder);
   const wanted = new Map([...files].map(([path, content]) => [path, hashOf(content)]));
   const found = new Map([...new Set([...earlier.keys(), ...files.keys()])].map((path) => [path, hashAt(folder, path)]));
@@ -67,7 +80,12 @@ function update(folder, files) {
   const changed = new Map([...files].filter(([path]) => found.get(path) !== wanted.get(path)));
   const conflicts = [...changed.keys()].filter((path) => found.get(path) !== null && !isOurs(path));
   if (conflicts.length > 0) refuse(folder, conflicts);
+  return { earlier, wanted, changed, isOurs };
+}
 
+/** @param {string} folder @param {Map<string, Buffer>} files */
+function update(folder, files) {
+  const { earlier, wanted, changed, isOurs } = plan(folder, files);
   // A user's file that equals ours, such as a licence, stays the user's.
   const owned = [...wanted].filter(([path]) => changed.has(path) || isOurs(path));
   // After an interruption each file has its old or its new content.

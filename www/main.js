@@ -1,6 +1,6 @@
 // Boot and wiring: loads the core, makes the parts of the page, opens what the address asks for.
 
-import { start } from "./core/engine.js";
+import { fetchMore, start } from "./core/engine.js";
 import { thumbnailTable } from "./core/json-files.js";
 import { engine } from "./core/playground.js";
 import { termTable } from "./core/search-terms.js";
@@ -15,6 +15,7 @@ import { createKeys } from "./pages/main/keys.js";
 import { createRunName } from "./pages/main/run-name.js";
 import { prepareSide } from "./pages/main/side.js";
 import { watchSites } from "./pages/main/sites-watch.js";
+import { takeOverFromPoster } from "./pages/main/takeover.js";
 import { createTimeControls } from "./pages/main/time-controls.js";
 import { createTransport } from "./pages/main/transport.js";
 import { asksForGallery, fetchForAddress, followAddress } from "./pages/main/url.js";
@@ -42,6 +43,9 @@ const overlays = new OverlayLoader(
   ({ prepare }) => prepare(app),
 );
 applyTheme(app.theme);
+const firstSign = new Promise((resolve) => {
+  for (const sign of FIRST_SIGNS) document.addEventListener(sign, resolve, { capture: true, once: true });
+});
 let noteOpened = () => {};
 /** Resolves when the address has been opened or refused. @type {Promise<void>} */
 const opened = new Promise((resolve) => (noteOpened = resolve));
@@ -93,7 +97,12 @@ async function boot() {
   watchSites(part("stage"), app);
   createKeys(app, controls, overlays, more);
   // Whoever is sent a run that was changed is told so.
-  app.on("undo", () => app.run.playground.setInterventions(app.undo.steps));
+  app.on("undo", () => {
+    app.run.playground.setInterventions(app.undo.steps);
+    app.run.about = app.run.playground.about();
+    app.emit("title");
+  });
+  takeOverFromPoster(app, opened);
   document.addEventListener("visibilitychange", () => document.hidden && app.savedRuns.save());
   loadOverlaysAhead();
   // The first run leaves a corner free for a hint; another run or a panel may need it.
@@ -132,7 +141,7 @@ async function showGallery(showError) {
 /** Fetches the overlays before they are asked for, but not while the first picture needs the network. */
 function loadOverlaysAhead() {
   const isWanted = new Promise((resolve) => {
-    for (const sign of FIRST_SIGNS) document.addEventListener(sign, resolve, { capture: true, once: true });
+    void firstSign.then(resolve);
     // They bring the buttons for a protocol's source, and for a failing run, which a link may hold.
     app.on("open", () => (app.run.frame.figure.hasSource || location.hash) && resolve(null));
   });
@@ -140,5 +149,7 @@ function loadOverlaysAhead() {
     off();
     // A failure is reported when an overlay is asked for.
     isWanted.then(() => overlays.load()).catch(() => {});
+    // Most menus and panels need this part, but watching does not.
+    firstSign.then(fetchMore).catch(() => {});
   });
 }

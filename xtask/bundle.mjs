@@ -48,6 +48,9 @@ const beside = {
 /** Every page loads this script from pkg/page/. */
 const REFRESH = "www/refresh.js";
 
+/** The main page's script that runs before its first paint, so cannot wait for a chunk. */
+const FIRST = "www/first.js";
+
 const embedded = (...names) => names.map((name) => `www/embed/${name}.js`);
 const ENTRIES = {
   page: {
@@ -93,7 +96,7 @@ const workers = await build({
 });
 const libraries = await build({
   ...shared,
-  entryPoints: isPage ? [...VENDOR, REFRESH] : [],
+  entryPoints: isPage ? [...VENDOR, REFRESH, FIRST] : [],
   entryNames: "[name]",
   format: "esm",
 });
@@ -119,7 +122,7 @@ const [firstStyles = [], ...lazyStyles] = ENTRIES.styles;
 const hashed = withHashedNames(
   new Map([...files].map(([name, text]) => [names.get(name) ?? name, renamed(text)])),
   {
-    entries: [ENTRIES.scripts, firstStyles, REFRESH].flat().map((path) => basename(path)),
+    entries: [ENTRIES.scripts, firstStyles, REFRESH, FIRST].flat().map((path) => basename(path)),
     assets: [...ENTRIES.workers, ...lazyStyles].map((path) => basename(path)),
     holder: names.get(basename(Object.keys(outputs).find((path) => "www/lib/build.js" in outputs[path].inputs))),
     isLiteral: Boolean(npm),
@@ -169,12 +172,9 @@ function keepingStageWhole(inputs) {
 /** A frame fetches ahead all that its scripts are made of, in its bundle as in the sources; the root is farther. */
 function nameAhead() {
   const of = (name) => Object.keys(outputs).find((path) => outputs[path].entryPoint === posix.join("www/embed", name));
-  const paths = AHEAD.flatMap((name) => [of(name), ...needs(outputs, of(name))]);
+  const chunksOf = (name) => [...needs(outputs, of(name))].map((path) => basename(path));
   const first = basename(of("first.js"));
-  for (const [written, bundled] of [
-    [AHEAD, [...new Set(paths.map((path) => basename(path)))]],
-    [UP, `${UP}${UP}`],
-  ]) {
+  for (const [written, bundled] of [...AHEAD.map((name) => [[name], chunksOf(name)]), [UP, `${UP}${UP}`]]) {
     const parts = files.get(first).split(JSON.stringify(written));
     if (parts.length !== 2) throw new Error(`www/embed/first.js has not one ${JSON.stringify(written)}`);
     files.set(first, parts.join(JSON.stringify(bundled)));

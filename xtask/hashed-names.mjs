@@ -54,7 +54,7 @@ export function surroundings(gluePath) {
  */
 export function withHashedNames(files, { entries, assets, holder, isLiteral }, { core, texts }) {
   const id = hashOf([[...files].toSorted(), core, texts], DIGITS.build);
-  const identity = { id, query: `?v=${id}`, core };
+  const identity = { id, query: `?v=${id}`, core, posters: "" };
   const textOf = (/** @type {string} */ name) => files.get(name) ?? fail(`${name} is imported, but not in the bundle`);
   /** @type {(name: string) => boolean} */
   const reachesHolder = (name) =>

@@ -49,7 +49,8 @@ const script = await whole("www/single-file/main.js", {
     export const pageAddress = () => (SITE ? new URL(file, SITE).href : "");`,
 });
 
-const page = read("index.html"),
+// Nothing is fetched, so no poster has to bridge a wait.
+const page = read("index.html").replace(/ *<div id="poster">[^]*?(?= *<\/main>)/, ""),
   comparison = read("compare.html"),
   figure = read("consistency.html");
 /** What follows the advice to start a server, which this file does not need. */
@@ -58,7 +59,7 @@ const className = (html) => /<body class="([^"]*)"/.exec(html)?.[1] ?? "";
 const head = /<head>([^]*?)<\/head>/
   .exec(page)[1]
   .split("\n")
-  .filter((line) => !/rel="(stylesheet|modulepreload|preload)"/.test(line))
+  .filter((line) => !/rel="(stylesheet|modulepreload|preload)"|<script/.test(line))
   .join("\n")
   .trim();
 const html = `<!doctype html>

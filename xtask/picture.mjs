@@ -5,6 +5,7 @@ import { withNames } from "../www/core/node-names.js";
 import { existsSync, readFileSync } from "node:fs";
 import { pathToFileURL } from "node:url";
 import { fetchWords, pick, translate } from "../www/i18n/i18n.js";
+import { translatorOf } from "../www/i18n/messages.js";
 import { coloursIn } from "../www/features/share/colours.js";
 import { goToTitleStep, stillPicture } from "../www/features/share/picture.js";
 import { svgDocument } from "../www/drawing/backends/svg.js";
@@ -56,6 +57,14 @@ export function goToMoment(playground, at) {
   playground.seek(0, at);
   while (playground.cursor().index < at && playground.forward());
   return playground.cursor().nowMs;
+}
+
+/** Lets the core's own texts of a playground be in a language. @param {"en" | "zh"} language @param {any} playground */
+export async function translateInto(language, playground) {
+  const textOf = async (/** @type {string} */ path) =>
+    existsSync(new URL(path, ROOT)) ? readFileSync(new URL(path, ROOT), "utf8") : null;
+  playground.translator =
+    language === "zh" ? await translatorOf(textOf, core.wordingOf, playground.about().protocol) : null;
 }
 
 // ---- looks

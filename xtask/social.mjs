@@ -1,11 +1,11 @@
-// Draws what those see who are sent the address of a scenario's page or a lesson's: `node xtask/social.mjs OUT
-// CHROMIUM [ID…]` writes a picture of 1200 × 630 below OUT for each of these, s/raft/figure-8.png or l/election.png,
-// or for all, by the code that draws the page, turned into PNG by Chromium, which runs no script for it.
+// Draws the pictures of link previews: `node xtask/social.mjs OUT CHROMIUM [ID…]` writes 1200 × 630 pixels below OUT for
+// these scenarios and lessons, or for all, as s/raft/figure-8.png or zh/l/election.png. The page's code draws them, and
+// Chromium, which runs no script for it, turns them into PNG.
 
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { chromium } from "playwright-core";
-import { goToMoment, openPlayground, openText, picture, readChapter, readTask } from "./picture.mjs";
+import { goToMoment, openPlayground, openText, picture, readChapter, readTask, translateInto } from "./picture.mjs";
 import { root } from "./replace.mjs";
 
 const [out, executablePath, ...ids] = process.argv.slice(2);
@@ -16,7 +16,17 @@ const DRAWN = { width: 800, height: 420, zoom: 1.5 };
 const read = (path) => readFileSync(join(root, path), "utf8");
 const browser = await chromium.launch({ executablePath, args: ["--no-sandbox"] });
 const context = await browser.newContext({ viewport: SIZE, javaScriptEnabled: false });
-const page = await context.newPage();
+const languages = [
+  { lang: "en", folder: "", page: await context.newPage() },
+  { lang: "zh", folder: "zh", page: await context.newPage() },
+];
+
+/** @param {import("playwright-core").Page} page @param {string} svg @param {string} path */
+async function savePng(page, svg, path) {
+  await page.setContent(`<style>body { margin: 0 } svg { display: block }</style>${svg}`);
+  mkdirSync(dirname(path), { recursive: true });
+  writeFileSync(path, await page.screenshot());
+}
 
 /** The pages with a picture, by their place in the site: each goes to its moment, and says when and as what to draw it. */
 const pictured = new Map();
@@ -52,11 +62,14 @@ for (const id of ids.length > 0 ? ids : pictured.keys()) {
   const { file, open, go } = pictured.get(id) ?? {};
   if (!file) throw new Error(`there is no scenario and no lesson “${id}”`);
   const playground = open();
-  const svg = await picture(playground, { ...DRAWN, ...go(playground) });
+  const moment = go(playground);
+  const saved = [];
+  for (const { lang, folder, page } of languages) {
+    await translateInto(lang, playground);
+    const svg = await picture(playground, { ...DRAWN, ...moment, lang });
+    saved.push(savePng(page, svg, join(out, folder, `${file}.png`)));
+  }
   playground.free();
-  await page.setContent(`<style>body { margin: 0 } svg { display: block }</style>${svg}`);
-  const path = join(out, `${file}.png`);
-  mkdirSync(dirname(path), { recursive: true });
-  writeFileSync(path, await page.screenshot({ animations: "disabled" }));
+  await Promise.all(saved);
 }
 await browser.close();

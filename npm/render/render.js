@@ -11,6 +11,8 @@ import { copyWithPictures } from "./markdown.js";
 import { readOptions } from "./options.js";
 import { numbered, writeAll } from "./output.js";
 
+export { drawPosters, posterFiles } from "./posters.js";
+
 /** @import { Options } from "./options.js" */
 
 /** A longer argument, such as a link, is shortened in messages. */

@@ -17,6 +17,7 @@ const HOSTED = [
   "scenarios/a/b.txt",
   "course/ORDER",
   "words/a.json",
+  "pkg/scenarios.json",
 ];
 
 function workspace(context) {
@@ -28,6 +29,7 @@ function workspace(context) {
   };
   for (const path of [...HOSTED, "pkg/npm/auto.js", "pkg/node.js", "pkg/Cargo.toml", "pkg/manual/lib.rs"])
     write(`package/${path}`, "1");
+  write("package/pkg/scenarios.json", "[]");
   for (const path of ["package.json", "npm"]) fs.cpSync(path, join(cwd, "package", path), { recursive: true });
   const run = (...words) =>
     spawnSync(process.execPath, ["package/npm/cli.js", "export", ...words], { cwd, encoding: "utf8" });

@@ -210,6 +210,11 @@ test("the README's animation is what the command draws today", (context) => {
   assert.ok(readFileSync(now).equals(readFileSync(new URL(file, root))), `${file} is outdated; run cargo xtask update`);
 });
 
+test("the landing page's poster is what the build draws today", () => {
+  const now = execFileSync(process.execPath, ["xtask/landing.mjs"], { cwd: root });
+  assert.ok(now.equals(readFileSync(new URL("index.html", root))), "index.html is outdated; run cargo xtask update");
+});
+
 test("a callout that names an index points at that entry, and one that names none only at the row", async () => {
   const text = readFileSync(new URL("scenarios/raft/figure-8.txt", root), "utf8");
   const drawn = async (target) => {

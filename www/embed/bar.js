@@ -9,8 +9,9 @@ import { createRunScrubber } from "../ui/run-scrubber.js";
 /**
  * @param {HTMLElement} host
  * @param {import("./embedded.js").Embedded} app
+ * @param {() => void} playWhenOpen
  */
-export function createBar(host, app) {
+export function createBar(host, app, playWhenOpen) {
   const ready = (/** @type {() => void} */ run) => () => {
     if (app.run.playground) run();
   };
@@ -19,6 +20,8 @@ export function createBar(host, app) {
   const start = button("start", () => app.playback.seek(app.run.frame.cursor.branch, 0));
   const back = button("step-back", () => app.playback.step(-1));
   const play = button("play", () => app.togglePlay());
+  play.disabled = false;
+  play.addEventListener("click", () => app.run.playground || playWhenOpen());
   const forward = button("step-forward", () => app.playback.step(1));
   const scrubber = createRunScrubber(app);
   addRunMarks(app, scrubber);
@@ -77,7 +80,7 @@ export function createBar(host, app) {
   };
   const relabel = () => {
     name();
-    for (const element of [start, back, play, forward, scrub]) element.disabled = false;
+    for (const element of [start, back, forward, scrub]) element.disabled = false;
     position.textContent = "";
     showPosition();
   };

@@ -7,7 +7,8 @@
 import { ATTRIBUTES, HEIGHT, readAttributes } from "./attributes.js";
 import { failureNotice } from "./failure.js";
 import { keepUsedKeys } from "./keys.js";
-import { posterOf } from "./poster.js";
+import { builtInPoster, posterOf } from "./poster.js";
+import { loadInTurn } from "./turns.js";
 
 /** @typedef {import("./attributes.js").EmbedOptions} EmbedOptions */
 /** @typedef {import("./run.js").Player | import("./bands-player.js").BandsPlayer} Player */
@@ -19,8 +20,10 @@ const AHEAD = "200px";
 /** Printing cannot wait for downloads, so an unseen element loads in the background after this delay. */
 const BACKGROUND_DELAY_MS = 3000;
 
-/** Elements load in the background one at a time. */
-let backgroundLoads = Promise.resolve();
+const WORDS = {
+  en: { play: "Play", loading: "Loading…", plays: "Loading… It plays as soon as it is here." },
+  zh: { play: "播放", loading: "正在加载…", plays: "正在加载…完成后立即播放。" },
+};
 
 /** The styles needed before the player's own sheet has come: its room is kept, so that nothing jumps. */
 const FIRST = `:host { display: block; } :host([hidden]) { display: none; }
@@ -29,14 +32,22 @@ const FIRST = `:host { display: block; } :host([hidden]) { display: none; }
   border: 1px solid color-mix(in srgb, currentColor 15%, transparent); border-radius: 12px; }
 .offer { flex: 1; min-width: 0; padding: 0; overflow: hidden; border: 0; border-radius: 11px; background: none;
   color: inherit; font: 32px/1 system-ui; cursor: pointer; }
+.offer:not(.gone):has(.drawn) { position: relative; z-index: 2; }
+.drawn { display: grid; grid-template: auto minmax(0, 1fr) 92px / minmax(0, 1fr); height: 100%; background: var(--bg);
+  color: var(--ink); font: 14px/20px system-ui; text-align: left; }
+.drawn > svg { width: 100%; height: 100%; }
+.drawn > b { overflow: hidden; padding: 7px 12px 1px; text-overflow: ellipsis; white-space: nowrap; }
+.drawn > span { overflow: hidden; margin-bottom: 46px; padding: 5px 12px 0; border-top: 1px solid var(--line); }
+.waiting { position: absolute; inset: auto auto 8px 10px; padding: 5px 14px; border-radius: 99px; background: #000c;
+  color: #fff; font: 14px/20px system-ui; }
 .failed { margin: 14px 16px; font: 14px/1.45 system-ui; overflow-wrap: anywhere; }
 .poster img { display: block; width: 100%; height: auto; max-height: ${HEIGHT.consistency}px; object-fit: scale-down; }
 .offer img { height: 100%; max-height: none; object-fit: contain; }
-@media screen { :host([loading="click"]) .offer:not(.gone) .poster::after { content: "▶"; position: absolute; inset: calc(50% - 32px);
+@media screen { :host([loading="click"]) .offer:not(:has(.waiting)) .poster::after { content: "▶"; position: absolute; inset: calc(50% - 32px);
   border-radius: 50%; background: #000b; color: #fff; line-height: 64px; } }
 .frame:has(> .failed) { display: block; height: auto !important; overflow: hidden; }
-@media print { .frame { height: auto !important; break-inside: avoid; } .offer:not(:has(img)) { display: none; }
-  .frame:not(:has(div, img, p))::before { content: attr(data-unloaded); padding: 12px; } }`;
+@media print { .frame { height: auto !important; break-inside: avoid; } .offer:not(:has(img, svg)), .waiting { display: none; }
+  .frame:not(:has(div, img, svg, p))::before { content: attr(data-unloaded); padding: 12px; } }`;
 
 /** @param {EmbedOptions} options */
 const bandsIn = ({ compare, consistency }) =>
@@ -61,6 +72,7 @@ export class ConsensusPlayground extends HTMLElementOrNone {
   #changing = false;
   /** True if it plays as soon as there is something to play. */
   #plays = false;
+  #hasAskedForPoster = false;
   /** Counts the starts: what comes of an earlier one is dropped. */
   #ticket = 0;
 
@@ -79,14 +91,16 @@ export class ConsensusPlayground extends HTMLElementOrNone {
       rootMargin: AHEAD,
     });
     this.#sight.observe(this);
-    if (options.loading === "eager") this.#start();
     this.#offer();
-    setTimeout(() => (backgroundLoads = backgroundLoads.then(() => this.#startInBackground())), BACKGROUND_DELAY_MS);
+    if (options.loading === "eager") this.#start();
+    setTimeout(() => this.#startInBackground(), BACKGROUND_DELAY_MS);
   }
 
-  async #startInBackground() {
+  #startInBackground() {
     const savesData = /** @type {{connection?: {saveData: boolean}}} */ (navigator).connection?.saveData;
-    if (!this.#visible && !this.hasAttribute("loading") && !savesData) await this.#start();
+    // An image can be printed as it is.
+    if (this.#visible || this.hasAttribute("loading") || savesData || this.#frame?.querySelector("img")) return;
+    loadInTurn(this, () => this.#start());
   }
 
   disconnectedCallback() {
@@ -120,12 +134,14 @@ export class ConsensusPlayground extends HTMLElementOrNone {
   play() {
     if (this.#player) return this.#player.play();
     this.#plays = true;
+    this.#showWaiting();
     // To be asked is what it waits for.
     if (this.#frame && this.#options().loading === "click") this.#start();
   }
 
   pause() {
     this.#plays = false;
+    this.#showWaiting();
     this.#player?.pause();
   }
 
@@ -180,32 +196,59 @@ export class ConsensusPlayground extends HTMLElementOrNone {
     root.adoptedStyleSheets = [firstSheet()];
     root.replaceChildren(frame);
     this.#frame = frame;
+    this.#hasAskedForPoster = false;
     this.#size(options);
   }
 
-  /** Shows a poster or a button until the run starts. */
-  #offer() {
+  /** Shows a poster or a button until the run is drawn. */
+  #offer(poster = posterOf(this, this.#options()).at(0)) {
     const options = this.#options();
-    const [poster] = posterOf(this, options);
     if (!poster && options.loading !== "click") return;
     const button = document.createElement("button");
     button.type = "button";
     button.part.add("poster");
     button.append(poster ?? "▶");
-    button.ariaDescription = poster?.querySelector("img")?.alt || null;
-    button.setAttribute("aria-label", options.language === "zh" ? "播放" : "Play");
+    button.ariaDescription = poster?.querySelector("img")?.alt || poster?.querySelector("svg")?.ariaLabel || null;
+    button.setAttribute("aria-label", WORDS[options.language].play);
     button.className = "offer";
     button.addEventListener("click", () => {
       this.play();
       this.#start();
     });
-    this.#frame?.replaceChildren(button);
+    this.#frame?.querySelector(".offer")?.remove();
+    // The player's parts may have come first.
+    button.classList.toggle("gone", Boolean(this.#frame?.firstChild));
+    this.#frame?.prepend(button);
+    this.#showWaiting();
+  }
+
+  async #offerBuiltInPoster() {
+    const frame = this.#frame;
+    if (!frame || this.#hasAskedForPoster || frame.querySelector("img")) return;
+    this.#hasAskedForPoster = true;
+    const poster = await builtInPoster(this, this.#options());
+    const isAwaited = frame.ariaBusy || !frame.querySelector("div, p");
+    if (poster && frame === this.#frame && isAwaited && !frame.querySelector("img")) this.#offer(poster);
+  }
+
+  /** Says on a poster that the run is on its way. */
+  #showWaiting() {
+    const offer = this.#frame?.querySelector(".offer:has(.poster)");
+    const { language, loading, controls } = this.#options();
+    if (!offer || (loading === "click" && !this.#started)) return;
+    const words = WORDS[language];
+    const label = offer.querySelector(".waiting") ?? offer.appendChild(document.createElement("span"));
+    label.className = "waiting";
+    label.textContent = this.#plays ? words.plays : `${controls === "none" ? "" : "▶ "}${words.loading}`;
   }
 
   /** @param {boolean} visible */
   #seen(visible) {
     this.#visible = visible;
-    if (visible && this.#options().loading !== "click") this.#start();
+    if (visible && !this.#started) {
+      void this.#offerBuiltInPoster();
+      if (this.#options().loading !== "click") loadInTurn(this, () => this.#start());
+    }
     this.#player?.seen(visible);
   }
 
@@ -224,6 +267,8 @@ export class ConsensusPlayground extends HTMLElementOrNone {
     this.#started = true;
     const ticket = ++this.#ticket;
     const isOver = () => ticket !== this.#ticket;
+    void this.#offerBuiltInPoster();
+    this.#showWaiting();
     try {
       this.#bands = bandsIn(this.#options());
       const { createPlayer } = await (this.#bands ? import("./bands-player.js") : import("./player.js"));

@@ -2,7 +2,8 @@
 // be, and everything that it will need is on its way at once, where one thing would else ask for the next.
 
 /** A bundle names beside these what they are made of (xtask/bundle.mjs). */
-const AHEAD = ["frame.js", "player.js"];
+const FRAME = ["frame.js"];
+const PLAYER = ["player.js"];
 
 const { documentElement: html, head } = document;
 const query = new URLSearchParams(location.search);
@@ -16,11 +17,17 @@ html.lang = language === "zh" ? "zh-Hans" : "en";
 // Something else is offered there first.
 if (query.has("poster") || query.get("loading") === "click") html.dataset.offers = "";
 else {
-  for (const name of AHEAD) ahead("modulepreload", new URL(name, beside));
   // The root is above this file's folder; a bundle has it one higher.
   const root = new URL("../", beside);
   const scenario = query.get("scenario") ?? "";
   const [, folder] = /^([\w-]+)\/[\w-]+$/.exec(scenario) ?? [];
+  const { posters, query: version = "" } = Reflect.get(globalThis, "$build") ?? {};
+  // The same address as in lib/poster-file.js.
+  const poster = `${posters}${scenario}.${language ?? "en"}.${innerWidth < 640 ? "narrow" : "wide"}.svg${version}`;
+  const hasPoster = posters && folder && !query.has("view");
+  if (hasPoster) ahead("preload", new URL(poster, beside));
+  // The player would delay the poster, and still comes before the core if the element asks for it.
+  for (const name of new Set(hasPoster ? FRAME : [...FRAME, ...PLAYER])) ahead("modulepreload", new URL(name, beside));
   ahead("preload", new URL("pkg/consensus_playground_bg.wasm", root));
   if (/^#?v\d+\./.test(location.hash || scenario)) ahead("preload", new URL("pkg/part_link.wasm", root));
   else if (folder) {
@@ -29,7 +36,7 @@ else {
     const home = module === "protocol_written" ? "pkg/subjects" : "pkg";
     // With a hyphen it is named after a node module, not after a protocol.
     if (!folder.includes("-")) ahead("preload", new URL(`${home}/${module}.wasm`, root));
-    ahead("preload", new URL(`scenarios/${scenario}.txt${Reflect.get(globalThis, "$build")?.query ?? ""}`, root));
+    ahead("preload", new URL(`scenarios/${scenario}.txt${version}`, root));
   }
 }
 

@@ -1,5 +1,8 @@
 // The picture that an element shows until its run is drawn, and above the error if the run cannot be opened.
 
+import { fetchPoster } from "../lib/poster-file.js";
+import { undeclaredScheme } from "./host-theme.js";
+
 /**
  * The picture of the attribute `poster`, or else a copy of the first image between the element's tags.
  * @param {HTMLElement} element
@@ -17,18 +20,37 @@ export function posterOf(element, { poster }) {
 }
 
 /**
+ * The site's poster of a built-in run, with its title and caption; null if the site has none of this step and view.
+ * @param {HTMLElement} element
+ * @param {import("./attributes.js").EmbedOptions} options
+ */
+export async function builtInPoster(element, { source, at, view, language, theme }) {
+  if (source?.kind !== "built-in" || view !== "figure" || (at && "ms" in at)) return null;
+  const poster = await fetchPoster({ id: source.id, language, width: element.clientWidth, step: at?.index });
+  if (!poster?.picture) return null;
+  /** @type {(tag: string, textContent: string) => HTMLElement} */
+  const text = (tag, textContent) => Object.assign(document.createElement(tag), { textContent });
+  const box = Object.assign(text("span", ""), { className: "poster drawn" });
+  box.style.cssText = poster.picture.style.cssText;
+  box.style.colorScheme = theme === "auto" ? undeclaredScheme(element) : theme;
+  box.append(text("b", poster.title), poster.picture, text("span", poster.caption ?? ""));
+  return box;
+}
+
+/**
  * Puts a player's parts into the frame. A poster covers them until the returned function is called.
  * @param {HTMLElement} frame
  * @param {HTMLElement[]} parts
  */
 export function fillBehindPoster(frame, parts) {
-  const offer = frame.querySelector(".offer");
-  let hadFocus = offer?.matches(":focus");
-  for (const child of frame.querySelectorAll(":scope > :not(.offer:has(img))")) child.remove();
-  offer?.classList.add("gone");
+  const offer = () => frame.querySelector(".offer");
+  let hadFocus = offer()?.matches(":focus");
+  for (const child of frame.querySelectorAll(":scope > :not(.offer:has(.poster))")) child.remove();
+  offer()?.classList.add("gone");
   frame.append(...parts);
   return () => {
-    offer?.remove();
+    hadFocus ||= offer()?.matches(":focus");
+    offer()?.remove();
     if (hadFocus && document.activeElement === document.body)
       /** @type {HTMLElement | null} */ (frame.querySelector(".play"))?.focus({ preventScroll: true });
     hadFocus = false;

@@ -121,7 +121,7 @@ export class Player {
     app.on("layout", () => this.growth.fitFigure());
     addInteraction(this.stage, app, /** @type {ShadowRoot} */ (frame.getRootNode()), this.#closing.signal);
     app.on("draw", () => this.stage.layout && this.#drawn());
-    createBar(this.bar, app);
+    createBar(this.bar, app, () => /** @type {import("./element.js").ConsensusPlayground} */ (element).play());
     createProgress(frame, app, this.#closing.signal);
     app.on("omitted", () => {
       this.#showMoment();

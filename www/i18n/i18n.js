@@ -4,7 +4,7 @@
 import { textOf } from "../lib/files.js";
 import en from "../locale/en.js";
 import zh from "../locale/zh.first.js";
-import { recall, remember } from "../lib/storage.js";
+import { remember } from "../lib/storage.js";
 
 /** @import { Key } from "../locale/keys.js" */
 
@@ -89,20 +89,6 @@ export async function attachTranslator(page, target, protocol) {
             .catch(() => null)
         : null;
   }
-}
-
-/**
- * The language to start in: the address first, then the last choice, then the first of the browser's that
- * there is.
- * @returns {Language}
- */
-export function startLanguage() {
-  const asked = new URLSearchParams(location.search).get("lang") ?? recall("language");
-  return (
-    [asked, ...navigator.languages]
-      .map((tag) => tag?.slice(0, 2).toLowerCase())
-      .find((short) => short === "en" || short === "zh") ?? "en"
-  );
 }
 
 /** @param {Language} language */

@@ -7,6 +7,7 @@
  * @property {string} [query] ends the address of a text
  * @property {string} [core] the name that every WebAssembly module of this build imports
  * @property {string} [entry] the address of the entry script
+ * @property {string} [posters] their folder, from that of the scripts; empty where there are none
  * @property {boolean} [isGuest] true in somebody else's page, which has no refresh.js
  * @property {(error: unknown) => Promise<never>} [explain] is given the error of a failed import
  */

@@ -2,7 +2,8 @@
 
 import { isCoreError, whyOf } from "../core/errors.js";
 import { withNames } from "../core/node-names.js";
-import { attachTranslator, fetchWords, keepLanguage, pick, startLanguage, translate } from "../i18n/i18n.js";
+import { attachTranslator, fetchWords, keepLanguage, pick, translate } from "../i18n/i18n.js";
+import { startLanguage } from "../i18n/start-language.js";
 import { Emitter } from "../lib/events.js";
 import { keepTheme, startTheme } from "../lib/theme.js";
 

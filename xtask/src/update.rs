@@ -76,6 +76,7 @@ pub fn run(project: &Project) -> Result<()> {
     stage("subjects", &pkg::write_subjects)?;
     stage("page", &page)?;
     stage("README's animation", &animation)?;
+    stage("landing page's poster", &landing)?;
     for slow in SLOW_STAGES {
         stage(slow.name, &|project| slow.run(project))?;
     }
@@ -104,6 +105,12 @@ fn animation(project: &Project) -> Result<()> {
         "node npm/cli.js render raft/figure-8 --animate --width 880 -o {file}"
     ))?;
     let files = [("docs/figure-8.svg".to_owned(), shell.read_binary_file(file)?)];
+    pkg::write_changed(project, &files.into(), &project.root)
+}
+
+fn landing(project: &Project) -> Result<()> {
+    let page = cmd!(project.shell, "node xtask/landing.mjs").quiet().read()? + "\n";
+    let files = [("index.html".to_owned(), page.into_bytes())];
     pkg::write_changed(project, &files.into(), &project.root)
 }
 

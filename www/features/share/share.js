@@ -5,6 +5,7 @@ import { whyOf } from "../../core/errors.js";
 import { shortLink } from "../../core/short-link.js";
 import { nameOf, referenceIn } from "../../core/user-modules.js";
 import { altText } from "../../drawing/framing.js";
+import { siteVersion } from "../../lib/build.js";
 import { SITE, pageAddress } from "../../lib/root.js";
 import { canCopyPictures, copyPng, copyText } from "../../lib/save.js";
 import { throttle } from "../../lib/throttle.js";
@@ -40,6 +41,17 @@ const dataAddress = (svg) => `data:${SVG_TYPE},${encodeURIComponent(svg)}`;
 
 /** @param {string} text @param {string} type */
 const textFile = (text, type) => new Blob([text], { type: `${type};charset=utf-8` });
+
+/**
+ * The address of a built-in run. On the site that is the run's own page, whose title and picture a chat shows.
+ * @param {string} id @param {string} language @param {string[]} parameters
+ */
+function namedAddress(id, language, parameters) {
+  const [site] = siteVersion() ?? [];
+  const query = [site ? "" : `scenario=${id}`, ...parameters].filter(Boolean).join("&");
+  const page = site ? `${site}${language === "zh" ? "zh/" : ""}s/${id}/` : pageAddress();
+  return query ? `${page}?${query}` : page;
+}
 
 /** @param {HTMLElement} host @param {import("../../run/app.js").App} app */
 export function create(host, app) {
@@ -91,8 +103,8 @@ export function create(host, app) {
       view: app.run.view === "protocol" ? "figure" : app.run.view,
       module: name && `${name}.wasm`,
     };
-    const step = index > 0 || app.run.about.openAt > 0 ? `&at=${index}` : "";
-    const url = isNamed ? `${pageAddress()}?scenario=${id}${step}${shown && `&${shown}`}` : addressOf(short);
+    const step = index > 0 || app.run.about.openAt > 0 ? `at=${index}` : "";
+    const url = isNamed ? namedAddress(id, app.language, [step, shown]) : addressOf(short);
     const isLinked = isPublic && link !== "";
     const view = html`
       <div class="panel share">

@@ -2,7 +2,6 @@
 
 import { announceFirstBranch } from "./branch-menu.js";
 import { offerLessonAfterCrash, offerPlayAfterElection } from "./landing.js";
-import { fetchMore } from "../../core/engine.js";
 import { createWhyButton } from "../../features/why/button.js";
 import { addStyles } from "../../lib/workers.js";
 import { SavedTimelines } from "../../run/saved-timeline.js";
@@ -42,8 +41,6 @@ export async function prepare(app) {
   app.on("file", (file) => void openFile(app, file));
   createWhyButton(app);
   createSourceButtons(app);
-  // Most menus and panels need it, and report a failure.
-  fetchMore().catch(() => {});
 }
 
 /** @param {import("../../run/app.js").App} app @param {import("../../core/types.js").CoreError} missing */

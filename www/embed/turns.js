@@ -1,0 +1,38 @@
+// The order in which a page's elements load. On a slow line, elements that load together all come late.
+
+/** An element that takes longer no longer holds up the others. */
+const TURN_MS_MAX = 20_000;
+
+/** @type {Map<HTMLElement, () => Promise<unknown>>} */
+const waiting = new Map();
+let isBusy = false;
+
+/** Calls `load` once the elements that are nearer to the reader have loaded. @param {HTMLElement} element @param {() => Promise<unknown>} load */
+export function loadInTurn(element, load) {
+  waiting.set(element, load);
+  if (isBusy) return;
+  isBusy = true;
+  // Elements that come into view together are reported one by one.
+  setTimeout(serve);
+}
+
+async function serve() {
+  while (waiting.size > 0) {
+    const [[element, load]] = [...waiting].toSorted(([one], [other]) => rankOf(one) - rankOf(other));
+    waiting.delete(element);
+    await new Promise((resolve) => {
+      const timer = setTimeout(resolve, TURN_MS_MAX);
+      void load()
+        .then(resolve, resolve)
+        .then(() => clearTimeout(timer));
+    });
+  }
+  isBusy = false;
+}
+
+/** Visible elements come first, from the top, and then the others by their distance. @param {HTMLElement} element */
+function rankOf(element) {
+  const { top, bottom, height } = element.getBoundingClientRect();
+  if (height === 0) return Number.MAX_VALUE;
+  return bottom > 0 ? Math.max(0, top) : innerHeight - bottom;
+}

@@ -1,0 +1,41 @@
+// The posters of built-in runs: pictures that are shown while the code loads. `dist` and `export` write them
+// (npm/render/posters.js), so a checkout has none.
+
+/** As in build.js, whose other code the first script must not wait for. @type {import("./build.js").Build} */
+// @ts-expect-error The bundler declares this variable.
+const build = typeof $build === "object" ? $build : {};
+/** In a variable, or a user's bundler would look for the files. */
+const SCRIPT = import.meta.url;
+
+/** The stage's size in a poster, which is scaled to its place. */
+export const POSTER_SIZES = { wide: { width: 1040, height: 450 }, narrow: { width: 390, height: 520 } };
+/** A narrower place gets the narrow poster. */
+const WIDE_FROM = 640;
+
+/**
+ * @typedef {{id: string, language: string, width: number, step?: number}} PosterRequest without a step, the opening one
+ * @typedef {{title: string, picture?: SVGSVGElement, caption?: string}} Poster a step without a poster has only the title
+ */
+
+/** @type {(id: string, language: string, size: string) => string} */
+export const posterName = (id, language, size) => `${id}.${language}.${size}.svg`;
+
+/** Null if the server has no posters, or the download fails. @param {PosterRequest} request @returns {Promise<Poster | null>} */
+export async function fetchPoster({ id, language, width, step }) {
+  if (!build.posters || !/^[\w-]+\/[\w-]+$/.test(id)) return null;
+  const name = posterName(id, language, width < WIDE_FROM ? "narrow" : "wide");
+  const address = new URL(build.posters + name + build.query, SCRIPT);
+  // Unlike DOMParser, this needs no Trusted Types policy; unlike an image, it follows the page's colours.
+  const download = new XMLHttpRequest();
+  download.open("GET", address);
+  download.overrideMimeType("image/svg+xml");
+  download.send();
+  await new Promise((resolve) => download.addEventListener("loadend", resolve));
+  const file = download.responseXML?.documentElement;
+  const picture = file?.querySelector(step === undefined ? "[data-step]" : `[data-step="${step}"]`);
+  const { title, colours = "" } = file?.dataset ?? {};
+  if (!title || !(picture instanceof SVGSVGElement)) return title ? { title } : null;
+  // A policy may refuse the attribute `style`, but not this property.
+  picture.style.cssText = colours;
+  return { title, picture, caption: picture.dataset.caption };
+}
