@@ -1,67 +1,20 @@
-// The site as `cargo xtask dist` writes it, below some folder of a server that knows nothing of it.
+// The built site: its pages, its service worker, and updates.
 import assert from "node:assert/strict";
-import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
-import { createServer } from "node:http";
-import { extname, join } from "node:path";
-import { after, before, test } from "node:test";
-import { siteFolder } from "./files.mjs";
+import { existsSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
 import { idle, until } from "./idle.mjs";
 import { comparisonReady, ready } from "./internals.mjs";
-import { STILL, launch, showPanel } from "./lib.mjs";
-
-const SITE = siteFolder();
-const TYPES = {
-  ".html": "text/html",
-  ".js": "text/javascript",
-  ".css": "text/css",
-  ".wasm": "application/wasm",
-  ".json": "application/json",
-  ".txt": "text/plain",
-};
-
-/** The files below a folder of the server: files by their paths. @type {Map<string, Map<string, Buffer>>} */
-const sites = new Map();
-let server, browser, origin, address, present, small;
-let isOff = false;
-before(async () => {
-  assert.ok(existsSync(join(SITE, "sw.js")), `${SITE} holds no site; write it with cargo xtask dist --out ${SITE}`);
-  const paths = readdirSync(SITE, { recursive: true }).filter((path) => statSync(join(SITE, path)).isFile());
-  // Downloads for people are not served here.
-  present = new Map(
-    paths
-      .filter((path) => !/^consensus-playground/.test(path))
-      .map((path) => [path.replaceAll("\\", "/"), readFileSync(join(SITE, path))]),
-  );
-  small = withOneScenario(present);
-  sites.set("/some/where/", present);
-  browser = await launch();
-  server = createServer((request, response) => {
-    if (isOff) return request.socket.destroy();
-    const { pathname } = new URL(request.url, "http://x");
-    const folder = [...sites.keys()].find((each) => pathname.startsWith(each)) ?? "";
-    const path = pathname.slice(folder.length).replace(/(^|\/)$/, "$1index.html");
-    const content = sites.get(folder)?.get(path);
-    response.writeHead(content ? 200 : 404, {
-      "content-type": TYPES[extname(path)] ?? "application/octet-stream",
-      "cache-control": "max-age=600",
-    });
-    response.end(content ?? "");
-  });
-  await new Promise((resolve) => server.listen(0, "127.0.0.1", resolve));
-  origin = `http://127.0.0.1:${server.address().port}`;
-  address = `${origin}/some/where/`;
-});
-after(async () => {
-  await browser?.close();
-  server?.closeAllConnections();
-  server?.close();
-});
+import { STILL, showPanel } from "./lib.mjs";
+import { SITE, address, browser, line, origin, present, sites } from "./site-host.mjs";
 
 test("a scenario's page and a lesson's has its title and leads to it; a frame works; all below any folder", async () => {
   const context = await browser.newContext(STILL);
   const page = await context.newPage();
   const missing = [];
   page.on("response", (response) => response.status() >= 400 && missing.push(response.url()));
+  // One of the few runs that have a poster in the tests' site.
+  const run = "raft/figure-8";
   const list = JSON.parse(present.get(`${versionOf(present)}/pkg/scenarios.json`));
   for (const { id } of list) assert.ok(existsSync(join(SITE, "s", id, "index.html")), id);
   const first = readFileSync(join(SITE, "s", list[0].id, "index.html"), "utf8");
@@ -96,14 +49,14 @@ test("a scenario's page and a lesson's has its title and leads to it; a frame wo
   await page.locator(".lesson").waitFor();
   assert.equal(new URL(page.url()).search, "?lesson=election");
   assert.equal(await page.evaluate(() => probe.scenarioId), "raft/leader-election");
-  await page.goto(`${address}s/${list[0].id}/`);
+  await page.goto(`${address}s/${run}/`);
   await ready(page);
-  assert.equal(await page.evaluate(() => probe.scenarioId), list[0].id);
-  assert.equal(new URL(page.url()).search, `?scenario=${list[0].id}`);
-  await page.goto(`${address}embed/?scenario=${list[0].id}`);
+  assert.equal(await page.evaluate(() => probe.scenarioId), run);
+  assert.equal(new URL(page.url()).search, `?scenario=${run}`);
+  await page.goto(`${address}embed/?scenario=${run}`);
   await page.waitForFunction(() => document.querySelector("consensus-playground")?.state);
   const open = await page.locator("consensus-playground a").getAttribute("href");
-  assert.equal(open, `${address}?scenario=${list[0].id}`);
+  assert.equal(open, `${address}?scenario=${run}`);
   await page.locator("consensus-playground").evaluate((element) => element.setAttribute("speed", "fast"));
   assert.equal(await page.locator("a.manual").getAttribute("href"), `${address}manual/embedding.html`);
   assert.deepEqual(missing, []);
@@ -124,18 +77,6 @@ function another(site, name) {
   );
 }
 
-/** This site with its first scenario alone: caching hundreds of them is most of the time that a visit takes. */
-function withOneScenario(site) {
-  const isKept = (path) => !/(^|\/)scenarios\//.test(path) || path.endsWith("/raft/who-leads.txt");
-  const shorter = (_, files) =>
-    `const FILES = ${JSON.stringify(Object.fromEntries(Object.entries(JSON.parse(files)).filter(([path]) => isKept(path))))};`;
-  const worker = site
-    .get("sw.js")
-    .toString()
-    .replace(/^const FILES = (.*);$/m, shorter);
-  return new Map([...site].filter(([path]) => isKept(path))).set("sw.js", Buffer.from(worker));
-}
-
 /** Waits until a page runs, and says which versions its files are of. */
 async function running(page) {
   await ready(page);
@@ -149,29 +90,79 @@ async function running(page) {
   ]);
 }
 
-/** Waits until a version is kept by the browser, and serves. */
-const kept = (page, version) =>
-  page.evaluate(async (name) => {
-    const registration = await navigator.serviceWorker.ready;
-    for (;;) {
-      const { active, installing, waiting } = registration;
-      const changed = new Promise((resolve) => {
-        registration.onupdatefound = resolve;
-        for (const worker of [active, installing, waiting]) if (worker) worker.onstatechange = resolve;
-      });
-      const isCached = (await caches.keys()).some((each) => each.endsWith(name));
-      if (isCached && active.state === "activated" && !registration.installing && !registration.waiting) return;
-      await changed;
-    }
-  }, version);
+/** Waits until a version's worker serves, and has kept the files that the page has used. */
+async function kept(page, version) {
+  const isKept = async (name) => {
+    const { active, installing, waiting } = await navigator.serviceWorker.ready;
+    const isCached = (await caches.keys()).some((each) => each.endsWith(name));
+    if (!isCached || active.state !== "activated" || installing || waiting) return false;
+    const used = performance.getEntriesByType("resource").map((entry) => entry.name.split("?")[0]);
+    const own = used.filter((url) => url.includes(name) && !url.includes("/posters/"));
+    return (
+      own.some((url) => url.endsWith("_bg.wasm")) &&
+      (await Promise.all(own.map((url) => caches.match(url)))).every(Boolean)
+    );
+  };
+  // An outdated page reloads itself.
+  await until(page, () => page.evaluate(isKept, version).catch(() => false));
+}
 
-test("after the first visit it needs no network: neither the pages, nor those of scenarios and lessons, nor the frame", async () => {
+async function whileOffline(work) {
+  line.isOff = true;
+  try {
+    await work();
+  } finally {
+    line.isOff = false;
+  }
+}
+
+test("a first visit fetches and keeps only what it uses, and so does the next version", async () => {
+  const context = await browser.newContext(STILL);
+  const page = await context.newPage();
+  sites.set("/used/", present);
+  line.requests.length = 0;
+  const modules = () => [...new Set(line.requests.flatMap((path) => /protocol_\w+/.exec(path) ?? []))].toSorted();
+  await page.goto(`${origin}/used/`);
+  await kept(page, versionOf(present));
+  assert.deepEqual(modules(), ["protocol_raft"]);
+  assert.ok(line.requests.length < 60, line.requests.join(" "));
+  await page.goto(`${origin}/used/s/abd/hasty-answer/`);
+  await running(page);
+  await idle(page);
+  await kept(page, versionOf(present));
+
+  const next = another(present, "f");
+  sites.set("/used/", next);
+  await page.goto(`${origin}/used/`);
+  await kept(page, versionOf(next));
+  assert.deepEqual(modules(), ["protocol_abd", "protocol_raft"]);
+  await whileOffline(async () => {
+    await page.goto(`${origin}/used/zh/s/abd/hasty-answer/?at=2`);
+    assert.deepEqual(await running(page), [versionOf(next)]);
+    await page.waitForFunction(() => probe.frame.cursor.index === 2 && document.documentElement.lang === "zh-Hans");
+    await page.goto(`${origin}/used/?scenario=gossip/hundred-nodes`);
+    await page.locator("#error").waitFor();
+  });
+  await context.close();
+});
+
+test("on request all is kept: the pages, those of scenarios and lessons, and the frame", async () => {
   const context = await browser.newContext(STILL);
   const page = await context.newPage();
   await page.goto(address);
   await kept(page, versionOf(present));
+  const more = page.locator("#header [aria-haspopup=dialog]").last();
+  const ask = async () => {
+    await more.click();
+    await page.getByRole("menuitem", { name: "Keep everything for offline use" }).click();
+  };
+  await more.hover();
+  await idle(page);
+  await whileOffline(() => ask().then(() => page.getByText("The download was interrupted").waitFor()));
+  await ask();
+  await page.getByText("now works offline").waitFor();
   // Nobody answers any more.
-  isOff = true;
+  line.isOff = true;
   try {
     for (const [query, protocol] of [
       ["", null],
@@ -192,7 +183,7 @@ test("after the first visit it needs no network: neither the pages, nor those of
     await page.goto(`${address}embed/?scenario=raft/figure-8`);
     await page.waitForFunction(() => document.querySelector("consensus-playground")?.state);
   } finally {
-    isOff = false;
+    line.isOff = false;
   }
   await context.close();
 });
@@ -219,14 +210,14 @@ const UPLOADS = {
 
 for (const [name, mix] of Object.entries(UPLOADS)) {
   test(`a visit during an upload sees one version, and ends with the new one: ${name}`, async () => {
-    const next = another(small, "b");
+    const next = another(present, "b");
     const folder = `/${name.replaceAll(" ", "-")}/`;
-    sites.set(folder, new Map(mix(small, next)));
+    sites.set(folder, new Map(mix(present, next)));
     const context = await browser.newContext({ ...STILL, locale: "zh-CN" });
     const page = await context.newPage();
     await page.goto(origin + folder);
     const isWhole = name.startsWith("the list");
-    if (isWhole) assert.deepEqual(await running(page), [versionOf(small)]);
+    if (isWhole) assert.deepEqual(await running(page), [versionOf(present)]);
     else await page.getByText(/演练场会自动打开|正在更新版本/).waitFor();
     // The attempt to cache it is given up. The page may reload itself meanwhile.
     const isGivenUp = async () =>
@@ -243,12 +234,12 @@ for (const [name, mix] of Object.entries(UPLOADS)) {
     else if (await again.isVisible()) await again.click();
     assert.deepEqual(await running(page), [versionOf(next)]);
     await kept(page, versionOf(next));
-    isOff = true;
+    line.isOff = true;
     try {
       await page.reload();
       assert.deepEqual(await running(page), [versionOf(next)]);
     } finally {
-      isOff = false;
+      line.isOff = false;
     }
     await context.close();
   });
@@ -256,7 +247,7 @@ for (const [name, mix] of Object.entries(UPLOADS)) {
 
 test("two sites of one origin keep their own, whatever the other does; an open page keeps its version", async () => {
   const [one, two] = ["/", "/below/"].map((folder) => `/two${folder}`);
-  for (const folder of [two, one]) sites.set(folder, small);
+  for (const folder of [two, one]) sites.set(folder, present);
   const context = await browser.newContext(STILL);
   const [first, second] = [await context.newPage(), await context.newPage()];
   // The caches of version 0.1.0, of both.
@@ -274,11 +265,11 @@ test("two sites of one origin keep their own, whatever the other does; an open p
     [second, two],
   ]) {
     await page.goto(origin + folder);
-    await kept(page, versionOf(small));
+    await kept(page, versionOf(present));
     await page.reload();
     await running(page);
   }
-  sites.set(one, another(small, "c"));
+  sites.set(one, another(present, "c"));
   const visitor = await context.newPage();
   await visitor.goto(origin + one);
   await kept(visitor, versionOf(sites.get(one)));
@@ -287,33 +278,33 @@ test("two sites of one origin keep their own, whatever the other does; an open p
   assert.deepEqual(
     names.sort(),
     [
-      `consensus-playground ${one} ${versionOf(small)}`,
+      `consensus-playground ${one} ${versionOf(present)}`,
       `consensus-playground ${one} ${versionOf(sites.get(one))}`,
-      `consensus-playground ${two} ${versionOf(small)}`,
+      `consensus-playground ${two} ${versionOf(present)}`,
       `consensus-playground-${"1".repeat(16)}`,
     ].sort(),
   );
   await showPanel(first, "share");
   await first.locator("#panel-share .copy-field").first().waitFor();
-  assert.deepEqual(await running(first), [versionOf(small)]);
-  isOff = true;
+  assert.deepEqual(await running(first), [versionOf(present)]);
+  line.isOff = true;
   try {
     await second.reload();
-    assert.deepEqual(await running(second), [versionOf(small)]);
+    assert.deepEqual(await running(second), [versionOf(present)]);
     await first.reload();
     assert.deepEqual(await running(first), [versionOf(sites.get(one))]);
   } finally {
-    isOff = false;
+    line.isOff = false;
   }
   await context.close();
 });
 
 test("without a service worker, a page whose version is gone offers the new one", async () => {
-  sites.set("/gone/", small);
+  sites.set("/gone/", present);
   const page = await browser.newPage({ ...STILL, serviceWorkers: "block" });
   await page.goto(`${origin}/gone/`);
   await running(page);
-  sites.set("/gone/", another(small, "d"));
+  sites.set("/gone/", another(present, "d"));
   await page.locator("#share").click();
   await Promise.all([page.waitForEvent("load"), page.getByRole("button", { name: "Reload the page" }).click()]);
   assert.deepEqual(await running(page), [versionOf(sites.get("/gone/"))]);

@@ -1,11 +1,10 @@
 //! `cargo xtask dist`: the playground as files that any server can give out, from any folder.
 //!
-//! All addresses are relative. Beside the page and what is embedded there is one small page for each shipped
-//! scenario and each lesson of the course, whose title and description those see who are sent its address
-//! (what follows `#` no crawler sees); a service worker, so that whoever was there once needs no network; all
-//! of it as one HTML file, for those who have no server at all; and the npm package.
+//! All addresses are relative. The site adds posters; a page for each built-in scenario and lesson in each
+//! language, for link previews, since no crawler sees a fragment; a service worker for offline use; the
+//! single HTML file; and the npm package.
 
-use anyhow::{Context, Result, bail};
+use anyhow::{Result, bail};
 use serde_json::Value;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -25,7 +24,7 @@ const PAGES: [&str; 5] =
 mod page;
 mod version;
 
-use page::Kind;
+use page::{Kind, Page};
 
 /// Paths below the folder, with `/` between names, and what is in the files.
 type Files = BTreeMap<String, Vec<u8>>;
@@ -62,7 +61,7 @@ impl Site {
 /// The site's address in the tests, and in the examples' sources.
 pub const TEST_ADDRESS: &str = "https://playground.example/";
 
-/// The scenarios and lessons whose pages get a picture: these, or all.
+/// The scenarios and lessons that get a poster and a picture for their pages: these, or all.
 type Pictured<'a> = Option<&'a [&'a str]>;
 
 /// Writes the site to a folder that is empty, or holds an earlier one. `site` is where it will stand: there
@@ -79,7 +78,14 @@ pub fn test_folder(project: &Project) -> PathBuf {
 /// Writes the site that the tests open, from the package in `pkg`.
 pub fn write_for_tests(project: &Project, pkg: &Path) -> Result<()> {
     // All pictures would take as long as the tests.
-    let pictured = ["raft/figure-8", "gossip/hundred-nodes", "election", "two-leaders"];
+    let pictured = [
+        "raft/figure-8",
+        "raft/who-leads",
+        "gossip/hundred-nodes",
+        "written/chain-head-to-tail",
+        "election",
+        "two-leaders",
+    ];
     let site = Site::read(TEST_ADDRESS)?;
     write_from(project, pkg, &test_folder(project), Some(&site), Some(&pictured))
 }
@@ -137,20 +143,25 @@ fn make(
             }
         }
     }
+    parts.extend(posters(project, pkg, pictured)?);
     let mut files = version::bind(parts, &pages)?;
+    let main = String::from_utf8(files["index.html"].clone())?;
     let pictures = pictures(project, pictured)?;
     let shown = [(Kind::Scenario, scenarios(project)?), (Kind::Lesson, lessons::list(project)?)];
     for (kind, entry) in shown.iter().flat_map(|(kind, all)| all.iter().map(|one| (*kind, one))) {
-        let id = entry["id"].as_str().context("a scenario has no id")?;
-        let own = format!("{}/{id}", kind.folder());
-        let picture = pictures.as_ref().map(|folder| folder.join(format!("{own}.png")));
-        let picture = picture.filter(|file| file.is_file());
-        let page = page::page(kind, entry, address(site), picture.is_some());
-        files.insert(format!("{own}/index.html"), page.into_bytes());
-        if let Some(file) = picture {
-            files.insert(format!("{own}/{}", page::PICTURE), shell.read_binary_file(file)?);
+        for language in page::LANGUAGES {
+            let page = Page { kind, entry, language };
+            let own = page.folder();
+            let picture = pictures.as_ref().map(|folder| folder.join(format!("{own}.png")));
+            let picture = picture.filter(|file| file.is_file());
+            let html = page.html(&main, address(site), picture.is_some())?;
+            files.insert(format!("{own}/index.html"), html.into_bytes());
+            if let Some(file) = picture {
+                files.insert(format!("{own}/{}", page::PICTURE), shell.read_binary_file(file)?);
+            }
         }
     }
+    files.insert(page::OPEN.0.to_owned(), page::OPEN.1.into());
     files.insert(SINGLE.to_owned(), single(project, site)?);
     let (name, package) = npm::pack(project, &npm::folder(project, address(site))?)?;
     files.insert(name, package);
@@ -161,6 +172,20 @@ fn make(
 
 fn address(site: Option<&Site>) -> Option<&str> {
     site.map(|Site(address)| address.as_str())
+}
+
+/// The posters of the scenarios, and the scripts that look for them, by their paths in a version.
+fn posters(project: &Project, pkg: &Path, pictured: Pictured<'_>) -> Result<Files> {
+    setup::npm_packages(project)?;
+    let shell = &project.shell;
+    let work = shell.create_temp_dir()?;
+    let (folder, ids) = (work.path(), pictured.unwrap_or_default());
+    cmd!(shell, "node xtask/posters.mjs {pkg} {folder} {ids...}").run()?;
+    let read = |path: PathBuf| {
+        let name = path.strip_prefix(folder)?.to_string_lossy().replace('\\', "/");
+        Ok((name, shell.read_binary_file(&path)?))
+    };
+    files_below(project, folder)?.into_iter().map(read).collect()
 }
 
 /// Draws the scenarios and the lessons; the folder with what was drawn, if anything could be.

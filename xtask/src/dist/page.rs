@@ -1,9 +1,30 @@
-//! The page of a scenario or a lesson: what those see who are sent its address, and what crawlers do.
+//! The page of a scenario or a lesson: the main page with the title, description and picture that a link
+//! preview shows.
 
+use anyhow::{Context, Result};
 use serde_json::Value;
 
 /// The picture's name, beside the page.
 pub const PICTURE: &str = "picture.png";
+/// The name and the text of the script that turns such a page into the main page.
+pub const OPEN: (&str, &str) = ("open.js", include_str!("open.js"));
+
+/// A language of the pages.
+#[derive(Clone, Copy)]
+pub struct Language {
+    /// The key of its words in an entry.
+    key: &'static str,
+    tag: &'static str,
+    /// The folder of its pages.
+    prefix: &'static str,
+    /// The end of the playground's query. An English page leaves the choice to its reader.
+    query: &'static str,
+}
+
+pub const LANGUAGES: [Language; 2] = [
+    Language { key: "en", tag: "en", prefix: "", query: "" },
+    Language { key: "zh", tag: "zh-Hans", prefix: "zh/", query: "&amp;lang=zh" },
+];
 
 /// The subject of a page.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -15,7 +36,7 @@ pub enum Kind {
 
 impl Kind {
     /// The folder of the site with the pages of this kind, a folder for each id.
-    pub fn folder(self) -> &'static str {
+    fn folder(self) -> &'static str {
         match self {
             Kind::Scenario => "s",
             Kind::Lesson => "l",
@@ -39,66 +60,84 @@ impl Kind {
     }
 }
 
-/// The page of one. It goes on to the playground at once; the link is for those who stay. Where the site will
-/// stand, crawlers want to know whole addresses.
-pub fn page(kind: Kind, entry: &Value, site: Option<&str>, has_picture: bool) -> String {
-    let words =
-        |key: &str, language: &str| escape(entry[key][language].as_str().unwrap_or_default());
-    let (id, group) = (escape_of(entry, "id"), escape_of(entry, kind.group()));
-    let folder = kind.folder();
-    let (title, about) = (words("title", "en"), words("about", "en"));
-    let (title_zh, about_zh) = (words("title", "zh"), words("about", "zh"));
-    let up = "../".repeat(2 + id.matches('/').count());
-    let address = format!("{up}?{}={id}", kind.parameter());
-    let own = format!("{}{folder}/{id}/", site.unwrap_or_default());
-    let whole = match site {
-        Some(_) => format!(
-            "\n  <link rel=\"canonical\" href=\"{own}\">\n  <meta property=\"og:url\" content=\"{own}\">"
-        ),
-        None => String::new(),
-    };
-    let picture = if has_picture {
-        let beside = if site.is_some() { own.as_str() } else { "" };
-        format!(
-            r#"
-  <meta property="og:image" content="{beside}{PICTURE}">
-  <meta property="og:image:width" content="1200">
-  <meta property="og:image:height" content="630">
-  <meta property="og:image:alt" content="{title}: {about}">
-  <meta name="twitter:card" content="summary_large_image">"#
-        )
-    } else {
-        String::new()
-    };
-    format!(
-        r#"<!doctype html>
-<html lang="en">
-<head>
-  <meta charset="utf-8">
-  <meta name="viewport" content="width=device-width, initial-scale=1">
-  <title>{title} · {group} · Consensus Playground</title>
-  <meta name="description" content="{about}">
-  <meta property="og:type" content="website">
-  <meta property="og:title" content="{title} · {group}">
-  <meta property="og:description" content="{about}">{whole}{picture}
-  <meta name="color-scheme" content="light dark">
-  <meta http-equiv="refresh" content="0; url={address}">
-  <link rel="icon" href="data:,">
-</head>
-<body>
-  <h1>{title}</h1>
-  <p>{about}</p>
-  <p lang="zh-Hans"><b>{title_zh}</b> {about_zh}</p>
-  <p><a href="{address}">Open it in the playground</a></p>
-</body>
-</html>
-"#
-    )
+pub struct Page<'a> {
+    pub kind: Kind,
+    /// From the list of scenarios or of lessons.
+    pub entry: &'a Value,
+    pub language: Language,
 }
 
-fn escape_of(entry: &Value, key: &str) -> String {
-    escape(entry[key].as_str().unwrap_or_default())
+impl Page<'_> {
+    /// The page's folder in the site.
+    pub fn folder(&self) -> String {
+        format!("{}{}/{}", self.language.prefix, self.kind.folder(), self.text("id"))
+    }
+
+    fn text(&self, key: &str) -> String {
+        escape(self.entry[key].as_str().unwrap_or_default())
+    }
+
+    fn words(&self, key: &str) -> String {
+        let words = &self.entry[key];
+        escape(words[self.language.key].as_str().or(words["en"].as_str()).unwrap_or_default())
+    }
+
+    /// The page, made from the site's `index.html`. Where the site's address is known, crawlers get whole
+    /// addresses.
+    pub fn html(&self, main: &str, site: Option<&str>, has_picture: bool) -> Result<String> {
+        let (own, about) = (self.folder(), self.words("about"));
+        let mut title = self.words("title");
+        // The names of groups are English.
+        if self.language.key == "en" {
+            title += &format!(" · {}", self.text(self.kind.group()));
+        }
+        let up = "../".repeat(1 + own.matches('/').count());
+        let address = format!("{}{own}/", site.unwrap_or_default());
+        let mut head = vec![
+            format!(r#"<base href="{up}">"#),
+            format!("<title>{title} · Consensus Playground</title>"),
+            format!(r#"<meta name="description" content="{about}">"#),
+        ];
+        let mut properties = vec![("type", "website"), ("title", &title), ("description", &about)];
+        if site.is_some() {
+            head.push(format!(r#"<link rel="canonical" href="{address}">"#));
+            properties.push(("url", &address));
+        }
+        // A crawler takes a relative address from the page's own, whatever its base.
+        let picture = format!("{}{PICTURE}", if site.is_some() { &address } else { "" });
+        let alt = format!("{}: {about}", self.words("title"));
+        if has_picture {
+            head.push(r#"<meta name="twitter:card" content="summary_large_image">"#.to_owned());
+            properties.extend([("image", &*picture), ("image:alt", &alt)]);
+            properties.extend([("image:width", "1200"), ("image:height", "630")]);
+        }
+        let meta = |(name, value)| format!(r#"<meta property="og:{name}" content="{value}">"#);
+        head.extend(properties.into_iter().map(meta));
+        let query = format!("{}={}{}", self.kind.parameter(), self.text("id"), self.language.query);
+        head.push(format!(r#"<script src="{}" data-query="{query}"></script>"#, OPEN.0));
+
+        let replacements = [
+            ("<html lang=\"", "\">", format!("<html lang=\"{}", self.language.tag)),
+            ("<title>", "<meta name=\"color-scheme\"", head.join("\n  ") + "\n  "),
+            ("<div class=\"poster-words\">", "<div class=\"poster-bar\">", EMPTY_POSTER.to_owned()),
+        ];
+        replacements.into_iter().try_fold(main.to_owned(), |mut page, (from, until, text)| {
+            let start = page.find(from).with_context(|| format!("index.html has no {from}"))?;
+            let length = page[start..].find(until);
+            let end = start + length.with_context(|| format!("index.html has no {until}"))?;
+            page.replace_range(start..end, &text);
+            Ok(page)
+        })
+    }
 }
+
+/// In place of the landing run's poster; www/first.js fills it.
+const EMPTY_POSTER: &str = r#"<div class="poster-words">
+        <p class="poster-title"></p>
+        <div class="poster-caption"><p class="sentence-words"></p></div>
+      </div>
+      <div class="poster-picture"></div>
+      "#;
 
 fn escape(text: &str) -> String {
     text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
@@ -109,39 +148,62 @@ mod tests {
     use super::*;
     use serde_json::json;
 
+    const MAIN: &str = include_str!("../../../index.html");
+    const SITE: Option<&str> = Some("https://example.org/x/");
+
+    fn page(kind: Kind, entry: &Value, language: usize) -> Page<'_> {
+        Page { kind, entry, language: LANGUAGES[language] }
+    }
+
     #[test]
-    fn a_scenario_s_page_says_what_it_is_in_html() {
+    fn a_scenario_s_page_says_what_it_is_in_its_language() {
         let entry = json!({
-            "id": "a/b", "protocolTitle": "A & B", "title": { "en": "Who \"won\"?" },
+            "id": "a/b", "protocolTitle": "A & B", "title": { "en": "Who \"won\"?", "zh": "谁" },
             "about": { "en": "x < y", "zh": "一" },
         });
-        let page = page(Kind::Scenario, &entry, None, false);
-        assert!(
-            page.contains("<title>Who &quot;won&quot;? · A &amp; B · Consensus Playground</title>")
-        );
-        assert!(page.contains("name=\"description\" content=\"x &lt; y\""));
-        assert!(page.contains("url=../../../?scenario=a/b\"") && page.contains(" 一</p>"));
-        assert!(!page.contains("og:image") && !page.contains("canonical"));
+        let [english, chinese] =
+            [0, 1].map(|it| page(Kind::Scenario, &entry, it).html(MAIN, None, false).unwrap());
+        for expected in [
+            "<title>Who &quot;won&quot;? · A &amp; B · Consensus Playground</title>",
+            r#"name="description" content="x &lt; y""#,
+            r#"<base href="../../../">"#,
+            r#"data-query="scenario=a/b">"#,
+        ] {
+            assert!(english.contains(expected), "{expected}");
+        }
+        for expected in [
+            r#"<html lang="zh-Hans">"#,
+            r#"og:title" content="谁""#,
+            r#"og:description" content="一""#,
+            r#"<base href="../../../../">"#,
+            r#"data-query="scenario=a/b&amp;lang=zh">"#,
+        ] {
+            assert!(chinese.contains(expected), "{expected}");
+        }
+        assert!(!english.contains("og:image") && !english.contains("canonical"));
+        assert_eq!(english.matches("<title>").count(), 1);
+        assert!(MAIN.contains("role=\"img\"") && !english.contains("role=\"img\""));
     }
 
     #[test]
     fn a_picture_has_a_whole_address_where_the_site_is_known() {
         let entry = json!({ "id": "a/b" });
-        let page = |site, has_picture| super::page(Kind::Scenario, &entry, site, has_picture);
-        let whole = page(Some("https://example.org/x/"), true);
-        assert!(whole.contains(r#"og:image" content="https://example.org/x/s/a/b/picture.png""#));
-        assert!(whole.contains(r#"canonical" href="https://example.org/x/s/a/b/""#));
-        assert!(page(None, true).contains(r#"og:image" content="picture.png""#));
-        assert!(!page(Some("https://example.org/x/"), false).contains("og:image"));
+        let html = |site, has_picture| {
+            page(Kind::Scenario, &entry, 1).html(MAIN, site, has_picture).unwrap()
+        };
+        let whole = html(SITE, true);
+        assert!(whole.contains(r#"image" content="https://example.org/x/zh/s/a/b/picture.png""#));
+        assert!(whole.contains(r#"canonical" href="https://example.org/x/zh/s/a/b/""#));
+        assert!(html(None, true).contains(r#"og:image" content="picture.png""#));
+        assert!(!html(SITE, false).contains("og:image"));
     }
 
     #[test]
     fn a_lesson_has_a_short_address_of_its_own() {
         let entry = json!({ "id": "log", "group": "Raft", "title": { "en": "The log" } });
-        let page = page(Kind::Lesson, &entry, Some("https://example.org/"), true);
-        assert!(page.contains("<title>The log · Raft · Consensus Playground</title>"));
-        assert!(page.contains(r#"canonical" href="https://example.org/l/log/""#));
-        assert!(page.contains(r#"og:image" content="https://example.org/l/log/picture.png""#));
-        assert!(page.contains("url=../../?lesson=log\""));
+        let html = page(Kind::Lesson, &entry, 0).html(MAIN, SITE, true).unwrap();
+        assert!(html.contains("<title>The log · Raft · Consensus Playground</title>"));
+        assert!(html.contains(r#"canonical" href="https://example.org/x/l/log/""#));
+        assert!(html.contains(r#"data-query="lesson=log">"#));
     }
 }
