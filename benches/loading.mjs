@@ -1,101 +1,77 @@
-// The time until the first picture on a slow network, for seven routes: `node benches/loading.mjs [CHECKOUT…]`.
-// Each checkout (by default this one) is served as a static host would: gzip, HTTP/2. It needs `openssl`.
+// First visits to the built site on a slow network: `node benches/loading.mjs [SITE…]`. Each SITE is a folder that
+// `cargo xtask dist --out` has written; the default is dist/. It needs `openssl`.
 //   --route TEXT   only the routes whose name contains it
 //   --files        lists the requests on standard error
 // Prints a line of JSON for each figure. CHROMIUM_PATH names the browser.
-import { execFileSync } from "node:child_process";
-import { once } from "node:events";
-import { existsSync, readFileSync } from "node:fs";
-import { createSecureServer } from "node:http2";
-import { extname, join } from "node:path";
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
-import { gzipSync } from "node:zlib";
 import { chromium } from "playwright-core";
 import { ROUTES, watchForPicture } from "../tests/browser/first-picture.mjs";
 import { print } from "./figures.mjs";
+import { LINE, TRUST, slowHost } from "./slow-host.mjs";
 
-/** @typedef {{path: string, startMs: number, endMs: number, bytes: number}} Request */
+/** @import { Request } from "./slow-host.mjs" */
 
-const NETWORK = { offline: false, latency: 400, downloadThroughput: 400_000 / 8, uploadThroughput: 400_000 / 8 };
-/** @type {Record<string, string>} */
-const TYPES = { ".html": "text/html", ".js": "text/javascript", ".css": "text/css", ".wasm": "application/wasm" };
+/** The routes that only a site has, or that differ only in their poster. */
+const SITE_ROUTES = {
+  "chain replication, its own page": "s/written/chain-head-to-tail/",
+  "chain replication, a step without a poster": "?scenario=written/chain-head-to-tail&at=3",
+};
+/** A visitor watches this long after the run is live, and touches nothing. */
+const WATCHED_MS = 30_000;
+const UNASKED = "landing page";
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
   options: { route: { type: "string", default: "" }, files: { type: "boolean" } },
 });
-const checkouts = positionals.length > 0 ? positionals : [fileURLToPath(new URL("../", import.meta.url))];
-// Browsers speak HTTP/2 only over TLS.
-const pem = execFileSync("openssl", "req -x509 -newkey rsa:2048 -nodes -keyout - -subj /CN=localhost".split(" "), {
-  stdio: "pipe",
-});
+const sites = positionals.length > 0 ? positionals : [fileURLToPath(new URL("../dist/", import.meta.url))];
+for (const site of sites)
+  if (!existsSync(join(site, "sw.js"))) throw new Error(`${site} holds no site; write one with \`cargo xtask dist\``);
 
-const browser = await chromium.launch({ executablePath: process.env.CHROMIUM_PATH });
+const browser = await chromium.launch({ executablePath: process.env.CHROMIUM_PATH, args: [TRUST] });
 try {
-  for (const [name, address] of Object.entries(ROUTES).filter(([route]) => route.includes(values.route))) {
-    for (const checkout of checkouts) {
-      const server = await serve(checkout);
-      const visit = await measure(`https://127.0.0.1:${server.address().port}/${address}`).finally(() =>
-        server.close(),
-      );
-      report(checkouts.length > 1 ? `${name} (${checkout})` : name, visit);
-    }
+  for (const [route, address] of Object.entries({ ...ROUTES, ...SITE_ROUTES })) {
+    if (!route.includes(values.route)) continue;
+    for (const site of sites)
+      await visit(sites.length > 1 ? `${route} (${site})` : route, site, address, route === UNASKED);
   }
 } finally {
   await browser.close();
 }
 
-/** @param {string} folder */
-async function serve(folder) {
-  const server = createSecureServer({ key: pem, cert: pem }, ({ url }, response) => {
-    const path = join(folder, new URL(url, "https://localhost").pathname.replace(/\/$/, "/index.html"));
-    if (!existsSync(path)) return void response.writeHead(404).end();
-    response.writeHead(200, { "content-type": TYPES[extname(path)] ?? "text/plain", "content-encoding": "gzip" });
-    response.end(gzipSync(readFileSync(path)));
-  });
-  await once(server.listen(0, "127.0.0.1"), "listening");
-  return server;
-}
-
-/** Visits an address with an empty cache. @param {string} address */
-async function measure(address) {
-  const page = await browser.newPage({ viewport: { width: 1280, height: 720 }, ignoreHTTPSErrors: true });
-  const session = await page.context().newCDPSession(page);
-  await session.send("Network.enable");
-  await session.send("Network.emulateNetworkConditions", NETWORK);
+/** Visits an address with an empty cache. @type {(name: string, site: string, address: string, stays: boolean) => Promise<void>} */
+async function visit(name, site, address, stays) {
+  const host = await slowHost(site);
+  const page = await browser.newPage({ viewport: { width: 1280, height: 720 } });
   await page.addInitScript(watchForPicture);
-  await page.goto(address, { waitUntil: "commit" });
-  await page.waitForFunction(() => globalThis.firstPictureMs, null, { timeout: 120_000, polling: 200 });
-  const visit = await page.evaluate(() => ({
-    pictureMs: globalThis.firstPictureMs,
-    requests: ["navigation", "resource"]
-      .flatMap((type) => performance.getEntriesByType(type))
-      .filter(({ responseEnd }) => responseEnd <= globalThis.firstPictureMs)
-      .map((entry) => ({
-        path: new URL(entry.name).pathname,
-        startMs: entry.startTime,
-        endMs: entry.responseEnd,
-        bytes: entry.encodedBodySize,
-      })),
-  }));
+  await page.goto(host.address + address, { waitUntil: "commit" });
+  await page.waitForFunction(() => globalThis.firstPictureMs, null, { timeout: 300_000, polling: 200 });
+  const [pictureMs, liveMs] = await page.evaluate(() =>
+    [globalThis.posterMs ?? globalThis.firstPictureMs, globalThis.firstPictureMs].map(
+      (ms) => performance.timeOrigin + ms,
+    ),
+  );
+  const [{ startMs }] = host.requests;
+  const seconds = (/** @type {number} */ ms) => Math.round((ms - startMs) / 100) / 10;
+  const arrived = host.requests.filter(({ endMs }) => endMs <= liveMs);
+  print(`first picture: ${name}`, seconds(pictureMs), "s", LINE);
+  print(`live: ${name}`, seconds(liveMs), "s", `${arrived.length} requests, ${kilobytes(arrived)} KB`);
+  if (stays) {
+    host.isSlow = false;
+    await sleep(WATCHED_MS);
+    print(`fetched unasked: ${name}`, kilobytes(host.requests), "KB", `${host.requests.length} requests`);
+  }
+  for (const { path, startMs: fromMs, endMs, bytes } of values.files ? host.requests : [])
+    console.error(`${fromMs - startMs}\t${endMs - startMs} ms\t${bytes} B\t${path}`);
   await page.close();
-  return visit;
+  host.close();
 }
 
-/** The length of the longest chain of requests that do not overlap. @param {Request[]} requests */
-function depthOf(requests) {
-  let [depth, lastEndMs] = [0, 0];
-  for (const { startMs, endMs } of requests.toSorted((one, other) => one.endMs - other.endMs))
-    if (startMs >= lastEndMs) [depth, lastEndMs] = [depth + 1, endMs];
-  return depth;
-}
-
-/** @param {string} name @param {{pictureMs: number, requests: Request[]}} visit */
-function report(name, { pictureMs, requests }) {
-  const kilobytes = Math.round(requests.reduce((sum, { bytes }) => sum + bytes, 0) / 1000);
-  const note = `400 kbit/s, 400 ms; ${requests.length} requests, depth ${depthOf(requests)}, ${kilobytes} KB`;
-  print(`slow network: ${name}`, Math.round(pictureMs / 100) / 10, "s", note);
-  for (const { path, startMs, endMs, bytes } of values.files ? requests : [])
-    console.error(`${Math.round(startMs)}\t${Math.round(endMs)} ms\t${bytes} B\t${path}`);
+/** @param {Request[]} requests */
+function kilobytes(requests) {
+  return Math.round(requests.reduce((sum, { bytes }) => sum + bytes, 0) / 1000);
 }

@@ -1,70 +1,96 @@
-// The cost of the first visit: everything that the default page fetches, packed as it is sent.
+// What each route costs: everything that it fetches until the page is idle, packed as it is sent. Growth is a decision,
+// so a budget is a twentieth above its route's size. `cargo xtask parts` tells what is in a module, and why.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { gzipSync } from "node:zlib";
+import { ROUTES, watchForPicture } from "./first-picture.mjs";
 import { idle } from "./idle.mjs";
-import { holdPlayback, playUntil, ready } from "./internals.mjs";
-import { browser, plainPath, server, useBrowser } from "./lib.mjs";
+import { STILL, browser, plainPath, server, showPanel, useBrowser } from "./lib.mjs";
 
-const SCRIPTS_MAX = 68_500;
-const CORE_MAX = 244_300;
-const MARKUP_MAX = 15_000;
-/** Everything, the core and the protocol included. */
-const TOTAL_MAX = 319_200;
-const REQUESTS_MAX = 8;
-/** The extra files for readers of another language than English: the page's words and the core's. */
-const WORDS_MAX = 35_000;
+/** A budget that is further above its route's size would let the route grow unseen. */
+const SLACK = 1.12;
+const RAFT = "?scenario=raft/figure-8";
+
+async function search(page) {
+  const panel = await showPanel(page, "explore");
+  await panel.locator("button[type=submit]").click();
+}
+
+/** The kilobytes after `gzip -9`, the address, and what the visitor does there. */
+const BUDGETS = {
+  "landing page": [1, ""],
+  "landing page in Chinese": [1, "?lang=zh"],
+  "Raft, embedded": [1],
+  "Raft, link": [1],
+  gallery: [1],
+  "chain replication": [1],
+  "chain replication, embedded": [1],
+  "Kafka, changed, short link": [1],
+  "raft-rs": [1],
+  ABD: [1, "?scenario=abd/write-then-read"],
+  gossip: [1, "?scenario=gossip/one-write-spreads"],
+  Paxos: [1, "?scenario=paxos/one-value-is-chosen"],
+  "Multi-Paxos": [1, "?scenario=multi_paxos/first-decision"],
+  "Paxos Commit": [1, "?scenario=paxos_commit/commit"],
+  "primary-backup in two sites": [1, "?scenario=primary_backup/async-standby"],
+  quorums: [1, "?scenario=quorum/read-after-write"],
+  "shared memory": [1, "?scenario=shared_memory/torn-read"],
+  "two-phase commit": [1, "?scenario=two_phase_commit/commit"],
+  "three-phase commit": [1, "?scenario=three_phase_commit/commit"],
+  "total order, in lanes": [1, "?scenario=total_order/same-inputs-same-state&view=lanes"],
+  "a lesson": [1, "?lesson=election"],
+  "a comparison": [1, "compare.html"],
+  "the figure of consistency": [1, "consistency.html"],
+  "a check of the history": [1, RAFT, (page) => showPanel(page, "consistency")],
+  "a search": [1, "?protocol=two_phase_commit", search],
+  Why: [1, "?scenario=quorum/last-reply-wins&why="],
+  "the editor": [1, ROUTES["chain replication"], (page) => page.getByRole("button", { name: "Edit protocol" }).click()],
+};
 
 useBrowser();
 
-/** Opens a page and returns what each request brought, in bytes after `gzip -9`. */
-async function firstLoad(query) {
-  const page = await browser.newPage();
-  const answers = new Map();
+/** The bytes of each file that a visit fetches. */
+async function visit(address, act) {
+  const page = await browser.newPage(STILL);
+  const bodies = new Map();
   page.on("response", (response) => {
-    if (response.url().startsWith("http")) answers.set(response.url(), response);
+    if (response.ok() && response.url().startsWith("http")) bodies.set(plainPath(response.url()), response.url());
   });
-  await page.addInitScript(holdPlayback);
-  await page.goto(server.address + query);
-  await ready(page);
-  // Whatever is fetched soon after the start counts too. The narrator comes later, when the first note was read.
-  await playUntil(page, (playedMs) => playedMs >= 1500);
-  await idle(page, { timersUpToMs: 1500 });
-  const files = [];
-  for (const [url, response] of answers) {
-    files.push({ path: plainPath(url), bytes: gzipSync(await response.body(), { level: 9 }).length });
-  }
+  await page.addInitScript(watchForPicture);
+  await page.goto(server.address + address);
+  await page.waitForFunction(() => globalThis.firstPictureMs);
+  await idle(page);
+  await act?.(page);
+  await idle(page);
   await page.close();
-  return files;
-}
-
-const sum = (files, endings) =>
-  files
-    .filter(({ path }) => endings.some((ending) => path.endsWith(ending)))
-    .reduce((total, { bytes }) => total + bytes, 0);
-
-for (const language of ["en", "zh"]) {
-  test(`the first load is small and takes few requests, ${language} @short`, async (context) => {
-    const files = await firstLoad(`?lang=${language}`);
-    const scripts = sum(files, [".js"]);
-    const markup = sum(files, [".css", ".html", "/"]);
-    const core = sum(files, [".wasm"]) - sum(files, ["/part_texts.wasm"]);
-    const total = sum(files, [""]);
-    for (const { path, bytes } of files) context.diagnostic(`${bytes} ${path}`);
-    context.diagnostic(
-      `JavaScript ${scripts}, HTML and CSS ${markup}, WebAssembly ${core}, ` +
-        `all ${total} bytes after gzip -9 in ${files.length} requests`,
-    );
-    // Readers of Chinese fetch their words beside the English ones, which stand in for missing ones.
-    const spoken = files.filter(({ path }) => /\/(zh|messages)\.js$|\/words\/|\/part_texts\./.test(path));
-    const words = sum(spoken, [""]);
-    assert.equal(words > 0, language === "zh");
-    assert.ok(words <= WORDS_MAX, `words: ${words} bytes`);
-    const wordScripts = sum(spoken, [".js"]);
-    assert.ok(scripts - wordScripts <= SCRIPTS_MAX, `JavaScript: ${scripts - wordScripts} bytes`);
-    assert.ok(core <= CORE_MAX, `WebAssembly: ${core} bytes`);
-    assert.ok(markup <= MARKUP_MAX, `HTML and CSS: ${markup} bytes`);
-    assert.ok(files.length - spoken.length <= REQUESTS_MAX, `${files.length} requests`);
-    assert.ok(total - words <= TOTAL_MAX, `all: ${total - words} bytes`);
+  const sizes = [...bodies].map(async ([path, url]) => {
+    const body = await (await fetch(url)).arrayBuffer();
+    return [path, gzipSync(body, { level: 9 }).length];
   });
+  return new Map(await Promise.all(sizes));
 }
+
+async function assertBudget(context, route) {
+  const [kilobytes, address = ROUTES[route], act] = BUDGETS[route];
+  const files = await visit(address, act);
+  const bytes = [...files.values()].reduce((sum, size) => sum + size);
+  const large = [...files].filter(([, size]) => size > 10_000).map(([path, size]) => `${size} ${path}`);
+  const found = `${route}: ${bytes} bytes, with a budget of ${kilobytes} KB:\n${large.join("\n")}`;
+  context.diagnostic(found);
+  assert.ok(bytes <= kilobytes * 1000, found);
+  assert.ok(bytes * SLACK >= kilobytes * 1000, `lower the budget of ${found}`);
+  return [...files.keys()];
+}
+
+test("the landing page keeps its budget @short", (context) => assertBudget(context, "landing page"));
+
+test("watching a Python model fetches no search, no editor and no other model @short", async (context) => {
+  const paths = await assertBudget(context, "chain replication");
+  assert.deepEqual(
+    paths.filter((path) => /part_(explore|symmetry|more|judge|code)|subjects\/.*json/.test(path)).toSorted(),
+    ["/pkg/subjects/chain.json", "/pkg/subjects/index.json"],
+  );
+});
+
+for (const route of Object.keys(BUDGETS).filter((name) => !["landing page", "chain replication"].includes(name)))
+  test(`${route} keeps its budget`, (context) => assertBudget(context, route));

@@ -2,15 +2,17 @@
 
 export const ROUTES = {
   "landing page": "",
-  "Raft, embedded": "embed/?scenario=raft/figure-8&at=20",
+  "Raft, embedded": "embed/?scenario=raft/figure-8",
   "Raft, link": "#v1.JQAA4IACAVCQA9ELMpgT3HouQiFoUTemu6hUncRgZzPTvznbAQo3r3new",
   gallery: "?gallery=1",
-  "chain replication": "?scenario=written/chain-head-to-tail&at=4",
-  "chain replication, embedded": "embed/?scenario=written/chain-head-to-tail&at=4",
+  "chain replication": "?scenario=written/chain-head-to-tail",
+  "chain replication, embedded": "embed/?scenario=written/chain-head-to-tail",
+  "Kafka, changed, short link":
+    "#v1.QgIMYVSqagD9rgGK-AwD8aECZYiNBwEIe-6NBwWN8WRALCySvQ4CQTMzvr0ODgYB2upgWeSaN7oEBAmo-wGMlAcBBA27hXjy",
   "raft-rs": "?scenario=raft-rs/election-and-write",
 };
 
-/** Runs in the page before its own scripts. Sets `firstPictureMs` when a thumbnail or a node's name is drawn. */
+/** Runs in the page before its own scripts. Sets `firstPictureMs` when a thumbnail or the stage is drawn, and `posterMs` at the first frame with a poster. */
 export function watchForPicture() {
   const note = () => (globalThis.firstPictureMs ??= performance.now());
   if (location.search.includes("gallery")) {
@@ -18,9 +20,16 @@ export function watchForPicture() {
     new MutationObserver(look).observe(document, { subtree: true, childList: true, attributes: true });
     return;
   }
+  const lookForPoster = () => {
+    const roots = [document, document.querySelector("consensus-playground")?.shadowRoot];
+    const posters = roots.flatMap((root) => [...(root?.querySelectorAll("[class*=poster] > svg[role=img]") ?? [])]);
+    if (posters.some((poster) => poster.checkVisibility())) globalThis.posterMs = performance.now();
+    else if (!globalThis.firstPictureMs) requestAnimationFrame(lookForPoster);
+  };
+  requestAnimationFrame(lookForPoster);
   const { fillText } = CanvasRenderingContext2D.prototype;
   CanvasRenderingContext2D.prototype.fillText = function (text, ...rest) {
-    if (/^n\d/.test(text)) note();
+    if (this.canvas.isConnected) note();
     fillText.call(this, text, ...rest);
   };
 }

@@ -10,7 +10,7 @@ import { STILL, browser, hold, open, server, showPanel, titled, useBrowser } fro
 useBrowser();
 
 const CORE = "consensus_playground_bg.wasm";
-const PAGE = "main.js main.css";
+const PAGE = "first.js main.js main.css";
 const FRAME = "first.js frame.css";
 const CHAIN = "protocol_written.wasm index.json chain.json";
 /** Its first line names the model, which is then fetched while the much larger modules are on their way. */
@@ -27,6 +27,12 @@ const ROUNDS = {
     `frame.js player.js ${CHAIN_RUN}`,
     `${CORE} ${CHAIN}`,
     "line.js lazy-parts.js",
+  ],
+  "Kafka, changed, short link": [
+    PAGE,
+    `${CORE} part_link.wasm`,
+    "protocol_written.wasm index.json written-6aaa5461.json",
+    "rows.js lazy-parts.js",
   ],
   "raft-rs": [PAGE, "election-and-write.txt", `${CORE} protocol_wasm.wasm`, "rows.js"],
 };
