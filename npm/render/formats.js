@@ -6,6 +6,7 @@ import { estimatedText } from "../../www/drawing/font-metrics.js";
 import { altText } from "../../www/drawing/framing.js";
 import { coloursIn } from "../../www/features/share/colours.js";
 import palette from "../../www/ui/palette.css";
+import { withAutoTheme } from "./auto-theme.js";
 import { canvasFormat } from "./canvas.js";
 import { warn } from "./errors.js";
 import { openFigure } from "./figures.js";
@@ -17,6 +18,7 @@ import { readLook } from "./options.js";
  * @property {import("../../www/drawing/text.js").TextMeasurer} measurer
  * @property {(drawings: import("../../www/drawing/framing.js").Drawing[], colours: import("../../www/lib/theme.js").Colours,
  *   width: number) => (string | Buffer)[]} encode a file for each drawing, or one file with pages
+ * @property {(svg: string) => string} [followReader] makes a light file follow its reader's theme
  */
 
 /** @type {Format} */
@@ -24,27 +26,31 @@ const SVG = {
   measurer: estimatedText,
   encode: (drawings, colours, width) =>
     drawings.map(({ scene, ...about }) => svgDocument(scene, colours, { ...about, zoom: width / scene.width })),
+  followReader: (svg) => withAutoTheme(svg, coloursIn(palette, "light"), coloursIn(palette, "dark")),
 };
 
 /** @param {Options} options */
 export const formatOf = ({ format, fonts }) => (format === "svg" ? SVG : canvasFormat(format, fonts));
 
 /** @param {import("../../src/page/render.js").Subject} subject @param {Options} options @param {Format} format */
-export async function draw(subject, { attributes, isDocument, width, animate, slides }, { measurer, encode }) {
+export async function draw(subject, { attributes, isDocument, width, animate, slides }, format) {
+  const { measurer, encode, followReader } = format;
   // An element's height includes its controls.
   const own = Object.fromEntries(subject.options.filter(([name, value]) => name !== "height" && value));
   const look = readLook(isDocument ? { ...attributes, ...own } : { ...own, ...attributes });
-  const colours = coloursIn(palette, look.theme);
+  const colours = coloursIn(palette, look.theme === "dark" ? "dark" : "light");
+  const themed = (/** @type {string | Buffer} */ file) =>
+    look.theme === "auto" && followReader ? followReader(String(file)) : file;
   const figure = await openFigure(subject, { ...look, width, measurer });
   try {
     if (subject.kind === "text") (await roundingNotes(subject.value)).forEach(warn);
     const address = isDocument ? await figure.address() : "";
     if (animate) {
       const { svg, ...about } = await figure.animation(colours);
-      return { contents: [svg], alt: altText(about), address };
+      return { contents: [themed(svg)], alt: altText(about), address };
     }
     const drawings = slides ? [...figure.slides()] : [figure.still()];
-    return { contents: encode(drawings, colours, width), alt: altText(drawings[0]), address };
+    return { contents: encode(drawings, colours, width).map(themed), alt: altText(drawings[0]), address };
   } finally {
     figure.close?.();
   }

@@ -21,7 +21,7 @@ Usage: npx consensus-playground render INPUT -o FILE [OPTIONS]
       --at STEP        A step, or a time such as 300ms [default: the title's]
       --view VIEW      figure, circle or lanes [default: figure]
       --lang LANG      en or zh [default: en]
-      --theme THEME    light or dark [default: light]
+      --theme THEME    light, dark, or auto for an SVG [default: light]
       --width PIXELS   From 320 to 4000 [default: 800; slides: 1280]
       --height PIXELS  From 200 to 2000 [default: what the figure needs]
       --animate        Writes an SVG that plays without scripts
@@ -77,7 +77,8 @@ export function readOptions(words) {
   refuseInapplicable(values, format, isDocument);
   /** @type {Attributes} */
   const attributes = Object.fromEntries(Object.entries(values).filter(([name]) => LOOK.includes(name)));
-  readLook(attributes, "--");
+  if (readLook(attributes, "--").theme === "auto" && format !== "svg")
+    throw unexpected("--theme", `light or dark for a ${format.toUpperCase()}, whose colours are fixed`, "auto");
   const width = readWidth(values.width ?? String(slides ? WIDTH.slide : WIDTH.picture));
   const site = values.site === undefined ? null : readSite(values.site);
   return {
@@ -116,7 +117,8 @@ export function readLook(attributes, prefix = "") {
   const { at, view, language, theme, height, diagnostics } = readAttributes((name) => attributes[name] ?? null, "en");
   const wrong = diagnostics.find(({ name }) => LOOK.includes(name));
   if (wrong) throw unexpected(prefix + wrong.name, Object(expectations)[wrong.expected], wrong.found);
-  return { at, view, language, theme: theme === "auto" ? "light" : theme, height: height ?? undefined };
+  // An element follows the reader by default, and a picture only on request.
+  return { at, view, language, theme: attributes.theme?.trim() ? theme : "light", height: height ?? undefined };
 }
 
 /** @param {string} text */

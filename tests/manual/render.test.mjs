@@ -91,6 +91,31 @@ test("each option changes the picture, and wins over the address", (context) => 
   assert.equal(svg("?scenario=raft/leader-election&at=2&lang=zh --lang en"), pictures[1]);
 });
 
+test("only an SVG follows its reader's theme, and is the light picture without CSS", (context) => {
+  const element = '<consensus-playground scenario="raft/figure-8" theme="auto"></consensus-playground>\n';
+  const { svg, render, read, refuses } = folderWith(context, { "notes.md": element });
+  const colours = (text) => text.match(/(?<= (fill|stroke)=")#\w+/g);
+  for (const input of ["raft/figure-8", "abd --animate", "quorums"]) {
+    const [light, dark, auto] = ["", " --theme dark", " --theme auto"].map((option) => svg(input + option));
+    const [added, rules] = /<style>@media \(prefers-color-scheme:dark\)\{(.*)\}<\/style>\n<g .*\n/.exec(auto);
+    assert.equal(auto.replace(added, "").replace(/<\/g>\n(?=<\/svg>\n$)/, ""), light, input);
+    const rule = /\.cp-auto-theme \[(\w+)="(#\w+)"\]\{\1:(#\w+)\}/g;
+    assert.equal(rules.replace(rule, ""), "", "every rule is confined to the picture");
+    const darkOf = new Map([...rules.matchAll(rule)].map(([, , from, to]) => [from, to]));
+    assert.deepEqual(
+      colours(light).map((colour) => darkOf.get(colour)),
+      colours(dark),
+      input,
+    );
+  }
+  assert.equal(svg("?scenario=raft/figure-8&theme=auto"), svg("raft/figure-8 --theme auto"));
+  assert.match(read(render("abd --slides --theme auto -o talk.svg").at(-1)), /prefers-color-scheme/);
+  refuses("abd --theme auto -o a.png", /--theme: expected light or dark for a PNG.*found “auto”/);
+  refuses("notes.md --theme auto --format pdf -o a.md", /--theme: expected light or dark for a PDF/);
+  const [poster] = render("notes.md --format png -o copy.md").filter((name) => name.endsWith(".png"));
+  assert.equal(read(poster, "hex"), read(render("raft/figure-8 -o light.png")[0], "hex"));
+});
+
 test("a PNG is painted, and a PDF has a page of text for each slide", async (context) => {
   const { render, read, path } = folderWith(context);
   render("raft/figure-8 -o a.png");

@@ -38,7 +38,7 @@ pub struct RenderArguments {
     /// The language: en (the default) or zh.
     #[arg(long)]
     lang: Option<OsString>,
-    /// The colours: light (the default) or dark.
+    /// The colours: light (the default), dark, or auto for an SVG that follows its reader.
     #[arg(long)]
     theme: Option<OsString>,
     /// The width, from 320 to 4000.
