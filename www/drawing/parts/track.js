@@ -49,18 +49,36 @@ export function addTrack(context, track, box) {
   const furthestFirst = range(steps.length).sort((a, b) => Math.abs(b - main) - Math.abs(a - main) || b - a);
   for (const index of furthestFirst.slice(0, -1)) if (spare() < 0) steps[index].text = "";
   const extra = spare();
+  // The spare width goes first to the steps whose notes need it.
+  const lacks = steps.map((step) =>
+    box.h < 3 * size
+      ? 0
+      : Math.max(0, measurer.width(step.note, { size }) * TEXT.minScale + 2 * tip + 1 - widthOf(step)),
+  );
+  if (sum(lacks) > extra) lacks.fill(0);
+  const widths = steps.map(
+    (step, index) =>
+      widthOf(step) +
+      (extra >= 0 ? lacks[index] + (extra - sum(lacks)) / steps.length : extra * Number(index === main)),
+  );
+  const large = Math.max(1.15 * size, 0.3 * box.h);
+  const fitsLarge = steps.every(
+    ({ text, weight }, index) =>
+      measurer.width(text, { size: large, weight }) + TEXT.stepWidthEm * large < widths[index] - 2 * tip,
+  );
+  const nameSize = fitsLarge && box.h >= 3 * size && steps.some(({ note }) => note) ? large : size;
   let { x } = box;
   steps.forEach((step, index) => {
-    const w = widthOf(step) + (extra >= 0 ? extra / steps.length : extra * Number(index === main));
+    const w = widths[index];
     scene.group({ key: `step ${index}`, role: "step" }, () =>
-      addStep(context, step, { ...box, x, w }, tip, index === 0 ? 0 : tip),
+      addStep(context, { ...step, size: nameSize }, { ...box, x, w }, tip, index === 0 ? 0 : tip),
     );
     x += w - tip + 2;
   });
 }
 
-/** @type {(context: Context, step: Step & {weight: number}, box: Rect, tip: number, notch: number) => void} */
-function addStep({ scene, measurer, small }, { text, note, number, state, weight }, box, tip, notch) {
+/** @type {(context: Context, step: Step & {weight: number, size: number}, box: Rect, tip: number, notch: number) => void} */
+function addStep({ scene, measurer, small }, { text, note, number, state, weight, size }, box, tip, notch) {
   const { x, y, w, h } = box;
   const corners = { x: [0, w - tip, w, w - tip, 0, notch], y: [0, 0, h / 2, h, h, h / 2] };
   scene.path(
@@ -74,11 +92,8 @@ function addStep({ scene, measurer, small }, { text, note, number, state, weight
     align: /** @type {const} */ ("center"),
   };
   const hasNote = h >= 3 * small && note !== "" && measurer.fits(note, style, style.maxWidth);
-  const large = Math.max(1.15 * small, 0.3 * h);
-  const fitsLarge =
-    hasNote && measurer.width(text, { size: large, weight }) + TEXT.stepWidthEm * large < style.maxWidth;
   const centre = { x: centreOf(box).x + notch / 4, y: y + (hasNote ? 0.32 : 0.5) * h };
-  const width = scene.text(text, centre, { ...style, weight, step: number, size: fitsLarge ? large : small });
+  const width = scene.text(text, centre, { ...style, weight, step: number, size });
   if (state === "lost" && width > 0) addStrikethrough(scene, { ...centre, x: centre.x - width / 2 }, width, "bad");
   if (hasNote) scene.text(note, { ...centre, y: y + 0.7 * h }, style);
 }
