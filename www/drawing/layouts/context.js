@@ -25,6 +25,7 @@ import { canSeatClients, clientColumn, clientRows } from "./clients.js";
  * @property {boolean} isManual no time passes by itself
  * @property {NextAction | null} next the action to highlight
  * @property {boolean} [isPlaying] steps follow each other quickly, so labels should stay in place
+ * @property {boolean} [isStill] no other step is shown, so no space is kept for one
  * @property {boolean} [isInteractive]
  * @property {boolean} [showsIdleClients]
  * @property {Selection} [selection]

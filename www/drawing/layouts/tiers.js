@@ -37,7 +37,9 @@ function layout(space) {
     }))
     .filter(({ tiles }) => tiles.length > 0);
   if (tiers.length === 0) return null;
-  const prefersColumns = !space.isNarrow && partOf(figure, "track") && !figure.tiers.some(Boolean);
+  // A single column leaves space for the tiers of later steps.
+  const isSparse = space.isStill && tiers.length === 1;
+  const prefersColumns = !space.isNarrow && !isSparse && partOf(figure, "track") && !figure.tiers.some(Boolean);
   return (
     firstFit(prefersColumns ? space.fontSizes : [], (em) => inColumns(space, tiers, em)) ??
     firstFit(bandVariants(space), (variant) => belowClients(space, tiers, variant) ?? inBands(space, tiers, variant))
@@ -123,14 +125,14 @@ function gridOf({ bounds, canSeat, isNarrow }, variant) {
 }
 
 /** @param {Space} space @param {Tier} tier @param {Grid} grid */
-function measureBand({ figure, count, isNarrow }, { name, tiles: all }, grid) {
+function measureBand({ figure, count, isNarrow, isStill }, { name, tiles: all }, grid) {
   const { em, cardGap } = grid;
   const holdsState = figure.tiles.length > count && all.every((tile) => partOf(tile, "table"));
   const lines = Math.min(holdsState ? grid.tableLines : grid.lines, linesNeeded(all));
   const minWidth = (lines > 0 ? WIDTH[grid.isTight ? "tight" : "min"] : WIDTH.bare) * em;
   const capacity = Math.max(1, Math.floor((grid.w + cardGap) / (minWidth + cardGap)));
   // Unused roles keep their places only while that neither costs a further row nor crowds the used roles into a corner.
-  const isFull = all.length >= TIERS.parkedFrom || (all.length > capacity && (isNarrow || grid.mayWrap));
+  const isFull = isStill || all.length >= TIERS.parkedFrom || (all.length > capacity && (isNarrow || grid.mayWrap));
   const parked = isFull ? all.filter(({ isUnused }) => isUnused) : [];
   const tiles = all.filter((tile) => !parked.includes(tile));
   const rows = Math.max(1, Math.ceil(tiles.length / capacity));
@@ -220,17 +222,17 @@ function parkedBox({ parked, y }, { x, w, em }, rank) {
 /** @type {(space: Space, band: Band, grid: Grid, hasOutlines: boolean) => Rect} */
 function nameBox({ bounds, isNarrow }, band, { em, nameX, hasNamesBeside }, hasOutlines) {
   const box = { x: nameX, y: band.y, w: (TIERS.nameWidthEm - 0.4) * em, h: TEXT.lineHeightEm * em };
-  if (!hasNamesBeside) return { ...box, y: box.y - (hasOutlines ? (isNarrow ? 1.6 : 0.7) * em : 0) };
+  if (!hasNamesBeside) return { ...box, y: box.y - (hasOutlines ? (isNarrow ? 1.6 : 1.15) * em : 0) };
   // The arrows of a column of clients come from the middle of the left edge.
   return nameX === bounds.x && band.y > centreOf(bounds).y ? { ...box, y: band.y + band.h - box.h } : box;
 }
 
 /** @type {(context: Context, band: Band, index: number, name: Rect, grid: Grid) => void} */
-function addBand({ scene, width, em, small }, band, index, name, { hasNamesBeside }) {
+function addBand({ scene, width, em, small, isStill }, band, index, name, { hasNamesBeside }) {
   const { padding } = TIERS;
   scene.group({ key: `tier ${index}`, role: "tier", layer: LAYER.background }, () => {
-    const x = name.x > STAGE.margin ? name.x - padding : 0;
-    const area = { x, y: band.y - padding, w: width - x, h: band.h + 2 * padding };
+    const x = name.x > STAGE.margin || isStill ? name.x - padding : 0;
+    const area = { x, y: band.y - padding, w: width - x - (isStill ? padding : 0), h: band.h + 2 * padding };
     if (index % 2 === 0) scene.rect(area, { fill: "line", opacity: 0.35 });
     const style = { size: hasNamesBeside ? em : small, weight: 700, maxWidth: name.w };
     const w = scene.text(band.name, { x: name.x, y: centreOf(name).y }, { ...style, colour: "soft" });

@@ -1,6 +1,6 @@
 // Groups of cards, such as quorums. Each group has a coloured outline, so that an intersection is visible.
 
-import { arc, centreOf, clamp, inflate, isInPolygon, sideOf } from "../geometry.js";
+import { arc, centreOf, clamp, crossesRect, inflate, isInPolygon, sideOf } from "../geometry.js";
 import { partsOf } from "../layouts/context.js";
 import { LAYER } from "../scene.js";
 import { CARD, NOTE } from "../sizes.js";
@@ -48,7 +48,9 @@ export function addGroups(context, style) {
     });
     return polygons.map((points) => [...points, points[0]]);
   });
-  const avoid = [...(style.avoid ?? []), ...outlines];
+  const paths = [...(style.avoid ?? []), ...outlines];
+  // In a still, a name may move further to keep off a line, so each line counts three times.
+  const avoid = context.isStill ? [...paths, ...paths, ...paths] : paths;
   if (groups.length === 2) addOverlap(context, groups, { ...style, avoid });
   for (const [index, { id, name: title, note: text, members, ink }] of groups.entries()) {
     const exclusive = members.find((tile) => groups.filter((group) => group.members.includes(tile)).length === 1);
@@ -108,8 +110,8 @@ function addOverlap(context, [first, second], { overlapAnchor, isStaggered, avoi
 }
 
 /** One hull around all members, or a ring around each if the hull would enclose another card. @type {(context: Context, members: number[], index: number, style: GroupStyle) => Point[][]} */
-function outlinesOf({ tiles, em, count, isNarrow, height }, members, index, { isSpacious, isStaggered }) {
-  const spacing = isNarrow || count > 5 ? "tight" : isSpacious ? "spacious" : "usual";
+function outlinesOf({ tiles, em, count, isNarrow, height, isStill }, members, index, { isSpacious, isStaggered }) {
+  const spacing = isNarrow || count > (isStill ? 4 : 5) ? "tight" : isSpacious ? "spacious" : "usual";
   const [margin, increment] = MARGINS[isStaggered ? "staggered" : spacing];
   const rings = members.map((tile) => {
     const card = tiles[tile];
@@ -118,7 +120,9 @@ function outlinesOf({ tiles, em, count, isNarrow, height }, members, index, { is
     return roundedOutline(box, margin + index * increment).map(({ x, y }) => ({ x, y: clamp(y, 2, height - 2) }));
   });
   const hull = convexHull(rings.flat());
-  return tiles.some((box, tile) => !members.includes(tile) && isInPolygon(centreOf(box), hull)) ? rings : [hull];
+  const isEnclosed = (/** @type {Rect} */ box) =>
+    isInPolygon(centreOf(box), hull) || (isStill && crossesRect([...hull, hull[0]], inflate(box, -em)));
+  return tiles.some((box, tile) => !members.includes(tile) && isEnclosed(box)) ? rings : [hull];
 }
 
 /** @param {Rect} card @param {number} margin */

@@ -46,7 +46,9 @@ export function createNetwork(context, router) {
       return found ? { ...flight, ports: portsOf(flight), route: found } : [];
     });
   const centres =
-    tiles.length > AVOIDED_MAX.tiles ? [] : tiles.filter((_, tile) => !figure.tiles[tile]?.isUnused).map(centreOf);
+    tiles.length > AVOIDED_MAX.tiles || context.isStill
+      ? []
+      : tiles.filter((_, tile) => !figure.tiles[tile]?.isUnused).map(centreOf);
   const chords = centres.flatMap((a, index) => centres.slice(0, index).map((b) => [a, b]));
   return {
     portsOf,

@@ -3,7 +3,17 @@
 
 import { CLIENT_BASE } from "../../core/types.js";
 import { flightsAt } from "../flights.js";
-import { angleOf, crossesRect, inflate, pointAlong, polar, rectAround, segmentsCross, slicePath } from "../geometry.js";
+import {
+  angleOf,
+  crossesRect,
+  inflate,
+  lengthOf,
+  pointAlong,
+  polar,
+  rectAround,
+  segmentsCross,
+  slicePath,
+} from "../geometry.js";
 import { LAYER } from "../scene.js";
 import { DASH } from "../sizes.js";
 import { isAboutStep, isOfPresentStep } from "./focus.js";
@@ -27,6 +37,8 @@ const LINES_MAX = { wide: 6, narrow: 4 };
 const CARD_GAP = 5;
 /** A lost or blocked trace ends at this fraction of its route. */
 const SHORT_END = 0.85;
+/** On a long route, a greater distance from the end would put the cross beside another node. */
+const SHORTFALL_MAX = 40;
 const CROSS_SIZE = 26;
 const BARRIER_LENGTH = 28;
 
@@ -114,7 +126,9 @@ export function visibleTraces(context, network, traces = context.figure.traces) 
     const link = { ...trace, kind: trace.messageKind };
     const route = network.routeOf(link);
     if (!route) return [];
-    const points = endsShort(trace) ? slicePath(route.points, 0, SHORT_END) : route.points;
+    const points = endsShort(trace)
+      ? slicePath(route.points, 0, Math.max(SHORT_END, 1 - SHORTFALL_MAX / lengthOf(route.points)))
+      : route.points;
     const isNews =
       trace.kind === "lost" || (trace.kind === "delivered" && isOfPresentStep(trace) && Boolean(route.labelRange));
     const routed = { ...trace, ports: network.portsOf(link), route, points, isNews };
@@ -176,7 +190,7 @@ export function addTraces(context, traces, barriers) {
     // A label on two arrows could belong to either.
     const avoid = traces.filter((other) => other !== trace && !route.labelRange).map((other) => other.points);
     const request = { ...labelOf(context, trace, stop), key: `${key} label`, avoid };
-    const isFirst = isOfPresentStep(trace) && isAboutStep(context);
+    const isFirst = isOfPresentStep(trace) && (context.isStill || isAboutStep(context));
     context.moving[isFirst ? "unshift" : "push"]((frame) => frame.label(request));
   }
 }

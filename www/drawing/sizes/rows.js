@@ -9,7 +9,16 @@ export const ROWS = {
   heightEm: { min: 1.9, withFooter: 2.6, twoLines: 3.25, good: 3.5, max: 5.4, pair: 7, arcs: 9.5, result: 3 },
   headerEm: { threeLines: 6.6, narrow: 7.4, panel: 8.3, withResult: 8.4, medium: 9, wide: 10, flat: 21 },
   gap: { min: 7, max: 36, spread: 50, share: 0.4, controllerShare: 0.75 },
-  gutter: { narrow: 92, min: 130, share: 0.24, usualEm: 13, twoLabelsEm: 15.4, tightEm: 9.4 },
+  gutter: {
+    narrow: 92,
+    min: 130,
+    share: 0.24,
+    usualEm: 13,
+    twoLabelsEm: 15.4,
+    tightEm: 9.4,
+    stillShare: 0.28,
+    stillEntries: 3,
+  },
   marginEm: 14.2,
   footerEm: { usual: 3.4, narrow: 8.3 },
   /** On the right of rows with results, for short notes. */

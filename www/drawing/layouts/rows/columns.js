@@ -9,7 +9,7 @@ import { ROWS_COLUMN } from "../../sizes/rows.js";
  * @typedef {{first: number, last: number}} Span indexes, both inclusive
  * @typedef {Span & {x: number, w: number, isUnfolded?: boolean}} Column
  * @typedef {{single: number, fold: number}} Widths
- * @typedef {{x: number, w: number, min: Widths, good: Widths, max: number}} Area with the widths of a column
+ * @typedef {{x: number, w: number, min: Widths, good: Widths, max: number, isStill?: boolean}} Area with the widths of a column
  */
 
 /** An empty log already has this many columns. */
@@ -68,9 +68,9 @@ function changesIn(log) {
 }
 
 /** A slim fold is as narrow as a single entry. @type {(...inputs: Parameters<typeof logColumns>) => {spans: Span[], isSlim: boolean}} */
-function foldLogs(logs, boundaries, { w, min, good }, unfolded = { first: Infinity, last: 0 }) {
+function foldLogs(logs, boundaries, { w, min, good, isStill }, unfolded = { first: Infinity, last: 0 }) {
   const entries = logs.flat();
-  const end = Math.max(COLUMNS_MIN, ...boundaries, ...entries.map(({ last }) => last));
+  const end = Math.max(isStill ? 1 : COLUMNS_MIN, ...boundaries, ...entries.map(({ last }) => last));
   const sealedTo = Math.max(0, ...entries.filter(isFold).map(({ last }) => last));
   const changes = sortedSet(logs.flatMap(changesIn));
   const plan = { foldedTo: 0, unfoldedFrom: Infinity, isSlim: false };

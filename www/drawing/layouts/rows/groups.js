@@ -65,10 +65,13 @@ function addBrace({ scene }, bands, stroke) {
 }
 
 /** @type {(context: RowsContext, band: Rect, column?: {x: number, w: number}) => Point} */
-function namePosition({ variant, block, tiles, rows, gap, headerWidth, em }, band, column) {
+function namePosition({ variant, block, tiles, rows, gap, headerWidth, em, isStill }, band, column) {
   const { h } = tiles[rows[0].node];
   if (variant === "spread" && band.h > h) return { x: band.x + headerWidth / 2, y: band.y + h + gap / 2 };
   const right = band.x + band.w + 3 * ROWS.brace;
+  // In the footer, the name would seem to belong to the last row.
+  if (isStill && variant === "footer" && !column && band.y + band.h < block.y + block.h)
+    return band.y === block.y ? { x: band.x + headerWidth / 2, y: band.y - em } : { x: band.x - em, y: band.y };
   if (variant === "footer")
     return column ? { x: column.x + column.w / 2, y: block.y + block.h } : { x: right, y: block.y + block.h + em };
   if (variant !== "controller") return { x: right, y: centreOf(band).y };

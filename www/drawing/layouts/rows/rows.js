@@ -95,7 +95,8 @@ function columnsOf(context) {
     w: block.w - headerWidth - 2 * padding - resultWidth - (isNarrow || hasResults ? 0 : CARD.radius),
     min: { single, fold },
     good: { single: Math.max(goodEm * size, single + padding), fold: goodFoldScale * fold },
-    max: maxEm * em,
+    max: context.isStill ? block.w : maxEm * em,
+    isStill: context.isStill,
   };
   const boundaries = [
     ...marks.map(({ index }) => index),

@@ -25,8 +25,11 @@ function tallyBox({ variant, block, bounds, margin, tiles, small }, node) {
 export function addOpenTally(context) {
   const { scene, rows, frame, variant, block, callouts, groups, small: size, t } = context;
   if (!["margin", "detail", "footer"].includes(variant) || callouts.length + groups.length > 0) return;
+  // In a still, a tally that was won earlier would seem to belong to the caption.
+  const hidesReached = context.isStill && !context.figure.traces.some(({ kind }) => kind === "counted");
   const open = rows.flatMap(({ tile, node }) => {
     const tally = partOf(tile, "tally");
+    if (hidesReached && tally?.isReached) return [];
     return tally && tally.count < tally.slots && frame.nodes[node].status !== "down" ? { node, tally } : [];
   });
   const shown =
@@ -38,7 +41,7 @@ export function addOpenTally(context) {
   scene.group({ key: "open tally", role: "tally" }, () => {
     const title = t("rows.tally", { node: frame.nodes[shown.node].name, name: shown.tally.name });
     const h = ROWS_TALLY.titleEm * size;
-    scene.text([title, shown.tally.name], { x: box.x, y: box.y + h / 2 }, { size, colour: "soft", maxWidth: box.w });
+    scene.text([title, shown.tally.name], { x: box.x, y: box.y + size / 3 }, { size, colour: "soft", maxWidth: box.w });
     addTally(context, { ...shown.tally, name: "" }, { ...box, y: box.y + h, h: box.h - h });
   });
 }

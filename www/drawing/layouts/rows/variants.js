@@ -190,9 +190,12 @@ function arrange(given, variant, { em, lines, minRowEm }) {
   };
 }
 
-/** The gutter is wider beside few rows and beside low rows, whose routes must each hold two labels side by side. @param {Space} space */
-function gutterWidth({ isNarrow, rows, bounds, fontSizes }) {
-  const { narrow, min, share, usualEm, twoLabelsEm } = ROWS.gutter;
+/** The gutter is wider beside few rows and beside low rows, whose routes must each hold two labels side by side. A still has only the gutter that it needs. @param {Space} space */
+function gutterWidth({ isNarrow, rows, bounds, fontSizes, isStill, frame, figure, controller }) {
+  if (isStill && !controller && frame.messages.length + figure.traces.length === 0) return ROWS.bandPadding;
+  const { narrow, min, share, usualEm, twoLabelsEm, stillShare, stillEntries } = ROWS.gutter;
+  const hasShortLogs = rows.every(({ entries }) => entries.length <= stillEntries);
+  if (isStill && !isNarrow && hasShortLogs) return clamp(twoLabelsEm * fontSizes[0], min, stillShare * bounds.w);
   return isNarrow
     ? narrow
     : clamp((rows.length <= 3 || rows.length >= 7 ? twoLabelsEm : usualEm) * fontSizes[0], min, share * bounds.w);

@@ -140,7 +140,7 @@ function tailOf(context, halves) {
   const hasFuture = isWide && stamps.some(({ content }) => content.kind === "vector");
   const boxes = Math.max(...halves.slice(-AXIS.edgeSteps)) + em / 2;
   const newBars = bars.filter(({ step }) => step === steps.length - 1).map((bar) => barLength(context, bar) + em / 2);
-  const ahead = context.isLive ? LIVE.ahead * (chart.end - chart.start) : 0;
+  const ahead = context.isLive && (isOpen || !context.isStill) ? LIVE.ahead * (chart.end - chart.start) : 0;
   return Math.max(ahead, boxes, ...newBars, (hasFuture ? AXIS.futureEm : 1) * em, isOpen ? AXIS.openFlightEm * em : 0);
 }
 
@@ -151,7 +151,7 @@ function axisToScale(context, { gaps, lead, tail }, times) {
   const [firstMs, lastMs] = busyTimes(context);
   if (lastMs <= firstMs || cycle) return null;
   const fromMs = Math.min(firstMs, ...times);
-  const spanMs = coarse(context, Math.max(AXIS.minSpanMs, Math.max(lastMs, ...times) - fromMs));
+  const spanMs = coarse(context, Math.max(context.isStill ? 1 : AXIS.minSpanMs, Math.max(lastMs, ...times) - fromMs));
   const length = chart.end - chart.start - lead;
   // On horizontal lanes, the labels of the last arrow and the last time reach past the last step.
   const perMs = (length - Math.max(tail, chart.isVertical ? 0 : AXIS.flightEm * em)) / spanMs;
@@ -232,7 +232,10 @@ function fillLanes(context, { halves, lead, tail }, distances) {
   const needed = coarse(context, Math.max(1, distances[distances.length - 1]));
   // Unless the distances shrink, the gaps already keep the first boxes off the heads.
   const offset = lead + needed + tail <= end - start ? halves[0] + STAMP.gap : lead;
-  const stretch = clamp((end - start - tail - offset) / needed, 0, AXIS.maxStretch);
+  const { steps, messages } = context.diagram;
+  // In a still, the messages in flight take the length that the steps leave.
+  const stillMax = messages.some(({ ended }) => ended >= steps.length) ? AXIS.maxStretch / 2 : Infinity;
+  const stretch = clamp((end - start - tail - offset) / needed, 0, context.isStill ? stillMax : AXIS.maxStretch);
   return distances.map((distance) => start + offset + distance * stretch);
 }
 

@@ -21,6 +21,31 @@ export function withoutEarlierStamps(diagram) {
   return { ...diagram, stamps: kept.map((stamp, index) => ({ ...stamp, repeatsNote: repeatsNote(index) })) };
 }
 
+/** A diagram that ends at the present step. Phases and a loop are drawn whole from the start. @param {Context["diagram"]} diagram */
+export function withoutFuture(diagram) {
+  const { now, steps, messages, bars, stamps, cone, phases, cycle } = diagram;
+  if (phases || cycle || now === steps.length - 1) return diagram;
+  const hasBegun = (/** @type {{step: number}} */ { step }) => step <= now;
+  const begun = bars.filter(hasBegun);
+  const roundOf = (/** @type {number | null} */ round) =>
+    round !== null && hasBegun(bars[round]) ? begun.indexOf(bars[round]) : null;
+  return {
+    ...diagram,
+    steps: steps.slice(0, now + 1),
+    messages: messages
+      .filter(({ sent }) => sent <= now)
+      .map((it) => ({
+        ...it,
+        ended: Math.min(it.ended, now + 1),
+        isLost: it.isLost && it.ended <= now,
+        round: roundOf(it.round),
+      })),
+    bars: begun.map((bar) => ({ ...bar, until: Math.min(bar.until, now + 1) })),
+    stamps: stamps.filter(hasBegun),
+    cone: cone && { ...cone, future: cone.future.map((step) => (step !== null && step <= now ? step : null)) },
+  };
+}
+
 /** @param {Context} context @param {import("./axis.js").Axis} axis */
 export function addCrop({ chart, scene, diagram, t, minFontSize }, { us: [edge] }) {
   if (!isCropped(diagram)) return;

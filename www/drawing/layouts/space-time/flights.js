@@ -27,6 +27,10 @@ const FAINT_OPACITY = 0.4;
 /** A label would hide a stub, or a route that ends at a partition. @param {Route} route */
 const isCutShort = ({ destination, isBlocked }) => Boolean(destination || isBlocked);
 
+/** A stub, or an old message that waits for a crashed node, is there to be clicked. @param {Context} context @param {Route} route */
+const isOnlyTarget = ({ isStill, isManual, frame, diagram }, { message, destination }) =>
+  isStill && isManual && (destination || (message.sent < diagram.now && frame.nodes[message.to]?.status === "down"));
+
 /** The look of a message during a step. @param {Context} context @param {Flight} flight @param {Route} route @param {Route[]} open the routes of all messages in flight */
 function describe(context, flight, route, open) {
   const { message, colour } = route;
@@ -92,7 +96,7 @@ export function addFlights(context, routes, present) {
       // A message may still arrive after a restart or a healed cut, so only its finished arrow shows a loss.
       const flight = { ...forecast, lost: false };
       const route = open.get(flight.id);
-      if (!route) return [];
+      if (!route || isOnlyTarget(context, route)) return [];
       looks[flight.id] ??= describe(context, flight, route, [...open.values()]);
       return { flight, route, look: looks[flight.id], ...locate(context, flight, route, present) };
     });

@@ -140,12 +140,16 @@ export function routeMessages(context, { us, offsets, rowHalves, tail, scale }, 
   /** Messages without a recorded end fan out after the last step; in a timed run, in their order of arrival. @param {Message} message @returns {Site} */
   const openEnd = ({ id, to }) => {
     const last = us[us.length - 1];
-    let u = last + STEP_AXIS.openFlightEm * em * ARROW.fan[id % ARROW.fan.length];
+    const flight = Math.max(STEP_AXIS.openFlightEm * em, context.isStill ? chart.end - last - em : 0);
+    let u = last + flight * ARROW.fan[id % ARROW.fan.length];
     const order = context.isManual ? [] : (arrivals[to] ??= arrivalOrder(context, to));
     const place = order.findIndex((it) => it.id === id);
     if (place >= 0 && scale) u = Math.max(last, scale.u(order[place].dueMs));
     else if (place >= 0) {
-      const reach = Math.min(chart.end - ARROW.dotClearance - last, Math.max(tail, 2 * STEP_AXIS.openFlightEm * em));
+      const reach = Math.min(
+        chart.end - ARROW.dotClearance - last,
+        Math.max(tail, flight, 2 * STEP_AXIS.openFlightEm * em),
+      );
       u = last + reach * (0.5 + (0.5 * (place + 1)) / order.length);
     }
     return { point: chart.point(Math.min(chart.end - ARROW.dotClearance, u), lane(to)), barThickness: 0 };

@@ -16,7 +16,7 @@ import { GUIDE } from "../../sizes/lanes.js";
 import { createContext, partOf } from "../context.js";
 import { LaneChart } from "../lanes/chart.js";
 import { pathsToAvoid } from "./arrows.js";
-import { withoutEarlierStamps } from "./crop.js";
+import { withoutEarlierStamps, withoutFuture } from "./crop.js";
 import { addFlights } from "./flights.js";
 import { placeHeads } from "./heads.js";
 import { partitionBorders } from "./partition.js";
@@ -60,7 +60,7 @@ function layout(space) {
   const context = {
     ...base,
     chart: new LaneChart(base.scene, { bounds, lanes, fontSize: base.small, isVertical: isNarrow }),
-    diagram: diagram && withoutEarlierStamps(diagram),
+    diagram: diagram && withoutEarlierStamps(space.isStill ? withoutFuture(diagram) : diagram),
     isLive: Boolean(diagram?.isLive),
     spacing,
     nodes,

@@ -82,7 +82,9 @@ export function addStamp(context, stamp, u, { barThickness = 0, avoid } = {}) {
   const [size, v] = [stampSize(context, stamp), context.lane(stamp.node)];
   if (size.w === 0) return undefined;
   const hasSides =
-    spacing > (context.isLive && !chart.isVertical ? STAMP.liveSideRoom : 2) * chart.across(size) + barThickness;
+    spacing >
+    ((context.isLive || context.isStill) && !chart.isVertical ? STAMP.liveSideRoom : 2) * chart.across(size) +
+      barThickness;
   const sides = hasSides ? chart.beside(chart.band(u, u, v, barThickness || chart.across(size)), size, 0, [0]) : [];
   // A box on a vertical lane is wide enough to make way for a clock's reading and still cover its event.
   const hasRuler = chart.isVertical && context.diagram.stamps.some(({ content }) => content.kind === "reading");

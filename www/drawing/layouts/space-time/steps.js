@@ -26,7 +26,7 @@ import { addNote, addStamp } from "./stamps.js";
 /** Adds the parts of the diagram in order of importance, because later labels yield to earlier ones. @param {Context} context @returns {Drawn} */
 export function alongSteps(context) {
   const { chart, scene } = context;
-  const { steps, messages, now, cycle, cone } = context.diagram;
+  const { steps, now, cycle, cone } = context.diagram;
   const { axis, stamps, readings, intervals } = arrangeClocks(context);
   // A long run is shown in pages. Step 0 of a later page repeats earlier stamps, where an old remark would seem new.
   const isPast = (/** @type {Stamp} */ { step, content }) =>
@@ -56,13 +56,8 @@ export function alongSteps(context) {
     addNote(context, stamp, rect, stamp.content.kind === "refusal" ? [...avoid, ...diagonals] : avoid);
   for (const { rect } of chart.isVertical ? bars : []) scene.placer.reserve(rect, { yields: true });
   if (cone) addCone(context, axis, cone);
-  steps.slice(0, now + 1).forEach(({ lane, isViolation }, step) => {
-    if (lane === null || (step < now && !isViolation)) return;
-    scene.placer.reserve(inflate(areaOf(siteOf(step, lane)), EVENT.ring / 2), { yields: true });
-  });
-  // Between many lanes, each arrow crosses more of the others.
-  const crowd = context.count > LANE_ARROW.manyLanes ? LANE_ARROW.crowd / 2 : LANE_ARROW.crowd;
-  addArrows(context, routes, { isCrowded: messages.length > crowd, avoid, cut });
+  reserveEvents(context, siteOf);
+  addArrows(context, routes, { isCrowded: isCrowded(context), avoid, cut });
   bars.forEach((bar) => addRecovery(context, bar, avoid));
   addEvents(context, siteOf, avoid);
   if (cycle && chart.isVertical) addLaneNames(context);
@@ -74,6 +69,18 @@ export function alongSteps(context) {
     return step < 0 ? undefined : areaOf(siteOf(step, node));
   };
   return { routes, anchorOf, present: axis.us[now], partitionStart };
+}
+
+/** Between many lanes, each arrow crosses more of the others. A still does not count later messages. @param {Context} context */
+const isCrowded = ({ diagram, count, isStill }) =>
+  diagram.messages.length > (count > LANE_ARROW.manyLanes || isStill ? LANE_ARROW.crowd / 2 : LANE_ARROW.crowd);
+
+/** Keeps the labels of arrows off the present event and violations, and in a still off all events. @param {Context} context @param {Sites} siteOf */
+function reserveEvents({ scene, diagram: { steps, now }, isStill }, siteOf) {
+  steps.slice(0, now + 1).forEach(({ lane, isViolation }, step) => {
+    if (lane === null || (step < now && !isViolation && !isStill)) return;
+    scene.placer.reserve(inflate(areaOf(siteOf(step, lane)), EVENT.ring / 2), { yields: true });
+  });
 }
 
 /** @param {Context} context @param {Axis} axis @param {PlacedBar[]} bars @returns {Sites} */
