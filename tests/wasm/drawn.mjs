@@ -7,7 +7,7 @@ import { groupBounds } from "../../www/drawing/backends/hit-test.js";
 import { estimatedText } from "../../www/drawing/font-metrics.js";
 import { contains, inflate, overlaps } from "../../www/drawing/geometry.js";
 import { layoutMoment } from "../../www/features/share/picture.js";
-import { fetchWords, translate } from "../../www/i18n/i18n.js";
+import { fetchWords, pick, translate } from "../../www/i18n/i18n.js";
 import { translatorOf } from "../../www/i18n/messages.js";
 import { openPlayground } from "../../xtask/picture.mjs";
 
@@ -123,6 +123,16 @@ export async function inChinese(playground) {
     get: (target, name) => own[name] ?? (target[name] && ((...values) => translator.call(name, values))),
   });
 }
+
+/** The style of an exported picture. */
+export const styleOf = ({ language = "en" }, options) => ({
+  width: 800,
+  measurer: estimatedText,
+  t: (key, values) => translate(language, key, values),
+  words: (words) => pick(language, words),
+  language,
+  ...options,
+});
 
 /** Lays out the present step. `known` has fields of the moment, and `input` has further input of the layout. */
 export function draw(playground, [width, height], { input, measurer = estimatedText, ...known } = {}) {

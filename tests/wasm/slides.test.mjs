@@ -2,30 +2,19 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { animatedDocument } from "../../www/drawing/backends/animated-svg.js";
-import { estimatedText } from "../../www/drawing/font-metrics.js";
 import { altText } from "../../www/drawing/framing.js";
 import { range } from "../../www/drawing/geometry.js";
 import { ANIMATION_LIMITS, animatedSvg } from "../../www/features/share/animation.js";
 import { collidingMessages } from "../../www/features/share/fit.js";
 import { goToTitleStep, stillPicture } from "../../www/features/share/picture.js";
 import { slideScenes } from "../../www/features/share/slides.js";
-import { pick, translate } from "../../www/i18n/i18n.js";
 import { coloursOf, openPlayground, openText } from "../../xtask/picture.mjs";
-import { ids, inChinese, sceneFaults, textShapes, textsOf, withRole } from "./drawn.mjs";
+import { ids, inChinese, sceneFaults, styleOf, textShapes, textsOf, withRole } from "./drawn.mjs";
 import { begun, randomBelow, randomFault, subjects } from "./subjects.mjs";
 import { IS_ALL, sample } from "./tier.mjs";
 
 const SEED = Number(process.env.SCENE_SEED ?? 1);
 const COLOURS = coloursOf("light");
-
-const styleOf = ({ language = "en" }, options) => ({
-  width: 800,
-  measurer: estimatedText,
-  t: (key, values) => translate(language, key, values),
-  words: (words) => pick(language, words),
-  language,
-  ...options,
-});
 
 /** Line breaks remove spaces. */
 const letters = (texts) => [texts].flat().join("").replace(/\s/g, "");

@@ -126,9 +126,12 @@ export function translateGroup(group, offset) {
   return { ...group, clip: move(group.clip), label: move(group.label), shapes };
 }
 
+/** The visible area of some groups. @param {Group[]} groups */
+export const extentOf = (groups) => boundsOf(groups.map((group) => group.clip ?? groupBounds(group)));
+
 /** Removes the empty space above and below a figure. @param {Scene} scene @returns {Scene} */
 export function trimmed(scene) {
-  const { y, h } = boundsOf(scene.groups.map((group) => group.clip ?? groupBounds(group)));
+  const { y, h } = extentOf(scene.groups);
   const top = Math.max(0, Math.floor(y - PADDING));
   const height = Math.min(scene.height, Math.ceil(y + h + PADDING)) - top;
   return { ...scene, height, groups: scene.groups.map((group) => translateGroup(group, { x: 0, y: -top })) };

@@ -48,11 +48,15 @@ export function cheapest(candidates, costOf) {
  * @template {LaidOut} Figure
  * @param {number} width
  * @param {(height: number) => Figure} layOut
+ * @param {(figure: Figure) => number} [furtherCostOf]
  */
-export function atNeededHeight(width, layOut) {
+export function atNeededHeight(width, layOut, furtherCostOf = () => 0) {
   const { perWidth, min, max, narrow } = USUAL_HEIGHT;
   const usual = width < STAGE.narrowBelow ? narrow : clamp(Math.round(width * perWidth), min, max);
   const figures = EXTRA_HEIGHTS.usual.map((extra) => layOut(usual + extra));
   for (const extra of EXTRA_HEIGHTS.crowded) if (figures.every(defectsOf)) figures.push(layOut(usual + extra));
-  return cheapest(figures, (figure) => lossOf(figure) + COST.perPixelOfHeight * figure.scene.height);
+  return cheapest(
+    figures,
+    (figure) => lossOf(figure) + furtherCostOf(figure) + COST.perPixelOfHeight * figure.scene.height,
+  );
 }

@@ -14,7 +14,8 @@ import { STAGE } from "../../drawing/sizes.js";
 import { addWords } from "../../i18n/i18n.js";
 import english from "../../locale/en.share.js";
 import { joinSentences, stepCaption } from "../../run/step-caption.js";
-import { atNeededHeight } from "./fit.js";
+import { forStill, withoutInvitations } from "./still-content.js";
+import { stillFigure } from "./still-figure.js";
 
 /**
  * @import { About, Frame, Note, Playground, Selection, Sheet, Words } from "../../core/types.js"
@@ -152,16 +153,16 @@ export const omittedText = ({ omitted }) => omitted.map(({ text }) => text).join
  * Lays out the figure in the height that its frame leaves. Labels that move into the frame take height from the figure,
  * which may then omit further labels.
  * @template {{figureHeight: number}} Surround
- * @param {Moment} moment
- * @param {Style} style
+ * @template {import("./fit.js").LaidOut} Figure
+ * @param {(height: number) => Figure} layOut
  * @param {(omitted: string) => Surround} frameWith
  */
-export function fillFrame(moment, style, frameWith) {
+export function fillFrame(layOut, frameWith) {
   /** @type {Map<string, Scene["omitted"][number]>} */
   const omitted = new Map();
   for (;;) {
     const frame = frameWith([...omitted.keys()].join(" "));
-    const figure = exportedFigure(moment, { ...style, height: Math.max(FIGURE_HEIGHT_MIN, frame.figureHeight) });
+    const figure = layOut(Math.max(FIGURE_HEIGHT_MIN, frame.figureHeight));
     if (figure.scene.omitted.every(({ text }) => omitted.has(text)))
       return { ...frame, figure: { ...figure, scene: { ...figure.scene, omitted: [...omitted.values()] } } };
     for (const label of figure.scene.omitted) omitted.set(label.text, label);
@@ -170,9 +171,10 @@ export function fillFrame(moment, style, frameWith) {
 
 /** The present step, after `preparePictures`. @type {(playground: Playground, style: Style, replacements?: Replacements) => Drawing} */
 export function stillPicture(playground, style, replacements) {
-  const moment = momentOf(playground, style, replacements);
-  const { heading = "", text, changes } = captionOf(moment, style);
-  const [about, marked, { width, height }] = [describe(moment, style), { ...moment, changes }, style];
+  const moment = forStill(momentOf(playground, style, replacements));
+  const { heading = "", text: whole, changes } = captionOf(moment, style);
+  const text = withoutInvitations(whole) || style.words(moment.about.about);
+  const [about, { width, height }] = [describe(moment, style, text), style];
   const head = titleBlock(about.title, moment.sheet.title, style);
   /** @type {Omit<Paragraph, "text">} */
   const font = {
@@ -180,27 +182,30 @@ export function stillPicture(playground, style, replacements) {
     colour: moment.frame.last.violated.length > 0 ? "bad" : "ink",
     linesMax: height && LINES_MAX.text,
   };
-  const context = { ...smallPrint(heading), linesMax: LINES_MAX.heading };
+  const context = { ...smallPrint(withoutInvitations(heading)), linesMax: LINES_MAX.heading };
   const aside = smallPrint(momentWords(moment, style.t, style.language));
   const footWith = (/** @type {string} */ omitted) =>
     textBlock("caption", [context, { ...font, text }, { ...font, text: omitted }], style, { aside });
+  const figureAt = (/** @type {number | undefined} */ given) =>
+    stillFigure({ ...moment, changes }, { width, height: given }, (shown, size) =>
+      exportedFigure(shown, { ...style, ...size }, { isStill: true }),
+    );
   const { scene } =
     height === undefined
-      ? atNeededHeight(width, (tried) => exportedFigure(marked, { ...style, height: tried }))
-      : fillFrame(marked, style, (omitted) => ({ figureHeight: height - head.height - footWith(omitted).height }))
-          .figure;
+      ? figureAt(undefined)
+      : fillFrame(figureAt, (omitted) => ({ figureHeight: height - head.height - footWith(omitted).height })).figure;
   return {
     ...about,
     scene: stack([head, height === undefined ? trimmed(scene) : scene, footWith(omittedText(scene))]),
   };
 }
 
-/** A step in words, for readers who cannot see its picture. @type {(moment: Moment, style: Omit<Style, "width">) => Omit<Drawing, "scene">} */
-export function describe(moment, style) {
+/** A step in words, for readers who cannot see its picture. @type {(moment: Moment, style: Omit<Style, "width">, caption?: string) => Omit<Drawing, "scene">} */
+export function describe(moment, style, caption = captionOf(moment, style).text) {
   const { t, words, language } = style;
   const callouts = moment.frame.figure.callouts.filter((callout) => callout.language === language);
   const description = joinSentences([
-    captionOf(moment, style).text,
+    caption,
     ...callouts.map((callout) => calloutCaption(moment, callout)),
     `(${momentWords(moment, t, language)})`,
   ]);

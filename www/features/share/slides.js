@@ -5,7 +5,16 @@ import { slideFrame, stack } from "../../drawing/framing.js";
 import { sum } from "../../drawing/geometry.js";
 import { questionOf } from "../../run/question.js";
 import { cheapest, defectsOf, lossOf } from "./fit.js";
-import { captionOf, describe, fillFrame, momentOf, momentWords, spreadOver, titleOf } from "./picture.js";
+import {
+  captionOf,
+  describe,
+  exportedFigure,
+  fillFrame,
+  momentOf,
+  momentWords,
+  spreadOver,
+  titleOf,
+} from "./picture.js";
 
 /**
  * @import { Playground } from "../../core/types.js"
@@ -65,7 +74,8 @@ function slideLayout(moment, style, number) {
     number,
   };
   return (/** @type {number} */ width) =>
-    fillFrame({ ...moment, changes }, { ...style, width }, (omitted) =>
-      slideFrame({ ...texts, remark: omitted }, { ...style, width }),
+    fillFrame(
+      (height) => exportedFigure({ ...moment, changes }, { ...style, width, height }),
+      (omitted) => slideFrame({ ...texts, remark: omitted }, { ...style, width }),
     );
 }

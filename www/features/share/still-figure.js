@@ -1,0 +1,84 @@
+// Composes the figure of a still, which need not stay in place from step to step.
+
+import { withClearTexts } from "../../drawing/crossings.js";
+import { extentOf, translateGroup } from "../../drawing/framing.js";
+import { STAGE } from "../../drawing/sizes.js";
+import { atNeededHeight } from "./fit.js";
+import { showsAllMessages, withFewMessages, withMessages } from "./still-content.js";
+import { knotsOf, untidinessOf } from "./untidiness.js";
+
+/**
+ * @import { Scene } from "../../drawing/scene.js"
+ * @import { LaidOut } from "./fit.js"
+ * @import { Moment } from "./picture.js"
+ * @typedef {(moment: Moment, size: {width: number, height: number}) => LaidOut} LayOut
+ */
+
+/** The limits on the messages in flight. The next is tried if the messages are tangled. */
+const MESSAGE_LIMITS = [4, 2, 0];
+/** The least distance of an outline from the side of the picture. */
+const SIDE_MARGIN = 8;
+
+/** A figure whose outlines reach past the sides is laid out again, narrower. @param {LayOut} layOut @returns {LayOut} */
+const insideMargins = (layOut) => (moment, size) => {
+  const figure = layOut(moment, size);
+  const { x, w } = extentOf(figure.scene.groups);
+  const width = size.width - Math.ceil(Math.max(SIDE_MARGIN - x, x + w + SIDE_MARGIN - size.width) * 2);
+  if (!(width < size.width) || width < STAGE.narrowBelow) return figure;
+  return layOut(moment, { ...size, width });
+};
+
+/** @param {Scene} scene @param {number} width @returns {Scene} */
+function centred(scene, width) {
+  const { x, w } = extentOf(scene.groups);
+  const offset = { x: Math.round((width - w) / 2 - x) || 0, y: 0 };
+  return { ...scene, width, groups: scene.groups.map((group) => translateGroup(group, offset)) };
+}
+
+/** The figure with as many messages as it can label clearly. @type {(moment: Moment, compose: (moment: Moment) => LaidOut) => LaidOut} */
+function untangled(moment, compose) {
+  let shown = withFewMessages(moment, MESSAGE_LIMITS[0]);
+  let figure = compose(shown);
+  const countOf = (/** @type {Moment} */ { frame }) => frame.messages.length + frame.figure.traces.length;
+  const reduceTo = (/** @type {Moment} */ fewer) => {
+    if (knotsOf(figure.scene) === 0 || countOf(fewer) >= countOf(shown)) return;
+    const tried = compose(fewer);
+    if (knotsOf(tried.scene) < knotsOf(figure.scene)) [shown, figure] = [fewer, tried];
+  };
+  for (const limit of MESSAGE_LIMITS.slice(1)) reduceTo(withFewMessages(moment, limit));
+  // A dot says nothing, unless the step's own sentence names its message, or the message is a mere heartbeat.
+  const {
+    cursor,
+    note,
+    figure: { kinds },
+  } = moment.frame;
+  const dots = figure.scene.groups
+    .filter(({ role, label }) => role === "message" && !label)
+    .map(({ target }) => target?.id);
+  reduceTo(
+    withMessages(
+      shown,
+      ({ id, kind, sentIndex }) =>
+        !dots.includes(id) ||
+        (sentIndex === cursor.index && (note?.index !== cursor.index || kinds[kind]?.isBackground)),
+    ),
+  );
+  return figure;
+}
+
+/**
+ * @param {Moment} moment
+ * @param {{width: number, height?: number}} size without a height, the figure gets the height that it needs
+ * @param {LayOut} layOut
+ */
+export function stillFigure(moment, { width, height }, layOut) {
+  const inside = insideMargins(layOut);
+  const compose = (/** @type {Moment} */ shown) =>
+    height === undefined
+      ? atNeededHeight(width, (tried) => inside(shown, { width, height: tried }), untidinessOf)
+      : inside(shown, { width, height });
+  const figure = showsAllMessages(moment)
+    ? compose({ ...moment, frame: { ...moment.frame, next: null } })
+    : untangled(moment, compose);
+  return { ...figure, scene: centred(withClearTexts(figure.scene), width) };
+}
