@@ -2,6 +2,7 @@
 
 import { withClearTexts } from "../../drawing/crossings.js";
 import { extentOf, translateGroup } from "../../drawing/framing.js";
+import { boundsOf } from "../../drawing/geometry.js";
 import { STAGE } from "../../drawing/sizes.js";
 import { atNeededHeight } from "./fit.js";
 import { showsAllMessages, withFewMessages, withMessages } from "./still-content.js";
@@ -30,8 +31,9 @@ const insideMargins = (layOut) => (moment, size) => {
 
 /** @param {Scene} scene @param {number} width @returns {Scene} */
 function centred(scene, width) {
-  const { x, w } = extentOf(scene.groups);
-  const offset = { x: Math.round((width - w) / 2 - x) || 0, y: 0 };
+  const { x, w } = boundsOf([extentOf(scene.groups), ...scene.groups.flatMap(({ label }) => label ?? [])]);
+  // On a phone an outline may still reach past a side, which must not push labels past the other.
+  const offset = { x: Math.trunc(w > width ? (width - scene.width) / 2 : (width - w) / 2 - x) || 0, y: 0 };
   return { ...scene, width, groups: scene.groups.map((group) => translateGroup(group, offset)) };
 }
 
