@@ -199,6 +199,17 @@ test("code blocks become runs where they stand, also those that come later; bad 
   await page.close();
 });
 
+test("a block's lines may end in <br>, and its run leaves with it", async () => {
+  const block = `<div class="language-consensus"><pre><code>protocol raft<br><b>nodes 3<br></b>run 400</code></pre></div>`;
+  const { page, calm } = await visit("lines", `<details>${block}</details>`);
+  const scenarios = () => page.locator(ELEMENT).evaluateAll((all) => all.map((run) => run.getAttribute("scenario")));
+  assert.deepEqual(await scenarios(), ["protocol raft\nnodes 3\nrun 400"]);
+  await page.locator("div.language-consensus").evaluate((old, html) => (old.outerHTML = html), block.replace("3", "5"));
+  assert.deepEqual(await scenarios(), ["protocol raft\nnodes 5\nrun 400"]);
+  calm();
+  await page.close();
+});
+
 test("a frame answers messages, refuses what is none of them, and asks for its height", async () => {
   const { page, calm } = await visit("frame", framed(`?scenario=${SCENARIO}`), {
     viewport: { width: 390, height: 800 },

@@ -1,9 +1,10 @@
 // For pages of documentation: makes the element known, turns code blocks that are called `consensus` into
 // it where they stand, and gives framed runs the height they ask for.
 
+import { blockAttributes } from "./block.js";
 import { define, NAME } from "./element.js";
 
-/** The generators' markup for a block: MkDocs, mdBook and markdown-it; reveal.js; superfences; Sphinx; VitePress. */
+/** A block in MkDocs, mdBook and markdown-it; reveal.js; superfences; Sphinx; VitePress and Docusaurus. */
 const BLOCKS = [
   "pre > code.language-consensus",
   "pre > code.consensus",
@@ -17,6 +18,10 @@ const FRAMEWORK_MS = 10_000;
 const LOOK_EVERY_MS = 50;
 const HEIGHT = { least: 120, most: 2000, withProgram: 620 };
 
+/** The block that each run stands for. @type {WeakMap<Element, HTMLElement>} */
+const blocks = new WeakMap();
+let timer = 0;
+
 if (typeof document !== "undefined") {
   define();
   // Some pages change without being loaded anew.
@@ -26,6 +31,8 @@ if (typeof document !== "undefined") {
 }
 
 function upgrade() {
+  // A framework that replaces a block does not know of the run beside it.
+  for (const run of document.querySelectorAll(NAME)) if (blocks.get(run)?.isConnected === false) run.remove();
   for (const found of document.querySelectorAll(BLOCKS)) {
     const block = /** @type {HTMLElement} */ (found.localName === "code" ? found.parentElement : found);
     if (block.dataset.consensus !== undefined || block.parentElement?.closest(`[data-consensus], ${NAME}`)) continue;
@@ -33,15 +40,11 @@ function upgrade() {
       timer ||= window.setTimeout(lookAgain, LOOK_EVERY_MS);
       continue;
     }
-    const code = block.querySelector("pre code, pre") ?? block;
+    const attributes = blockAttributes(linesOf(block.querySelector("pre code, pre") ?? block));
     const run = document.createElement(NAME);
-    run.setAttribute("scenario", `${(code.textContent ?? "").trim()}\n`);
-    // A block has no attributes that every generator keeps.
-    if (/^\s*program\b.*# *shown\s*$/m.test(code.textContent ?? "")) {
-      run.setAttribute("program", "");
-      run.style.setProperty("--least-height", `${HEIGHT.withProgram}px`);
-    }
-    if (/^\s*program\b.*# *stepped\s*$/m.test(code.textContent ?? "")) run.setAttribute("code", "");
+    for (const [name, value] of Object.entries(attributes)) run.setAttribute(name, value);
+    if ("program" in attributes) run.style.setProperty("--least-height", `${HEIGHT.withProgram}px`);
+    blocks.set(run, block);
     block.dataset.consensus = "";
     setHidden(block, true);
     // A block that cannot be played stays readable.
@@ -50,26 +53,33 @@ function upgrade() {
   }
 }
 
+/** Some highlighters end each line with `<br>`. `innerText` would miss those in a hidden tab. @param {Element} code */
+function linesOf(code) {
+  const copy = /** @type {Element} */ (code.cloneNode(true));
+  for (const lineBreak of copy.querySelectorAll("br")) lineBreak.replaceWith("\n");
+  return copy.textContent ?? "";
+}
+
 /** A theme's rule for `pre` would override the attribute alone. @param {HTMLElement} block @param {boolean} isHidden */
 function setHidden(block, isHidden) {
   block.hidden = isHidden;
   block.style.display = isHidden ? "none" : "";
 }
 
-let timer = 0;
 function lookAgain() {
   timer = 0;
   upgrade();
 }
 
 /**
- * True if VitePress has still to take over what its server wrote: it must find that as it was. When it has,
- * Vue leaves its mark.
+ * True if VitePress or Docusaurus has still to take over what its server wrote: it must find that as it was. When it
+ * has, it leaves a mark.
  * @param {HTMLElement} block
  */
 function isAwaited(block) {
   const root = block.matches("div.language-consensus") ? block.closest("#app") : null;
-  return root !== null && !("__vue_app__" in root) && performance.now() < FRAMEWORK_MS;
+  const isStarting = (root && !("__vue_app__" in root)) || document.documentElement.dataset.hasHydrated === "false";
+  return isStarting && performance.now() < FRAMEWORK_MS;
 }
 
 /** @param {MessageEvent} event from one of the page's frames, perhaps */
