@@ -23,10 +23,10 @@ export function readArguments(words, options, usage) {
   }
 }
 
-/** Exits as the native program does for bad input. @param {string} message @returns {never} */
-export function fail(message) {
+/** Exits as the native program does, by default for bad input. @param {string} message @returns {never} */
+export function fail(message, status = 2) {
   console.error(`error: ${message}`);
-  process.exit(2);
+  process.exit(status);
 }
 
 /**

@@ -4,6 +4,9 @@ import { isCoreError } from "../../www/core/errors.js";
 
 export class InputError extends Error {}
 
+/** The input is well formed, but says something false about a run. */
+export class FailedCheck extends InputError {}
+
 /** @type {Record<string, string>} */
 const SYSTEM_ERRORS = {
   ENOENT: "there is no such file or folder",

@@ -13,17 +13,21 @@ import { goToTitleStep, preparePictures, stillPicture } from "../../www/features
 import { slideScenes } from "../../www/features/share/slides.js";
 import { fetchWords } from "../../www/i18n/i18n.js";
 import { InputError, warn } from "./errors.js";
+import { unmetExpectations } from "./expectations.js";
 
 /**
  * @import { Subject } from "../../src/page/render.js"
  * @import { Drawing } from "../../www/drawing/framing.js"
- * @typedef {import("./options.js").Look & {width: number, measurer: import("../../www/drawing/text.js").TextMeasurer}} Style
+ * @typedef {import("./options.js").Look & {width: number, measurer: import("../../www/drawing/text.js").TextMeasurer,
+ *   isOpening?: boolean}} Style without `at`, `isOpening` selects the step at which an element opens
  *
  * @typedef {object} Figure
  * @property {() => Promise<string>} address of the live figure, relative to the site; ask before drawing moves the run
+ * @property {number} [step] of a run, which `still` shows
  * @property {() => Drawing} still
  * @property {() => Iterable<Drawing>} slides
  * @property {(colours: import("../../www/lib/theme.js").Colours) => Promise<Pick<Drawing, "title" | "description"> & {svg: string}>} animation
+ * @property {() => Promise<import("./expectations.js").Unmet[]>} unmet ask after drawing, since it moves the run
  * @property {() => void} [close]
  */
 
@@ -33,6 +37,12 @@ export async function openFigure(subject, style) {
   if (subject.kind !== "lesson") return isBands(subject) ? openBands(subject, style) : openRun(subject, style);
   const { at = null, ...run } = await runOfLesson(subject);
   return openRun(run, { ...style, at: style.at ?? at });
+}
+
+/** The unmet expectations of a run that is not drawn. @param {Subject} subject */
+export async function checkFigure(subject) {
+  const figure = await openFigure(subject, { language: "en", view: "figure", isOpening: true });
+  return figure.unmet().finally(() => figure.close?.());
 }
 
 /** @param {Subject} subject */
@@ -52,7 +62,7 @@ async function runOfLesson({ value, options }) {
 }
 
 /** @param {Omit<Subject, "options">} subject @param {Style} look @returns {Promise<Figure>} */
-async function openRun({ kind, value }, { at, ...look }) {
+async function openRun({ kind, value }, { at, isOpening, ...look }) {
   const page = new Embedded(console.error);
   page.requestModule = undefined;
   page.on("toast", (toast) => toast.kind === "bad" && warn(toast.text));
@@ -67,9 +77,10 @@ async function openRun({ kind, value }, { at, ...look }) {
   const style = { ...look, t: page.t.bind(page), words: page.words.bind(page) };
   await preparePictures(playground, style);
   if (at) checkReached(at, page.run, recorded);
-  const isChosen = at || (kind === "link" && playground.cursor().index > 0);
+  const isChosen = at || isOpening || (kind === "link" && playground.cursor().index > 0);
   const nowMs = isChosen ? undefined : goToTitleStep(playground);
   return {
+    step: playground.cursor().index,
     async address() {
       const view = look.view === "figure" ? "" : `&view=${look.view}`;
       const query = `?lang=${look.language}${view}`;
@@ -84,6 +95,7 @@ async function openRun({ kind, value }, { at, ...look }) {
       if (from > 0 || to < length) warn(`the animation of “${title}” shows steps ${from} to ${to} of ${length}`);
       return made;
     },
+    unmet: () => unmetExpectations(playground, kind === "text" ? value : ""),
     close: () => page.close(),
   };
 }
@@ -111,5 +123,6 @@ async function openBands({ kind, value }, { at, language, width, height, measure
     still: () => bandsPicture(page, { width, height, measurer }, simMs),
     slides: () => bandsSlides(page, { measurer }),
     animation: async (colours) => bandsAnimation(page, { width, height, measurer }, colours),
+    unmet: async () => [],
   };
 }

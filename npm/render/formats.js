@@ -14,6 +14,7 @@ import { readLook } from "./options.js";
 
 /**
  * @import { Options } from "./options.js"
+ * @typedef {Pick<Options, "attributes" | "isDocument" | "width"> & Partial<Options> & {isOpening?: boolean}} DrawOptions
  * @typedef {object} Format
  * @property {import("../../www/drawing/text.js").TextMeasurer} measurer
  * @property {(drawings: import("../../www/drawing/framing.js").Drawing[], colours: import("../../www/lib/theme.js").Colours,
@@ -32,25 +33,26 @@ const SVG = {
 /** @param {Options} options */
 export const formatOf = ({ format, fonts }) => (format === "svg" ? SVG : canvasFormat(format, fonts));
 
-/** @param {import("../../src/page/render.js").Subject} subject @param {Options} options @param {Format} format */
-export async function draw(subject, { attributes, isDocument, width, animate, slides }, format) {
-  const { measurer, encode, followReader } = format;
+/** @param {import("../../src/page/render.js").Subject} subject @param {DrawOptions} options @param {Format} format */
+export async function draw(subject, options, { measurer, encode, followReader }) {
+  const { attributes, isDocument, isOpening, width, animate, slides } = options;
   // An element's height includes its controls.
   const own = Object.fromEntries(subject.options.filter(([name, value]) => name !== "height" && value));
   const look = readLook(isDocument ? { ...attributes, ...own } : { ...own, ...attributes });
   const colours = coloursIn(palette, look.theme === "dark" ? "dark" : "light");
   const themed = (/** @type {string | Buffer} */ file) =>
     look.theme === "auto" && followReader ? followReader(String(file)) : file;
-  const figure = await openFigure(subject, { ...look, width, measurer });
+  const figure = await openFigure(subject, { ...look, width, measurer, isOpening });
   try {
     if (subject.kind === "text") (await roundingNotes(subject.value)).forEach(warn);
     const address = isDocument ? await figure.address() : "";
     if (animate) {
       const { svg, ...about } = await figure.animation(colours);
-      return { contents: [themed(svg)], alt: altText(about), address };
+      return { contents: [themed(svg)], alt: altText(about), address, step: figure.step, unmet: await figure.unmet() };
     }
     const drawings = slides ? [...figure.slides()] : [figure.still()];
-    return { contents: encode(drawings, colours, width).map(themed), alt: altText(drawings[0]), address };
+    const contents = encode(drawings, colours, width).map(themed);
+    return { contents, alt: altText(drawings[0]), address, step: figure.step, unmet: await figure.unmet() };
   } finally {
     figure.close?.();
   }

@@ -1,124 +1,124 @@
-// The copy of a Markdown file in which each run is a picture.
+// The one conversion of Markdown, for the command and for the build: each run is checked, and gets a poster.
 
 import { existsSync } from "node:fs";
-import { basename, dirname, join } from "node:path";
-import { escapeText } from "../../www/drawing/backends/svg.js";
-import { decodeAs } from "../../www/lib/file-text.js";
-import { SITE } from "../../www/lib/root.js";
-import { InputError, located, warn } from "./errors.js";
-import { draw } from "./formats.js";
+import { dirname, join } from "node:path";
+import { renderFile } from "../../pkg/consensus_playground.js";
+import { callCoreAsync, start } from "../../www/core/engine.js";
+import { readAttributes } from "../../www/embed/attributes.js";
+import { FailedCheck, InputError, located, warn } from "./errors.js";
+import { checkFigure, isBands } from "./figures.js";
+import { draw, formatOf } from "./formats.js";
 import { readModule } from "./input.js";
-import { numbered } from "./output.js";
-import { documentSignature } from "./signature.js";
+import { asImage, dataUrl, hasPoster, withPoster } from "./markup.js";
+import { WIDTH } from "./options.js";
 
 /**
  * @import { DocumentRun } from "../../src/page/render.js"
- * @import { Markdown } from "./input.js"
- * @typedef {{start: number, end: number, text: string}} Edit offsets count UTF-16 units
+ * @import { Unmet } from "./expectations.js"
+ * @import { Edit } from "./markup.js"
+ *
+ * @typedef {object} Settings
+ * @property {string} path of the document, for messages and for the modules beside it
+ * @property {(number: number) => string} [pictureName] without it, SVG posters are written into the text
+ * @property {URL | string} [site] the playground that posters link to; without it they are no links
+ * @property {import("./options.js").Attributes} [attributes] for runs that have none of their own
+ * @property {boolean} [isOpening] true to draw the step at which a run opens, in place of its title's
+ * @property {number} [width]
+ * @property {number} [narrowWidth] of a second drawing for phones, which is written into the text
+ * @property {string} [format]
+ * @property {string[]} [fonts]
+ * @property {boolean} [animate]
+ * @property {boolean} [isMdx] true if Markdown is parsed inside HTML too
+ *
+ * @typedef {{text: string, edits: Edit[], pictures: {name: string, content: string | Buffer}[]}} Conversion
  */
 
-const LOCAL_SITE = "http://127.0.0.1:8080/";
-const CHARACTER_BYTES_MAX = 4;
+/** @type {Promise<unknown> | undefined} */
+let core;
+export const startCore = () => (core ??= start());
 
 /**
- * @param {Markdown} markdown
- * @param {import("./options.js").Options} options
- * @param {import("./formats.js").Format} format
- * @returns {Promise<import("./output.js").OutputFile[]>}
+ * Throws one error with a line for each fault: a `FailedCheck` if all of them are unmet expectations.
+ * @param {string} original
+ * @param {Settings} settings
+ * @returns {Promise<Conversion>}
  */
-export async function copyWithPictures(markdown, options, format) {
-  const { input, output } = options;
-  const site = options.site ?? SITE ?? LOCAL_SITE;
+export async function convertMarkdown(original, settings) {
+  const { path, pictureName, format = "svg", fonts = [], isMdx = false } = settings;
+  await startCore();
+  const { document: runs } = await located(path, () => callCoreAsync(() => renderFile(".md", original, false)));
+  const encoder = formatOf({ format, fonts });
   // PDF is for LaTeX, whose converters drop HTML.
-  const keepsHtml = options.format !== "pdf";
-  const isMdx = [input, output].some((path) => /\.mdx$/i.test(path));
-  const original = markdown.text;
-  const runs = markdown.document.filter((run) => !(keepsHtml && run.isElement && run.posterAt === null));
-  const [files, edits, errors] = [[], [], []];
-  for (const [index, run] of runs.entries()) {
+  const keepsHtml = format !== "pdf";
+  const [edits, pictures, faults] = [[], [], []];
+  let isBad = false;
+  for (const run of runs) {
     const place = (/** @type {number | null | undefined} */ line) =>
-      `${input}:${run.line + ((run.isBlock && line) || 0)}`;
+      `${path}:${run.line + ((run.isBlock && line) || 0)}`;
+    const report = (/** @type {Unmet[]} */ unmet) =>
+      faults.push(...unmet.map(({ line, message }) => `${place(line)}: ${message}`));
+    const isKept = keepsHtml && hasPoster(run, original);
     try {
-      await located(place, () => addOwnModule(run, input));
-      const { contents, alt, address } = await located(place, () => draw(run.subject, options, format));
-      const path = numbered(output, index + 1, options.format);
-      files.push({ path, content: contents[0] });
-      edits.push(
-        editOf(run, { alt, file: basename(path), link: new URL(address, site).href }, { original, keepsHtml, isMdx }),
-      );
+      await located(place, () => addOwnModule(run, path));
+      if (isKept) {
+        report(await located(place, () => checkFigure(run.subject)));
+        continue;
+      }
+      const { content, attributes, unmet, ...poster } = await located(place, () => drawPoster(run, settings, encoder));
+      report(unmet);
+      const name = pictureName?.(pictures.length + 1);
+      if (name) pictures.push({ name, content });
+      const image = { ...poster, source: name ? encodeURIComponent(name) : dataUrl(content) };
+      const context = { original, before: applied(original.slice(0, run.start), edits), isMdx };
+      edits.push(...(keepsHtml ? withPoster(run, image, attributes, context) : [asImage(run, image)]));
     } catch (error) {
       if (!(error instanceof InputError)) throw error;
-      errors.push(error.message);
+      // Its module, for one, may exist only on the published site.
+      if (isKept) warn(`${error.message}; this run is not checked`);
+      else faults.push(error.message);
+      isBad ||= !isKept;
     }
   }
-  if (errors.length > 0) throw new InputError(errors.join("\nerror: "));
-  if (runs.length === 0) warn(`${input} has no \`consensus\` block, element or frame that needs a picture`);
-  else if (site === LOCAL_SITE) warn(`the pictures link to ${site}; name a public playground with \`--site URL\``);
-  const copy = edited(markdown, edits);
-  const signature = encoded(documentSignature(decodeAs(copy, markdown.encoding)), markdown.encoding);
-  return [...files, { path: output, content: Buffer.concat([copy, signature]), isDocument: true }];
+  if (faults.length > 0) throw new (isBad ? InputError : FailedCheck)(faults.join("\nerror: "));
+  return { text: applied(original, edits), edits, pictures };
 }
 
-/** Reads the file that an element's `module` names, if it lies beside the document. @param {DocumentRun} run @param {string} input */
-async function addOwnModule({ subject }, input) {
+/**
+ * Draws a run, and finds the attributes with which its element shows the same.
+ * @param {DocumentRun} run
+ * @param {Settings} settings
+ * @param {import("./formats.js").Format} encoder
+ */
+async function drawPoster({ subject, isElement }, settings, encoder) {
+  const { site, attributes = {}, width = WIDTH.picture, narrowWidth, animate } = settings;
+  // Frameworks write `:at` or `[at]` for a computed value.
+  const own = Object.fromEntries(subject.options.map(([name, value]) => [name.replaceAll(/^.*[:[]|]$/g, ""), value]));
+  const { autoplay, poster } = readAttributes((name) => own[name] ?? null);
+  // An `at` would skip a part of what plays, or leave the step of the author's own poster.
+  const isOpening = settings.isOpening || (isElement && (autoplay || poster !== null || "at" in own));
+  const options = { attributes, isDocument: true, isOpening, width, animate };
+  const { contents, alt, address, step, unmet } = await draw(subject, options, encoder);
+  const narrow = narrowWidth && (await draw(subject, { ...options, width: narrowWidth }, encoder));
+  const { lang = "en", view } = attributes;
+  const shown = isBands(subject) ? { lang } : { at: isOpening ? undefined : String(step), view, lang };
+  return {
+    content: contents[0],
+    alt,
+    narrow: narrow && dataUrl(narrow.contents[0]),
+    link: site && new URL(address, site).href,
+    attributes: Object.fromEntries(Object.entries(shown).filter(([name]) => !(name in own))),
+    unmet,
+  };
+}
+
+/** Reads the file that an element's `module` names, if it lies beside the document. @param {DocumentRun} run @param {string} document */
+async function addOwnModule({ subject }, document) {
   const { module } = Object.fromEntries(subject.options);
-  const path = module && join(dirname(input), module);
+  const path = module && join(dirname(document), module);
   if (path && existsSync(path)) await readModule(path);
 }
 
-const entity = (/** @type {string} */ character) => `&#${character.codePointAt(0)};`;
-
-/**
- * @param {DocumentRun} run
- * @param {Record<"alt" | "file" | "link", string>} image
- * @param {{original: string, keepsHtml: boolean, isMdx: boolean}} document
- * @returns {Edit}
- */
-function editOf({ start, end, posterAt, isHtml, padding }, { alt, file, link }, { original, keepsHtml, isMdx }) {
-  const line = alt.replaceAll(/[\s\p{Cc}]+/gu, " ");
-  const [source, target] = [encodeURIComponent(file), link].map((url) =>
-    url.replaceAll("(", "%28").replaceAll(")", "%29"),
-  );
-  if (!isHtml || !keepsHtml) {
-    // Unlike backslashes, entities mean the same in every dialect, and in templates and formulas.
-    const text = line.replaceAll(/[\\`*_[\]<>&|~${}"]/g, entity);
-    return { start, end, text: padding.join(`[![${text}](${source})](${target})`) };
-  }
-  const text = escapeText(line).replaceAll(/[`|{}]/g, entity);
-  // MDX takes no text as a style.
-  const fit = isMdx ? "" : ' style="max-width: 100%"';
-  const html = `<a href="${escapeText(target)}"><img src="${source}" alt="${text}"${fit} /></a>`;
-  if (posterAt === end && original.endsWith("/>", end))
-    return { start: end - "/>".length, end, text: `>${html}</consensus-playground>` };
-  return { start: posterAt ?? start, end: posterAt ?? end, text: html };
-}
-
-/** Applies edits to the file's own bytes, so that its encoding and any damaged bytes stay. @param {Markdown} markdown @param {Edit[]} edits */
-function edited({ bytes, encoding }, edits) {
-  const decoder = new TextDecoder(encoding);
-  let [offset, units] = [0, 0];
-  const offsetOf = (/** @type {number} */ wanted) => {
-    while (units < wanted && offset < bytes.length) {
-      const count = Math.max(1, wanted - units - CHARACTER_BYTES_MAX);
-      units += decoder.decode(bytes.subarray(offset, (offset += count)), { stream: true }).length;
-    }
-    return offset;
-  };
-  const asciiBytes = encoded(" ", encoding).length;
-  const parts = [];
-  let kept = 0;
-  for (const { start, end, text } of edits) {
-    // Markup starts with ASCII. Counting back from there keeps a byte-order mark or a damaged byte before it.
-    const from = start === end ? offsetOf(start) : offsetOf(start + 1) - asciiBytes;
-    parts.push(bytes.subarray(kept, from), encoded(text, encoding));
-    kept = offsetOf(end);
-  }
-  return Buffer.concat([...parts, bytes.subarray(kept)]);
-}
-
-/** @param {string} text @param {string} encoding */
-function encoded(text, encoding) {
-  if (encoding === "utf-16le") return Buffer.from(text, "utf16le");
-  if (encoding === "utf-16be") return Buffer.from(text, "utf16le").swap16();
-  return Buffer.from(encoding === "utf-8" ? text : text.replaceAll(/\P{ASCII}/gu, entity));
-}
+/** @param {string} original @param {Edit[]} edits */
+const applied = (original, edits) =>
+  edits.map(({ start, text }, index) => original.slice(edits[index - 1]?.end ?? 0, start) + text).join("") +
+  original.slice(edits.at(-1)?.end ?? 0);

@@ -38,7 +38,7 @@ Examples:
 
 const FORMATS = ["svg", "png", "pdf"];
 const MARKDOWN = ["md", "markdown", "mdx", "qmd"];
-const WIDTH = { least: 320, most: 4000, picture: 800, slide: 1280 };
+export const WIDTH = { least: 320, most: 4000, picture: 800, slide: 1280 };
 /** The options that are attributes of the element. */
 const LOOK = ["at", "view", "lang", "theme", "height"];
 const TEXT = /** @type {const} */ ({ type: "string" });

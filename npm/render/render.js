@@ -1,16 +1,17 @@
 // The command `render` (docs/render.md). xtask/render-bundle.mjs bundles it with the page's code into pkg/render/.
 
 import "./globals.js";
-import { start } from "../../www/core/engine.js";
 import { fail } from "../command.js";
-import { InputError, located, printable } from "./errors.js";
+import { copyWithPictures } from "./copy.js";
+import { FailedCheck, InputError, located, printable, warn } from "./errors.js";
 import { isBands } from "./figures.js";
 import { draw, formatOf } from "./formats.js";
 import { readInput, readModule } from "./input.js";
-import { copyWithPictures } from "./markdown.js";
+import { startCore } from "./markdown.js";
 import { readOptions } from "./options.js";
 import { numbered, writeAll } from "./output.js";
 
+export { convertMarkdown } from "./markdown.js";
 export { drawPosters, posterFiles } from "./posters.js";
 
 /** @import { Options } from "./options.js" */
@@ -23,7 +24,7 @@ export async function run(words) {
   try {
     for (const path of await render(words)) console.log(printable(path));
   } catch (error) {
-    if (error instanceof InputError) fail(printable(error.message));
+    if (error instanceof InputError) fail(printable(error.message), error instanceof FailedCheck ? 1 : 2);
     // Node.js would print the bundle's whole line with an uncaught error.
     console.error("error: `render` had an internal error:", error);
     process.exit(1);
@@ -33,7 +34,7 @@ export async function run(words) {
 /** @param {string[]} words @returns {Promise<string[]>} the written files */
 export async function render(words) {
   const options = readOptions(words);
-  await start();
+  await startCore();
   for (const path of options.modules) await located(path, () => readModule(path));
   const files = await filesOf(options);
   await writeAll(files, [options.input, ...options.modules, ...options.fonts]);
@@ -46,14 +47,16 @@ async function filesOf(options) {
   const name = input.length > NAME_CHARS_MAX ? `${input.slice(0, NAME_CHARS_MAX / 5)}…` : input;
   const found = await located(name, () => readInput(input));
   if ("document" in found) {
-    if (isDocument) return copyWithPictures(found, options, formatOf(options));
+    if (isDocument) return copyWithPictures(found, options);
     throw new InputError(`${name} is a document; expected -o with a .md file, and --format for its pictures`);
   }
   if (isDocument) throw new InputError(`${name} is no Markdown file; expected -o with a .svg, .png or .pdf file`);
   if (options.attributes.view && isBands(found.subject))
     throw new InputError("--view applies to one run, not to a comparison");
   const format = formatOf(options);
-  const { contents } = await located(name, () => draw(found.subject, options, format));
+  const { contents, unmet } = await located(name, () => draw(found.subject, options, format));
+  // A picture of a failing run may be just what is wanted, as for a bug report.
+  for (const { line, message } of unmet) warn(`${line ? `${name}:${line}` : name}: ${message}`);
   if (!options.slides || options.format === "pdf") return [{ path: output, content: contents[0] }];
   const digits = Math.max(2, String(contents.length).length);
   return contents.map((content, index) => ({

@@ -152,10 +152,10 @@ test("a picture in Markdown links to the run that it shows @short", (context) =>
   const [, image, element] = read("b(1).md").split("\n\n");
   assert.match(
     image,
-    /^\[!\[Café &#60;b&#62;&#38;&#93; [^\]]+\]\(b%281%29-1\.svg\)\]\(https:\/\/example.org\/play\/\S+\)$/,
+    />\[!\[Café &#60;b&#62;&#38;&#93; [^\]]+\]\(b%281%29-1\.svg\)\]\(https:\/\/example.org\/play\/\S+\)</,
   );
-  assert.ok(element.startsWith(`${tag}<a href=`) && element.endsWith("</a></consensus-playground>"));
-  assert.equal(svg(/href="(.*?)"/.exec(element)[1]), read("b(1)-2.svg"));
+  assert.ok(element.startsWith(`<span>${tag.slice(0, -1)} lang="en">[![`), element);
+  assert.equal(svg(/(https.*)\)/.exec(element)[1]), read("b(1)-2.svg"));
   assert.equal(/<desc.*/.exec(svg(/(https.*)\)/.exec(image)[1]))[0], /<desc.*/.exec(read("b(1)-1.svg"))[0]);
 });
 
@@ -170,7 +170,7 @@ test("a copy keeps all other bytes in each encoding", (context) => {
     render(`a.md -o b.md ${SITE}`);
     render(`a.md -o b.md ${SITE}`);
     const copy = read("b.md", encoding).replace(/\r\n\r\n\[render-.*\r\n$/, "");
-    assert.equal(copy.replaceAll(/\[!\[Caf(é|&#233;).*\)/g, "X"), around("X"));
+    assert.equal(copy.replaceAll(/<span>.*\[!\[Caf(é|&#233;).*<\/span>/g, "X"), around("X"));
   }
 });
 
@@ -193,7 +193,7 @@ test("a guessed encoding and damage are named, and a copy keeps their bytes", (c
     const [first, , image, last] = read("copy.md", "latin1")
       .split("\n")
       .filter((line, index) => line || index === 1);
-    assert.deepEqual([first, image.slice(0, 3), last], [kept, "[![", kept]);
+    assert.deepEqual([first, image.slice(0, 6), last], [kept, "<span>", kept]);
   }
   assert.match(svg("western.txt"), /it’s/);
   refuses("damaged.txt -o a.svg", /damaged.txt:2:15: expected UTF-8/);
@@ -263,13 +263,31 @@ test("a Markdown file is replaced only if it is an unedited copy", (context) => 
   assert.equal(read("b.md"), copy);
 });
 
-test("a poster in Markdown fits its page, and is inside a self-closing element", (context) => {
-  const element = '\ufeff选 <consensus-playground scenario="raft/figure-8"/> end';
-  const { render, read } = folderWith(context, { "a.md": element, "a.mdx": element });
+test("a poster is inside a self-closing element, as a Markdown image in MDX", (context) => {
+  const { render, read } = folderWith(context, {
+    "a.md": '\ufeff<p>选 <consensus-playground scenario="raft/figure-8"/> end',
+  });
   render("a.md -o b.md");
-  assert.match(read("b.md"), /figure-8"><a .*max-width: 100%" \/><\/a><\/consensus-playground> end/);
-  render("a.mdx -o b.md");
-  assert.doesNotMatch(read("b.md"), /style=/);
+  assert.match(read("b.md"), /^\ufeff<p>选 <.*"en"><a .*width="100%" \/><\/a><\/consensus-playground> end/);
+  render("a.md -o b.mdx");
+  assert.match(read("b.mdx"), /"en">\[!\[.*\)<\/consensus-playground> end/);
+});
+
+test("an unmet expectation fails a document, and is a warning for one run", (context) => {
+  const unmet = `${RUN}expect leader n1\n`;
+  const block = `~~~consensus\n${unmet}~~~\n`;
+  const { ends, path, refuses } = folderWith(context, {
+    "a.md": block + block,
+    "bad.md": `${block}~~~consensus\nprotocol raft\nnonsense\n~~~\n`,
+    "kept.md": '<consensus-playground scenario="raft/none"><img src="a.png"></consensus-playground>',
+    "a.txt": unmet,
+  });
+  const failure = "expect leader n1: it is n2 (after action 29, at 400 ms)\n";
+  assert.equal(ends(1, "a.md -o b.md").stderr, `error: a.md:6: ${failure}error: a.md:13: ${failure}`);
+  assert.equal(fs.readdirSync(path("")).length, 4);
+  refuses("bad.md -o b.md", /bad\.md:6: expect[^]*bad\.md:10: .*nonsense/);
+  assert.match(ends(0, "kept.md -o b.md").stderr, /warning: kept\.md:1: .*not checked/);
+  assert.equal(ends(0, "a.txt -o a.svg").stderr, `warning: a.txt:5: ${failure}`);
 });
 
 test("a protocol's name draws its first scenario", (context) => {

@@ -100,7 +100,7 @@ for (const [kind, loaders] of Object.entries({ git: ["pkg/npm", "pkg/embed"], pa
       ["raft/figure-8", "run.svg", /^<svg/],
       ["raft", "run.png", /^.PNG/],
       ["?lesson=copies", "run.pdf", /^%PDF/],
-      ["notes.md", "copy.md", /<img src="copy-1.svg"/],
+      ["notes.md", "copy.md", /\]\(copy-1\.svg\)/],
     ]) {
       run(folder, "npx", "--offline", "consensus-playground", "render", input, "-o", output);
       assert.match(readFileSync(join(folder, output), "latin1"), content);
