@@ -5,6 +5,7 @@ import { existsSync, mkdtempSync, readFileSync, readdirSync, rmSync, statSync } 
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
+import { gzipSync } from "node:zlib";
 import { isCrateFile } from "../../npm/crate-files.js";
 import { pathToFileURL } from "node:url";
 import { SUMMARY, chapters, linksOf, placeOf } from "../../xtask/manual/links.mjs";
@@ -51,6 +52,13 @@ test("pkg/manual is what docs/ builds", (t) => {
   );
   const outdated = names(fresh).filter((name) => !readFileSync(fresh + name).equals(readFileSync(BOOK + name)));
   assert.deepEqual(outdated, []);
+});
+
+test("posters add nothing to the search, and leave every page small @short", () => {
+  assert.doesNotMatch(read(join(BOOK, "searchindex.js")), /svg\+xml|%3Csvg/);
+  const pages = filesBelow(BOOK, /\.html$/).filter((page) => read(page).includes("<picture>"));
+  assert.ok(pages.length > 40);
+  for (const page of pages) assert.ok(gzipSync(read(page)).length < 90_000, page);
 });
 
 test("the table of contents lists every page of docs/ @short", () => {

@@ -22,10 +22,9 @@ async function reader(t, viewport = { width: 1280, height: 720 }) {
   return { page, errors };
 }
 
-test("every figure opens without a complaint", async (t) => {
+test("every figure opens without a complaint, at the step of its poster", async (t) => {
   const { page, errors } = await reader(t);
-  const FIGURE =
-    /<consensus-playground[^]*?<\/consensus-playground>|<pre><code class="language-consensus">[^]*?<\/pre>/g;
+  const FIGURE = /<consensus-playground[^]*?<\/consensus-playground>/g;
   const built = (chapter) => readFileSync(`pkg/manual/${placeOf(chapter).replace(/md$/, "html")}`, "utf8");
   const figures = new Set(chapters().flatMap((chapter) => built(chapter).match(FIGURE) ?? []));
   assert.ok(figures.size > 40);
@@ -36,8 +35,35 @@ test("every figure opens without a complaint", async (t) => {
     const shown = await page.locator("[part~=complaints]:visible, [part~=trouble]:visible").allInnerTexts();
     return [...shown, ...errors].join("\n");
   };
-  for (const figure of figures) assert.equal(await complaintsOf(figure), "", figure);
+  for (const figure of figures) {
+    const tag = figure.slice(0, figure.indexOf("<picture>"));
+    assert.equal(await complaintsOf(figure), "", tag);
+    const alt = await page.locator(`${ELEMENT} > picture > img`).getAttribute("alt");
+    if (!tag.includes(" scenario=")) continue;
+    const [, step] = /\((?:step|第) ([\d,]+) [^(]*$/.exec(alt);
+    assert.equal((await stateOf(page)).index, Number(step.replaceAll(",", "")), tag);
+  }
   assert.match(await complaintsOf(`<${ELEMENT} protocol="raft" height="tall"></${ELEMENT}>`), /height: found “tall”/);
+});
+
+test("without scripts, a page shows its figures in its language, and narrow ones on a phone", async (t) => {
+  for (const [width, drawn] of [
+    [1280, 750],
+    [360, 350],
+  ]) {
+    const page = await browser.newPage({ viewport: { width, height: 720 }, javaScriptEnabled: false });
+    t.after(() => page.close());
+    await page.goto(`${server.address}pkg/manual/consistency.zh.html`);
+    const posters = await page.locator(`${ELEMENT} img`).all();
+    assert.equal(posters.length, 15);
+    for (const poster of posters) {
+      const box = await poster.boundingBox();
+      assert.ok(box.height > 300 && box.x + box.width <= width, JSON.stringify(box));
+      const [source, natural] = await poster.evaluate((image) => [image.currentSrc.slice(0, 5), image.naturalWidth]);
+      assert.deepEqual([source, natural], ["data:", drawn]);
+      assert.match(await poster.getAttribute("alt"), /\p{Script=Han}/u);
+    }
+  }
 });
 
 test("the search leads to a protocol's page, and the top bar to the playground", async (t) => {

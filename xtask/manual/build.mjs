@@ -3,7 +3,7 @@
 // compares the checksum that the last build left in OUT.
 //
 // Links in docs/ are written for the repository, and some leave that folder. So mdBook gets a copy of the pages and of
-// the files that they link to, with the links adjusted.
+// the files that they link to, with the links adjusted. Each run in the copy gets its poster, from pkg/render/.
 import { spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import {
@@ -26,6 +26,10 @@ import { SUMMARY, chapters, placeOf, withLinks } from "./links.mjs";
 import { mdbook } from "./mdbook.mjs";
 
 const CHECKSUM = "checksum.txt";
+/** What posters are made of. Hashing these is much quicker than drawing. pkg/checksum.txt stands for the WebAssembly. */
+const POSTER_INPUTS = ["pkg/render", "pkg/checksum.txt", "pkg/subjects", "pkg/modules", "scenarios", "words"];
+/** The width of mdBook's column, and of that on a phone. */
+const POSTER = { width: 750, narrowWidth: 350 };
 
 const [out, siteRoot, flag] = process.argv.slice(2);
 const pages = chapters();
@@ -40,6 +44,9 @@ function complain(message) {
 
 /** @param {string} file */
 const exists = (file) => statSync(join(root, file), { throwIfNoEntry: false })?.isFile();
+
+/** @param {string} page */
+const isChinese = (page) => page.endsWith(".zh.md");
 
 /** @param {string} path @param {string} old @param {string} text */
 const replaceIn = (path, old, text) => writeFileSync(path, readFileSync(path, "utf8").replaceAll(old, text));
@@ -74,25 +81,38 @@ writeFileSync(chineseSearch, `\n${terms}\n${readFileSync(chineseSearch, "utf8")}
 /** @param {string} name below the output folder */
 const isGenerated = (name) => !isCrateFile(`pkg/manual/${name}`);
 
-/** A hash of mdBook's input and output, and of the scripts that run it. */
-function checksum() {
+/** @param {string[]} paths of files and folders */
+function hashOf(paths) {
   const hash = createHash("sha256");
-  for (const script of ["build.mjs", "mdbook.mjs"]) hash.update(readFileSync(new URL(script, import.meta.url)));
-  for (const folder of [book, out]) {
-    const names = readdirSync(folder, { recursive: true }).map((name) => name.replaceAll("\\", "/"));
-    for (const name of names.sort()) {
-      const path = join(folder, name);
-      if (name !== CHECKSUM && isGenerated(name) && statSync(path).isFile())
+  for (const top of paths) {
+    const names = statSync(top).isFile() ? [""] : readdirSync(top, { recursive: true });
+    for (const name of names.map((one) => one.replaceAll("\\", "/")).sort()) {
+      const path = join(top, name);
+      if (name !== CHECKSUM && isGenerated(name) && !name.endsWith(".DS_Store") && statSync(path).isFile())
         hash.update(`\0${name}\0`).update(readFileSync(path));
     }
   }
-  return `${hash.digest("hex")}\n`;
+  return hash.digest("hex");
 }
+
+const SCRIPTS = ["xtask/manual/build.mjs", "xtask/manual/mdbook.mjs"];
+const inputs = hashOf([book, ...[...SCRIPTS, ...POSTER_INPUTS].map((path) => join(root, path))]);
+const checksum = () => `${inputs}\n${hashOf([out])}\n`;
 
 if (flag === "--check") {
   if (readFileSync(join(out, CHECKSUM), "utf8") !== checksum())
-    complain(`${out} was not built from the present documents; run \`cargo xtask update\``);
+    complain(`${out} was not built from the present documents and drawing code; run \`cargo xtask update\``);
   process.exit();
+}
+
+const { convertMarkdown } = await import("../../pkg/render/render.js");
+for (const page of pages) {
+  const copy = join(book, "src", placeOf(page));
+  const attributes = { lang: isChinese(page) ? "zh" : "en", theme: "auto" };
+  await convertMarkdown(readFileSync(copy, "utf8"), { ...POSTER, path: page, attributes, isOpening: true }).then(
+    ({ text }) => writeFileSync(copy, text),
+    (error) => complain(`error: ${error.message}`),
+  );
 }
 
 // mdBook empties its destination, and no Cargo command works while pkg/manual/ lacks its manifest.
@@ -109,7 +129,7 @@ if (status === 0) {
   cpSync(built, out, { recursive: true });
   rmSync(built, { recursive: true });
   // A book has one language, and browsers choose the glyphs of Chinese by this attribute.
-  for (const page of pages.filter((name) => name.endsWith(".zh.md")))
+  for (const page of pages.filter(isChinese))
     replaceIn(join(out, placeOf(page).replace(/md$/, "html")), "<main>", '<main lang="zh-Hans">');
   appendFileSync(join(out, "searchindex.js"), readFileSync(chineseSearch));
   rmSync(join(out, ".nojekyll"));

@@ -39,8 +39,18 @@ const SLOW_STAGES: [SlowStage; 2] = [
     },
     SlowStage {
         name: "manual",
-        // A page of the manual can link to almost any file, which is then copied.
-        inputs: &[":!www", ":!pkg", ":!tests"],
+        // A page of the manual can link to almost any file, which is then copied. Its posters
+        // depend on pkg/, but not on the bundles for browsers.
+        inputs: &[
+            ":!www",
+            ":!tests",
+            ":!pkg/manual",
+            ":!pkg/consistency",
+            ":!pkg/embed",
+            ":!pkg/npm",
+            ":!pkg/page",
+            ":!pkg/programs",
+        ],
         outputs: &["pkg/manual"],
         work: manual::update,
     },
