@@ -4,7 +4,7 @@
 // packed, and installed into an application. HOME/examples/ holds the result.
 
 import { execFileSync } from "node:child_process";
-import { cpSync, existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, mkdirSync, readFileSync, renameSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { mdbook } from "./manual/mdbook.mjs";
 import { root } from "./replace.mjs";
@@ -63,6 +63,13 @@ install("npm", readFileSync(join(sources, "package-lock.json"), "utf8"), () => {
   for (const name of ["package.json", "package-lock.json"]) cpSync(join(sources, name), join(home, name));
   run("VitePress, Vite and reveal.js by npm", "npm", ["ci", "--no-audit", "--no-fund"], DOWNLOAD);
 });
+// Its thousand packages have a lock file of their own, so that other users of examples/package.json do without them.
+const docusaurus = join(home, "docusaurus");
+install("docusaurus", readFileSync(join(sources, "docusaurus/package-lock.json"), "utf8"), () => {
+  for (const name of ["package.json", "package-lock.json"])
+    cpSync(join(sources, "docusaurus", name), join(docusaurus, name));
+  run("Docusaurus by npm", "npm", ["ci", "--no-audit", "--no-fund"], { folder: docusaurus, ...DOWNLOAD });
+});
 
 rmSync(copies, { recursive: true, force: true });
 cpSync(sources, copies, { recursive: true });
@@ -78,7 +85,7 @@ node("VitePress", "vitepress/bin/vitepress.js", ["build", "--outDir", "site"], j
 node("publint", "publint/src/cli.js", ["run", packed, "--strict"], home);
 run("The package by npm", "npm", ["pack", packed, "--pack-destination", home]);
 const tarball = join(home, "consensus-playground.tgz");
-const { version } = JSON.parse(readFileSync(join(packed, "package.json"), "utf8"));
+const { bin, version } = JSON.parse(readFileSync(join(packed, "package.json"), "utf8"));
 renameSync(join(home, `consensus-playground-${version}.tgz`), tarball);
 node("attw", "@arethetypeswrong/cli/dist/index.js", [tarball, "--profile", "esm-only"], home);
 cpSync(tarball, join(copies, "consensus-playground.tgz"));
@@ -91,3 +98,21 @@ const compiler = join(root, "node_modules/typescript/bin/tsc");
 run("The package's types in an application", process.execPath, [compiler, "--project", application]);
 run("The package's types are the element's", process.execPath, [compiler, "--project", join(root, "tests/docs")]);
 node("Vite", "vite/bin/vite.js", ["build", "--outDir", "site"], application);
+
+const notes = join(copies, "docusaurus");
+symlinkSync(join(docusaurus, "node_modules"), join(notes, "node_modules"), "junction");
+for (const page of ["index.md", "second.mdx"]) {
+  const command = ["render", `source/${page}`, "-o", `docs/${page}`, "--site", "https://playground.example/"];
+  run(`The posters of ${page}`, process.execPath, [join(packed, bin["consensus-playground"]), ...command], {
+    folder: notes,
+  });
+}
+run(
+  "Docusaurus",
+  process.execPath,
+  ["node_modules/@docusaurus/core/bin/docusaurus.mjs", "build", "--out-dir", "site"],
+  {
+    folder: notes,
+    env: { NO_UPDATE_NOTIFIER: "1" },
+  },
+);
