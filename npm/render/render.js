@@ -27,7 +27,7 @@ export async function run(words) {
     if (error instanceof InputError) fail(printable(error.message), error instanceof FailedCheck ? 1 : 2);
     // Node.js would print the bundle's whole line with an uncaught error.
     console.error("error: `render` had an internal error:", error);
-    process.exit(1);
+    process.exit(101);
   }
 }
 
