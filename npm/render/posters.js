@@ -1,6 +1,5 @@
 // The posters of built-in runs: the stage as the live run first draws it (www/lib/poster-file.js).
 
-import { start } from "../../www/core/engine.js";
 import { CSS_COLOURS, escapeText, svgContent } from "../../www/drawing/backends/svg.js";
 import { estimatedText } from "../../www/drawing/font-metrics.js";
 import { altText, languageTag } from "../../www/drawing/framing.js";
@@ -10,6 +9,7 @@ import { captionOf, layoutMoment, momentOf, preparePictures, titleOf } from "../
 import { fetchWords } from "../../www/i18n/i18n.js";
 import { POSTER_SIZES, posterName } from "../../www/lib/poster-file.js";
 import palette from "../../www/ui/palette.css";
+import { startCore } from "./markdown.js";
 
 /**
  * @typedef {object} Poster
@@ -25,9 +25,6 @@ const LANGUAGES = /** @type {const} */ (["en", "zh"]);
 /** The first rule of the palette, for a poster in a page that does not have it. */
 const COLOURS = [...palette.split("}")[0].matchAll(/--\w+: ?var\(.*\);/g)].join("").replaceAll(" ", "");
 
-/** @type {Promise<unknown> | undefined} */
-let started;
-
 /**
  * The step at which a run opens, and then the step of its title, which most links to a moment name.
  * @param {string} id
@@ -35,7 +32,7 @@ let started;
  * @returns {Promise<Poster[]>}
  */
 export async function drawPosters(id, sizes) {
-  await (started ??= start());
+  await startCore();
   const page = new Embedded(console.error);
   await page.openSource({ source: { kind: "built-in", id }, at: null });
   const { playground } = page.run;

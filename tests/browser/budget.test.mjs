@@ -18,43 +18,43 @@ async function search(page) {
 
 /** The kilobytes after `gzip -9`, the address, and what the visitor does there. */
 const BUDGETS = {
-  "landing page": [1, ""],
-  "landing page in Chinese": [1, "?lang=zh"],
-  "Raft, embedded": [1],
-  "Raft, link": [1],
-  gallery: [1],
-  "chain replication": [1],
-  "chain replication, embedded": [1],
-  "Kafka, changed, short link": [1],
-  "raft-rs": [1],
-  ABD: [1, "?scenario=abd/write-then-read"],
-  gossip: [1, "?scenario=gossip/one-write-spreads"],
-  Paxos: [1, "?scenario=paxos/one-value-is-chosen"],
-  "Multi-Paxos": [1, "?scenario=multi_paxos/first-decision"],
-  "Paxos Commit": [1, "?scenario=paxos_commit/commit"],
-  "primary-backup in two sites": [1, "?scenario=primary_backup/async-standby"],
-  quorums: [1, "?scenario=quorum/read-after-write"],
-  "shared memory": [1, "?scenario=shared_memory/torn-read"],
-  "two-phase commit": [1, "?scenario=two_phase_commit/commit"],
-  "three-phase commit": [1, "?scenario=three_phase_commit/commit"],
-  "total order, in lanes": [1, "?scenario=total_order/same-inputs-same-state&view=lanes"],
-  "a lesson": [1, "?lesson=election"],
+  "landing page": [346, ""],
+  "landing page in Chinese": [383, "?lang=zh"],
+  "Raft, embedded": [365],
+  "Raft, link": [752],
+  gallery: [920],
+  "chain replication": [851],
+  "chain replication, embedded": [741],
+  "Kafka, changed, short link": [1140],
+  "raft-rs": [985],
+  ABD: [454, "?scenario=abd/write-then-read"],
+  gossip: [394, "?scenario=gossip/one-write-spreads"],
+  Paxos: [402, "?scenario=paxos/one-value-is-chosen"],
+  "Multi-Paxos": [410, "?scenario=multi_paxos/first-decision"],
+  "Paxos Commit": [421, "?scenario=paxos_commit/commit"],
+  "primary-backup in two sites": [718, "?scenario=primary_backup/async-standby"],
+  quorums: [420, "?scenario=quorum/read-after-write"],
+  "shared memory": [395, "?scenario=shared_memory/torn-read"],
+  "two-phase commit": [404, "?scenario=two_phase_commit/commit"],
+  "three-phase commit": [402, "?scenario=three_phase_commit/commit"],
+  "total order, in lanes": [454, "?scenario=total_order/same-inputs-same-state&view=lanes"],
+  "a lesson": [646, "?lesson=election"],
   "a comparison": [1, "compare.html"],
   "the figure of consistency": [1, "consistency.html"],
-  "a check of the history": [1, RAFT, (page) => showPanel(page, "consistency")],
-  "a search": [1, "?protocol=two_phase_commit", search],
-  Why: [1, "?scenario=quorum/last-reply-wins&why="],
-  "the editor": [1, ROUTES["chain replication"], (page) => page.getByRole("button", { name: "Edit protocol" }).click()],
+  "a check of the history": [1122, RAFT, (page) => showPanel(page, "consistency")],
+  "a search": [1092, "?protocol=two_phase_commit", search],
+  Why: [1283, "?scenario=quorum/last-reply-wins&why="],
+  "the editor": [1381, ROUTES["chain replication"], (page) => page.getByRole("button", { name: "Edit protocol" }).click()],
 };
 
 useBrowser();
 
-/** The bytes of each file that a visit fetches. */
+/** The path and the bytes of each file that a visit fetches. */
 async function visit(address, act) {
   const page = await browser.newPage(STILL);
-  const bodies = new Map();
+  const addresses = new Set();
   page.on("response", (response) => {
-    if (response.ok() && response.url().startsWith("http")) bodies.set(plainPath(response.url()), response.url());
+    if (response.ok() && response.url().startsWith("http")) addresses.add(response.url());
   });
   await page.addInitScript(watchForPicture);
   await page.goto(server.address + address);
@@ -62,24 +62,26 @@ async function visit(address, act) {
   await idle(page);
   await act?.(page);
   await idle(page);
+  // A page that is closed saves its run, and may fetch code for that.
+  const fetched = [...addresses];
   await page.close();
-  const sizes = [...bodies].map(async ([path, url]) => {
+  const sizes = fetched.map(async (url) => {
     const body = await (await fetch(url)).arrayBuffer();
-    return [path, gzipSync(body, { level: 9 }).length];
+    return [plainPath(url), gzipSync(body, { level: 9 }).length];
   });
-  return new Map(await Promise.all(sizes));
+  return Promise.all(sizes);
 }
 
 async function assertBudget(context, route) {
   const [kilobytes, address = ROUTES[route], act] = BUDGETS[route];
   const files = await visit(address, act);
-  const bytes = [...files.values()].reduce((sum, size) => sum + size);
-  const large = [...files].filter(([, size]) => size > 10_000).map(([path, size]) => `${size} ${path}`);
+  const bytes = files.reduce((sum, [, size]) => sum + size, 0);
+  const large = files.filter(([, size]) => size > 10_000).map(([path, size]) => `${size} ${path}`);
   const found = `${route}: ${bytes} bytes, with a budget of ${kilobytes} KB:\n${large.join("\n")}`;
   context.diagnostic(found);
   assert.ok(bytes <= kilobytes * 1000, found);
   assert.ok(bytes * SLACK >= kilobytes * 1000, `lower the budget of ${found}`);
-  return [...files.keys()];
+  return files.map(([path]) => path);
 }
 
 test("the landing page keeps its budget @short", (context) => assertBudget(context, "landing page"));

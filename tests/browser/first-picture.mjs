@@ -21,6 +21,8 @@ export function watchForPicture() {
     return;
   }
   const lookForPoster = () => {
+    // The figures of comparisons are no canvas.
+    if (document.querySelector(".picture *")) note();
     const roots = [document, document.querySelector("consensus-playground")?.shadowRoot];
     const posters = roots.flatMap((root) => [...(root?.querySelectorAll("[class*=poster] > svg[role=img]") ?? [])]);
     if (posters.some((poster) => poster.checkVisibility())) globalThis.posterMs = performance.now();

@@ -119,6 +119,7 @@ fn tools(project: &Project, is_written: bool) -> Result<()> {
     cmd!(shell, "cargo build --release --locked --package node --example broadcast").run()?;
     let _node = shell.push_env("NODE_BINARY", project.target.join("release/examples/broadcast"));
     let _browser = shell.push_env("CHROMIUM_PATH", setup::chromium(project)?);
+    crate::dist::write(project, &project.root.join(crate::dist::FOLDER), None)?;
     for name in ["loading", "render", "why", "failures", "programs"] {
         println!("\n== {name} ==");
         let marker = format!("<!-- {name} -->");

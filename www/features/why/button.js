@@ -8,15 +8,18 @@ import { h } from "../../lib/dom.js";
 
 /** The last steps of a run, in which the page itself looks for a violated invariant. */
 const ENDING_STEPS = 100;
+/** The note by which a link tells that a person has changed its run (`DEPARTURE` in src/scenario/mod.rs). */
+const DEPARTURE = "From here on this run goes a way of its own.";
 
 /**
  * Checking a whole run fetches large modules. The runs of sweeps and searches have a title, an expectation, or source
- * code that declares more than invariants.
+ * code that declares more than invariants. A run that a person has changed or played has only inherited its title.
  * @param {import("../../run/app.js").App} app
  */
 function mayFail(app) {
   const { about, playground } = app.run;
-  if (app.words(about.title) || playground.expectations(0).length > 0) return true;
+  if (playground.notes().some(({ en }) => en === DEPARTURE)) return false;
+  if ((app.words(about.title) && !Object(playground).hasPlay()) || playground.expectations(0).length > 0) return true;
   return playground.caveats().some(({ kind }) => kind === "unchecked");
 }
 
