@@ -176,7 +176,16 @@ fn acceptor(seen: &Seen<'_>, id: NodeId, status: &str) -> Tile {
     }
     if let Some(Proposal { ballot, value }) = &disk.accepted {
         let is_learned = seen.node(id).is_some_and(|node| node.learned.as_ref() == Some(value));
-        let state = if is_learned { CellState::Settled } else { CellState::Open };
+        // Two values of one ballot have the same colour, so the minority's is marked.
+        let count = |is_same: bool| {
+            let others = seen.ids().filter_map(|id| seen.disk(id).accepted.as_ref());
+            others.filter(|it| it.ballot == *ballot && (it.value == *value) == is_same).count()
+        };
+        let state = match is_learned {
+            _ if count(false) >= count(true) => CellState::Conflict,
+            true => CellState::Settled,
+            false => CellState::Open,
+        };
         rows[1] = row("accepted", &format!("{ballot}: {value}"), ballot.number(), state);
     }
     Tile { leads: Some(false), ..parts::tile(id, ACCEPTORS, status, vec![parts::fields(rows)]) }
