@@ -43,9 +43,6 @@ const overlays = new OverlayLoader(
   ({ prepare }) => prepare(app),
 );
 applyTheme(app.theme);
-const firstSign = new Promise((resolve) => {
-  for (const sign of FIRST_SIGNS) document.addEventListener(sign, resolve, { capture: true, once: true });
-});
 let noteOpened = () => {};
 /** Resolves when the address has been opened or refused. @type {Promise<void>} */
 const opened = new Promise((resolve) => (noteOpened = resolve));
@@ -96,12 +93,6 @@ async function boot() {
   watchViolations(part("card"), app, overlays);
   watchSites(part("stage"), app);
   createKeys(app, controls, overlays, more);
-  // Whoever is sent a run that was changed is told so.
-  app.on("undo", () => {
-    app.run.playground.setInterventions(app.undo.steps);
-    app.run.about = app.run.playground.about();
-    app.emit("title");
-  });
   takeOverFromPoster(app, opened);
   document.addEventListener("visibilitychange", () => document.hidden && app.savedRuns.save());
   loadOverlaysAhead();
@@ -140,6 +131,9 @@ async function showGallery(showError) {
 
 /** Fetches the overlays before they are asked for, but not while the first picture needs the network. */
 function loadOverlaysAhead() {
+  const firstSign = new Promise((resolve) => {
+    for (const sign of FIRST_SIGNS) document.addEventListener(sign, resolve, { capture: true, once: true });
+  });
   const isWanted = new Promise((resolve) => {
     void firstSign.then(resolve);
     // They bring the buttons for a protocol's source, and for a failing run, which a link may hold.

@@ -129,6 +129,7 @@ export class Player {
     });
     app.on("open", () => this.#relabel());
     app.on("language", () => this.#relabel());
+    app.on("title", () => this.#showTitle());
     app.on("line", () => void this.#address());
     app.on("play", () => this.#notify(true));
     app.on("refresh", ({ kind }) => {
@@ -426,11 +427,16 @@ export class Player {
     this.bar.setAttribute("aria-label", app.t("bar.label"));
   }
 
+  #showTitle() {
+    const app = this.#app;
+    this.title.textContent = app.words(app.run.about.title) || app.run.sheet.title;
+  }
+
   #relabel() {
     const app = this.#app;
     this.#applyOptions();
     this.#name();
-    this.title.textContent = app.words(app.run.about.title) || app.run.sheet.title;
+    this.#showTitle();
     this.#notes = [app.run.about.about, ...app.run.playground.notes()];
     this.#makeRoom();
     if (SITE)

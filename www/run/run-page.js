@@ -45,6 +45,7 @@ export class RunPage extends Page {
   constructor(engine) {
     super();
     this.engine = engine;
+    this.on("undo", () => this.run.playground && this.run.setInterventions(this.undo.steps));
   }
 
   get isWaiting() {

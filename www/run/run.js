@@ -214,6 +214,13 @@ export class Run extends Simulation {
     return true;
   }
 
+  /** Tells whoever is sent this run that it was changed, in its notes and its title. @param {Uint32Array} steps */
+  setInterventions(steps) {
+    this.playground.setInterventions(steps);
+    this.about = this.playground.about();
+    this.page.emit("title");
+  }
+
   /** Abandons a run that is being opened. */
   cancelOpening() {
     this.#ticket++;

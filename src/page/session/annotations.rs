@@ -10,8 +10,8 @@ use crate::scenario::bounds::WORDS_BYTES_MAX;
 use crate::scenario::{DEPARTURE, Expectation, Language, Scenario, Step, Words};
 use crate::timeline::{BranchId, Moment, Note, Timeline};
 
-/// Ends the title of a changed run.
-const CHANGED: [&str; 2] = [" (changed)", "（已改动）"];
+/// Begins the title of a changed run, where a narrow page does not cut it off.
+const CHANGED: [&str; 2] = ["Changed: ", "已改动："];
 
 #[derive(Default)]
 pub(super) struct Annotations {
@@ -161,17 +161,40 @@ impl Session {
     pub(super) fn title(&self, until: Moment) -> Words {
         let own = self.annotations.title.as_ref();
         let mut title = own.unwrap_or(&self.timeline.scenario().title).clone();
-        if own.is_none() && self.first_change(until).is_some() {
+        if self.has_inherited_title() && self.first_change(until).is_some() {
             for (language, mark) in Language::ALL.into_iter().zip(CHANGED) {
-                let has_room = |text: &&String| text.len() + mark.len() <= WORDS_BYTES_MAX;
-                let text = title.get(&language).filter(|it| !it.ends_with(mark)).filter(has_room);
-                if let Some(marked) = text.map(|text| text.clone() + mark) {
-                    title.insert(language, marked);
+                if let Some(text) = title.get(&language).map(|text| marked(text, mark)) {
+                    title.insert(language, text);
                 }
             }
         }
         title
     }
+
+    /// A scenario with a description was written for readers, as the built-in ones are. Others are drafts.
+    fn has_inherited_title(&self) -> bool {
+        self.annotations.title.is_none() && !self.timeline.scenario().about.is_empty()
+    }
+
+    /// Marks the title in the text of this scenario with another setup.
+    pub(super) fn with_changed_title(&self, text: &str) -> String {
+        let titles = &self.timeline.scenario().title;
+        let mut text = text.to_owned();
+        for ((language, keyword), mark) in
+            Language::ALL.into_iter().zip(["title", "title.zh"]).zip(CHANGED)
+        {
+            if let Some(old) = titles.get(&language).filter(|_| self.has_inherited_title()) {
+                let line = |title: &str| format!("\n{keyword} {title}\n");
+                text = text.replacen(&line(old), &line(&marked(old, mark)), 1);
+            }
+        }
+        text
+    }
+}
+
+fn marked(title: &str, mark: &str) -> String {
+    let gets_mark = !title.starts_with(mark) && title.len() + mark.len() <= WORDS_BYTES_MAX;
+    [if gets_mark { mark } else { "" }, title].concat()
 }
 
 pub(super) fn is_departure(note: &Note) -> bool {
@@ -310,13 +333,19 @@ mod tests {
     #[test]
     fn a_changed_run_says_so_in_its_title_until_the_user_names_it() {
         let title = |session: &Session| session.about().title.en.unwrap();
-        let mut session = Session::from_text(RUN).unwrap();
+        let mut draft = Session::from_text(RUN).unwrap();
+        intervene(&mut draft, 3);
+        assert_eq!(title(&draft), "Old");
+        let mut session = Session::from_text(&RUN.replace("nodes", "about A run.\nnodes")).unwrap();
+        let resized = Session::from_text(&session.with_setup("nodes", "5").unwrap()).unwrap();
+        assert_eq!(title(&resized), "Changed: Old");
+        assert!(resized.with_setup("nodes", "4").unwrap().contains("\ntitle Changed: Old\n"));
         intervene(&mut session, 3);
-        assert_eq!(title(&session), "Old (changed)");
+        assert_eq!(title(&session), "Changed: Old");
         let mut copy = Session::from_link(&session.link(true).unwrap()).unwrap();
-        assert_eq!(title(&copy), "Old (changed)");
+        assert_eq!(title(&copy), "Changed: Old");
         intervene(&mut copy, 1);
-        assert_eq!(title(&copy), "Old (changed)");
+        assert_eq!(title(&copy), "Changed: Old");
         session.timeline.seek(BranchId(1), 2);
         assert_eq!(title(&Session::from_link(&session.link(false).unwrap()).unwrap()), "Old");
         session.set_title("Mine", "").unwrap();

@@ -119,6 +119,10 @@ impl Session {
     /// # Errors
     /// As [`Session::changed`].
     pub(crate) fn with_setup(&self, field: &str, value: &str) -> Result<String, SessionError> {
+        Ok(self.with_changed_title(&self.with_field(field, value)?))
+    }
+
+    fn with_field(&self, field: &str, value: &str) -> Result<String, SessionError> {
         if let Some(edit) = field.strip_prefix("site.") {
             return self.with_sites(edit, value);
         }
