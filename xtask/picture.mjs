@@ -5,6 +5,7 @@ import { withNames } from "../www/core/node-names.js";
 import { existsSync, readFileSync } from "node:fs";
 import { pathToFileURL } from "node:url";
 import { fetchWords, pick, translate } from "../www/i18n/i18n.js";
+import { Playground } from "../www/core/playground.js";
 import { translatorOf } from "../www/i18n/messages.js";
 import { coloursIn } from "../www/features/share/colours.js";
 import { goToTitleStep, stillPicture } from "../www/features/share/picture.js";
@@ -59,12 +60,13 @@ export function goToMoment(playground, at) {
   return playground.cursor().nowMs;
 }
 
-/** Lets the core's own texts of a playground be in a language. @param {"en" | "zh"} language @param {any} playground */
-export async function translateInto(language, playground) {
+/** A view of a playground in which the core's own texts are in a language. @param {"en" | "zh"} language @param {any} playground */
+export async function inLanguage(language, playground) {
   const textOf = async (/** @type {string} */ path) =>
     existsSync(new URL(path, ROOT)) ? readFileSync(new URL(path, ROOT), "utf8") : null;
-  playground.translator =
-    language === "zh" ? await translatorOf(textOf, core.wordingOf, playground.about().protocol) : null;
+  const view = new Playground(playground);
+  if (language === "zh") view.translator = await translatorOf(textOf, core.wordingOf, view.about().protocol);
+  return view;
 }
 
 // ---- looks

@@ -5,7 +5,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { chromium } from "playwright-core";
-import { goToMoment, openPlayground, openText, picture, readChapter, readTask, translateInto } from "./picture.mjs";
+import { goToMoment, inLanguage, openPlayground, openText, picture, readChapter, readTask } from "./picture.mjs";
 import { root } from "./replace.mjs";
 
 const [out, executablePath, ...ids] = process.argv.slice(2);
@@ -65,8 +65,7 @@ for (const id of ids.length > 0 ? ids : pictured.keys()) {
   const moment = go(playground);
   const saved = [];
   for (const { lang, folder, page } of languages) {
-    await translateInto(lang, playground);
-    const svg = await picture(playground, { ...DRAWN, ...moment, lang });
+    const svg = await picture(await inLanguage(lang, playground), { ...DRAWN, ...moment, lang });
     saved.push(savePng(page, svg, join(out, folder, `${file}.png`)));
   }
   playground.free();

@@ -210,6 +210,15 @@ test("the README's animation is what the command draws today", (context) => {
   assert.ok(readFileSync(now).equals(readFileSync(new URL(file, root))), `${file} is outdated; run cargo xtask update`);
 });
 
+test("a link preview in Chinese has the figure's words in Chinese too", async () => {
+  const { goToMoment, inLanguage, openPlayground, picture } = await import("../../xtask/picture.mjs");
+  const playground = openPlayground("raft/figure-8");
+  goToMoment(playground);
+  const svg = await picture(await inLanguage("zh", playground), { lang: "zh" });
+  assert.match(svg, /提交索引/);
+  assert.doesNotMatch(svg, /commit index|follower/);
+});
+
 test("the landing page's poster is what the build draws today", () => {
   const now = execFileSync(process.execPath, ["xtask/landing.mjs"], { cwd: root });
   assert.ok(now.equals(readFileSync(new URL("index.html", root))), "index.html is outdated; run cargo xtask update");
