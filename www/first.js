@@ -19,7 +19,7 @@ const isBuiltIn = !location.hash && !history.state?.work && !OTHER_CONTENT.some(
 const step = at && /^\d{1,6}$/.test(at) ? Number(at) : undefined;
 const isLanding = isBuiltIn && !id;
 document.documentElement.classList.toggle("elsewhere", !isLanding);
-const fetched = isBuiltIn && id ? fetchPoster({ id, language, width: innerWidth, step }) : null;
+const fetched = isBuiltIn && id ? fetchPoster({ id, language, place: "page", width: innerWidth, step }) : null;
 
 async function show() {
   const root = document.getElementById("poster");

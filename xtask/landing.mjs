@@ -6,7 +6,7 @@ import { escapeText } from "../www/drawing/backends/svg.js";
 import { root } from "./replace.mjs";
 
 /** The stage without its row of moves, on a laptop and on a phone. */
-const SIZES = { wide: { width: 1280, height: 505 }, narrow: { width: 390, height: 480 } };
+const SIZES = { wide: { width: 1280, height: 505 }, narrow: { width: 390, height: 496 } };
 const GENERATED = /(<div id="poster">\n)[^]*?(?= *<div class="poster-bar">)/;
 
 /** @param {string} path */

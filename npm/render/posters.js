@@ -3,6 +3,7 @@
 import { CSS_COLOURS, escapeText, svgContent } from "../../www/drawing/backends/svg.js";
 import { estimatedText } from "../../www/drawing/font-metrics.js";
 import { altText, languageTag } from "../../www/drawing/framing.js";
+import { heightNeeded } from "../../www/drawing/figure.js";
 import { FONT_FAMILY } from "../../www/drawing/text.js";
 import { Embedded } from "../../www/embed/embedded.js";
 import { captionOf, layoutMoment, momentOf, preparePictures, titleOf } from "../../www/features/share/picture.js";
@@ -26,7 +27,7 @@ const LANGUAGES = /** @type {const} */ (["en", "zh"]);
 const COLOURS = [...palette.split("}")[0].matchAll(/--\w+: ?var\(.*\);/g)].join("").replaceAll(" ", "");
 
 /**
- * The step at which a run opens, and then the step of its title, which most links to a moment name.
+ * The step at which a run opens, and for the page also the step of its title, to which documents link.
  * @param {string} id
  * @param {Record<string, {width: number, height: number}>} sizes
  * @returns {Promise<Poster[]>}
@@ -49,8 +50,14 @@ export async function drawPosters(id, sizes) {
       const { text: caption, changes } = captionOf(moment, style);
       const title = titleOf(moment, style.words);
       for (const [size, { width, height }] of Object.entries(sizes)) {
-        const { scene } = layoutMoment({ ...moment, changes }, { ...style, width, height });
-        const own = { viewBox: `0 0 ${width} ${height}`, "font-family": FONT_FAMILY, lang: languageTag(language) };
+        const isEmbedded = size.startsWith("embed");
+        if (isEmbedded && step !== opening) continue;
+        const { scene } = stageOf({ ...moment, changes }, { ...style, width, height }, isEmbedded);
+        const own = {
+          viewBox: `0 0 ${width} ${scene.height}`,
+          "font-family": FONT_FAMILY,
+          lang: languageTag(language),
+        };
         const named = { ...own, role: "img", "aria-label": altText({ title, description: caption }) };
         /** @type {Poster["svg"]} */
         const svg = (attributes) => svgElement({ ...named, ...attributes }, svgContent(scene, CSS_COLOURS));
@@ -60,6 +67,18 @@ export async function drawPosters(id, sizes) {
   }
   page.close();
   return posters;
+}
+
+/**
+ * @param {Parameters<typeof layoutMoment>[0]} moment
+ * @param {Parameters<typeof layoutMoment>[1]} style
+ * @param {boolean} grows as an element does until its figure is complete
+ */
+function stageOf(moment, style, grows) {
+  const at = (/** @type {number} */ height) => layoutMoment(moment, { ...style, height }, { isInteractive: true });
+  const least = at(style.height);
+  if (!grows || least.isComplete) return least;
+  return at(heightNeeded(style.height, (height) => at(height).isComplete));
 }
 
 /** A file for each language and size, by its name in the folder of posters. @param {string} id */

@@ -39,12 +39,16 @@ const BUDGETS = {
   "three-phase commit": [402, "?scenario=three_phase_commit/commit"],
   "total order, in lanes": [454, "?scenario=total_order/same-inputs-same-state&view=lanes"],
   "a lesson": [646, "?lesson=election"],
-  "a comparison": [1, "compare.html"],
-  "the figure of consistency": [1, "consistency.html"],
+  "a comparison": [533, "compare.html"],
+  "the figure of consistency": [489, "consistency.html"],
   "a check of the history": [1122, RAFT, (page) => showPanel(page, "consistency")],
   "a search": [1092, "?protocol=two_phase_commit", search],
   Why: [1283, "?scenario=quorum/last-reply-wins&why="],
-  "the editor": [1381, ROUTES["chain replication"], (page) => page.getByRole("button", { name: "Edit protocol" }).click()],
+  "the editor": [
+    1381,
+    ROUTES["chain replication"],
+    (page) => page.getByRole("button", { name: "Edit protocol" }).click(),
+  ],
 };
 
 useBrowser();
@@ -57,6 +61,8 @@ async function visit(address, act) {
     if (response.ok() && response.url().startsWith("http")) addresses.add(response.url());
   });
   await page.addInitScript(watchForPicture);
+  // Chromium sometimes reports a move of a mouse that nobody holds, which would fetch the menus.
+  await page.addInitScript(() => addEventListener("pointermove", (event) => event.stopPropagation(), true));
   await page.goto(server.address + address);
   await page.waitForFunction(() => globalThis.firstPictureMs);
   await idle(page);

@@ -284,7 +284,7 @@ test("a frame asks for all that it needs before its own script runs, and its fir
   // Before the core has come it says what it will be, in the scenario's own words.
   await page.locator(ELEMENT).locator(".title").filter({ hasText: "领导者选举" }).waitFor();
   assert.match(await page.locator(ELEMENT).locator(".sentence").innerText(), /五个节点/);
-  assert.equal(await page.locator(ELEMENT).getByRole("button", { name: "播放" }).isDisabled(), true);
+  assert.equal(await page.locator(ELEMENT).locator("button.step-forward").isDisabled(), true);
   assert.equal(await words.count(), 1);
   core.release();
   await page.waitForFunction(

@@ -18,7 +18,7 @@ const CHAIN_RUN = "chain-head-to-tail.txt";
 /** The files of each round after the HTML. A script stands for its chunks too. */
 const ROUNDS = {
   "landing page": [PAGE, `${CORE} protocol_raft.wasm who-leads.txt`],
-  "Raft, embedded": [FRAME, `frame.js player.js ${CORE} protocol_raft.wasm figure-8.txt`, "rows.js lazy-parts.js"],
+  "Raft, embedded": [FRAME, `frame.js player.js ${CORE} protocol_raft.wasm figure-8.txt`, "rows.js"],
   "Raft, link": [PAGE, `${CORE} part_link.wasm`, "protocol_raft.wasm"],
   gallery: [PAGE, "first-gallery.js overlays.css terms.json thumbnails.json"],
   "chain replication": [PAGE, CHAIN_RUN, `${CORE} ${CHAIN}`, "line.js lazy-parts.js"],

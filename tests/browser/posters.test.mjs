@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { idle } from "./idle.mjs";
 import { act, ready } from "./internals.mjs";
-import { STILL, hold, plays, showPanel } from "./lib.mjs";
+import { STILL, fromNodeMenu, hold, plays, showPanel } from "./lib.mjs";
 import { SITE, address, browser, line, origin, sites } from "./site-host.mjs";
 
 const CORE = "consensus_playground_bg.wasm";
@@ -127,6 +127,34 @@ test("the first visible element loads first, and the others show their posters m
   await page.close();
 });
 
+test("an element that the reader has scrolled to does not wait for one that is stalled", async () => {
+  const [raft, gossip] = ["raft/figure-8", "gossip/hundred-nodes"].map(
+    (id) => `<consensus-playground scenario="${id}" loading="lazy"></consensus-playground>`,
+  );
+  const host = hostPage("far", `${raft}<p>${"<br>".repeat(200)}</p>${gossip}`);
+  const page = await browser.newPage(STILL);
+  // Only the scrolling may end the first element's turn.
+  await page.addInitScript(() => {
+    const { setTimeout } = globalThis;
+    globalThis.setTimeout = (call, ms, ...rest) => (ms >= 20_000 ? 0 : setTimeout(call, ms, ...rest));
+  });
+  const stalled = await hold(page, "protocol_raft.wasm");
+  await page.goto(host, { waitUntil: "commit" });
+  await stalled.requested;
+  const last = page.locator("consensus-playground").last();
+  await last.scrollIntoViewIfNeeded();
+  await page.waitForFunction((element) => element.state, await last.elementHandle());
+  await page.close();
+});
+
+test("a run that is changed in an element says so in its title", async () => {
+  const page = await browser.newPage(STILL);
+  await page.goto(`${address}embed/?scenario=raft/figure-8&at=3`);
+  await fromNodeMenu(page, 2, /^Crash/);
+  await page.getByText("Changed: Figure 8").first().waitFor();
+  await page.close();
+});
+
 test("Share gives a run's own page in the user's language, with the step; a changed run has neither page nor title", async () => {
   const page = await browser.newPage({ ...STILL, serviceWorkers: "block" });
   const shared = async () => {
@@ -159,6 +187,6 @@ test("Share gives a run's own page in the user's language, with the step; a chan
   await page.goto("about:blank");
   await page.goto(link);
   await ready(page);
-  assert.match(await page.title(), /^Figure 8.* \(changed\) · Raft/);
+  assert.match(await page.title(), /^Changed: Figure 8/);
   await page.close();
 });

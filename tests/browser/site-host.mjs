@@ -31,7 +31,7 @@ before(async () => {
   // Downloads for people are not served here.
   present = new Map(
     paths
-      .filter((path) => !/^consensus-playground/.test(path))
+      .filter((path) => !path.startsWith("consensus-playground"))
       .map((path) => [path.replaceAll("\\", "/"), readFileSync(join(SITE, path))]),
   );
   sites.set("/some/where/", present);

@@ -221,10 +221,10 @@ test("an export has all that the pages fetch", async (context) => {
   const { host, page, go } = await visitor(context, exported);
   for (const path of [...PAGES, "?lesson=election&lang=zh", `host.html?${AUTO}&${COMMIT}`])
     await go(path).then(() => runs(page));
-  assert.ok(host.requests.includes("posters/two_phase_commit/commit.en.wide.svg"));
+  assert.ok(host.requests.includes("posters/two_phase_commit/commit.en.embed-wide.svg"));
   assert.equal(
     [...exported.keys()].filter((path) => path.startsWith("posters/")).length,
-    4 * JSON.parse(exported.get("pkg/scenarios.json")).length,
+    8 * JSON.parse(exported.get("pkg/scenarios.json")).length,
   );
   assert.deepEqual(
     host.requests.filter((path) => !exported.has(path)),

@@ -76,3 +76,10 @@ function omitUnplacedCallouts(context) {
     if (!isHandled) scene.omitted.push({ key, text: calloutCaption(context, callout) });
   }
 }
+
+/** `heightNeeded` tries this many heights, this far apart. */
+const GROWTH = { steps: 12, pitch: 40 };
+
+/** The least height from `min` on that is enough; `min` if none is. @type {(min: number, isEnough: (height: number) => boolean) => number} */
+export const heightNeeded = (min, isEnough) =>
+  Array.from({ length: GROWTH.steps }, (_, step) => min + step * GROWTH.pitch).find(isEnough) ?? min;

@@ -23,7 +23,7 @@ else {
   const [, folder] = /^([\w-]+)\/[\w-]+$/.exec(scenario) ?? [];
   const { posters, query: version = "" } = Reflect.get(globalThis, "$build") ?? {};
   // The same address as in lib/poster-file.js.
-  const poster = `${posters}${scenario}.${language ?? "en"}.${innerWidth < 640 ? "narrow" : "wide"}.svg${version}`;
+  const poster = `${posters}${scenario}.${language ?? "en"}.embed-${innerWidth < 640 ? "narrow" : "wide"}.svg${version}`;
   const hasPoster = posters && folder && !query.has("view");
   if (hasPoster) ahead("preload", new URL(poster, beside));
   // The player would delay the poster, and still comes before the core if the element asks for it.

@@ -26,7 +26,13 @@ export function posterOf(element, { poster }) {
  */
 export async function builtInPoster(element, { source, at, view, language, theme }) {
   if (source?.kind !== "built-in" || view !== "figure" || (at && "ms" in at)) return null;
-  const poster = await fetchPoster({ id: source.id, language, width: element.clientWidth, step: at?.index });
+  const poster = await fetchPoster({
+    id: source.id,
+    language,
+    place: "embed",
+    width: element.clientWidth,
+    step: at?.index,
+  });
   if (!poster?.picture) return null;
   /** @type {(tag: string, textContent: string) => HTMLElement} */
   const text = (tag, textContent) => Object.assign(document.createElement(tag), { textContent });

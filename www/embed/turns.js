@@ -6,10 +6,14 @@ const TURN_MS_MAX = 20_000;
 /** @type {Map<HTMLElement, () => Promise<unknown>>} */
 const waiting = new Map();
 let isBusy = false;
+/** @type {{element: HTMLElement, end: (value?: unknown) => void} | undefined} */
+let turn;
 
 /** Calls `load` once the elements that are nearer to the reader have loaded. @param {HTMLElement} element @param {() => Promise<unknown>} load */
 export function loadInTurn(element, load) {
   waiting.set(element, load);
+  // The reader has scrolled on.
+  if (turn && isVisible(element) && !isVisible(turn.element)) turn.end();
   if (isBusy) return;
   isBusy = true;
   // Elements that come into view together are reported one by one.
@@ -21,6 +25,7 @@ async function serve() {
     const [[element, load]] = [...waiting].toSorted(([one], [other]) => rankOf(one) - rankOf(other));
     waiting.delete(element);
     await new Promise((resolve) => {
+      turn = { element, end: resolve };
       const timer = setTimeout(resolve, TURN_MS_MAX);
       void load()
         .then(resolve, resolve)
@@ -29,6 +34,9 @@ async function serve() {
   }
   isBusy = false;
 }
+
+/** @param {HTMLElement} element */
+const isVisible = (element) => rankOf(element) < innerHeight;
 
 /** Visible elements come first, from the top, and then the others by their distance. @param {HTMLElement} element */
 function rankOf(element) {

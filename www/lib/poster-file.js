@@ -7,13 +7,18 @@ const build = typeof $build === "object" ? $build : {};
 /** In a variable, or a user's bundler would look for the files. */
 const SCRIPT = import.meta.url;
 
-/** The stage's size in a poster, which is scaled to its place. */
-export const POSTER_SIZES = { wide: { width: 1040, height: 450 }, narrow: { width: 390, height: 520 } };
+/** The stage's size on a laptop and on a phone, in the page and in an element. Elsewhere a poster is scaled. */
+export const POSTER_SIZES = {
+  "page-wide": { width: 1280, height: 553 },
+  "page-narrow": { width: 390, height: 596 },
+  "embed-wide": { width: 750, height: 312 },
+  "embed-narrow": { width: 358, height: 292 },
+};
 /** A narrower place gets the narrow poster. */
 const WIDE_FROM = 640;
 
 /**
- * @typedef {{id: string, language: string, width: number, step?: number}} PosterRequest without a step, the opening one
+ * @typedef {{id: string, language: string, place: "page" | "embed", width: number, step?: number}} PosterRequest without a step, the opening one
  * @typedef {{title: string, picture?: SVGSVGElement, caption?: string}} Poster a step without a poster has only the title
  */
 
@@ -21,9 +26,9 @@ const WIDE_FROM = 640;
 export const posterName = (id, language, size) => `${id}.${language}.${size}.svg`;
 
 /** Null if the server has no posters, or the download fails. @param {PosterRequest} request @returns {Promise<Poster | null>} */
-export async function fetchPoster({ id, language, width, step }) {
+export async function fetchPoster({ id, language, place, width, step }) {
   if (!build.posters || !/^[\w-]+\/[\w-]+$/.test(id)) return null;
-  const name = posterName(id, language, width < WIDE_FROM ? "narrow" : "wide");
+  const name = posterName(id, language, `${place}-${width < WIDE_FROM ? "narrow" : "wide"}`);
   const address = new URL(build.posters + name + build.query, SCRIPT);
   // Unlike DOMParser, this needs no Trusted Types policy; unlike an image, it follows the page's colours.
   const download = new XMLHttpRequest();

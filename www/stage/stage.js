@@ -3,9 +3,8 @@
 import { SceneAnimation } from "../drawing/backends/animation.js";
 import { canvasText } from "../drawing/backends/canvas.js";
 import { Surface } from "../drawing/backends/surface.js";
-import { figureInView, layoutFigure } from "../drawing/figure.js";
+import { figureInView, heightNeeded, layoutFigure } from "../drawing/figure.js";
 import { flightsAt } from "../drawing/flights.js";
-import { range } from "../drawing/geometry.js";
 import { LAZY_LAYOUTS, loadedLayouts, loadLayout } from "../drawing/layouts/index.js";
 import { loadParts, needsLazyParts } from "../drawing/parts/index.js";
 import { STAGE } from "../drawing/sizes.js";
@@ -39,8 +38,6 @@ import { codeListeners, fetchCode } from "./lazy-code.js";
  */
 
 const CACHED_LABELS_MAX = 5000;
-/** `heightNeeded` tries this many heights, this far apart. */
-const GROWTH = { steps: 12, pitch: 40 };
 /** A wider figure is laid out anew for printing, because scaling would make its text too small. */
 const PRINT_SIZE_MAX = { width: 900, height: 560 };
 
@@ -123,15 +120,7 @@ export class Stage {
 
   /** The least height, from `min` on, at which the figure is complete; `min` if more height does not help. */
   heightNeeded(min = this.#size.height) {
-    const isEnough = (/** @type {number} */ height) => {
-      const layout = this.layOut({ ...this.#size, height });
-      return !layout || layout.isComplete;
-    };
-    return (
-      range(GROWTH.steps)
-        .map((step) => min + step * GROWTH.pitch)
-        .find(isEnough) ?? min
-    );
+    return heightNeeded(min, (height) => this.layOut({ ...this.#size, height })?.isComplete ?? true);
   }
 
   close() {

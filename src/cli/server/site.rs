@@ -332,7 +332,7 @@ mod tests {
             (on_disk(Scripts::Sources), false),
         ] {
             for (folder, name, loads) in [
-                ("/", "index", 4),
+                ("/", "index", 5),
                 ("/", "compare", 4),
                 ("/", "consistency", 4),
                 ("/", "programs", 4),

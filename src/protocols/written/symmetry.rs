@@ -13,10 +13,13 @@ use crate::protocol::seen;
 use crate::protocol::symmetry::Renaming;
 use stdx::stable_hash::StableHasher;
 
+/// The error is a line that tells nodes apart.
+type Renamed = Result<Box<dyn Renamer>, u32>;
+
 /// The entry points of the analysis.
 struct Analysis {
     check: fn(&Program) -> Vec<Problem>,
-    renamer: fn(&Program, u16, &[u32], bool) -> Result<Box<dyn Renamer>, u32>,
+    renamer: fn(&Program, u16, &[u32], bool) -> Renamed,
 }
 
 static ANALYSIS: OnceLock<Analysis> = OnceLock::new();
@@ -50,13 +53,13 @@ pub(super) fn check(program: &Program) -> Vec<Problem> {
     }
 }
 
-/// See [`Program::symmetry`]. The error is a line that tells nodes apart.
+/// See [`Program::symmetry`].
 pub(crate) fn renamer(
     symmetric: &Program,
     nodes: u16,
     settings: &[u32],
     is_ordered: bool,
-) -> Result<Box<dyn Renamer>, u32> {
+) -> Renamed {
     let analysis = ANALYSIS.get().expect("a symmetric design is only read with the analysis");
     (analysis.renamer)(symmetric, nodes, settings, is_ordered)
 }
