@@ -4253,6 +4253,7 @@ export interface InitOutput {
     readonly sitesLoaded: () => void;
     readonly start: () => void;
     readonly surveyOf: (a: number, b: number, c: number) => [number, number, number];
+    readonly symmetryLoaded: () => void;
     readonly taskConclusion: (a: any) => [number, number, number];
     readonly transcriptOf: (a: number, b: number) => [number, number, number, number];
     readonly whyAnswer: (a: number, b: number, c: number, d: number) => [number, number, number];

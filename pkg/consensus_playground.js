@@ -3837,6 +3837,14 @@ export function surveyOf(scenario, seeds) {
 }
 
 /**
+ * Tells that the code that checks symmetric designs is there from now on.
+ */
+export function symmetryLoaded() {
+    __wbg_call_guard();
+    wasm.symmetryLoaded();
+}
+
+/**
  * The verdict on a task, from the conclusion on each requirement. A missing one is inconclusive.
  *
  * # Errors
@@ -4209,7 +4217,7 @@ function __wbg_get_imports() {
             const ret = BigInt.asUintN(64, arg0);
             return ret;
         },
-        build_b2fd1baf5faca9dd4263cd817: function() {
+        build_2cd671010f177408abc3ae92f: function() {
             const table = wasm.__wbindgen_externrefs;
             table.set(0, undefined);
             table.set(1024, undefined);

@@ -196,6 +196,7 @@ export const shortenLink: (a: number, b: number) => [number, number, number, num
 export const sitesLoaded: () => void;
 export const start: () => void;
 export const surveyOf: (a: number, b: number, c: number) => [number, number, number];
+export const symmetryLoaded: () => void;
 export const taskConclusion: (a: any) => [number, number, number];
 export const transcriptOf: (a: number, b: number) => [number, number, number, number];
 export const whyAnswer: (a: number, b: number, c: number, d: number) => [number, number, number];

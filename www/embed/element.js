@@ -33,7 +33,8 @@ const FIRST = `:host { display: block; } :host([hidden]) { display: none; }
 .offer { flex: 1; min-width: 0; padding: 0; overflow: hidden; border: 0; border-radius: 11px; background: none;
   color: inherit; font: 32px/1 system-ui; cursor: pointer; }
 .offer:not(.gone):has(.drawn) { position: relative; z-index: 2; }
-.drawn { display: grid; grid-template: auto minmax(0, 1fr) 98px / minmax(0, 1fr); height: 100%; background: var(--bg);
+.drawn { display: grid; grid-template: auto minmax(0, 1fr) minmax(98px, auto) / minmax(0, 1fr);
+  height: 100%; background: var(--bg);
   color: var(--ink); font: 14px/20px system-ui; text-align: left; }
 .drawn > svg { width: 100%; height: 100%; }
 .drawn > b { overflow: hidden; padding: 7px 12px 1px; text-overflow: ellipsis; white-space: nowrap; }

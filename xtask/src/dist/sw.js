@@ -140,7 +140,8 @@ async function answer(event) {
   const file = new URL(path, ROOT);
   const kept = (await (await caches.open(CACHE)).match(file)) ?? (await caches.match(file));
   if (kept && !PAGES.includes(path)) return kept;
-  const fetched = kept && request.mode === "navigate" ? fetch(request, { cache: "no-cache" }) : fetch(request);
+  // The browser's own cache may hold an older page than the kept one.
+  const fetched = kept ? fetch(request, { cache: "no-cache" }) : fetch(request);
   if (kept) {
     // A kept page may need files that were never kept, and that have left the server since.
     const late = new Promise((resolve) => setTimeout(resolve, PATIENCE_MS, kept));

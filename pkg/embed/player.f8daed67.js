@@ -1,1 +1,0 @@
-import{ra as c,sa as d,ta as e}from"./shared.ca810ae7.js";import{e as a,g as b}from"./shared.55b5a1d5.js";import"./shared.9d488f63.js";import"./shared.d7e81291.js";import"./shared.0552f199.js";import"./shared.f76dc4f4.js";export{e as createPlayer,c as fetchCore,a as lastPanic,b as panicOnPurpose,d as repairFrameAddress};

@@ -1,1 +1,0 @@
-import{sa as c,ta as d,ua as e}from"./shared.52f26759.js";import{e as a,g as b}from"./shared.f3d459ee.js";import"./shared.0552f199.js";import"./shared.30723174.js";import"./shared.f76dc4f4.js";export{e as createPlayer,c as fetchCore,a as lastPanic,b as panicOnPurpose,d as repairFrameAddress};
