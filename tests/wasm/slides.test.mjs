@@ -26,6 +26,7 @@ test("a picture shows what its title names, and says so in its alternative text"
     ["written/isolation-write-skew", /Nobody is on call/],
     ["raft/figure-8", /n5 (overwrites|has erased)/],
     ["raft/vote-lost-in-a-restart", /two leaders/],
+    ["two_phase_commit/coordinator-crash-blocks", /waits for the crashed coordinator/],
   ]) {
     const playground = openPlayground(id);
     goToTitleStep(playground);
