@@ -97,7 +97,7 @@ export async function picture(
   await fetchWords(lang);
   const words = (/** @type {any} */ said) => withNames(playground, pick(lang, said));
   const t = (/** @type {string} */ key, /** @type {any} */ values) => translate(lang, key, values);
-  const style = { width, height, view, measurer: estimatedText, t, words, language: lang };
+  const style = { width, height, view, measurer: estimatedText, t, words, language: lang, isBuiltIn: true };
   const note = told && { ...told.say, index: playground.cursor().index };
   const drawing = stillPicture(playground, style, { nowMs, note, title: told?.title });
   return svgDocument(drawing.scene, coloursOf(theme), { ...drawing, zoom });

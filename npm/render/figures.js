@@ -73,8 +73,8 @@ async function openRun({ kind, value }, { at, isOpening, ...look }) {
   if (at) await page.playback.goTo(at, true);
   // Only now, so that the messages above are in the command's language.
   await page.useLanguage(look.language);
-  const { playground } = page.run;
-  const style = { ...look, t: page.t.bind(page), words: page.words.bind(page) };
+  const { playground, isBuiltIn } = page.run;
+  const style = { ...look, isBuiltIn, t: page.t.bind(page), words: page.words.bind(page) };
   await preparePictures(playground, style);
   if (at) checkReached(at, page.run, recorded);
   const isChosen = at || isOpening || (kind === "link" && playground.cursor().index > 0);

@@ -53,6 +53,14 @@ test("the manual's commands work", (context) => {
   for (const [, words] of commands) assert.equal(render(words).at(-1), /-o (\S+)/.exec(words)[1]);
 });
 
+test("a still keeps a user's note whole, and leaves a request for a click out of a built-in note", (context) => {
+  const { svg } = folderWith(context, { "own.txt": `${RUN}note Click counts are lost. Two replicas differ.\n` });
+  assert.match(svg("own.txt"), /Click counts are lost\./);
+  const builtIn = svg("written/rga-typing");
+  assert.match(builtIn, /Both read “cars”\./);
+  assert.doesNotMatch(builtIn, /Click/);
+});
+
 test("every form of one run gives the same picture", (context) => {
   const link = execFileSync(BINARY, ["link", "-"], { input: RUN, encoding: "utf8" }).trim();
   const page = { title: "", protocol: "", language: "en", colours: { light: {}, dark: {} }, t: String };

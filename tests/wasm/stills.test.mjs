@@ -18,7 +18,7 @@ async function stillOf(id, language = "en") {
   const playground = openPlayground(id);
   const nowMs = goToTitleStep(playground);
   const run = language === "zh" ? await inChinese(playground) : playground;
-  const drawing = stillPicture(run, styleOf(run), { nowMs });
+  const drawing = stillPicture(run, styleOf(run, { isBuiltIn: true }), { nowMs });
   playground.free();
   return drawing;
 }

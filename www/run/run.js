@@ -261,6 +261,11 @@ export class Run extends Simulation {
     page.emit("selection");
   }
 
+  /** Whether this is a built-in scenario that the user has not changed. */
+  get isBuiltIn() {
+    return this.scenarioId !== null && !this.isModified;
+  }
+
   /** @param {Pick<OpenOptions, "scenarioId" | "isModified">} origin what is left out stays */
   setOrigin({ scenarioId = this.scenarioId, isModified = this.isModified }) {
     this.scenarioId = scenarioId;
@@ -375,7 +380,7 @@ export class Run extends Simulation {
    * @returns {boolean} false if the module that makes links must be fetched first
    */
   saveRecoveryPoint(exactly = false) {
-    const isBuiltIn = !exactly && !this.isModified && this.scenarioId !== null;
+    const isBuiltIn = !exactly && this.isBuiltIn;
     if (!isBuiltIn && !isMoreThere()) return false;
     this.isDirty = false;
     try {

@@ -49,7 +49,8 @@ export function makers(app) {
   const words = (/** @type {import("../../core/types.js").Words | null | undefined} */ said) => app.words(said);
   const style = () => {
     const { language, run } = app;
-    return { width: WIDTH, view: run.view, measurer: canvasText(language), t, words, language };
+    const { view, isBuiltIn } = run;
+    return { width: WIDTH, view, isBuiltIn, measurer: canvasText(language), t, words, language };
   };
   const title = () => titleOf(app.run, words);
   const prepare = () => preparePictures(app.run.playground, style());

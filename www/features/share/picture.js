@@ -40,6 +40,7 @@ import { stillFigure } from "./still-figure.js";
  * @property {import("../../locale/keys.js").Translate} t
  * @property {(words: Words | null | undefined) => string} words
  * @property {import("../../i18n/i18n.js").Language} language
+ * @property {boolean} [isBuiltIn] a still leaves requests for a click out of built-in notes, and a user's notes whole
  *
  * @typedef {{nowMs?: number, note?: Note | null, title?: About["title"]}} Replacements in place of those of the run
  */
@@ -171,9 +172,10 @@ export function fillFrame(layOut, frameWith) {
 
 /** The present step, after `preparePictures`. @type {(playground: Playground, style: Style, replacements?: Replacements) => Drawing} */
 export function stillPicture(playground, style, replacements) {
-  const moment = forStill(momentOf(playground, style, replacements));
+  const shorten = (/** @type {string} */ text) => (style.isBuiltIn ? withoutInvitations(text) : text);
+  const moment = forStill(momentOf(playground, style, replacements), shorten);
   const { heading = "", text: whole, changes } = captionOf(moment, style);
-  const text = withoutInvitations(whole) || style.words(moment.about.about);
+  const text = shorten(whole) || style.words(moment.about.about);
   const [about, { width, height }] = [describe(moment, style, text), style];
   const head = titleBlock(about.title, moment.sheet.title, style);
   /** @type {Omit<Paragraph, "text">} */
@@ -182,7 +184,7 @@ export function stillPicture(playground, style, replacements) {
     colour: moment.frame.last.violated.length > 0 ? "bad" : "ink",
     linesMax: height && LINES_MAX.text,
   };
-  const context = { ...smallPrint(withoutInvitations(heading)), linesMax: LINES_MAX.heading };
+  const context = { ...smallPrint(shorten(heading)), linesMax: LINES_MAX.heading };
   const aside = smallPrint(momentWords(moment, style.t, style.language));
   const footWith = (/** @type {string} */ omitted) =>
     textBlock("caption", [context, { ...font, text }, { ...font, text: omitted }], style, { aside });

@@ -13,7 +13,7 @@ import { isOfPresentStep } from "../../drawing/parts/focus.js";
 
 /** Among more nodes, messages have no labels, and their number is the picture. */
 const THINNED_NODES_MAX = 9;
-/** The sentences of a note that ask the reader to use the page. */
+/** Sentences that ask for a click. For built-in notes only, since a user's “Click counts are lost” matches too. */
 const INVITATIONS = [
   /^(Click|Tap|Hover|Drag) |^Press “|^Choose .* to see |, and watch |^Now break it\./,
   /^(点击|拖动|按“)|^选择.*可以看到|，看它们怎么做|^现在.*破坏/,
@@ -34,15 +34,16 @@ const withoutSpareRows = (part) =>
     : part;
 
 /**
- * Shows the clients of earlier requests too. Keeps no space for idle clients or later rows, and no invitation.
+ * Shows the clients of earlier requests too. Keeps no space for idle clients or later rows.
  * @param {Moment} moment
+ * @param {(text: string) => string} shorten applied to the callouts
  * @returns {Moment}
  */
-export function forStill(moment) {
+export function forStill(moment, shorten) {
   const { frame } = moment;
   const { figure } = frame;
   const callouts = figure.callouts
-    .map((it) => ({ ...it, title: withoutInvitations(it.title), text: withoutInvitations(it.text) }))
+    .map((it) => ({ ...it, title: shorten(it.title), text: shorten(it.text) }))
     .filter(({ title, text }) => title || text);
   // These figures refer to idle clients too.
   const needsAll = figure.hasSites || figure.clientCuts.length > 0 || figure.arrangement === "versions";
