@@ -41,7 +41,7 @@ for (const [size, options] of Object.entries(SIZES)) {
     await opened(page, "Leader election");
     assert.equal((await state(page)).index, 9);
     await page.goForward();
-    await opened(page, "Figure 7");
+    await opened(page, "Changed: Figure 7");
     assert.equal((await state(page)).fingerprint, mine.fingerprint);
     await page.reload();
     await ready(page);

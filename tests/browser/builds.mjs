@@ -12,13 +12,13 @@ import { extname, join } from "node:path";
 const HOSTED = "index.html compare.html consistency.html programs.html embed pkg scenarios course words".split(" ");
 const TYPES = { ".html": "text/html", ".js": "text/javascript", ".css": "text/css", ".wasm": "application/wasm" };
 
-/** @param {string} folder @returns {Build} */
-export function readBuild(folder) {
+/** @param {string} folder @param {string[]} [entries] the files and folders to read @returns {Build} */
+export function readBuild(folder, entries = HOSTED) {
   const below = (path) =>
     statSync(join(folder, path)).isFile()
       ? [path]
       : readdirSync(join(folder, path)).flatMap((name) => below(`${path}/${name}`));
-  const paths = HOSTED.flatMap(below).filter((path) => !path.startsWith("pkg/manual/"));
+  const paths = entries.flatMap(below).filter((path) => !path.startsWith("pkg/manual/"));
   return new Map(paths.map((path) => [path, readFileSync(join(folder, path))]));
 }
 
@@ -27,7 +27,7 @@ export function writtenBuild(write) {
   const folder = mkdtempSync(join(tmpdir(), "playground-build-"));
   try {
     write(folder);
-    return readBuild(folder);
+    return readBuild(folder, readdirSync(folder));
   } finally {
     rmSync(folder, { recursive: true });
   }
@@ -39,6 +39,7 @@ export const buildOfCommit = (commit) =>
   writtenBuild((folder) => {
     execFileSync("git", ["archive", "--output", join(folder, "build.tar"), commit, ...HOSTED]);
     execFileSync("tar", ["-xf", "build.tar"], { cwd: folder });
+    rmSync(join(folder, "build.tar"));
   });
 
 /**

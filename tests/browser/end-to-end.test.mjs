@@ -10,6 +10,8 @@ useBrowser();
 
 const key = async (page, name) => {
   await page.keyboard.press(name);
+  // The code of some keys is fetched on demand.
+  await idle(page);
   return state(page);
 };
 

@@ -29,8 +29,8 @@ test("an opened link costs nobody their work, not even when they go on from it",
   await act(page, { type: "crash", node: 2 });
   await keptWorks(page, 2);
   assert.deepEqual(
-    (await works(page)).map(({ title }) => title.en.slice(0, 8)),
-    ["Of someb", "Figure 8"],
+    (await works(page)).map(({ title }) => title.en.slice(0, 17)),
+    ["Of somebody else", "Changed: Figure 8"],
   );
   const theirs = await state(page);
   // Both can be had back, the last first.

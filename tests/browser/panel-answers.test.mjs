@@ -25,6 +25,8 @@ for (const [screen, viewport] of Object.entries(SCREENS)) {
     const panel = await showPanel(page, "rules");
     const toggle = panel.locator('[data-key="rule-commit-only-own-term"]').getByRole("switch");
     await assertInView(toggle, panel);
+    // A sheet ignores clicks while it opens, and Playwright scrolls when it tries again.
+    await page.locator("#side:not(.arriving)").waitFor();
     await toggle.click();
     await assertInView(toggle.and(panel.getByRole("switch", { checked: true })), panel);
     calm();

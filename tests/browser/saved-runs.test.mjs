@@ -26,7 +26,7 @@ const DESKTOP = { ...STILL, viewport: { width: 1400, height: 900 } };
 /** A tab of a person's browser that stands still. */
 const tab = async (context, query, options = {}) => (await open(context, server.address, query, options)).page;
 const crash = (page, node) => act(page, { type: "crash", node });
-const titles = async (page) => (await works(page)).map(({ title }) => title.en.split(":")[0].trim());
+const titles = async (page) => (await works(page)).map(({ title }) => title.en.replace(/(?<!^Changed):.*/, ""));
 
 test("two tabs keep their works beside each other, and two that go on from one do", async () => {
   const context = await browser.newContext(DESKTOP);
@@ -42,7 +42,7 @@ test("two tabs keep their works beside each other, and two that go on from one d
       ([name, kept]) => name.includes(".work.") && /Figure 7/.test(kept) && /crash n3/.test(kept),
     ),
   );
-  assert.deepEqual((await titles(one)).sort(), ["Figure 7", "Figure 8"]);
+  assert.deepEqual((await titles(one)).sort(), ["Changed: Figure 7", "Changed: Figure 8"]);
 
   // Brought back in another tab, it is one work until both go on.
   const three = await tab(context, "?scenario=raft/leader-crash", { clock: true });
@@ -93,7 +93,7 @@ test("what version 0.1.0 kept is offered by name, and the twenty last works stay
   assert.equal(await page.evaluate(() => localStorage.getItem("consensus-playground.session")), null);
   await crash(page, 0);
   await page.waitForFunction(() => !Object.values(localStorage).some((kept) => kept.includes("From 100\\n")));
-  assert.deepEqual(await titles(page), ["Figure 7", ...former.slice(0, -1)]);
+  assert.deepEqual(await titles(page), ["Changed: Figure 7", ...former.slice(0, -1)]);
   await openGallery(page);
   await page.locator(".own-run").filter({ hasText: "Last" }).click();
   await titled(page, "Last");
