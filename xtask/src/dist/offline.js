@@ -13,6 +13,8 @@ async function firstRunDrawn() {
 async function report() {
   await firstRunDrawn();
   const registration = await navigator.serviceWorker.register(new URL("sw.js", import.meta.url));
+  // A browser under automation may block workers this way.
+  if (!registration) return;
   // The worker sees later requests itself, but not those made before it took over.
   const used = [];
   const tell = () => registration.active?.postMessage(used);
