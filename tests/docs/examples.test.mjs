@@ -130,8 +130,11 @@ async function saysChinese(page) {
   await run.locator("[data-endpoint='0']").click();
   const menu = run.locator(".pop");
   await menu.waitFor();
-  assert.match(await menu.innerText(), /崩溃[^]*移除/);
-  assert.doesNotMatch(await menu.innerText(), /Hands leadership over/);
+  assert.match(await menu.innerText(), /崩溃/);
+  await menu.getByRole("menuitem", { name: "更多" }).click();
+  // The timer's name comes from the core.
+  await menu.getByText("触发选举").waitFor();
+  assert.doesNotMatch(await menu.innerText(), /[A-Za-z]{2}/);
   await page.keyboard.press("Escape");
   assert.match(await run.locator("[data-endpoint='0']").getAttribute("aria-label"), /^节点 n1，跟随者/);
 }

@@ -77,10 +77,14 @@ pub fn test_folder(project: &Project) -> PathBuf {
 
 /// Writes the site that the tests open, from the package in `pkg`.
 pub fn write_for_tests(project: &Project, pkg: &Path) -> Result<()> {
-    // All pictures would take as long as the tests.
+    // All pictures would take as long as the tests. The examples of tests/docs/ need their posters.
     let pictured = [
         "raft/figure-8",
         "raft/who-leads",
+        "raft/leader-election",
+        "raft/leader-crash",
+        "raft/log-replication",
+        "two_phase_commit/commit",
         "gossip/hundred-nodes",
         "written/chain-head-to-tail",
         "election",
