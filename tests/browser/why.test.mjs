@@ -189,7 +189,8 @@ test("Back closes Why and returns to the original run, and Forward opens it agai
   const before = await place();
   for (const show of [
     () => press(page, "Why did it break?"),
-    () => page.goForward(),
+    // A reload may come at once.
+    () => page.goForward().then(async () => assert.match(await page.evaluate(() => location.search), /[?&]why/)),
     () =>
       page
         .goForward()

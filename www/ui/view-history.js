@@ -20,6 +20,10 @@ const TRAVERSAL_MS_MAX = 2000;
 const marks = () => history.state ?? {};
 /** @returns {Entry} */
 const presentEntry = () => ({ state: history.state, address: location.href });
+/** As written, since `URLSearchParams` would escape slashes. @param {{search: string}} address */
+const parametersOf = ({ search }) => search.split(/[?&]/).filter(Boolean);
+/** @param {string} parameter */
+const nameOf = (parameter) => parameter.split("=")[0];
 
 /** The views of the present entry. After a reload or Forward, they are still to be opened. */
 export const viewsOfEntry = () => marks().views ?? [];
@@ -133,7 +137,10 @@ class ViewHistory {
     const address = new URL(this.#entry.address, location.href);
     // The run's address has Why's parameter, whose value is the property.
     const dropped = views.includes(WHY) ? [GALLERY] : ADDRESSED;
-    const others = address.search.split(/[?&]/).filter((pair) => pair && !dropped.includes(pair.split("=")[0]));
+    const others = parametersOf(address).filter((pair) => !dropped.includes(nameOf(pair)));
+    // After Forward, the run names Why only a moment later, and a reload may come first.
+    if (views.includes(WHY) && !others.map(nameOf).includes(WHY))
+      others.push(...parametersOf(location).filter((pair) => nameOf(pair) === WHY));
     address.search = [...others, ...(views.includes(GALLERY) ? [`${GALLERY}=1`] : [])].join("&");
     try {
       history[method]({ ...this.#entry.state, group: this.#group, views }, "", address.href);
