@@ -108,7 +108,7 @@ export class MessageLabels {
   async #renew(isStale) {
     if (this.#copiedAt > 0 && performance.now() < this.#copiedAt + this.#cost * COST_FACTOR) return;
     const { app } = this;
-    const isBuiltIn = app.run.scenarioId !== null && !app.run.isModified && app.run.frame.cursor.branch === 0;
+    const isBuiltIn = app.run.isBuiltIn && app.run.frame.cursor.branch === 0;
     // Printing a run needs a part of the core that is loaded on demand.
     if (!isBuiltIn) await fetchMore();
     if (isStale()) return;

@@ -138,7 +138,7 @@ class ViewHistory {
     // The run's address has Why's parameter, whose value is the property.
     const dropped = views.includes(WHY) ? [GALLERY] : ADDRESSED;
     const others = parametersOf(address).filter((pair) => !dropped.includes(nameOf(pair)));
-    // After Forward, the run names Why only a moment later, and a reload may come first.
+    // After Forward, the run's address lacks `why` until its next write. A reload in between must still find it.
     if (views.includes(WHY) && !others.map(nameOf).includes(WHY))
       others.push(...parametersOf(location).filter((pair) => nameOf(pair) === WHY));
     address.search = [...others, ...(views.includes(GALLERY) ? [`${GALLERY}=1`] : [])].join("&");

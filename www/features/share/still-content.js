@@ -13,7 +13,7 @@ import { isOfPresentStep } from "../../drawing/parts/focus.js";
 
 /** Among more nodes, messages have no labels, and their number is the picture. */
 const THINNED_NODES_MAX = 9;
-/** Sentences that ask for a click. For built-in notes only, since a user's “Click counts are lost” matches too. */
+/** Requests for a click. Removed only from built-in notes: a user's “Click counts are lost” would match too. */
 const INVITATIONS = [
   /^(Click|Tap|Hover|Drag) |^Press “|^Choose .* to see |, and watch |^Now break it\./,
   /^(点击|拖动|按“)|^选择.*可以看到|，看它们怎么做|^现在.*破坏/,
