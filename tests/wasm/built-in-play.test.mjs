@@ -22,8 +22,8 @@ test("gossip's meters do not count a node without the key as having heard of the
   ];
   const meters = (playground) => playground.meters().map(({ name, value, of }) => `${name}: ${value} of ${of}`);
   const expected = (count) => [
-    `nodes that agree with the newest state: ${count} of 7`,
-    `nodes that have heard of the newest write: ${count} of 7`,
+    `nodes that have the newest stored state: ${count} of 7`,
+    `nodes that have the newest stored write: ${count} of 7`,
   ];
   assert.deepEqual(meters(after(...deletion)), expected(1));
   assert.deepEqual(meters(after(...deletion, "run 2000")), expected(7));

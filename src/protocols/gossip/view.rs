@@ -81,10 +81,10 @@ pub fn meters(cluster: &Cluster<'_, Gossip>) -> Vec<Meter> {
     let of = u64::from(cluster.node_count());
     let agree = count(&|disk| newest.iter().all(|(key, version)| has(disk, *key, version)));
     let mut meters =
-        vec![Meter { name: "nodes that agree with the newest state", value: agree, of }];
+        vec![Meter { name: "nodes that have the newest stored state", value: agree, of }];
     if let Some((key, version)) = newest.iter().max_by_key(|(_, version)| version.stamp) {
         let value = count(&|disk| has(disk, *key, version));
-        meters.push(Meter { name: "nodes that have heard of the newest write", value, of });
+        meters.push(Meter { name: "nodes that have the newest stored write", value, of });
     }
     meters
 }
