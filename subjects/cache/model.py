@@ -235,7 +235,7 @@ def sentence(event, before, nodes):
     return writer_sentence(event, before)
 
 def plainly(clause):
-    """A rule that is off only selects the design here, so the caption does not cite it."""
+    """The rules only select the design here, so the caption cites none that is on."""
     return {"does": clause, "rule": None}
 
 def mysql_sentence(event):

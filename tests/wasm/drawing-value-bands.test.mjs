@@ -27,6 +27,27 @@ test("the wrong value and the late message are red, and nothing else is", () => 
   }
 });
 
+test("horizontal lanes number their steps: the present one in bold, and the harmful one in red once it has happened", () => {
+  const numbersAt = (index, size = LAPTOP) => {
+    const playground = openPlayground("written/cache-slow-reader");
+    playground.seek(0, index);
+    return withRole(draw(playground, size).scene, "time")
+      .map(({ shapes }) => shapes.at(-1))
+      .sort((a, b) => a.x - b.x);
+  };
+  const marked = (index) =>
+    numbersAt(index).flatMap(({ text, weight, fill }) => (weight > 400 ? `${text} ${fill}` : []));
+  assert.equal(
+    numbersAt(9)
+      .map(({ text }) => text)
+      .join(" "),
+    "1 2 3 4 5 6 7 8 9 10 11",
+  );
+  assert.deepEqual(marked(9), ["9 ink"]);
+  assert.deepEqual(marked(11), ["10 bad", "11 ink"]);
+  assert.deepEqual(numbersAt(11, PHONE), []);
+});
+
 test("an idle node loses its lane only on request", () => {
   const names = (input) => textsOf(withRole(drawEnd("cache-two-writers", LAPTOP, input).scene, "card"));
   assert.deepEqual(names(), ["MySQL", "Redis", "Reader", "Writer", "Writer 2"]);

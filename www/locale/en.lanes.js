@@ -26,6 +26,7 @@ export default {
   "lanes.split": "split {counts}",
   "lanes.all": "all {value}",
   "lanes.ms": "{ms} ms",
+  "lanes.step": "step",
   "lanes.prefix": "prefix",
   "lanes.prefixOnce": "prefix: happens once",
   "lanes.loop": "loop: repeats for ever",

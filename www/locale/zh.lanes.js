@@ -27,6 +27,7 @@ export default {
   "lanes.split": "分成 {counts}",
   "lanes.all": "全是 {value}",
   "lanes.ms": "{ms} 毫秒",
+  "lanes.step": "步骤",
   "lanes.prefix": "前缀",
   "lanes.prefixOnce": "前缀：只发生一次",
   "lanes.loop": "循环：永远重复",

@@ -48,6 +48,7 @@ export const STEP_AXIS = {
   /** Preferred distances: between any two steps, between two events on one lane, and between the ends of a message. */
   stepEm: 0.45,
   wideStepEm: 1.5,
+  numberedStepEm: 5,
   sameLaneEm: 0.9,
   flightEm: 3.4,
   mainFlightEm: 8,
@@ -226,6 +227,7 @@ export const GUIDE = {
   marginEm: 1.5,
   ticks: 8,
   tickLength: 6,
+  stepNumberEm: 2.5,
   titleDistanceEm: 6,
   regionMarginEm: 3,
   minPartitionEm: 6,

@@ -8,6 +8,7 @@ import { firstFit } from "../../variants.js";
 import { barLength } from "./bars.js";
 import { isCropped } from "./crop.js";
 import { stampSize } from "./stamps.js";
+import { hasStepNumbers } from "./step-numbers.js";
 
 /**
  * @import { Stamp } from "../../../../src/page/space-time.js"
@@ -71,6 +72,15 @@ function arrangeRows(context, stamps) {
 const coveredLength = ({ isLive, chart, spacing, em }, { step, until }, halves) =>
   isLive && !chart.isVertical && spacing < STAMP.largeFromEm * em ? halves[step] + halves[until] : 0;
 
+/** The preferred distance between consecutive steps. @param {Context} context @param {boolean} hasCut */
+function stepGapEm(context, hasCut) {
+  const { chart, diagram, isLive } = context;
+  if (hasStepNumbers(context)) return AXIS.numberedStepEm;
+  // A snapshot's cut passes between steps, and in a vertical loop every step has a label.
+  if (hasCut || (diagram.cycle && chart.isVertical)) return AXIS.wideStepEm;
+  return (isLive ? LIVE : AXIS).stepEm;
+}
+
 /** The gaps that each step needs for messages, bars and boxes. @param {Context} context @param {ReturnType<typeof arrangeRows>} rows */
 function gapsOf(context, { halves, rowHalves }) {
   const { chart, em } = context;
@@ -102,9 +112,7 @@ function gapsOf(context, { halves, rowHalves }) {
   }
   const [lastEvents, lastBoxes] = [new Map(), new Map()];
   const loopStart = cycle ? cycle[0] - first : Infinity;
-  const { stepEm } = context.isLive ? LIVE : AXIS;
-  // A snapshot's cut passes between steps, and in a vertical loop every step has a label.
-  const stepGap = (cuts.length > 0 || (cycle && chart.isVertical) ? AXIS.wideStepEm : stepEm) * em;
+  const stepGap = stepGapEm(context, cuts.length > 0) * em;
   steps.forEach(({ lane }, step) => {
     const [event, box] = [lastEvents.get(lane) ?? 0, lastBoxes.get(lane) ?? 0];
     const isAtLoopStart = step === loopStart || step === loopStart + 1;

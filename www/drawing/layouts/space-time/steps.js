@@ -13,6 +13,7 @@ import { keepInHealedPartition, partitionStep, stopAtPartition } from "./partiti
 import { addCone, addCut } from "./regions.js";
 import { routeMessages } from "./routes.js";
 import { addNote, addStamp } from "./stamps.js";
+import { addStepNumbers, hasStepNumbers } from "./step-numbers.js";
 import { addBandRemark } from "./value-bands.js";
 
 /**
@@ -40,6 +41,7 @@ export function alongSteps(context) {
   const siteOf = sitesOf(context, axis, bars);
   const anchors = addStamps(context, axis, stamps.filter(isPast), siteOf);
   addFaults(context, axis);
+  if (hasStepNumbers(context)) addStepNumbers(context, axis);
 
   const partitionStart = axis.us[partitionStep(context.diagram)] ?? chart.start;
   const routes = stopAtPartition(context, routeMessages(context, axis, siteOf), partitionStart).map((route) =>
