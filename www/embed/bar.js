@@ -22,7 +22,7 @@ export function createBar(host, app, playWhenOpen) {
   const play = button("play", () => app.togglePlay());
   play.disabled = false;
   play.addEventListener("click", () => app.run.playground || playWhenOpen());
-  const forward = button("step-forward", () => app.playback.step(1));
+  const forward = button("step-forward", () => app.step(1));
   const scrubber = createRunScrubber(app);
   addRunMarks(app, scrubber);
   const scrub = scrubber.input;
@@ -64,6 +64,7 @@ export function createBar(host, app, playWhenOpen) {
     // A disabled button would lose the focus, and the next key would go to the host page.
     if (index === 0 && [start, back].some((one) => one.matches(":focus"))) play.focus({ preventScroll: true });
     start.disabled = back.disabled = index === 0;
+    forward.ariaDisabled = app.isAtLimit ? "true" : null;
   };
   const name = () => {
     for (const [element, key] of /** @type {const} */ ([

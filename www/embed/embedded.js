@@ -25,6 +25,8 @@ export class Embedded extends RunPage {
   recorded = 0;
   /** True if the reader goes on in a run of their own. */
   taken = false;
+  /** True if the run must stay within its recording, which is all that the surrounding text is about. */
+  isConfined = false;
   /** The last toast. @type {{text: string, bad: boolean} | null} */
   said = null;
 
@@ -56,6 +58,7 @@ export class Embedded extends RunPage {
     this.on("refresh", () => {
       this.said = null;
     });
+    this.on("change", () => this.#stopAtLimit());
     this.on(["change", "play"], () => this.#noticeEnd());
     this.on("open", () => {
       this.recorded = this.run.frame.cursor.length;
@@ -105,11 +108,32 @@ export class Embedded extends RunPage {
     return this.taken && at !== null && "index" in at && this.run.frame.cursor.index > at.index;
   }
 
-  /** Plays or pauses. With `controls="play"`, a reader can only watch, so a manual run starts again at its end. */
+  get #isPastRecording() {
+    return this.run.frame.cursor.index >= this.recorded;
+  }
+
+  /** True if a confined run has no further step. */
+  get isAtLimit() {
+    return this.isConfined && this.#isPastRecording;
+  }
+
+  /** Plays or pauses. A run that the reader cannot continue starts again at its end. */
   togglePlay() {
     const { run, playback } = this;
-    if (this.#isPlayOnly && run.byHand && !playback.playing && run.frame.cursor.index >= this.recorded) this.#rewind();
+    const mustRestart = this.isConfined || (this.#isPlayOnly && run.byHand);
+    if (mustRestart && !playback.playing && this.#isPastRecording) this.#rewind();
     playback.toggle();
+  }
+
+  /** @param {1 | -1} direction */
+  step(direction) {
+    if (direction < 0 || !this.isAtLimit) this.playback.step(direction);
+  }
+
+  /** A timed run would play on, and may pass several steps in one frame. */
+  #stopAtLimit() {
+    const { run, playback } = this;
+    if (playback.playing && this.isAtLimit) playback.seek(run.frame.cursor.branch, this.recorded);
   }
 
   #rewind() {

@@ -83,6 +83,7 @@ export class Player {
     this.options = options;
     this.#isBare = "bare" in element.dataset;
     const app = this.#app;
+    app.isConfined = this.#isBare;
     void app.useLanguage(options.language);
     this.title = h("span", { class: "title", part: "title" });
     this.away = h("a", {
@@ -277,7 +278,7 @@ export class Player {
 
   /** @param {1 | -1} direction */
   step(direction) {
-    if (this.#app.run.playground) this.#app.playback.step(direction);
+    if (this.#app.run.playground) this.#app.step(direction);
   }
 
   /** @param {number} index */

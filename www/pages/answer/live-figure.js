@@ -2,7 +2,7 @@
 
 /**
  * The documented interface of the element, as far as this page uses it.
- * @typedef {HTMLElement & {play(): void, pause(): void, seek(index: number): void,
+ * @typedef {HTMLElement & {play(): void, step(direction: number): void, seek(index: number): void,
  *   state: {index: number, length: number, playing: boolean} | null}} Player
  */
 
@@ -14,6 +14,8 @@ const ENDING_DELAY_MS = 1500;
 const HEIGHT_MIN = 380;
 /** In a low window, the controls of a comparison would be out of sight at its usual height. */
 const COMPARISON_HEIGHT = { usual: 760, low: 660 };
+/** @type {Record<string, number | undefined>} */
+const STEP_KEYS = { ArrowLeft: -1, ArrowRight: 1 };
 
 /**
  * The picture stays until the player has drawn its first step.
@@ -39,18 +41,21 @@ export async function play(figure, { point, ...attributes }) {
   const reveal = () => {
     figure.ariaBusy = null;
     figure.classList.add("live");
-    controlOf(player, ".play")?.focus({ preventScroll: true });
+    /** @type {HTMLElement | null | undefined} */ (player.shadowRoot?.querySelector(".play"))?.focus({
+      preventScroll: true,
+    });
     figure.scrollIntoView({ block: "nearest" });
   };
   // After an error, the player has its own message and a button to try again.
   for (const type of ["consensus-ready", "consensus-error"]) player.addEventListener(type, reveal, { once: true });
   const begin = () => {
-    if (attributes.scenario) confine(player, point);
+    if (point) returnAfterEnd(player, Number(point));
     // A cell's run opens at its violation.
     player.seek(0);
     player.play();
   };
   player.addEventListener("consensus-ready", begin, { once: true });
+  player.addEventListener("keydown", (event) => stepOnArrow(player, event));
   figure.querySelector(NAME)?.remove();
   figure.append(player);
 }
@@ -62,32 +67,26 @@ export function showStill(figure) {
   figure.ariaBusy = null;
 }
 
-/** @param {Player} player @param {string} selector @returns {HTMLElement | null | undefined} */
-const controlOf = (player, selector) => player.shadowRoot?.querySelector(selector);
-
 /**
- * Keeps a run within its recording, which is all that the page's text is about. Playing ends on the decisive step.
+ * A run that has played to its end returns to its decisive step.
  * @param {Player} player
- * @param {string} [point] the decisive step; by default, the last
+ * @param {number} point
  */
-function confine(player, point) {
+function returnAfterEnd(player, point) {
   const length = player.state?.length ?? 0;
-  const isAtEnd = () => (player.state?.index ?? 0) >= length;
   let [timer, wasPlaying] = [0, false];
   player.addEventListener("consensus-change", () => {
-    const hasEnded = wasPlaying && isAtEnd();
-    wasPlaying = !hasEnded && Boolean(player.state?.playing);
-    controlOf(player, ".step-forward")?.setAttribute("aria-disabled", String(isAtEnd()));
-    if (!isAtEnd()) clearTimeout(timer);
-    if (!hasEnded) return;
-    player.pause();
-    timer = setTimeout(() => player.seek(Number(point ?? length)), ENDING_DELAY_MS);
+    const { index = 0, playing = false } = player.state ?? {};
+    if (index < length) clearTimeout(timer);
+    else if (wasPlaying && !playing) timer = setTimeout(() => player.seek(point), ENDING_DELAY_MS);
+    wasPlaying = playing;
   });
-  const beforeClick = (/** @type {Event} */ event) => {
-    const isOn = (/** @type {string} */ selector) =>
-      event.composedPath().some((it) => it === controlOf(player, selector));
-    if (isAtEnd() && isOn(".step-forward")) event.stopPropagation();
-    if (isAtEnd() && isOn(".play")) player.seek(0);
-  };
-  player.addEventListener("click", beforeClick, { capture: true });
+}
+
+/** @param {Player} player @param {KeyboardEvent} event */
+function stepOnArrow(player, event) {
+  const direction = STEP_KEYS[event.key];
+  if (!direction || event.altKey || event.ctrlKey || event.metaKey || event.shiftKey) return;
+  event.preventDefault();
+  player.step(direction);
 }
