@@ -13,6 +13,7 @@ import { searchTable } from "./table.js";
 
 /**
  * @import { Subject } from "../../src/page/render.js"
+ * @import { Source } from "../../www/embed/attributes.js"
  * @import { Style } from "./figures.js"
  * @typedef {{svg: string, width: number, height: number}} Picture
  * @typedef {ReturnType<typeof contentOf>} TableContent
@@ -45,20 +46,32 @@ export async function answerFigure(subject, { expectations = [], ...look }) {
 
 /** @param {string} link @param {string[]} expectations */
 async function unmetAtEnd(link, expectations) {
-  const page = await open({ kind: "link", link: link.replace(/^#/, "") });
-  const text = await callCoreAsync(() => page.run.playground.text());
-  page.close();
+  const text = await textOf({ kind: "link", link: link.replace(/^#/, "") });
   // A model's source, if the text has one, follows the steps.
   const stepsEnd = /^program\b/m.exec(text)?.index ?? text.length;
   const value = [text.slice(0, stepsEnd), ...expectations, text.slice(stepsEnd)].join("\n");
   return checkFigure({ kind: "text", value, options: [] });
 }
 
-/** @param {import("../../www/embed/attributes.js").Source} source */
+/** @param {Source} source */
 async function open(source) {
   const page = new Embedded(console.error);
   await page.openSource({ source, at: null });
   return page;
+}
+
+/** The scenario as the core prints it. @param {Source} source */
+async function textOf(source) {
+  const page = await open(source);
+  const text = await callCoreAsync(() => page.run.playground.text());
+  page.close();
+  return text;
+}
+
+/** @param {string} id of a built-in run */
+export async function runText(id) {
+  await startCore();
+  return textOf({ kind: "built-in", id });
 }
 
 /**

@@ -11,7 +11,7 @@ import { startCore } from "./markdown.js";
 import { readOptions } from "./options.js";
 import { numbered, writeAll } from "./output.js";
 
-export { answerFigure, answerTable } from "./answer-figures.js";
+export { answerFigure, answerTable, runText } from "./answer-figures.js";
 export { convertMarkdown } from "./markdown.js";
 export { drawPosters, posterFiles } from "./posters.js";
 

@@ -10,6 +10,7 @@ useBrowser();
 const LOST = "primary_backup/lost-when-asynchronous";
 const PAGE = "q/lost-write-on-failover.html";
 const CACHE_PAGE = "q/update-or-delete-cache.html";
+const EXAMPLE_CELL = "✗ Update, then delete · A slow reader";
 const PHONE = { viewport: { width: 390, height: 844 } };
 
 async function visit(path, settings) {
@@ -133,10 +134,17 @@ test("a live figure pauses at Space, ends with its recording, and links in its p
   assert.equal(playing, false);
   await player.evaluate((element, index) => element.seek(index), length);
   await player.locator('.step-forward[aria-disabled="true"]').dispatchEvent("click");
+  await page.keyboard.press("ArrowRight");
   assert.equal((await state()).index, length);
-  await player.evaluate((element, index) => element.seek(index), length - 2);
+  await page.keyboard.press("ArrowLeft");
+  await page.keyboard.press("ArrowLeft");
+  assert.equal((await state()).index, length - 2);
   await page.keyboard.press("Space");
   await page.waitForFunction(() => !document.querySelector("consensus-playground").state.playing);
+  assert.ok((await state()).index <= length);
+  await player.evaluate((element, index) => element.seek(index), length);
+  await page.keyboard.press("Space");
+  assert.ok((await state()).index < length / 2, "Play at the end starts again");
   await player.locator(".open").hover();
   await player.locator('.open[href*="?lang=zh#"]').waitFor();
   await page.close();
@@ -157,7 +165,24 @@ test("a ✗ plays its run in the first figure, and a failed download can be trie
   assert.equal(await cell.getAttribute("aria-current"), "true");
   await figure.getByRole("button", { name: "Back to the example" }).click();
   assert.ok(await figure.locator("picture").isVisible());
-  assert.equal(await page.locator("consensus-playground, [aria-current]").count(), 0);
+  assert.equal(await page.locator("consensus-playground").count(), 0);
+  assert.equal(await page.locator("[aria-current]").getAttribute("data-name"), EXAMPLE_CELL);
+  await page.close();
+});
+
+test("the cell of the first figure's run is marked, and plays that run with its narration", async () => {
+  const { page } = await visit(CACHE_PAGE);
+  const marked = page.locator("[aria-current]");
+  assert.equal(await marked.getAttribute("data-name"), EXAMPLE_CELL);
+  assert.equal(await marked.locator("small").innerText(), "11 steps · shown above");
+  assert.equal(await page.locator(".shown:visible").count(), 1);
+  await page.locator("td a").first().click();
+  await page.locator(".cell").waitFor();
+  assert.equal(await marked.locator("small").innerText(), "10 steps · shown above");
+  await page.locator("[data-example]").click();
+  await page.locator('consensus-playground[scenario="written/cache-slow-reader"]').waitFor();
+  assert.equal(await page.locator(".cell").count(), 0);
+  assert.equal(await marked.getAttribute("data-name"), EXAMPLE_CELL);
   await page.close();
 });
 

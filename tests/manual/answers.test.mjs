@@ -23,7 +23,7 @@ async function checkEdited(file, from, to) {
   assert.notEqual(text.replace(from, to), text, `${from} is not in ${file}`);
   writeFileSync(join(folder, file), text.replace(from, to));
   const { en } = readAnswer(file.split(".")[0], folder);
-  for (const figure of en.figures) await drawFigure(figure, en.path, new Map());
+  for (const figure of en.figures) await drawFigure(figure, en, new Map());
 }
 
 test("q/ is what the answers and their runs give @short", () => {
@@ -58,10 +58,21 @@ test("a claim that the run does not bear out fails, with its position @short", a
 
 test("a claim is checked at the figure's step, not at the end of the run", async () => {
   const { en } = readAnswer(NAME);
-  const draw = (at) => drawFigure({ ...en.figures[0], at }, en.path, new Map());
+  const draw = (at) => drawFigure({ ...en.figures[0], at }, en, new Map());
   await assert.rejects(draw(12), /expect n2 crashed/);
   await assert.rejects(draw(40), /expect n2 crashed/);
   await assert.rejects(draw(999), /there is no step 999/);
+});
+
+test("a cell is the example only if the first figure has its steps and its rules", async () => {
+  const { en } = readAnswer("update-or-delete-cache");
+  const [problem, table] = en.figures;
+  const marked = async (id) => {
+    const drawn = await drawFigure(table, { ...en, figures: [{ ...problem, id }, table] }, new Map());
+    return drawn.en.cells.filter((cell) => cell?.isExample).map(({ run }) => run);
+  };
+  assert.deepEqual(await marked(problem.id), ["figures/written-cache-designs-3-2.txt"]);
+  assert.deepEqual(await marked("written/cache-lease-refuses-fill"), []);
 });
 
 test("a mistake in the format says where it is and what was expected", async () => {

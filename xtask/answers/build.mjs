@@ -22,7 +22,7 @@ async function make() {
   files.set("icon.svg", `${decodeURIComponent(icon)}\n`);
   for (const answer of answers) {
     const drawn = [];
-    for (const figure of answer.en.figures) drawn.push(await drawFigure(figure, answer.en.path, files));
+    for (const figure of answer.en.figures) drawn.push(await drawFigure(figure, answer.en, files));
     for (const language of LANGUAGES) {
       const own = drawn.map((figure) => figure[language]);
       files.set(fileName(answer.id, language, "html"), answerPage(answer, language, own, answers));

@@ -7,6 +7,6 @@ import { readAnswer } from "./read.mjs";
 for (const id of process.argv.slice(2))
   await reportingErrors(async () => {
     const { en } = readAnswer(id);
-    for (const figure of en.figures) await drawFigure(figure, en.path, new Map());
+    for (const figure of en.figures) await drawFigure(figure, en, new Map());
     console.log(`${id}: ok`);
   });

@@ -1,6 +1,6 @@
 // Draws the figures of an answer, and fails if one no longer shows what the answer claims.
 
-import { answerFigure, answerTable } from "../../pkg/render/render.js";
+import { answerFigure, answerTable, runText } from "../../pkg/render/render.js";
 import { AnswerError } from "./parse.mjs";
 import { LANGUAGES, WORDS } from "./words.mjs";
 
@@ -9,7 +9,9 @@ import { LANGUAGES, WORDS } from "./words.mjs";
  * @import { Language } from "./words.mjs"
  * @typedef {{path: string, width: number, height: number}} Image its path is below the pages' folder
  * @typedef {{wide: Image, narrow: Image, description: string}} Still
- * @typedef {import("../../npm/render/answer-figures.js").TableContent & {cells: ({run: string, picture: string} | null)[]}} Table
+ * @typedef {{run: string, picture: string, isExample: boolean}} Cell the files of a failing run, and whether the page's
+ *   first figure shows that run
+ * @typedef {import("../../npm/render/answer-figures.js").TableContent & {cells: (Cell | null)[]}} Table
  * @typedef {Map<string, string>} Files by their paths below the pages' folder
  */
 
@@ -20,14 +22,16 @@ const WIDTHS = { wide: 960, narrow: 356 };
 const searched = new Map();
 
 /**
- * @param {Figure} figure of the English text, which has the claims
- * @param {string} path of that text
+ * @param {Figure} figure
+ * @param {{path: string, figures: Figure[]}} text the figure's English text, which has the claims
  * @param {Files} files gets the pictures
  * @returns {Promise<Record<Language, Still | Table>>}
  */
-export async function drawFigure(figure, path, files) {
+export async function drawFigure(figure, { path, figures }, files) {
   try {
-    const { drawn, words, unmet } = await (figure.kind === "table" ? drawTable : drawStill)(figure, files);
+    const example = figures.find(({ kind }) => kind === "run");
+    const drawing = figure.kind === "table" ? drawTable(figure, example, files) : drawStill(figure, files);
+    const { drawn, words, unmet } = await drawing;
     const missing = claimsOf(figure, "shows").filter((claim) => !words.includes(claim.slice("shows ".length)));
     const faults = [...unmet, ...missing.map((claim) => `${claim}: the figure has only these words: ${words}`)];
     if (faults.length > 0) throw new Error(faults.join("\n  "));
@@ -72,8 +76,24 @@ async function drawStill(figure, files) {
   return { drawn, words: wordsIn(checked.svg), unmet: checked.unmet };
 }
 
-/** A claim about a table names a cell, as in “Lease / Clocks keep time: holds”. @param {Figure} figure @param {Files} files */
-async function drawTable({ id }, files) {
+/** Lines that change no step of a run. */
+const COMMENTARY = /^((title|about|note)(\.zh)?|expect|budget) |^$/;
+
+/** The settings, steps and model of a printed scenario, without its narration and its table. @param {string} text */
+function essenceOf(text) {
+  const [scenario, model = ""] = text.split(/^program\b/m);
+  const [run] = scenario.split(/^table\b/m);
+  return [...run.split("\n").filter((line) => !COMMENTARY.test(line)), model.trim()].join("\n");
+}
+
+/**
+ * A claim about a table names a cell, as in “Lease / Clocks keep time: holds”.
+ * @param {Figure} figure
+ * @param {Figure | undefined} example the page's first run
+ * @param {Files} files
+ */
+async function drawTable({ id }, example, files) {
+  const exampleRun = example && essenceOf(await runText(example.id));
   if (!searched.has(id)) searched.set(id, answerTable(id));
   const { content, runs, unmet } = await searched.get(id);
   const { headings, rows } = content.en;
@@ -84,7 +104,7 @@ async function drawTable({ id }, files) {
       const columns = headings.length - 1;
       const name = `figures/${id.replace("/", "-")}-${Math.floor(cell / columns) + 1}-${(cell % columns) + 1}`;
       const paths = { run: `${name}.txt`, picture: `${name}${WORDS[language].suffix}.svg` };
-      cells.push(text ? paths : null);
+      cells.push(text ? { ...paths, isExample: essenceOf(text) === exampleRun } : null);
       if (!text || files.has(paths.picture)) continue;
       const look = { language, view: "figure", width: WIDTHS.wide, isBare: false };
       files.set(paths.run, text).set(paths.picture, (await answerFigure({ kind: "text", value: text }, look)).svg);

@@ -66,11 +66,15 @@ ${main}
  */
 export function answerPage(answer, language, drawn, all) {
   const [text, words] = [answer[language], WORDS[language]];
+  const examplePlace = text.figures.findIndex(({ kind }) => kind === "run");
   const figures = text.figures.map((figure, place) => {
-    const body = figure.kind === "table" ? tableOf : stillOf;
+    const body =
+      figure.kind === "table"
+        ? tableOf(figure, drawn[place], language, examplePlace < place ? "above" : "below")
+        : stillOf(figure, drawn[place], language, place);
     // The first figure follows the answer directly.
     const heading = `<h2${place === 0 && figure.kind !== "table" ? ' class="unseen"' : ""}>${escapeText(figure.heading)}</h2>`;
-    return `${heading}\n${body(figure, drawn[place], language, place)}`;
+    return `${heading}\n${body}`;
   });
   const related = text.related.map(({ links: [file] }) => all.find(({ id }) => id === file.split(".")[0]));
   const definition = (/** @type {Item} */ { lead, rest }) =>
@@ -123,18 +127,20 @@ function stillOf({ kind, id, at, view, address, caption }, { wide, narrow, descr
 </figure>`;
 }
 
-/** @param {Figure} figure @param {Table} table @param {Language} language */
-function tableOf({ id, caption }, { about, headings, rows, cells, notes }, language) {
+/** @param {Figure} figure @param {Table} table @param {Language} language @param {"above" | "below"} side on which its runs play */
+function tableOf({ id, caption }, { about, headings, rows, cells, notes }, language, side) {
   const words = WORDS[language];
+  // Only the current cell shows this mark. A phone has room only for the arrow.
+  const mark = `<i class="shown" data-arrow="${side === "above" ? "↑" : "↓"}"><span> · ${words.shown[side]}</span></i>`;
   /** @param {Table["rows"][number][number]} entry */
-  const content = ({ text, details = [], mood }) =>
-    `<span>${mood ? `${SIGNS[mood]} ` : ""}${escapeText(text)}</span>${details.length > 0 ? `<small>${escapeText(details.join(" · "))}</small>` : ""}`;
+  const content = ({ text, details = [], mood }, suffix = "") =>
+    `<span>${mood ? `${SIGNS[mood]} ` : ""}${escapeText(text)}</span>${details.length > 0 ? `<small>${escapeText(details.join(" · "))}${suffix}</small>` : ""}`;
   const body = rows.map(([design, ...verdicts], row) => {
     const own = verdicts.map((entry, column) => {
       const files = cells[row * verdicts.length + column];
       const name = escapeText(`${SIGNS.bad} ${design.text} · ${headings[column + 1].text}`);
       const inner = files
-        ? `<a href="${files.picture}" data-run="${files.run}" data-name="${name}">${content(entry)}</a>`
+        ? `<a href="${files.picture}" data-run="${files.run}" data-name="${name}"${files.isExample ? ' data-example aria-current="true"' : ""}>${content(entry, mark)}</a>`
         : content(entry);
       return `<td data-mood="${entry.mood}">${inner}</td>`;
     });

@@ -30,6 +30,7 @@ export const WORDS = {
     openTable: "Change this table in the playground",
     failed: "The player could not be loaded. Try again.",
     back: "Back to the example",
+    shown: { above: "shown above", below: "shown below" },
   },
   zh: {
     tag: "zh-Hans",
@@ -52,5 +53,6 @@ export const WORDS = {
     openTable: "在演练场中修改这张表",
     failed: "播放器未能加载，请重试。",
     back: "回到示例",
+    shown: { above: "见上图", below: "见下图" },
   },
 };

@@ -26,23 +26,32 @@ const wordsOfPage = () => /** @type {HTMLElement} */ (document.querySelector("ma
 /** Plays the shortest failing run of a cell in the first figure, which shows the problem. @param {HTMLElement} link */
 async function playCell(link) {
   wantedCell = link;
-  const response = await fetch(link.dataset.run ?? "");
-  if (!response.ok) throw new Error(response.statusText);
-  const scenario = await response.text();
-  if (link !== wantedCell) return;
   const figure = /** @type {HTMLElement} */ (document.querySelector("figure[data-scenario]"));
-  await play(figure, { scenario, view: "figure" });
+  // The figure's own run has the same steps as its cell, and narration too.
+  const attributes = link === exampleCell() ? figure.dataset : await fetchRun(link);
+  if (link !== wantedCell) return;
+  await play(figure, attributes);
   markCell(figure, link);
   figure.scrollIntoView({ block: "nearest" });
+}
+
+/** The cell whose run the first figure shows by default. @returns {HTMLElement | null} */
+const exampleCell = () => document.querySelector("[data-example]");
+
+/** @param {HTMLElement} link */
+async function fetchRun(link) {
+  const response = await fetch(link.dataset.run ?? "");
+  if (!response.ok) throw new Error(response.statusText);
+  return { scenario: await response.text(), view: "figure" };
 }
 
 /** Says in the figure and in the table which cell is shown. @param {HTMLElement} figure @param {HTMLElement | null} link */
 function markCell(figure, link) {
   for (const other of document.querySelectorAll("[data-run]")) other.ariaCurrent = other === link ? "true" : null;
   figure.querySelector(".cell")?.remove();
-  if (!link) return;
+  if (!link || link === exampleCell()) return;
   const back = () => {
-    markCell(figure, null);
+    markCell(figure, exampleCell());
     showStill(figure);
     /** @type {HTMLElement} */ (figure.querySelector(".play")).focus();
   };
