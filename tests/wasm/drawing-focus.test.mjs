@@ -5,7 +5,8 @@ import { test } from "node:test";
 import { fieldsOf } from "../../www/core/fields.js";
 import { flightsAt } from "../../www/drawing/flights.js";
 import { crossesRect, inflate } from "../../www/drawing/geometry.js";
-import { openText } from "../../xtask/picture.mjs";
+import { withoutTrack } from "../../www/drawing/without-track.js";
+import { openPlayground, openText } from "../../xtask/picture.mjs";
 import { draw, faults, folder, textsOf, withRole } from "./drawn.mjs";
 import { playOf, randomBelow, subjects } from "./subjects.mjs";
 import { IS_ALL } from "./tier.mjs";
@@ -85,4 +86,13 @@ test("in a crowd, only the step's messages and a few examples keep their labels"
 test("on a phone, a client's route to the top card passes between the lower cards", () => {
   const playground = atEnd("protocol quorum\nnodes 3\nclients 2\ninvoke A get x to n1\nstep 1");
   for (const size of [PHONE, [390, 430]]) assert.deepEqual(unshown(drawPaused(playground, size)), []);
+});
+
+test("a lost message is drawn although it crosses a reply to a client", () => {
+  const playground = openPlayground("primary_backup/lost-when-asynchronous");
+  playground.seek(0, 25);
+  const { frame } = draw(playground, LAPTOP).context;
+  frame.figure = withoutTrack(frame.figure);
+  const keys = withRole(draw(playground, [880, 540], { frame }).scene, "trace").map(({ key }) => key);
+  for (const key of ["trace 1,2", "trace 1,3", "trace 2,1001"]) assert.ok(keys.includes(key), key);
 });

@@ -227,7 +227,7 @@ export const GUIDE = {
   marginEm: 1.5,
   ticks: 8,
   tickLength: 6,
-  stepNumberEm: 2.5,
+  minNumberGapEm: 2.5,
   titleDistanceEm: 6,
   regionMarginEm: 3,
   minPartitionEm: 6,

@@ -10,15 +10,15 @@ import { hasBands } from "./value-bands.js";
  * @import { Context } from "./space-time.js"
  */
 
-/** A timed run has its times in that row. @param {Context} context */
+/** A timed run shows times below its lanes instead. @param {Context} context */
 export const hasStepNumbers = ({ chart, diagram }) =>
   !chart.isVertical && hasBands(diagram) && diagram.steps.every(({ ms }) => ms === diagram.steps[0].ms);
 
-/** The present step is bold, and a step that stores a wrong value is red. @param {Context} context @param {Axis} axis */
+/** A step that leaves a wrong value is red. Except in a still, the present step is bold. @param {Context} context @param {Axis} axis */
 export function addStepNumbers({ chart, diagram: { bars, first, now }, isStill, tiles, small, t }, { us }) {
   const row = (/** @type {number} */ u) => (/** @type {Size} */ size) => [chart.inside(u, chart.maxV, size)];
   const harmful = bars.filter(({ kind, tone, step }) => kind === "band" && tone === "failure" && step <= now);
-  const interval = roundInterval(us.length, (us[us.length - 1] - us[0]) / (GUIDE.stepNumberEm * small));
+  const interval = roundInterval(us.length, (us[us.length - 1] - us[0]) / (GUIDE.minNumberGapEm * small));
   const numbers = us.slice(1).map((u, index) => {
     const step = index + 1;
     const isHarmful = harmful.some((bar) => bar.step === step);
