@@ -25,8 +25,6 @@ export class Embedded extends RunPage {
   recorded = 0;
   /** True if the reader goes on in a run of their own. */
   taken = false;
-  /** True if the run must stay within its recording, which is all that the surrounding text is about. */
-  isConfined = false;
   /** The last toast. @type {{text: string, bad: boolean} | null} */
   said = null;
 
@@ -34,6 +32,7 @@ export class Embedded extends RunPage {
   #shown = { source: null, at: null };
   #endTimer = 0;
   #isPlayOnly = false;
+  #isConfined = false;
   /** @type {number[]} */
   #failures = [];
   #isRecovering = false;
@@ -108,19 +107,25 @@ export class Embedded extends RunPage {
     return this.taken && at !== null && "index" in at && this.run.frame.cursor.index > at.index;
   }
 
+  /** Makes the run play its whole recording and nothing more, for a page whose text is about that recording. */
+  confine() {
+    this.#isConfined = true;
+    this.playback.pausesAtViolations = false;
+  }
+
   get #isPastRecording() {
     return this.run.frame.cursor.index >= this.recorded;
   }
 
   /** True if a confined run has no further step. */
   get isAtLimit() {
-    return this.isConfined && this.#isPastRecording;
+    return this.#isConfined && this.#isPastRecording;
   }
 
   /** Plays or pauses. A run that the reader cannot continue starts again at its end. */
   togglePlay() {
     const { run, playback } = this;
-    const mustRestart = this.isConfined || (this.#isPlayOnly && run.byHand);
+    const mustRestart = this.#isConfined || (this.#isPlayOnly && run.byHand);
     if (mustRestart && !playback.playing && this.#isPastRecording) this.#rewind();
     playback.toggle();
   }
@@ -132,13 +137,17 @@ export class Embedded extends RunPage {
 
   /** A timed run would play on, and may pass several steps in one frame. */
   #stopAtLimit() {
-    const { run, playback } = this;
-    if (playback.playing && this.isAtLimit) playback.seek(run.frame.cursor.branch, this.recorded);
+    if (!this.playback.playing || !this.isAtLimit) return;
+    const { branch, index } = this.run.frame.cursor;
+    // A seek would cut the last step's animation short.
+    if (index === this.recorded) this.playback.pause();
+    else this.playback.seek(branch, this.recorded);
   }
 
   #rewind() {
     const { about, frame } = this.run;
-    this.playback.seek(frame.cursor.branch, about.openAt < this.recorded ? about.openAt : 0);
+    const skipsOpening = !this.#isConfined && about.openAt < this.recorded;
+    this.playback.seek(frame.cursor.branch, skipsOpening ? about.openAt : 0);
   }
 
   /** Goes back to the run that is shown, to where the reader left it. */

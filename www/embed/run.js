@@ -83,7 +83,7 @@ export class Player {
     this.options = options;
     this.#isBare = "bare" in element.dataset;
     const app = this.#app;
-    app.isConfined = this.#isBare;
+    if (this.#isBare) app.confine();
     void app.useLanguage(options.language);
     this.title = h("span", { class: "title", part: "title" });
     this.away = h("a", {

@@ -32,6 +32,7 @@ export class RunPlayback extends Playback {
   loop = null;
   /** True after Pause or a single step. A run also stands still at its end, at a violation, or after Undo. */
   isPausedByUser = false;
+  pausesAtViolations = true;
   /** True while the user aims at a move. Time stands still, but the run counts as playing. */
   #isSuspended = false;
   #beatMs = 0;
@@ -354,6 +355,7 @@ export class RunPlayback extends Playback {
   /** A lesson explains a violation itself, and plays on. */
   #pauseAtViolation() {
     const { run, lesson } = this.page;
-    if (run.frame.last.violated.length > 0 && lesson.revealedUntil === Infinity) this.pause();
+    if (this.pausesAtViolations && run.frame.last.violated.length > 0 && lesson.revealedUntil === Infinity)
+      this.pause();
   }
 }

@@ -55,7 +55,8 @@ export async function play(figure, { point, ...attributes }) {
     player.play();
   };
   player.addEventListener("consensus-ready", begin, { once: true });
-  player.addEventListener("keydown", (event) => stepOnArrow(player, event));
+  // A comparison has its own keys.
+  if (attributes.scenario) player.addEventListener("keydown", (event) => stepOnArrow(player, event));
   figure.querySelector(NAME)?.remove();
   figure.append(player);
 }
