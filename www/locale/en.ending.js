@@ -4,6 +4,7 @@ export default {
   "ending.label": "The point of this run",
   "ending.shows": "This run has shown",
   "ending.remedy": "The remedy:",
+  "ending.isRemedy": "This run has shown the remedy.",
   "ending.watch": "Watch it with the remedy",
   "ending.play": "Free play",
   "ending.read": "Read the full answer",

@@ -59,7 +59,7 @@ export class Caption {
   read() {
     const { page } = this;
     const { run } = page;
-    if (run.headline) return { text: run.headline.words, mood: run.headline.mood };
+    if (run.headline) return { text: run.headline.words, aside: run.headline.aside, mood: run.headline.mood };
     if (this.narrator) return this.narrator.read();
     const text = authorText(run, page);
     if (!text || run.failure || run.isAtQuestion) void this.load();

@@ -9,7 +9,7 @@ import { DONE, inSlices, replayed, reportCut } from "./slices.js";
 /** @typedef {import("../core/types.js").Action} Action */
 /** @typedef {import("../core/types.js").Playground} Playground */
 /** @typedef {import("../core/types.js").Selection} Selection */
-/** @typedef {{words: string, mood?: "bad" | "ok"}} Headline */
+/** @typedef {{words: string, aside?: string, mood?: "bad" | "ok"}} Headline */
 /** @typedef {{branch: number, index: number, words: (hasEnded: boolean) => string}} Failure `index` is its last step */
 /**
  * @typedef {object} OpenOptions

@@ -94,14 +94,19 @@ function endingsOf(answers) {
   return chosen.map(({ answer, figure, place }) => {
     const remedy = answer.en.figures.findIndex(({ role, kind }) => role === "remedy" && kind === "run");
     const hasRemedy = figure.role === "problem" && remedy >= 0 && answer.en.figures[remedy].id !== figure.id;
+    const captionAt = (/** @type {number} */ index) => ({
+      lead: inBoth((language) => leadOf(answer[language].figures[index].caption)),
+      rest: inBoth((language) => answer[language].figures[index].caption.rest.text),
+    });
     const card = {
       answer: answer.id,
       question: inBoth((language) => answer[language].question),
       lead: inBoth((language) => leadOf(answer[language].answer)),
       rest: inBoth((language) => answer[language].answer.rest.text),
-      caption: inBoth((language) => answer[language].figures[place].caption.text),
+      role: figure.role || undefined,
+      caption: captionAt(place),
       remedy: hasRemedy ? answer.en.figures[remedy].id : undefined,
-      advice: hasRemedy ? inBoth((language) => answer[language].figures[remedy].caption.text) : undefined,
+      advice: hasRemedy ? captionAt(remedy) : undefined,
     };
     return { run: figure.id, at: figure.at, isLanes: figure.view === "lanes" || undefined, card };
   });

@@ -12,14 +12,15 @@ export function endingCard(app, { card, play, close }) {
   const { about, answer } = app.run;
   const say = (/** @type {import("../../core/types.js").Words | undefined} */ words) => pick(app.language, words);
   const open = (/** @type {string} */ id) => () => app.run.openScenario(id).catch((error) => app.reportError(error));
-  const remedy = card?.remedy;
+  const { remedy, advice } = card ?? {};
   const watch = [icon("play"), app.t("ending.watch")];
   return html`
     <div class="ending-text ${card ? "" : "unanswered"}" tabindex="0">
       <p class="ending-question">${card ? say(card.question) : app.t("ending.shows")}</p>
       <h2>${card ? say(card.lead) : app.words(about.title)}</h2>
       <p class=${card ? "ending-detail" : ""}>${card ? say(card.rest) : app.words(about.about)}</p>
-      ${remedy && html`<p class="ending-remedy"><b>${app.t("ending.remedy")}</b> ${say(card.advice)}</p>`}
+      ${advice && html`<p class="ending-remedy"><b>${app.t("ending.remedy")}</b> ${say(advice.lead)} <span>${say(advice.rest)}</span></p>`}
+      ${card?.role === "remedy" && html`<p class="ending-remedy"><b>${app.t("ending.isRemedy")}</b></p>`}
     </div>
     <div class="ending-actions">
       ${remedy && button(watch, open(remedy), { look: "primary with-icon" })}

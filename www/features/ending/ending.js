@@ -18,14 +18,16 @@ import { endingCard } from "./card.js";
  * @import { App } from "../../run/app.js"
  *
  * @typedef {{run: string, at: number, isLanes?: boolean, card?: Card}} Point the decisive step of a run
+ * @typedef {{lead: Words, rest: Words}} Caption
  * @typedef {object} Card an answer's words for one of its runs
  * @property {string} answer
  * @property {Words} question
  * @property {Words} lead the beginning of the answer
  * @property {Words} rest
- * @property {Words} caption of the decisive step
+ * @property {"problem" | "remedy"} [role] of the run in its answer
+ * @property {Caption} caption of the decisive step
  * @property {string} [remedy] a run
- * @property {Words} [advice] the caption of that run
+ * @property {Caption} [advice] the caption of that run
  */
 
 addWords(english, () => import("../../locale/zh.ending.js"));
@@ -47,6 +49,13 @@ export async function addEnding(violationCard, app) {
   ]);
   return new Ending(violationCard, app, points, scenarios);
 }
+
+/** @param {Card} card @param {App["language"]} language @returns {import("../../run/run.js").Headline} */
+const headlineOf = ({ caption, role }, language) => ({
+  words: pick(language, caption.lead),
+  aside: pick(language, caption.rest),
+  mood: role && (role === "problem" ? "bad" : "ok"),
+});
 
 export class Ending {
   #host = h("section", { id: "ending", hidden: true });
@@ -146,7 +155,7 @@ export class Ending {
     const play = this.#scenarios.find(
       (entry) => entry.subject === subject && !entry.unlisted && isPlayScenario(entry.id),
     );
-    app.run.setHeadline(card ? { words: pick(app.language, card.caption) } : null);
+    app.run.setHeadline(card ? headlineOf(card, app.language) : null);
     this.#host.ariaLabel = app.t("ending.label");
     render(endingCard(app, { card, play: play?.id, close: () => this.close() }), this.#host);
     // The remedy matters more than the explanation, which the full answer has.
