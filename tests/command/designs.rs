@@ -38,6 +38,14 @@ fn why(result: &Value) -> &str {
     result["violated"]["why"].as_str().unwrap()
 }
 
+/// `answers/update-or-delete-cache.md` says so, but its table has only one circumstance in each cell.
+#[test]
+fn the_change_log_with_leases_survives_two_writers_a_slow_reader_and_a_crash_at_once() {
+    let model = concat!(env!("CARGO_MANIFEST_DIR"), "/subjects/cache/model.py");
+    let options = "--nodes 5 --set quick-reader=0 --budget crashes=1";
+    assert_eq!(result(0, "explore", model, options)["result"], "exhausted");
+}
+
 #[test]
 fn invariants_are_checked_once_all_nodes_have_started() {
     let coins = design(1, "coins", "--budget commands=1");
