@@ -144,7 +144,7 @@ test("a live figure pauses at Space, ends with its recording, and links in its p
   assert.ok((await state()).index <= length);
   await player.evaluate((element, index) => element.seek(index), length);
   await page.keyboard.press("Space");
-  assert.ok((await state()).index < length / 2, "Play at the end starts again");
+  assert.ok((await state()).index < 20, "Play at the end starts again");
   await player.locator(".open").hover();
   await player.locator('.open[href*="?lang=zh#"]').waitFor();
   await page.close();
@@ -174,11 +174,11 @@ test("the cell of the first figure's run is marked, and plays that run with its 
   const { page } = await visit(CACHE_PAGE);
   const marked = page.locator("[aria-current]");
   assert.equal(await marked.getAttribute("data-name"), EXAMPLE_CELL);
-  assert.equal(await marked.locator("small").innerText(), "11 steps · shown above");
+  assert.match(await marked.innerText(), /11\ssteps · shown above$/);
   assert.equal(await page.locator(".shown:visible").count(), 1);
   await page.locator("td a").first().click();
   await page.locator(".cell").waitFor();
-  assert.equal(await marked.locator("small").innerText(), "10 steps · shown above");
+  assert.match(await marked.innerText(), /10\ssteps · shown above$/);
   await page.locator("[data-example]").click();
   await page.locator('consensus-playground[scenario="written/cache-slow-reader"]').waitFor();
   assert.equal(await page.locator(".cell").count(), 0);
@@ -215,6 +215,23 @@ test("a run ends on its decisive step, and its card leads to the remedy @short",
   await card.getByRole("button", { name: "Watch it with the remedy" }).click();
   await titled(page, "Synchronous: the same crash loses nothing");
   assert.ok(await card.isHidden());
+  await finish(page);
+  await card.getByText("This run has shown the remedy.").waitFor();
+  await page.close();
+});
+
+test("a live figure plays on after a violation, up to its decisive step", async () => {
+  const { page } = await visit("q/quorum-sizes.html");
+  await page.locator(".play").first().click();
+  await page.waitForFunction(() => document.querySelector("consensus-playground")?.state?.playing);
+  const violatedAt = await page.locator("consensus-playground").evaluate((element) => {
+    for (element.seek(0); element.state.violated.length === 0;) element.step(1);
+    const { index } = element.state;
+    element.step(-1);
+    element.play();
+    return index;
+  });
+  await page.waitForFunction((index) => document.querySelector("consensus-playground").state.index > index, violatedAt);
   await page.close();
 });
 
@@ -223,10 +240,11 @@ test("stepping closes the card, and Replay starts again", async () => {
   const card = page.locator("#ending");
   const link = await card.getByRole("link").boundingBox();
   assert.ok(link.y + link.height <= (await page.locator("#bar").boundingBox()).y, "the bar covers the card");
+  assert.match(await card.innerText(), /The remedy: Wait for the backups/);
   assert.ok((await page.locator("#sentence").boundingBox()).y >= 0, "the caption has left the screen");
   await stepBack(page);
   await card.waitFor({ state: "hidden" });
-  assert.equal(await position(page), "step 24 of 40");
+  await page.locator("#bar .position").getByText("step 24 of 40").waitFor();
   await finish(page);
   await page.getByRole("button", { name: "Replay" }).click();
   await page

@@ -8,6 +8,7 @@ import { after, test } from "node:test";
 import { gzipSync } from "node:zlib";
 import { drawFigure } from "../../xtask/answers/figures.mjs";
 import { readAnswer } from "../../xtask/answers/read.mjs";
+import { isSameRun } from "../../xtask/answers/same-run.mjs";
 import { openPlayground } from "../../xtask/picture.mjs";
 
 const NAME = "lost-write-on-failover";
@@ -64,15 +65,16 @@ test("a claim is checked at the figure's step, not at the end of the run", async
   await assert.rejects(draw(999), /there is no step 999/);
 });
 
-test("a cell is the example only if the first figure has its steps and its rules", async () => {
-  const { en } = readAnswer("update-or-delete-cache");
-  const [problem, table] = en.figures;
-  const marked = async (id) => {
-    const drawn = await drawFigure(table, { ...en, figures: [{ ...problem, id }, table] }, new Map());
-    return drawn.en.cells.filter((cell) => cell?.isExample).map(({ run }) => run);
-  };
-  assert.deepEqual(await marked(problem.id), ["figures/written-cache-designs-3-2.txt"]);
-  assert.deepEqual(await marked("written/cache-lease-refuses-fill"), []);
+test("two runs are the same if they differ only in narration", () => {
+  const text = openPlayground("written/cache-slow-reader").text();
+  assert.ok(isSameRun(text, read("q/figures/written-cache-designs-3-2.txt")));
+  for (const [from, to] of [
+    [/^(without \S+) \S+$/m, "$1"],
+    [/^nodes 4$/m, "$&\nset reads 1"],
+    [/^(deliver n3->n2 Fill)\n(.*)$/m, "$2\n$1"],
+    ["disk(row=1)", "disk(row=0)"],
+  ])
+    assert.ok(!isSameRun(text, text.replace(from, to)), String(from));
 });
 
 test("a mistake in the format says where it is and what was expected", async () => {

@@ -2,6 +2,7 @@
 
 import { answerFigure, answerTable, runText } from "../../pkg/render/render.js";
 import { AnswerError } from "./parse.mjs";
+import { isSameRun } from "./same-run.mjs";
 import { LANGUAGES, WORDS } from "./words.mjs";
 
 /**
@@ -9,8 +10,8 @@ import { LANGUAGES, WORDS } from "./words.mjs";
  * @import { Language } from "./words.mjs"
  * @typedef {{path: string, width: number, height: number}} Image its path is below the pages' folder
  * @typedef {{wide: Image, narrow: Image, description: string}} Still
- * @typedef {{run: string, picture: string, isExample: boolean}} Cell the files of a failing run, and whether the page's
- *   first figure shows that run
+ * @typedef {{run: string, picture: string, isExample: boolean}} Cell the files of a failing run, and whether that is
+ *   also the page's first run
  * @typedef {import("../../npm/render/answer-figures.js").TableContent & {cells: (Cell | null)[]}} Table
  * @typedef {Map<string, string>} Files by their paths below the pages' folder
  */
@@ -76,16 +77,6 @@ async function drawStill(figure, files) {
   return { drawn, words: wordsIn(checked.svg), unmet: checked.unmet };
 }
 
-/** Lines that change no step of a run. */
-const COMMENTARY = /^((title|about|note)(\.zh)?|expect|budget) |^$/;
-
-/** The settings, steps and model of a printed scenario, without its narration and its table. @param {string} text */
-function essenceOf(text) {
-  const [scenario, model = ""] = text.split(/^program\b/m);
-  const [run] = scenario.split(/^table\b/m);
-  return [...run.split("\n").filter((line) => !COMMENTARY.test(line)), model.trim()].join("\n");
-}
-
 /**
  * A claim about a table names a cell, as in “Lease / Clocks keep time: holds”.
  * @param {Figure} figure
@@ -93,10 +84,11 @@ function essenceOf(text) {
  * @param {Files} files
  */
 async function drawTable({ id }, example, files) {
-  const exampleRun = example && essenceOf(await runText(example.id));
   if (!searched.has(id)) searched.set(id, answerTable(id));
   const { content, runs, unmet } = await searched.get(id);
   const { headings, rows } = content.en;
+  const exampleText = example && (await runText(example.id));
+  const exampleCell = runs.findIndex((text) => text && exampleText && isSameRun(text, exampleText));
   const drawn = {};
   for (const language of LANGUAGES) {
     const cells = [];
@@ -104,7 +96,7 @@ async function drawTable({ id }, example, files) {
       const columns = headings.length - 1;
       const name = `figures/${id.replace("/", "-")}-${Math.floor(cell / columns) + 1}-${(cell % columns) + 1}`;
       const paths = { run: `${name}.txt`, picture: `${name}${WORDS[language].suffix}.svg` };
-      cells.push(text ? { ...paths, isExample: essenceOf(text) === exampleRun } : null);
+      cells.push(text ? { ...paths, isExample: cell === exampleCell } : null);
       if (!text || files.has(paths.picture)) continue;
       const look = { language, view: "figure", width: WIDTHS.wide, isBare: false };
       files.set(paths.run, text).set(paths.picture, (await answerFigure({ kind: "text", value: text }, look)).svg);

@@ -127,6 +127,9 @@ function stillOf({ kind, id, at, view, address, caption }, { wide, narrow, descr
 </figure>`;
 }
 
+/** A narrow cell must not break “≤ 1 request” next to its number. @param {string} text */
+const keepingNumbers = (text) => text.replaceAll(/(?<=≤|\d) /g, "\u00a0");
+
 /** @param {Figure} figure @param {Table} table @param {Language} language @param {"above" | "below"} side on which its runs play */
 function tableOf({ id, caption }, { about, headings, rows, cells, notes }, language, side) {
   const words = WORDS[language];
@@ -134,7 +137,7 @@ function tableOf({ id, caption }, { about, headings, rows, cells, notes }, langu
   const mark = `<i class="shown" data-arrow="${side === "above" ? "↑" : "↓"}"><span> · ${words.shown[side]}</span></i>`;
   /** @param {Table["rows"][number][number]} entry */
   const content = ({ text, details = [], mood }, suffix = "") =>
-    `<span>${mood ? `${SIGNS[mood]} ` : ""}${escapeText(text)}</span>${details.length > 0 ? `<small>${escapeText(details.join(" · "))}${suffix}</small>` : ""}`;
+    `<span>${mood ? `${SIGNS[mood]} ` : ""}${escapeText(text)}</span>${details.length > 0 ? `<small>${escapeText(details.map(keepingNumbers).join("\u00a0· "))}${suffix}</small>` : ""}`;
   const body = rows.map(([design, ...verdicts], row) => {
     const own = verdicts.map((entry, column) => {
       const files = cells[row * verdicts.length + column];

@@ -49,7 +49,9 @@ async function fetchRun(link) {
 function markCell(figure, link) {
   for (const other of document.querySelectorAll("[data-run]")) other.ariaCurrent = other === link ? "true" : null;
   figure.querySelector(".cell")?.remove();
+  figure.ariaLabel = null;
   if (!link || link === exampleCell()) return;
+  figure.ariaLabel = link.dataset.name ?? null;
   const back = () => {
     markCell(figure, exampleCell());
     showStill(figure);
