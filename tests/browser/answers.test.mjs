@@ -240,7 +240,7 @@ test("stepping closes the card, and Replay starts again", async () => {
   const card = page.locator("#ending");
   const link = await card.getByRole("link").boundingBox();
   assert.ok(link.y + link.height <= (await page.locator("#bar").boundingBox()).y, "the bar covers the card");
-  assert.match(await card.innerText(), /The remedy: Wait for the backups/);
+  assert.ok(await card.getByText("The remedy: Wait for the backups").isVisible());
   assert.ok((await page.locator("#sentence").boundingBox()).y >= 0, "the caption has left the screen");
   await stepBack(page);
   await card.waitFor({ state: "hidden" });

@@ -32,6 +32,7 @@ export class RunPlayback extends Playback {
   loop = null;
   /** True after Pause or a single step. A run also stands still at its end, at a violation, or after Undo. */
   isPausedByUser = false;
+  /** False in an answer's live figure, whose decisive step may follow the violation. */
   pausesAtViolations = true;
   /** True while the user aims at a move. Time stands still, but the run counts as playing. */
   #isSuspended = false;

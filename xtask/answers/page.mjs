@@ -149,6 +149,9 @@ function tableOf({ id, caption }, { about, headings, rows, cells, notes }, langu
     });
     return `<tr><th scope="row">${content(design)}</th>${own.join("")}</tr>`;
   });
+  const remarks = rows
+    .filter(([{ details }]) => details?.length)
+    .map(([{ text, details }]) => `<b>${escapeText(text)}</b>${words.colon}${escapeText(details.join(" "))}`);
   const link = `<a href="${inPlayground(`index.html?scenario=${id}`, language)}">${words.openTable}</a>`;
   return `<p class="caption">${caption.html}</p>
 <div class="table">
@@ -158,6 +161,7 @@ function tableOf({ id, caption }, { about, headings, rows, cells, notes }, langu
 ${body.join("\n")}
 </tbody>
 </table></div>
+${remarks.length > 0 ? `<p class="remarks">${remarks.join("<br>")}</p>` : ""}
 <p>${[about, notes]
     .filter(Boolean)
     .map(escapeText)

@@ -21,7 +21,8 @@ export function createCaption(host, app, loadDetails) {
   app.caption.setViewLoader(async () => (nodesOf ??= await loadDetails()));
   const update = () => {
     const content = app.caption.read();
-    content.text += omitted;
+    if (app.run.headline?.aside) content.aside += omitted;
+    else content.text += omitted;
     const key = JSON.stringify(content);
     if (key === shown) return;
     shown = key;
