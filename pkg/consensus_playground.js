@@ -4279,7 +4279,7 @@ function __wbg_get_imports() {
             const ret = BigInt.asUintN(64, arg0);
             return ret;
         },
-        build_584f4c1b97335fe3361ed7546: function() {
+        build_189800cc4e4f466b051fa4db4: function() {
             const table = wasm.__wbindgen_externrefs;
             table.set(0, undefined);
             table.set(1024, undefined);

@@ -1,1 +1,0 @@
-import{pa as c,qa as d,ra as e}from"./shared.612478af.js";import"./shared.94d6b54b.js";import"./shared.99b0e839.js";import{e as a,g as b}from"./shared.8d5cfbc2.js";import"./shared.beae334f.js";import"./shared.8d56cddf.js";import"./shared.f76dc4f4.js";export{e as createPlayer,c as fetchCore,a as lastPanic,b as panicOnPurpose,d as repairFrameAddress};
