@@ -135,7 +135,7 @@ export class Embedded extends RunPage {
     if (direction < 0 || !this.isAtLimit) this.playback.step(direction);
   }
 
-  /** A timed run would play on, and may pass several steps in one frame. */
+  /** Pauses a confined run at its end. A timed run can pass that end within one frame, and is then moved back. */
   #stopAtLimit() {
     if (!this.playback.playing || !this.isAtLimit) return;
     const { branch, index } = this.run.frame.cursor;

@@ -148,7 +148,7 @@ function clashes(trace, line) {
   if (from >= CLIENT_BASE || trace.kind === "waiting") return line.ports.includes(Math.max(from, to));
   // A request is no longer of interest once its reply is in flight.
   if (line.ports[0] === to && line.ports[1] === from) return isPast(trace) && !trace.isNews && line.isNews;
-  // A loss often explains the reply that it crosses.
+  // A lost message may cross a reply to a client, because the loss often explains that reply.
   if (trace.kind === "lost" && line.ports[1] >= CLIENT_BASE) return false;
   const ends = (/** @type {Point[]} */ points) => /** @type {const} */ ([points[0], points[points.length - 1]]);
   return (

@@ -83,5 +83,5 @@ export const UNCOVERED = new RegExp(
   "gi",
 );
 
-/** Products after which a subject is named or found. Unlike a protocol's name, they do not say what a question is about. */
+/** Product names that also find a subject. A query such as “Kafka rate limit” is not about that subject. */
 export const PRODUCTS = /^(kafka|zookeeper|zk|etcd|redis|mysql|postgres(ql)?|cassandra|mongo(db)?|sql)$/;

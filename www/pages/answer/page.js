@@ -27,7 +27,7 @@ const wordsOfPage = () => /** @type {HTMLElement} */ (document.querySelector("ma
 async function playCell(link) {
   wantedCell = link;
   const figure = /** @type {HTMLElement} */ (document.querySelector("figure[data-scenario]"));
-  // The figure's own run has the same steps as its cell, and narration too.
+  // The example cell plays the figure's own run, which has the same steps and also narration.
   const attributes = link === exampleCell() ? figure.dataset : await fetchRun(link);
   if (link !== wantedCell) return;
   await play(figure, attributes);

@@ -76,7 +76,7 @@ const coveredLength = ({ isLive, chart, spacing, em }, { step, until }, halves) 
 function stepGapEm(context, hasCut) {
   const { chart, diagram, isLive } = context;
   if (hasStepNumbers(context)) return AXIS.numberedStepEm;
-  // A snapshot's cut passes between steps, and in a vertical loop every step has a label.
+  // Wider gaps leave space for the line of a snapshot's cut, and for each step's label in a vertical liveness loop.
   if (hasCut || (diagram.cycle && chart.isVertical)) return AXIS.wideStepEm;
   return (isLive ? LIVE : AXIS).stepEm;
 }

@@ -118,7 +118,7 @@ export function placeHeads(whole) {
   const hidden = hiddenOf(whole);
   const space = { ...whole, count: whole.count - hidden.length };
   const { isNarrow, fontSizes, width } = space;
-  // Bands say what a status would.
+  // A band already shows its node's state, so the head needs no status line.
   const variants = (hasStatus(space) && !hasBands(space.data) ? [0, -1] : [-1]).flatMap((lines) =>
     fontSizes.map((em) => ({ em, lines })),
   );

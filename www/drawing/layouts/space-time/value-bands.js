@@ -64,7 +64,7 @@ export function addBandLabel({ chart, minFontSize, small }, { bar, key, rect }, 
     { size: small, paddingX: chart.isVertical ? 0 : small / 2, paddingY: chart.isVertical ? small / 3 : 0 },
     { size: minFontSize },
   ];
-  // In a narrow band, a note begins a line of its own.
+  // A vertical band is narrow, so its label wraps, with a note such as “stale” below the value.
   const wrap = chart.isVertical ? [Math.min(rect.w, BAND.wrapEm * small), rect.w] : undefined;
   variants.some((variant) =>
     chart.label({
