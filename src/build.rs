@@ -19,18 +19,19 @@ fn main() {
     }
 }
 
-/// In a checkout, pkg/ is here and contains the manual. From a registry, each is unpacked elsewhere.
+/// In a checkout, pkg/ is here and contains the manual and the subjects. From a registry, each is unpacked elsewhere.
 fn locate_pkg() {
     let root = PathBuf::from(std::env::var_os("CARGO_MANIFEST_DIR").expect("Cargo sets it"));
     // With an absolute path, Cargo runs this script again after the checkout was moved or copied. It does not
     // compile `pkg::FOLDER` again then.
     println!("cargo::rerun-if-changed={}", root.join("src/build.rs").display());
-    println!("cargo::rustc-check-cfg=cfg(separate_manual)");
+    println!("cargo::rustc-check-cfg=cfg(separate_crates)");
     if root.join("pkg").is_dir() {
         println!("cargo::rustc-env=PKG_FOLDER={}", root.join("pkg").display());
     } else {
         println!("cargo::rustc-env=PKG_FOLDER={}", pkg::FOLDER);
         println!("cargo::rustc-env=MANUAL_FOLDER={}", manual::FOLDER);
-        println!("cargo::rustc-cfg=separate_manual");
+        println!("cargo::rustc-env=SUBJECTS_FOLDER={}", subjects::FOLDER);
+        println!("cargo::rustc-cfg=separate_crates");
     }
 }

@@ -24,8 +24,10 @@ static FOLDERS: &[(&str, Dir<'_>)] = &[
     ("/words/", include_dir!("$CARGO_MANIFEST_DIR/words")),
     ("/q/", include_dir!("$CARGO_MANIFEST_DIR/q")),
     ("/pkg/", include_dir!("$PKG_FOLDER")),
-    #[cfg(separate_manual)]
+    #[cfg(separate_crates)]
     ("/pkg/manual/", include_dir!("$MANUAL_FOLDER")),
+    #[cfg(separate_crates)]
+    ("/pkg/subjects/", include_dir!("$SUBJECTS_FOLDER")),
 ];
 
 fn main() -> ExitCode {

@@ -28,7 +28,14 @@ function workspace(context) {
     fs.mkdirSync(dirname(join(cwd, path)), { recursive: true });
     fs.writeFileSync(join(cwd, path), text);
   };
-  for (const path of [...HOSTED, "pkg/npm/auto.js", "pkg/node.js", "pkg/Cargo.toml", "pkg/manual/lib.rs"])
+  for (const path of [
+    ...HOSTED,
+    "pkg/npm/auto.js",
+    "pkg/node.js",
+    "pkg/Cargo.toml",
+    "pkg/manual/lib.rs",
+    "pkg/subjects/lib.rs",
+  ])
     write(`package/${path}`, "1");
   write("package/pkg/scenarios.json", "[]");
   for (const path of ["package.json", "npm"]) fs.cpSync(path, join(cwd, "package", path), { recursive: true });

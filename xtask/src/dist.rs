@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use xshell::cmd;
 
-use crate::pkg::CRATE_FILES;
+use crate::pkg::is_crate_file;
 use crate::project::Project;
 use crate::subjects::Subjects;
 use crate::{lessons, manual, npm, scenarios, setup};
@@ -141,7 +141,7 @@ fn make(
                 || below.starts_with("pkg/manual/")
                 || below.starts_with("pkg/npm/")
                 || below.starts_with("pkg/render/")
-                || below.strip_prefix("pkg/").is_some_and(|name| CRATE_FILES.contains(&name))
+                || below.strip_prefix("pkg/").is_some_and(is_crate_file)
                 || below == "pkg/index.html"
                 || below.starts_with("pkg/modules/") && below.ends_with(".wasm")
                 || below.starts_with("scenarios/") && !below.contains('.');

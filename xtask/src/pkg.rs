@@ -54,9 +54,11 @@ const INTERPRETER: &str = "protocol_written.wasm";
 const LISTS: [&str; 5] =
     ["thumbnails.json", "lessons.json", "questions.json", "search.json", "endings.json"];
 
-/// The sources that make pkg/ a crate. No build writes them, and no site has them.
-pub const CRATE_FILES: [&str; 5] =
-    ["Cargo.toml", "LICENSE-APACHE", "LICENSE-MIT", "README.md", "lib.rs"];
+/// True for the sources that make pkg/ and pkg/subjects/ crates. No build writes them, and no site has them.
+pub fn is_crate_file(name: &str) -> bool {
+    let name = name.strip_prefix(&format!("{FETCHED}/")).unwrap_or(name);
+    ["Cargo.toml", "LICENSE-APACHE", "LICENSE-MIT", "README.md", "lib.rs"].contains(&name)
+}
 
 /// File names, with `/` after a folder, and their bytes.
 pub type Files = BTreeMap<String, Vec<u8>>;
@@ -105,7 +107,7 @@ fn is_compiled(name: &str) -> bool {
 fn read(project: &Project) -> Result<Files> {
     let folder = project.root.join("pkg");
     let mut names = names(project, &folder, "");
-    names.retain(|name| !name.starts_with(manual::FOLDER) && !CRATE_FILES.contains(&name.as_str()));
+    names.retain(|name| !name.starts_with(manual::FOLDER) && !is_crate_file(name));
     let read =
         |name: String| Ok((name.clone(), project.shell.read_binary_file(folder.join(name))?));
     names.into_iter().map(read).collect()
@@ -117,7 +119,7 @@ fn write(project: &Project, files: &Files, out: &Path) -> Result<()> {
         shell.create_dir(out.join(bundle))?;
         for name in names(project, &out.join(bundle), &format!("{bundle}/")) {
             // A file of another version of the page.
-            if !files.contains_key(&name) {
+            if !files.contains_key(&name) && !is_crate_file(&name) {
                 shell.remove_path(out.join(name))?;
             }
         }

@@ -213,9 +213,11 @@ fn is_page(path: &str) -> bool {
     PAGES.contains(&path)
 }
 
-/// True for the files that make pkg/ and its manual crates, and for those that Cargo adds to a crate.
+/// True for the files that make crates of pkg/ and its folders, and for those that Cargo adds to a crate.
 fn is_crate_file(path: &str) -> bool {
-    let Some(("/pkg" | "/pkg/manual", name)) = path.rsplit_once('/') else { return false };
+    let Some(("/pkg" | "/pkg/manual" | "/pkg/subjects", name)) = path.rsplit_once('/') else {
+        return false;
+    };
     [".cargo", "Cargo.", "LICENSE-", "README.", "lib.rs"]
         .iter()
         .any(|start| name.starts_with(start))
@@ -400,7 +402,13 @@ mod tests {
     fn nothing_else_is() {
         let paths =
             ["/nothing", "/../Cargo.toml", "/pkg/../Cargo.toml", "//etc/passwd", "/pkg/page", ""];
-        let of_crates = ["/Cargo.toml", "/..\\Cargo.toml", "/pkg/Cargo.toml", "/pkg/manual/lib.rs"];
+        let of_crates = [
+            "/Cargo.toml",
+            "/..\\Cargo.toml",
+            "/pkg/Cargo.toml",
+            "/pkg/manual/lib.rs",
+            "/pkg/subjects/lib.rs",
+        ];
         for site in [Site::new(), on_disk(Scripts::Sources)] {
             for path in paths.into_iter().chain(of_crates) {
                 assert_eq!(site.answer(true, path, true).status, 404, "{path}");
