@@ -13,6 +13,9 @@ import { notice, root } from "./replace.mjs";
 const HEAD = `Consensus Playground contains these libraries, or is built with them. A licence follows each list. Where a
 text names no copyright holder, the holders are the library's authors.
 
+The schedules in the table of SQL anomalies are adapted from Martin Kleppmann's Hermitage
+(https://github.com/ept/hermitage), which is under CC BY 4.0 (https://creativecommons.org/licenses/by/4.0/).
+
 Rust's standard library is used under Apache-2.0. The manual contains the theme of mdBook, which is under MPL-2.0
 (https://mozilla.org/MPL/2.0/; source at https://github.com/rust-lang/mdBook), and these scripts:
 

@@ -110,10 +110,9 @@ impl Class {
 
 impl Tally {
     fn add(&mut self, outcomes: &Outcomes, orders: u64) {
-        let runs = Vec::from_iter(outcomes.distinct().into_iter().map(|run| (run, run.verdict())));
-        let find = |test: &dyn Fn(&sql::Verdict) -> bool| {
-            runs.iter().find(|it| test(&it.1)).map(|it| it.0)
-        };
+        let runs = Vec::from_iter(outcomes.distinct().into_iter().map(|run| (run, run.facts())));
+        let find =
+            |test: &dyn Fn(&sql::Facts) -> bool| runs.iter().find(|it| test(&it.1)).map(|it| it.0);
         let deadlock = find(&|it| it.has_deadlock);
         let not_serializable = find(&|it| it.serial == Serial::Impossible);
         let is_decided =

@@ -6,7 +6,7 @@ export type AnomalyCell = { anomaly: string, title: string, sign: string,
  */
 outcome: string, state: CellState,
 /**
- * The value for [`Session::at_level`] that opens the cell's run.
+ * Opens the cell's run: a value for [`Session::at_level`], or for SQL the text of a scenario.
  */
 run: string,
 };

@@ -1,5 +1,31 @@
 // Written from the Rust types by their tests; do not edit.
 
+export type AnomalyCell = { anomaly: string, title: string, sign: string,
+/**
+ * The meaning of the sign.
+ */
+outcome: string, state: CellState,
+/**
+ * Opens the cell's run: a value for [`Session::at_level`], or for SQL the text of a scenario.
+ */
+run: string,
+};
+
+/**
+ * One level in the table of anomalies.
+ */
+export type AnomalyRow = {
+/**
+ * The user's own order at this level.
+ */
+level: LevelChip, cells: Array<AnomalyCell>,
+};
+
+/**
+ * States look alike in all parts.
+ */
+export type CellState = "settled" | "open" | "missing" | "gone" | "bad" | "conflict" | "now" | "locked";
+
 /**
  * The result of the whole order at one level.
  */

@@ -106,6 +106,7 @@ fn the_types_of_the_table_of_anomalies_are_those_of_rust() {
 fn the_types_of_the_figure_of_sessions_are_those_of_rust() {
     let mut types = Declared::default();
     types.visit::<session::sql::view::SessionsView>();
+    types.visit::<session::sql::view::AnomalyRow>();
     types.check("src/page/sessions.d.ts");
 }
 

@@ -21,6 +21,18 @@ async function paste(page, text) {
   await page.keyboard.insertText(text);
 }
 
+async function openCell(page, cell, level) {
+  await button(page, "All levels, anomalies…").press("Enter");
+  await button(page, cell).click();
+  await button(page, level, true).waitFor();
+}
+
+async function undoToOversell(page) {
+  await button(page, "Undo").click();
+  await editor(page).getByText("stock").first().waitFor();
+  assert.equal(await typed(page), OVERSELL);
+}
+
 test("pasted SQL runs at all levels, and a refused clause keeps the text and the picture @short", async () => {
   const { page, calm } = await open(browser, server.address, OWN, STILL);
   await button(page, "MySQL repeatable read: deadlock", true).waitFor();
@@ -32,6 +44,52 @@ test("pasted SQL runs at all levels, and a refused clause keeps the text and the
   await button(page, "PostgreSQL repeatable read: T2 must retry", true).waitFor();
   await page.locator(".cm-problem").waitFor();
   assert.equal(await typed(page), `${OVERSELL}T1: SELECT * FROM stock JOIN orders;`);
+  calm();
+});
+
+test("the table of anomalies opens a cell's run, and Undo brings the pasted SQL back", async () => {
+  const { page, calm } = await open(browser, server.address, OWN, STILL);
+  await paste(page, OVERSELL);
+  await button(page, "MySQL repeatable read: stale read", true).waitFor();
+  await button(page, "All levels, anomalies…").click();
+  await button(page, "MySQL read uncommitted").click();
+  await page.getByRole("button", { name: /^MySQL read uncommitted: /, pressed: true }).waitFor();
+  assert.equal(await typed(page), OVERSELL);
+  await openCell(page, "PostgreSQL read committed, P4: occurs", "PostgreSQL read committed: lost update");
+  await openCell(page, "MySQL repeatable read, G2: occurs", "MySQL repeatable read: write skew");
+  await editor(page).getByText("42").first().waitFor();
+  await undoToOversell(page);
+  calm();
+});
+
+test("a refused text and an edit stay with their own SQL when a cell's run comes and goes", async () => {
+  const { page, calm } = await open(browser, server.address, OWN, STILL);
+  const append = async (text) => {
+    await editor(page).press("ControlOrMeta+End");
+    await page.keyboard.insertText(text);
+  };
+  const openLostUpdate = async () => {
+    await openCell(page, "MySQL read committed, P4: occurs", "MySQL read committed: lost update");
+    await editor(page).getByText("value").first().waitFor();
+    assert.doesNotMatch(await typed(page), /stock/);
+  };
+  await paste(page, OVERSELL);
+  await button(page, "MySQL repeatable read: stale read", true).waitFor();
+  await append("T1: SELECT * FROM stock JOIN orders;");
+  await page.locator(".cm-problem").waitFor();
+  await openLostUpdate();
+  const stored = await page.evaluate(() => Object.values(localStorage).join());
+  assert.match(stored, /stock JOIN orders/);
+  await append("T1: SELEC");
+  await page.locator(".cm-problem").waitFor();
+  await undoToOversell(page);
+  await openLostUpdate();
+  await append("T3: SELECT 7;");
+  await page.getByRole("button", { name: /^MySQL read committed/, pressed: true }).waitFor();
+  await caption(page, /T3/);
+  await button(page, "Undo").click();
+  await editor(page).getByText("T3").waitFor({ state: "detached" });
+  await undoToOversell(page);
   calm();
 });
 

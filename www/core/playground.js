@@ -19,6 +19,7 @@ import { fieldsOf } from "./fields.js";
  * @property {() => import("../../src/page/sites.js").SitesView} sites
  * @property {() => import("../../src/page/sessions.js").SessionsView | null} sessions
  * @property {() => import("../../src/page/sessions.js").Offer | null} orders
+ * @property {(row: number) => import("../../src/page/sessions.js").AnomalyRow | null} anomalyRow
  * @property {(from: number, to: number) => import("../../src/page/steps.js").StepRow[]} stepRows
  * @property {() => import("../../src/page/steps.js").ListedNote[]} listedNotes
  * @property {(branch: number, index: number) => void} keepLaterSteps

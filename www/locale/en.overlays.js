@@ -319,4 +319,9 @@ export default {
   "design.requires": "It requires: {text}",
   "design.again": "step {step} again",
   "toast.newBranch": "Branch {branch} begins here. The earlier branch keeps its steps.",
+  "anomalies.table": "Anomalies by isolation level",
+  "anomalies.thisRun": "This run",
+  "anomalies.back": "Back to the run before",
+  "anomalies.close": "Close",
+  "anomalies.level": "Isolation level",
 };

@@ -20,4 +20,7 @@ export default {
   "sessions.noRows": "no rows",
   "sessions.moreRows": "and {count} more",
   "sessions.everyOrder": "Try every order: {result}",
+  "sessions.table": "All levels, anomalies…",
+  "sessions.legend":
+    "Each cell opens a test from Martin Kleppmann’s Hermitage, with its own SQL. ✓ prevented · ✗ occurs · R/O prevented only if the reader does not write. A level’s name opens the present SQL at that level.",
 };

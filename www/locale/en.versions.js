@@ -23,11 +23,7 @@ export default {
   "versions.takesSnapshot": "takes a snapshot",
   "versions.allLevels": "All levels,",
   "versions.allAnomalies": "anomalies…",
-  "versions.table": "Anomalies by isolation level",
-  "versions.thisRun": "This run",
   "versions.earlier": "↑ {count} more in earlier steps",
-  "versions.back": "Back to the run before",
-  "versions.close": "Close",
   "versions.legend":
     "Each cell is a run with the present rules, and opens that run. ✓ prevented · ✗ occurs · R/O prevented only if the reader does not write · ? the run does not finish. A level’s name opens your own run at that level.",
 };

@@ -319,4 +319,9 @@ export default {
   "design.requires": "它要求：{text}",
   "design.again": "再次执行第 {step} 步",
   "toast.newBranch": "从这里开始分支 {branch}。原分支的后续步骤仍然保留。",
+  "anomalies.table": "各隔离级别下的异常",
+  "anomalies.thisRun": "当前运行",
+  "anomalies.back": "回到之前的运行",
+  "anomalies.close": "关闭",
+  "anomalies.level": "隔离级别",
 };

@@ -24,11 +24,7 @@ export default {
   "versions.takesSnapshot": "取得快照",
   "versions.allLevels": "全部级别",
   "versions.allAnomalies": "与异常…",
-  "versions.table": "各隔离级别下的异常",
-  "versions.thisRun": "当前运行",
   "versions.earlier": "↑ 之前的步骤中还有 {count} 条",
-  "versions.back": "回到之前的运行",
-  "versions.close": "关闭",
   "versions.legend":
     "每个单元格都是按当前规则执行的一次运行，点击即可打开。✓ 已防止 · ✗ 会发生 · R/O 仅当读者不写入时才能防止。问号表示运行未能结束。点击级别名称，可在该级别下打开你自己的运行。",
 };

@@ -1,16 +1,18 @@
-// Changes one field of a run's setup, such as a setting or the number of nodes, and opens the result. The former
-// run can be brought back.
+// Changes one field of a run's setup, such as a setting or the number of nodes, and opens the result; or opens the run
+// of a table's cell. The former run can be brought back.
 
 import { callCoreAsync } from "../core/engine.js";
 import { isCoreError } from "../core/errors.js";
 import { prefersReducedMotion } from "../lib/theme.js";
 
 /** @typedef {import("./run-page.js").RunPage} RunPage */
-/** @typedef {{link: string, text: string, scenarioId: string | null, isModified: boolean}} Former */
+/** @typedef {{link: string, text: string, scenarioId: string | null, isModified: boolean, field: string}} Former */
 
 /** The runs that changes have replaced, the latest last. @type {WeakMap<RunPage, Former[]>} */
 const formerRuns = new WeakMap();
 const FORMER_MAX = 20;
+/** The field of a change that opens another scenario. */
+const CELL = "cell";
 
 /**
  * Opens the scenario with that value. Playback and the selection stay as they are.
@@ -19,16 +21,23 @@ const FORMER_MAX = 20;
  * @param {string} value
  * @returns {Promise<string | null>} why it is impossible; then nothing has changed
  */
-export async function changeSetup(page, field, value) {
+export const changeSetup = (page, field, value) =>
+  replaceRun(page, field, () => page.run.playground.withSetup(field, value));
+
+/** Opens the run of a table's cell in place of the present run. @param {RunPage} page @param {string} text */
+export const openCell = (page, text) => replaceRun(page, CELL, () => text);
+
+/** @param {RunPage} page @param {string} field @param {() => string} textOf the new scenario */
+async function replaceRun(page, field, textOf) {
   const { run } = page;
   // A workload shows only while the run plays.
   const plays = ["workload", "restLow", "restHigh"].includes(field);
   // Opening anything else ends what can be taken back.
-  if (!formerRuns.has(page)) page.on("open", ({ replaces }) => replaces || formerRuns.set(page, []));
+  if (!formerRuns.has(page)) page.on("open", ({ isSame, replaces }) => isSame || replaces || formerRuns.set(page, []));
   const runs = formerRuns.get(page) ?? [];
   formerRuns.set(page, runs);
   try {
-    const text = await callCoreAsync(() => run.playground.withSetup(field, value));
+    const text = await callCoreAsync(textOf);
     // The present run is saved first, as what it is.
     page.emit("closing");
     run.saveRecoveryPoint(true);
@@ -36,11 +45,14 @@ export async function changeSetup(page, field, value) {
     // One value is not worth a place among the saved runs.
     await reopen(
       page,
-      () => run.openText(text, { isModified: false, replaces: true, plays: field !== "level" && field !== "steps" }),
+      () => run.openText(text, { isModified: false, replaces: true, plays: !["level", "steps", CELL].includes(field) }),
       plays,
     );
-    formerRuns.set(page, [...runs, { link, text: recoveryText, scenarioId, isModified }].slice(-FORMER_MAX));
-    page.undo.push(() => takeBack(page), isModified);
+    // After a look at several cells, one Undo leads back.
+    const isBrowsing = field === CELL && runs.at(-1)?.field === CELL && !isModified;
+    const all = isBrowsing ? runs : [...runs, { link, text: recoveryText, scenarioId, isModified, field }];
+    formerRuns.set(page, all.slice(-FORMER_MAX));
+    page.undo.push(() => takeBack(page), all[all.length - 1].isModified);
   } catch (error) {
     if (isCoreError(error)) return page.say(error.message);
     page.fail(error);

@@ -1,62 +1,46 @@
-// The table of anomalies by isolation level, with a link to the run of each cell.
-import { SETUP, TESTS } from "./hermitage.mjs";
+// The page's table of anomalies by isolation level, with a link to the run of each cell.
 import { Playground, shortenLink } from "./protocol-runs.mjs";
 
-/** @import { Step } from "./hermitage.mjs" */
+/** @import { AnomalyRow, SessionsView } from "../../src/page/sessions.js" */
 
-const LEVELS = [
-  "PostgreSQL read committed",
-  "PostgreSQL repeatable read",
-  "PostgreSQL serializable",
-  "MySQL read uncommitted",
-  "MySQL read committed",
-  "MySQL repeatable read",
-  "MySQL serializable",
-];
-
-/** @param {string} level @param {string} anomaly @param {Step[]} steps */
-function scenarioOf(level, anomaly, steps) {
-  const connections = new Set(steps.map(([connection]) => connection));
-  return [
-    `protocol sql\ntitle Hermitage ${anomaly}\npace manual`,
-    `set level ${level.toLowerCase().replaceAll(" ", "-")}`,
-    ...steps.map(([connection]) => `action n1 step-T${connection}`),
-    `program\n${SETUP}\n`,
-    ...[...connections].map((connection) => `T${connection}: BEGIN;`),
-    ...steps.map(([connection, sql]) => `T${connection}: ${sql};`),
-  ].join("\n");
+/**
+ * @template T
+ * @param {string} text of a scenario
+ * @param {(run: Playground & {anomalyRow(row: number): AnomalyRow | null, sessions(): SessionsView}) => T} read
+ */
+function readRun(text, read) {
+  const playground = Playground.fromText(text);
+  try {
+    return read(/** @type {Parameters<typeof read>[0]} */ (playground));
+  } finally {
+    playground.free();
+  }
 }
 
-/** @param {string} level @param {string} anomaly @param {Step[]} steps */
-function run(level, anomaly, steps) {
-  const playground = Playground.fromText(scenarioOf(level, anomaly, steps));
-  playground.seek(0, steps.length);
-  const sql = /** @type {{sessions(): import("../../src/page/sessions.js").SessionsView}} */ (
-    /** @type {unknown} */ (playground)
-  );
-  const { rows, levels } = sql.sessions();
-  const link = shortenLink(playground.link(true));
-  playground.free();
-  const occurs = steps.every(([, , sign], index) => sign?.test(rows[index].result ?? "") ?? true);
-  return { occurs, link, label: levels.find(({ isChosen }) => isChosen)?.label };
-}
+/** The link to a cell's run, and the model's own label of that run. @param {string} text */
+const opened = (text) =>
+  readRun(text, (playground) => {
+    const { rows, levels } = playground.sessions();
+    playground.seek(0, rows.length);
+    return { link: shortenLink(playground.link(true)), label: levels.find(({ isChosen }) => isChosen)?.label };
+  });
 
-/** A cell has the first run in which the anomaly occurs, and the model's own label of that run. */
 export const anomalyRows = () =>
-  LEVELS.map((level) => ({
-    level,
-    cells: TESTS.map(({ anomaly, variants }) => {
-      const [plain, writing] = variants.map((steps) => run(level, anomaly, steps));
-      if (plain.occurs) return { ...plain, sign: "✗" };
-      return writing?.occurs ? { ...writing, sign: "R/O" } : { ...plain, sign: "✓" };
-    }),
-  }));
+  readRun("protocol sql", (playground) => {
+    const rows = [];
+    for (let row; (row = playground.anomalyRow(rows.length));)
+      rows.push({
+        level: `${row.level.family} ${row.level.name}`,
+        cells: row.cells.map(({ anomaly, sign, run }) => ({ anomaly, sign, ...opened(run) })),
+      });
+    return rows;
+  });
 
 /** The heading and the rows, in Markdown. */
-export const anomalyTable = () => [
-  ["level", ...TESTS.map(({ anomaly }) => anomaly)],
-  ...anomalyRows().map(({ level, cells }) => [
-    level,
-    ...cells.map(({ sign, link }) => `[${sign}](../../index.html#${link})`),
-  ]),
-];
+export function anomalyTable() {
+  const rows = anomalyRows();
+  return [
+    ["level", ...rows[0].cells.map(({ anomaly }) => anomaly)],
+    ...rows.map(({ level, cells }) => [level, ...cells.map(({ sign, link }) => `[${sign}](../../index.html#${link})`)]),
+  ];
+}

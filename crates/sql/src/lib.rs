@@ -45,5 +45,5 @@ pub use crate::serial::Serial;
 pub use crate::server::{Access, Server};
 pub use crate::transcript::{Entry, Transcript};
 pub use crate::value::{Number, Row, Time, Value};
-pub use crate::verdict::{Mood, Verdict};
+pub use crate::verdict::{Facts, Mood, Verdict};
 pub use crate::wording::row_text;

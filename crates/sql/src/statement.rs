@@ -205,8 +205,13 @@ impl Scan {
     }
 
     /// Applies `ORDER BY`, `OFFSET` and `LIMIT`.
-    pub fn limited(&self, rows: Vec<Row>, scope: Scope<'_>) -> Result<Vec<Row>, Stop> {
-        let sorted = self.sorted(rows, Row::clone, scope)?;
+    pub fn limited<T>(
+        &self,
+        items: Vec<T>,
+        row_of: impl Fn(&T) -> Row,
+        scope: Scope<'_>,
+    ) -> Result<Vec<T>, Stop> {
+        let sorted = self.sorted(items, row_of, scope)?;
         Ok(sorted.into_iter().take(self.rows_needed()).skip(self.offset).collect())
     }
 

@@ -23,10 +23,10 @@ pub enum Mood {
     Bad,
 }
 
-/// The result of a run so far.
+/// The result of a run so far, without words.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
-pub struct Verdict {
+pub struct Facts {
     /// True if a transaction was the victim of a deadlock.
     pub has_deadlock: bool,
     /// True if a statement has failed for another reason.
@@ -37,40 +37,63 @@ pub struct Verdict {
     pub has_work: bool,
     /// The check of the committed transactions.
     pub serial: Serial,
+}
+
+/// The result of a run so far, for a reader.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct Verdict {
+    /// The result without words.
+    pub facts: Facts,
     /// Present if no serial order gives the result, and the reason has a name.
     pub anomaly: Option<Anomaly>,
     /// The most notable fact, in a few words.
     pub label: Phrase,
     /// The mood of the label.
     pub mood: Mood,
-    /// The anomaly and the result of `serial`, in whole sentences.
+    /// The anomaly and the comparison with the serial orders, in whole sentences.
     pub sentence: Phrase,
 }
 
 impl Run {
     /// Checks the run so far.
-    pub fn verdict(&self) -> Verdict {
-        let (script, server, serial) = (self.script(), &self.server, self.serial());
-        let failure = |statement: usize| match server.reply(statement) {
-            Some(Reply::Failed(failure)) => Some((statement, failure)),
+    pub fn facts(&self) -> Facts {
+        let is_error = |failure| !matches!(failure, Failure::Deadlock | Failure::Aborted);
+        let mut connections = 0..self.script().connections.len();
+        Facts {
+            has_deadlock: self.failures().any(|it| it.1 == Failure::Deadlock),
+            has_error: self.failures().any(|it| is_error(it.1)),
+            is_unfinished: connections.any(|it| self.server.is_in_transaction(it)),
+            has_work: self.server.has_committed_work(),
+            serial: self.serial(),
+        }
+    }
+
+    /// Each statement that has failed, with its error.
+    fn failures(&self) -> impl Iterator<Item = (usize, Failure)> {
+        self.steps().filter_map(|step| match self.server.reply(step.statement) {
+            Some(Reply::Failed(failure)) => Some((step.statement, failure)),
             _ => None,
-        };
-        let failures = Vec::from_iter(self.steps().filter_map(|step| failure(step.statement)));
-        let has_deadlock = failures.iter().any(|it| it.1 == Failure::Deadlock);
+        })
+    }
+
+    /// Checks and describes the run so far. Naming an anomaly replays the run, so a search asks only for
+    /// [`Run::facts`].
+    pub fn verdict(&self) -> Verdict {
+        let (script, server, facts) = (self.script(), &self.server, self.facts());
         let (anomaly, cause) =
-            (serial == Serial::Impossible).then(|| self.anomaly()).flatten().unzip();
-        let has_work = server.has_committed_work();
-        let (label, mood) = match &serial {
-            _ if has_deadlock => (phrase!("deadlock"), Mood::Bad),
+            (facts.serial == Serial::Impossible).then(|| self.anomaly()).flatten().unzip();
+        let (label, mood) = match &facts.serial {
+            _ if facts.has_deadlock => (phrase!("deadlock"), Mood::Bad),
             Serial::Impossible => {
                 (anomaly.map_or(phrase!("not serializable"), Anomaly::name), Mood::Bad)
             }
             Serial::Undecided => (phrase!("undecided"), Mood::Neutral),
-            Serial::Order(order) => self.ending(order, failures.first().copied()),
+            Serial::Order(order) => self.ending(order),
         };
         // Transactions without work pass any check.
-        let mood = if mood == Mood::Good && !has_work { Mood::Neutral } else { mood };
-        let sentence = match &serial {
+        let mood = if mood == Mood::Good && !facts.has_work { Mood::Neutral } else { mood };
+        let sentence = match &facts.serial {
             Serial::Order(order) if order.is_empty() => phrase!("No transaction has committed."),
             Serial::Order(order) => {
                 let order =
@@ -91,24 +114,11 @@ impl Run {
             Serial::Undecided => phrase!("There are too many serial orders to compare."),
         };
         let sentence = cause.map_or(sentence.clone(), |cause| phrase!("{0} {1}", cause, sentence));
-        let has_error =
-            failures.iter().any(|it| !matches!(it.1, Failure::Deadlock | Failure::Aborted));
-        let is_unfinished = (0..script.connections.len()).any(|it| server.is_in_transaction(it));
-        Verdict {
-            has_deadlock,
-            has_error,
-            is_unfinished,
-            has_work,
-            serial,
-            anomaly,
-            label,
-            mood,
-            sentence,
-        }
+        Verdict { facts, anomaly, label, mood, sentence }
     }
 
     /// The label of a run whose committed transactions have a serial `order`.
-    fn ending(&self, order: &[usize], first_failure: Option<(usize, Failure)>) -> (Phrase, Mood) {
+    fn ending(&self, order: &[usize]) -> (Phrase, Mood) {
         let (script, server) = (self.script(), &self.server);
         let name = |connection| names(script, &[connection]);
         let first =
@@ -123,7 +133,7 @@ impl Run {
                 && server.owner(step.statement).is_some()
                 && !order.contains(&step.connection)
         });
-        if let Some((statement, failure)) = first_failure {
+        if let Some((statement, failure)) = self.failures().next() {
             let name = name(server.connection_of(statement));
             let label = match failure {
                 _ if is_control(statement, Control::Commit) => phrase!("{0}’s commit fails", name),

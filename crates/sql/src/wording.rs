@@ -30,12 +30,14 @@ pub fn row_text(row: &[Value]) -> String {
 }
 
 fn rows(rows: &[Row]) -> Phrase {
-    let mut listed = Vec::from_iter(rows.iter().map(|row| row_text(row)));
-    if rows.len() > ROWS_LISTED_MAX {
+    let list = |rows: &[Row]| Vec::from_iter(rows.iter().map(|row| row_text(row))).join(", ");
+    let listed = match rows {
         // A new row is usually the last.
-        listed.splice(ROWS_LISTED_MAX - 1..rows.len() - 1, ["…".to_owned()]);
-    }
-    let listed = listed.join(", ");
+        [.., last] if rows.len() > ROWS_LISTED_MAX => {
+            format!("{}, …, {}", list(&rows[..ROWS_LISTED_MAX - 1]), row_text(last))
+        }
+        _ => list(rows),
+    };
     match rows.len() {
         0 => phrase!("gets no rows"),
         1..=ROWS_LISTED_MAX => phrase!("gets {0}", listed),

@@ -82,10 +82,10 @@ pub struct Session {
     /// The state of `play.rs`. Its type is hidden, so that the code which drops it is not in the first load.
     #[cfg(any(test, target_arch = "wasm32"))]
     play: Option<Box<dyn std::any::Any>>,
-    /// The marks of `steps/`. The type is hidden for the same reason.
+    /// The marks of `steps/`. The hidden type keeps their code out of the first load.
     #[cfg(any(test, target_arch = "wasm32"))]
     edits: Option<Box<dyn std::any::Any>>,
-    /// The cache of `sql/`. The type is hidden for the same reason.
+    /// The cache of `sql/`. The hidden type keeps its code out of the first load.
     #[cfg(any(test, target_arch = "wasm32"))]
     sql: Option<Box<dyn std::any::Any>>,
     annotations: annotations::Annotations,

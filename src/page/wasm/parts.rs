@@ -183,7 +183,10 @@ pub(crate) const PARTS: &[Part] = &[
         ],
     },
     Part { id: "sites", exports: &["playground_sites", "sitesLoaded"] },
-    Part { id: "sessions", exports: &["playground_orders", "playground_sessions"] },
+    Part {
+        id: "sessions",
+        exports: &["playground_anomalyRow", "playground_orders", "playground_sessions"],
+    },
     Part { id: "symmetry", exports: &["symmetryLoaded"] },
     Part { id: "texts", exports: &["playground_newUserWords", "playground_sourceWords"] },
     Part { id: "render", exports: &["renderFile", "renderName"] },

@@ -12,6 +12,12 @@ impl Playground {
         plain(&self.session.sessions())
     }
 
+    /// An `AnomalyRow`, or null after the last.
+    #[wasm_bindgen(js_name = anomalyRow, skip_typescript)]
+    pub fn anomaly_row(&mut self, row: usize) -> Result<JsValue, JsValue> {
+        plain(&self.session.anomaly_row(row))
+    }
+
     /// Advances the search for all orders by one slice. Returns its `Offer` once it has ended.
     #[wasm_bindgen(skip_typescript)]
     pub fn orders(&mut self) -> Result<JsValue, JsValue> {

@@ -12,6 +12,8 @@ use sql::{Run, Serial, Server, row_text};
 use stdx::{Phrase, phrase, worded};
 
 pub use self::definition::Starts;
+#[cfg(any(test, target_arch = "wasm32"))]
+pub use self::sheet::LEVEL_NAMES;
 pub use self::sheet::{ID, LEVELS};
 use crate::model::ids::{NodeId, RuleSet, TimerId};
 use crate::model::initial_data::{Owner, Remembered};

@@ -20,7 +20,8 @@ pub const LEVELS: [(Database, Isolation); 7] = [
     (MySql, ReadUncommitted),
 ];
 
-const LEVEL_NAMES: [&str; LEVELS.len()] = [
+/// The words for [`LEVELS`] in a scenario.
+pub const LEVEL_NAMES: [&str; LEVELS.len()] = [
     "postgresql-read-committed",
     "postgresql-repeatable-read",
     "postgresql-serializable",

@@ -89,7 +89,7 @@ export class SqlPanel {
     this.update();
   }
 
-  /** Shows the open run's text, or its draft. @param {boolean} isVariant true for another level or order of the run */
+  /** Shows the open run's text, or its draft. @param {boolean} isVariant true if the run replaces the former one */
   #load(isVariant) {
     const { app, rewriting } = this;
     const { playground, frame } = app.run;
@@ -102,8 +102,8 @@ export class SqlPanel {
       () => {
         if (playground !== app.run.playground) return;
         const source = playground.program() ?? "";
-        // A refused text outlives a change of the level.
-        const typed = isVariant && former !== undefined ? this.#editor.text : undefined;
+        // A refused text outlives a change of the level or the order.
+        const typed = isVariant && former === source ? this.#editor.text : undefined;
         const text = (typed === former ? undefined : typed) ?? app.savedRuns.drafts.protocol ?? source;
         this.#running = source;
         this.#editor.setText(text);

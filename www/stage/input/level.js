@@ -2,7 +2,7 @@
 
 import { fetchMore } from "../../core/engine.js";
 import { h } from "../../lib/dom.js";
-import { changeSetup, formerCount, takeBack } from "../../run/change-setup.js";
+import { changeSetup, formerCount, openCell, takeBack } from "../../run/change-setup.js";
 import { closePopover, closing, note, openPanel, popTitle } from "../../ui/popover.js";
 import { VerdictTable } from "../../ui/verdict-table.js";
 
@@ -11,6 +11,7 @@ import { VerdictTable } from "../../ui/verdict-table.js";
  * @import { RunPage } from "../../run/run-page.js"
  * @import { Entry } from "../../ui/verdict-table.js"
  * @typedef {{levelRow(level: number): LevelRow | null}} Rows
+ * @typedef {{level: Entry, cells: AnomalyCell[], openRun(run: string): void, verdict: Entry}} Row
  */
 
 /** @type {Partial<Record<AnomalyCell["state"], Entry["mood"]>>} */
@@ -24,29 +25,31 @@ export function openLevel(page, level) {
 
 /** @param {RunPage} page @param {"level" | "steps"} field of the run's setup @param {string} value */
 export function openVariant(page, field, value) {
-  fetchMore().then(
-    () => changeSetup(page, field, value),
-    (error) => page.reportNotFetched(error),
-  );
+  afterFetch(page, () => changeSetup(page, field, value));
+}
+
+/** @param {RunPage} page @param {() => unknown} change needs the part `more` */
+function afterFetch(page, change) {
+  fetchMore().then(change, (error) => page.reportNotFetched(error));
 }
 
 /** @param {RunPage} page */
 function openTable(page) {
-  const playground = /** @type {Rows} */ (/** @type {unknown} */ (page.run.playground));
-  const title = page.t("versions.table");
+  const isSql = page.run.frame?.figure.hasSessions;
+  const title = page.t("anomalies.table");
   const table = new VerdictTable("anomalies");
   const button = (/** @type {string} */ text, /** @type {() => void} */ onclick) =>
     h("button", { type: "button", class: "levels-close", onclick }, text);
   const content = [
-    button(page.t("versions.close"), closePopover),
+    button(page.t("anomalies.close"), closePopover),
     // An embedded run has no Undo.
     formerCount(page) > 0 &&
       button(
-        page.t("versions.back"),
+        page.t("anomalies.back"),
         closing(() => takeBack(page)),
       ),
     popTitle(title),
-    note(page.t("versions.legend")),
+    note(page.t(isSql ? "sessions.legend" : "versions.legend")),
     h("div", { class: "levels-scroll" }, table.element),
   ];
   const stop = page.on("closing", closePopover);
@@ -55,16 +58,16 @@ function openTable(page) {
     { title, className: "levels", onclose: stop },
     content,
   );
-  /** @type {LevelRow[]} */
+  /** @type {Row[]} */
   const rows = [];
   // One row for each task, so that the page stays responsive.
   const addRow = () => {
-    const row = panel.isConnected && playground.levelRow(rows.length);
+    const row = panel.isConnected && (isSql ? sqlRow : scheduleRow)(page, rows.length);
     if (row) rows.push(row);
     table.update({
       label: title,
       headings: rows.length > 0 ? headings(page, rows[0]) : [],
-      rows: rows.map((one, index) => rowOf(page, one, index)),
+      rows: rows.map((one) => entriesOf(page, one)),
       isBusy: Boolean(row),
     });
     if (row) setTimeout(() => page.guard(addRow));
@@ -72,25 +75,47 @@ function openTable(page) {
   page.guard(addRow);
 }
 
-/** @param {RunPage} page @param {LevelRow} row @returns {Entry[]} */
+/** @param {RunPage} page @param {Row} row @returns {Entry[]} */
 const headings = (page, { cells }) => [
-  { text: page.t("versions.levels") },
+  { text: page.t("anomalies.level") },
   ...cells.map(({ anomaly, title }) => ({ text: anomaly, details: [title] })),
-  { text: page.t("versions.thisRun") },
+  { text: page.t("anomalies.thisRun") },
 ];
 
-/** @param {RunPage} page @param {LevelRow} row @param {number} index @returns {Entry[]} */
-function rowOf(page, { level: { family, name }, isChosen, verdict, cells }, index) {
-  const opener = (/** @type {number | string} */ run) => closing(() => openLevel(page, run));
+/** @param {RunPage} page @param {Row} row @returns {Entry[]} */
+function entriesOf(page, { level, cells, openRun, verdict }) {
   const cell = (/** @type {AnomalyCell} */ { anomaly, sign, outcome, state, run }) => ({
     text: sign,
-    label: `${family} ${name}, ${anomaly}${page.t("page.colon")}${outcome}`,
+    label: `${level.lead} ${level.text}, ${anomaly}${page.t("page.colon")}${outcome}`,
     mood: MOODS[state],
-    open: opener(run),
+    open: closing(() => openRun(run)),
   });
-  return [
-    { lead: family, text: name, isCurrent: isChosen, open: opener(index) },
-    ...cells.map(cell),
-    { text: verdict.name || "–", mood: MOODS[verdict.state] },
-  ];
+  return [level, ...cells.map(cell), verdict];
+}
+
+/** A level of a model in Python. @param {RunPage} page @param {number} index @returns {Row | null} */
+function scheduleRow(page, index) {
+  const row = /** @type {Rows} */ (/** @type {unknown} */ (page.run.playground)).levelRow(index);
+  if (!row) return null;
+  const { level, isChosen, verdict, cells } = row;
+  return {
+    level: { lead: level.family, text: level.name, isCurrent: isChosen, open: closing(() => openLevel(page, index)) },
+    cells,
+    openRun: (run) => openLevel(page, run),
+    verdict: { text: verdict.name || "–", mood: MOODS[verdict.state] },
+  };
+}
+
+/** @param {RunPage} page @param {number} index @returns {Row | null} */
+function sqlRow(page, index) {
+  const row = page.run.playground.anomalyRow(index);
+  if (!row) return null;
+  const { family, name, label, mood, isChosen, run } = row.level;
+  const open = run === null ? undefined : closing(() => openVariant(page, "steps", run));
+  return {
+    level: { lead: family, text: name, isCurrent: isChosen, open },
+    cells: row.cells,
+    openRun: (text) => afterFetch(page, () => openCell(page, text)),
+    verdict: { text: label, mood },
+  };
 }

@@ -39,7 +39,7 @@ pub(super) struct Dependencies {
     pub dirty_read: Option<usize>,
 }
 
-/// The circumstances of a statement's execution.
+/// The versions and the snapshot that a statement had when it ran.
 struct Execution {
     transaction: TransactionId,
     table: usize,

@@ -1,7 +1,8 @@
 //! Names the anomaly of a run that no serial order explains.
 //!
-//! The names are those of Berenson et al. (1995). Each anomaly but the dirty read is a cycle of two
-//! transactions, and contains a change that a statement has missed. Longer cycles have no name.
+//! The names are those of Berenson et al. (1995), except for "stale read". Each anomaly but the dirty read
+//! is a cycle of two transactions, and contains a change that a statement has missed. Longer cycles have
+//! no name.
 
 mod dependencies;
 mod search;
@@ -98,14 +99,16 @@ impl Run {
         let Dependencies { all, dirty_read } = Dependencies::of(self);
         let name = |statement| names(self.script(), &[self.server.connection_of(statement)]);
         let step = |statement| self.steps().take_while(|it| it.statement != statement).count() + 1;
-        let (anomaly, missed, writer, other) = match first_cycle(&all) {
-            Some((anomaly, missed, other)) => {
-                (anomaly, missed.statement, missed.writer, other.statement)
-            }
-            None => dirty_read.map(|query| (Anomaly::DirtyRead, query, query, query))?,
+        let Some((anomaly, missed, other)) = first_cycle(&all) else {
+            let sentence = phrase!(
+                "Dirty read: in step {0}, {1} sees a change that is not committed.",
+                step(dirty_read?),
+                name(dirty_read?)
+            );
+            return Some((Anomaly::DirtyRead, sentence));
         };
-        let (reader, writer, missed, other) =
-            (name(missed), name(writer), step(missed), step(other));
+        let (reader, writer) = (name(missed.statement), name(missed.writer));
+        let (missed, other) = (step(missed.statement), step(other.statement));
         let sentence = match anomaly {
             Anomaly::LostUpdate => phrase!(
                 "Lost update: {0} misses {1}’s change in step {2}, and overwrites it in step {3}.",
@@ -150,11 +153,7 @@ impl Run {
                 missed,
                 other
             ),
-            Anomaly::DirtyRead => phrase!(
-                "Dirty read: in step {0}, {1} sees a change that is not committed.",
-                missed,
-                reader
-            ),
+            Anomaly::DirtyRead => unreachable!("no cycle is a dirty read"),
             Anomaly::WriteSkew => phrase!(
                 "Write skew: {0} misses {1}’s change in step {2}, and {1} misses {0}’s in step {3}.",
                 reader,

@@ -1,4 +1,4 @@
-//! A statement as a function of the row versions that it reads.
+//! Evaluates a statement on given row versions, to tell whether other versions would change its reply.
 
 use crate::expression::Scope;
 use crate::reply::Reply;
@@ -10,7 +10,7 @@ use crate::value::{Key, Row, Value, sort_rows};
 /// A row's identity, and one of its versions.
 type Found<'a> = (&'a Key, &'a Version);
 
-/// What a change of a row means to a statement.
+/// The effect of a row's change on a statement.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) enum Effect {
     /// The row begins to match the statement's condition.
@@ -100,8 +100,7 @@ impl Search<'_> {
     pub fn found<'v>(&self, versions: impl Iterator<Item = Found<'v>>) -> Vec<Found<'v>> {
         let matching = Vec::from_iter(versions.filter(|(_, version)| self.matches(version)));
         let Action::Scan(scan) = &self.data.action else { return matching };
-        let sorted = scan.sorted(matching, |it| it.1.row.clone(), self.scope).unwrap_or_default();
-        sorted.into_iter().take(scan.rows_needed()).skip(scan.offset).collect()
+        scan.limited(matching, |it| it.1.row.clone(), self.scope).unwrap_or_default()
     }
 
     /// True if finding these rows gives the reply. The reply to an `INSERT` is not checked.

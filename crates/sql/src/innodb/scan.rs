@@ -36,7 +36,7 @@ impl InnoDb {
         let shares = transaction.isolation == Isolation::Serializable && !transaction.is_autocommit;
         let Some(locking) = request.data.locking().or(shares.then_some(Locking::SHARED)) else {
             let rows = self.consistent_read(request, scan, plan)?;
-            return request.reply(&scan.limited(rows, request.scope)?, 0);
+            return request.reply(&scan.limited(rows, Row::clone, request.scope)?, 0);
         };
         let search = Search { request, scan, plan, locking };
         if !plan.ranges.is_empty() {
@@ -65,7 +65,7 @@ impl InnoDb {
                 }
                 None => {
                     let found = std::mem::take(&mut progress.found);
-                    progress.found = scan.limited(found.into(), request.scope)?.into();
+                    progress.found = scan.limited(found.into(), Row::clone, request.scope)?.into();
                     progress.is_exhausted = true;
                 }
             }

@@ -94,7 +94,7 @@ const OUTPUT: [&str; 15] = [
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Mention {
     pub name: String,
-    /// False if more words follow, as in "T2 waits", unless they are a caption.
+    /// True for a label, such as "T2" or "T2 runs:". False for a remark, such as "T2 waits".
     pub is_alone: bool,
 }
 

@@ -149,7 +149,7 @@ fn a_cycle_of_three_and_a_skipped_row_have_no_name() {
         around("SELECT * FROM t FOR UPDATE", "SELECT * FROM t FOR UPDATE SKIP LOCKED", PUT);
     for text in [three, skipped] {
         let verdict = run(&text, SNAPSHOT).verdict();
-        assert_eq!((verdict.serial, verdict.anomaly), (Serial::Impossible, None), "{text}");
+        assert_eq!((verdict.facts.serial, verdict.anomaly), (Serial::Impossible, None), "{text}");
     }
 }
 

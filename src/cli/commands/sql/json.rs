@@ -45,7 +45,7 @@ pub fn orders(tally: &Tally, linker: &Linker) -> Json {
 fn result(run: &Run, linker: &Linker) -> Json {
     let server = run.server();
     let verdict = run.verdict();
-    let serializable = match verdict.serial {
+    let serializable = match verdict.facts.serial {
         Serial::Order(_) => Some(true),
         Serial::Impossible => Some(false),
         _ => None,

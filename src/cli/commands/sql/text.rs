@@ -76,7 +76,7 @@ fn run(run: &Run, has_locks: bool, linker: &Linker) {
         }
     }
     let verdict = run.verdict();
-    match verdict.anomaly.filter(|_| !verdict.has_deadlock) {
+    match verdict.anomaly.filter(|_| !verdict.facts.has_deadlock) {
         Some(_) => say!("{}", verdict.sentence.english()),
         None => say!("Result: {}. {}", verdict.label.english(), verdict.sentence.english()),
     }

@@ -1,9 +1,13 @@
 //! The figure of SQL sessions: the statements, their locks, and the same order at the other levels.
 
+mod anomalies;
+mod hermitage;
 mod orders;
 #[cfg(test)]
 mod tests;
 pub(crate) mod view;
+
+use std::sync::Arc;
 
 use sql::{Access, Isolation, Outcomes, Refusal, Run, Server, row_text};
 use stdx::{Phrase, phrase};
@@ -12,11 +16,11 @@ use self::view::{LevelChip, Offer, SessionsView, StatementRow, TableRows, Text, 
 use super::Session;
 use crate::protocol::observation::Observed;
 use crate::protocol::seen;
-use crate::protocols::sql::{LEVELS, Node, SERVER};
+use crate::protocols::sql::{LEVELS, Node, SERVER, Starts};
 use crate::world::World;
 
-/// The levels that always have a chip. MySQL's read uncommitted gets one only while it is chosen.
-const LEVELS_SHOWN: usize = 6;
+/// The indexes of [`LEVELS`] by database, from the weakest level to the strongest.
+const LEVEL_ORDER: [usize; LEVELS.len()] = [0, 1, 2, 6, 3, 4, 5];
 /// The most keys on a line of locks.
 const KEYS_MAX: usize = 8;
 /// The most committed rows of a table that the figure lists.
@@ -26,8 +30,7 @@ const ROWS_MAX: usize = 8;
 struct Branch {
     /// The level, and the connection and choice of each step.
     key: (usize, Vec<(usize, usize)>),
-    /// The run before its first step.
-    start: Run,
+    starts: Arc<Starts>,
     /// The branch's run, followed by the remaining statements in their written order.
     whole: Run,
     levels: Vec<LevelChip>,
@@ -75,50 +78,50 @@ fn isolation_name(isolation: Isolation) -> Phrase {
 
 impl Branch {
     fn new(key: (usize, Vec<(usize, usize)>), end: &Node) -> Option<Branch> {
-        let (chosen, starts) = (key.0, end.disk.0.as_ref()?);
+        let (chosen, starts) = (key.0, end.disk.0.clone()?);
         let whole =
             completed(end.run.clone(), &[]).map_or(end.run.clone(), |it| it.likeliest().clone());
-        let order = Vec::from_iter(whole.steps().map(|step| step.connection));
+        let branch = Branch { key, starts, whole, levels: Vec::new(), outcomes: None };
+        // Few people use read uncommitted, so it has a chip only while it is chosen.
+        let has_chip = |&it: &usize| it == chosen || LEVELS[it].1 != Isolation::ReadUncommitted;
+        let outcomes = branch.outcomes_at(chosen).ok();
+        Some(Branch {
+            levels: LEVEL_ORDER.into_iter().filter(has_chip).map(|it| branch.chip(it)).collect(),
+            outcomes: outcomes.and_then(|all| next_outcome(chosen, &all, &branch.whole)),
+            ..branch
+        })
+    }
+
+    /// The outcomes of the branch's order at a level.
+    fn outcomes_at(&self, level: usize) -> Result<Outcomes, Refusal> {
+        let order = Vec::from_iter(self.whole.steps().map(|step| step.connection));
         // The dialects may differ in the statements that take a step.
-        let is_written = order.iter().copied().eq(whole.script().written_order());
-        let outcomes_at =
-            |level: usize| completed(starts[level].clone()?, if is_written { &[] } else { &order });
-        let outcomes = outcomes_at(chosen);
-        let chip = |level: usize| {
-            let outcomes = if level == chosen { outcomes.clone() } else { outcomes_at(level) };
-            let run =
-                outcomes.as_ref().map(|it| if level == chosen { &whole } else { it.likeliest() });
-            let (database, isolation) = LEVELS[level];
-            let verdict = run.map(Run::verdict);
-            let (label, mood, details) = match verdict {
-                Ok(verdict) => (verdict.label, verdict.mood.into(), verdict.sentence),
-                Err(why) => (
-                    phrase!("refuses line {0}", why.line()),
-                    view::Mood::Neutral,
-                    why.description(),
-                ),
-            };
-            LevelChip {
-                family: database.to_string(),
-                name: Text(isolation_name(isolation)),
-                label: Text(label),
-                details: Text(details),
-                mood,
-                is_chosen: level == chosen,
-                run: run.ok().map(|run| opener(level, run)),
+        let is_written = order.iter().copied().eq(self.whole.script().written_order());
+        completed(self.starts[level].clone()?, if is_written { &[] } else { &order })
+    }
+
+    fn chip(&self, level: usize) -> LevelChip {
+        let is_chosen = level == self.key.0;
+        let run = match is_chosen {
+            true => Ok(self.whole.clone()),
+            false => self.outcomes_at(level).map(|it| it.likeliest().clone()),
+        };
+        let (label, mood, details) = match run.as_ref().map(Run::verdict) {
+            Ok(verdict) => (verdict.label, verdict.mood.into(), verdict.sentence),
+            Err(why) => {
+                (phrase!("refuses line {0}", why.line()), view::Mood::Neutral, why.description())
             }
         };
-        let mut levels = Vec::from_iter(0..LEVELS_SHOWN);
-        if chosen >= LEVELS_SHOWN {
-            levels.insert(LEVELS.iter().position(|it| it.0 == LEVELS[chosen].0)?, chosen);
+        let (database, isolation) = LEVELS[level];
+        LevelChip {
+            family: database.to_string(),
+            name: Text(isolation_name(isolation)),
+            label: Text(label),
+            details: Text(details),
+            mood,
+            is_chosen,
+            run: run.ok().map(|run| opener(level, &run)),
         }
-        Some(Branch {
-            levels: levels.into_iter().map(chip).collect(),
-            outcomes: outcomes.ok().and_then(|all| next_outcome(chosen, &all, &whole)),
-            start: starts[chosen].clone().ok()?,
-            key,
-            whole,
-        })
     }
 }
 
@@ -216,7 +219,7 @@ impl Session {
             waits: waits_of(server),
             is_deadlock: transcript.deadlock.is_some(),
             tables: tables_of(present.server()),
-            is_serial: verdict.as_ref().is_none_or(|it| it.serial != sql::Serial::Impossible),
+            is_serial: verdict.as_ref().is_none_or(|it| it.facts.serial != sql::Serial::Impossible),
             verdict: verdict.map(|it| Text(it.sentence)),
             outcomes: outcomes.clone(),
             decisive_step: decisive_step(whole) + choices,

@@ -18,8 +18,8 @@ pub(super) enum Progress {
 
 /// The button's words and run: the opposite of the present run, or else an example of a fault.
 fn example<'a>(tally: &'a Tally, present: &Run) -> Option<(Phrase, &'a Run)> {
-    let verdict = present.verdict();
-    let is_faulty = verdict.has_deadlock || verdict.serial == Serial::Impossible;
+    let facts = present.facts();
+    let is_faulty = facts.has_deadlock || facts.serial == Serial::Impossible;
     match is_faulty {
         true if tally.not_serializable.count == 0 => {
             Some((phrase!("Show one that does not"), tally.safe.example.as_ref()?))
@@ -39,7 +39,7 @@ impl Session {
         let Some(Cache { branch: Some(branch), orders }) = self.sql_cache() else {
             return Err(SessionError::request("the run has no SQL".to_owned()));
         };
-        let begun = || Progress::Running(Box::new(OrderSearch::new(branch.start.clone())));
+        let begun = || Progress::Running(Box::new(OrderSearch::new(branch.whole.start())));
         let progress = orders.get_or_insert_with(begun);
         if let Progress::Running(search) = progress
             && let Some(tally) = search.advance(SLICE_STATES)

@@ -1,6 +1,6 @@
 //! The figure of the usual script, and the runs that it offers.
 
-use super::view::{Offer, SessionsView};
+use super::view::{AnomalyRow, Offer, SessionsView};
 use crate::page::session::Session;
 use crate::scenario::presets;
 
@@ -69,4 +69,46 @@ fn an_edit_moves_to_a_level_whose_database_can_read_it() {
     );
     let error = usual().rewritten("T1: SELEC 1;").err().unwrap();
     assert_eq!((error.line, error.column), (Some(1), Some(5)));
+}
+
+/// The expected signs are Hermitage's. The names of the verdicts are computed without the schedules' evidence.
+#[test]
+fn each_cell_of_the_table_opens_its_run_at_its_level_and_its_end() {
+    let mut session = Session::from_text("protocol sql").unwrap();
+    let rows = Vec::from_iter((0..).map_while(|row| session.anomaly_row(row)));
+    let signs = |row: &AnomalyRow| Vec::from_iter(row.cells.iter().map(|it| it.sign)).join(" ");
+    assert_eq!(
+        Vec::from_iter(rows.iter().map(signs)),
+        [
+            "✓ ✓ ✓ ✓ ✓ ✗ ✗ ✗ ✗ ✗",
+            "✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✗ ✗",
+            "✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓",
+            "✓ ✗ ✗ ✗ ✗ ✗ ✗ ✗ ✗ ✗",
+            "✓ ✓ ✓ ✓ ✓ ✗ ✗ ✗ ✗ ✗",
+            "✓ ✓ ✓ ✓ ✓ R/O ✗ R/O ✗ ✗",
+            "✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓ ✓",
+        ]
+    );
+    let names =
+        "dirty read, ".repeat(5) + "phantom, lost update, read skew, write skew, write skew";
+    for AnomalyRow { level, cells } in &rows {
+        for (cell, name) in cells.iter().zip(names.split(", ")) {
+            let mut opened = Session::from_text(&cell.run).unwrap();
+            opened.timeline.seek(crate::timeline::BranchId(0), opened.timeline.scenario().open_at);
+            let view = opened.sessions().unwrap();
+            let chosen = view.levels.iter().find(|it| it.is_chosen).unwrap();
+            assert_eq!((&chosen.family, &chosen.name.0), (&level.family, &level.name.0));
+            assert!(view.verdict.is_some(), "{}", cell.run);
+            assert!(cell.sign == "✓" || !view.is_serial, "{}", cell.run);
+            assert!(cell.sign != "✗" || chosen.label.0.english() == name, "{}", cell.run);
+        }
+    }
+}
+
+/// No level allows a dirty write, so no cell shows that its evidence can match.
+#[test]
+fn the_second_write_of_g0_goes_ahead_without_transactions() {
+    let schedule = super::hermitage::TESTS[0].schedule;
+    let program = schedule.script().replace("T1: BEGIN;", "").replace("T2: BEGIN;", "");
+    assert!(schedule.shows_anomaly(&usual().run_as_written(&program, 0).unwrap()));
 }

@@ -5,6 +5,7 @@ use sql::{Extent, LockMode};
 use stdx::Phrase;
 
 use crate::model::text;
+use crate::page::session::versions::levels::AnomalyCell;
 
 /// Derives what all types of the view need.
 macro_rules! view_types {
@@ -59,6 +60,13 @@ view_types! {
         pub is_chosen: bool,
         /// A value for the setup field `steps`; absent if the level cannot run the script.
         pub run: Option<String>,
+    }
+
+    /// One level in the table of anomalies.
+    pub(crate) struct AnomalyRow {
+        /// The user's own order at this level.
+        pub level: LevelChip,
+        pub cells: Vec<AnomalyCell>,
     }
 
     /// A fact, with a button that opens another run.

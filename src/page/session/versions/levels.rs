@@ -40,8 +40,22 @@ pub(crate) struct AnomalyCell {
     #[serde(serialize_with = "text::name")]
     pub outcome: &'static str,
     pub state: CellState,
-    /// The value for [`Session::at_level`] that opens the cell's run.
+    /// Opens the cell's run: a value for [`Session::at_level`], or for SQL the text of a scenario.
     pub run: String,
+}
+
+impl AnomalyCell {
+    /// `writes` is true for a second test of the anomaly, in which the reader also writes.
+    pub fn new(anomaly: &str, state: CellState, writes: bool, run: String) -> AnomalyCell {
+        let (sign, outcome) = match state {
+            CellState::Bad if writes => ("R/O", "occurs only if the reader also writes"),
+            CellState::Bad => ("✗", outcome(state)),
+            CellState::Settled => ("✓", outcome(state)),
+            _ => ("?", outcome(state)),
+        };
+        let title = anomalies::title(anomaly).unwrap_or_default();
+        AnomalyCell { anomaly: anomaly.to_owned(), title, sign, outcome, state, run }
+    }
 }
 
 /// Words the second result of [`ScheduleVerdict::with_test`].
@@ -113,17 +127,8 @@ impl Session {
                 self.checked(config, &mut actions_of(test).map(|it| it.at(0)), &test.anomaly);
             let state = checked.map_or(CellState::Open, |it| it.1);
             let earlier = cells.iter_mut().find(|it| it.anomaly == test.anomaly);
-            let (sign, outcome) = match state {
-                CellState::Bad if earlier.is_some() => {
-                    ("R/O", "occurs only if the reader also writes")
-                }
-                CellState::Bad => ("✗", outcome(state)),
-                CellState::Settled => ("✓", outcome(state)),
-                _ => ("?", outcome(state)),
-            };
-            let (anomaly, run) = (test.anomaly.clone(), format!("{level} {index}"));
-            let title = anomalies::title(&anomaly).unwrap_or_default();
-            let cell = AnomalyCell { anomaly, title, sign, outcome, state, run };
+            let run = format!("{level} {index}");
+            let cell = AnomalyCell::new(&test.anomaly, state, earlier.is_some(), run);
             match earlier {
                 None => cells.push(cell),
                 Some(earlier) if earlier.state == CellState::Settled && state != earlier.state => {

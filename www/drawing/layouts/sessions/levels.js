@@ -1,8 +1,12 @@
-// A button for each isolation level, with the result of the same order of statements there.
+// A button for each isolation level, with the result of the same order of statements there, and one for the
+// table of anomalies.
 
-import { MOODS, SIZES, addOpener } from "./style.js";
+import { MOODS, SIZES, addChip, addOpener } from "./style.js";
 
 /** @import { Sheet } from "./style.js" */
+
+/** Makes the first heading high enough for the table's button. */
+const BUTTON_ROOM = 8;
 
 /** @param {Sheet} sheet */
 const sizesOf = ({ small }) => ({ family: small + 5, chip: 2 * small + 16 });
@@ -10,7 +14,7 @@ const sizesOf = ({ small }) => ({ family: small + 5, chip: 2 * small + 16 });
 /** @param {Sheet} sheet @param {boolean} isWide */
 export function levelsHeight(sheet, isWide) {
   const { family, chip } = sizesOf(sheet);
-  return isWide ? family + chip : 2 * (family + chip) + 4;
+  return BUTTON_ROOM + (isWide ? family + chip : 2 * (family + chip) + 4);
 }
 
 /** @param {Sheet} sheet @param {import("../../geometry.js").Rect} area @param {boolean} isWide */
@@ -24,13 +28,26 @@ export function addLevels(sheet, area, isWide) {
     const siblings = isWide ? levels : levels.filter(({ family }) => family === level.family);
     const pitch = (area.w + gap - (isWide ? SIZES.gap : 0)) / siblings.length;
     const x = area.x + siblings.indexOf(level) * pitch + (isWide ? row * SIZES.gap : 0);
-    const top = area.y + (isWide ? 0 : row * (familyHeight + h + gap));
+    const top = area.y + BUTTON_ROOM + (isWide ? 0 : row * (familyHeight + h + gap));
     sheet.scene.group({ key: `level ${index}`, role: "level", motion: "none" }, () => {
       if (level.family !== levels[index - 1]?.family)
         sheet.scene.text(level.family, { x: x + 2, y: top + sheet.small / 2 }, { size: sheet.small, weight: 700 });
       addLevel(sheet, level, { x, y: top + familyHeight, w: pitch - gap, h });
     });
   });
+  if (sheet.isInteractive) addTableButton(sheet, { ...area, h: BUTTON_ROOM + familyHeight });
+}
+
+/** @param {Sheet} sheet @param {import("../../geometry.js").Rect} heading */
+function addTableButton(sheet, heading) {
+  const [key, text] = ["levels table", sheet.t("sessions.table")];
+  const w = sheet.measurer.width(text, { size: sheet.small }) + 2 * SIZES.padding;
+  const bounds = { ...heading, x: heading.x + heading.w - w, w };
+  sheet.scene.group({ key, role: "button", motion: "none" }, () =>
+    addChip(sheet, { ...bounds, h: bounds.h - 4 }, text, { stroke: "soft", radius: SIZES.radius, weight: 400 }),
+  );
+  const attributes = { "aria-label": text, "aria-haspopup": "dialog" };
+  sheet.scene.controls.push({ key, bounds, target: { type: "level" }, attributes });
 }
 
 /** @param {Sheet} sheet @param {Sheet["view"]["levels"][number]} level @param {import("../../geometry.js").Rect} bounds */
