@@ -9,6 +9,7 @@ import { STILL, browser, open, server } from "./lib.mjs";
 useHost();
 
 const OWN = "?lang=en&scenario=sql/your-own&at=4";
+const JOIN = "T1: SELECT * FROM stock JOIN orders;";
 const OVERSELL = readFileSync("tests/command/sql/oversell.sql", "utf8");
 const button = (page, name, pressed) => page.getByRole("button", { name, exact: true, pressed });
 const editor = (page) => page.locator("#panel-script .cm-content");
@@ -27,10 +28,10 @@ async function openCell(page, cell, level) {
   await button(page, level, true).waitFor();
 }
 
-async function undoToOversell(page) {
+async function undoTo(page, text) {
   await button(page, "Undo").click();
   await editor(page).getByText("stock").first().waitFor();
-  assert.equal(await typed(page), OVERSELL);
+  assert.equal(await typed(page), text);
 }
 
 test("pasted SQL runs at all levels, and a refused clause keeps the text and the picture @short", async () => {
@@ -38,12 +39,12 @@ test("pasted SQL runs at all levels, and a refused clause keeps the text and the
   await button(page, "MySQL repeatable read: deadlock", true).waitFor();
   await paste(page, OVERSELL);
   await button(page, "MySQL repeatable read: stale read", true).waitFor();
-  await page.keyboard.insertText("T1: SELECT * FROM stock JOIN orders;");
+  await page.keyboard.insertText(JOIN);
   await page.locator(".cm-problem").getByText("joins are not modelled").waitFor();
   await button(page, "PostgreSQL repeatable read: T2 must retry", false).click();
   await button(page, "PostgreSQL repeatable read: T2 must retry", true).waitFor();
   await page.locator(".cm-problem").waitFor();
-  assert.equal(await typed(page), `${OVERSELL}T1: SELECT * FROM stock JOIN orders;`);
+  assert.equal(await typed(page), OVERSELL + JOIN);
   calm();
 });
 
@@ -58,7 +59,7 @@ test("the table of anomalies opens a cell's run, and Undo brings the pasted SQL 
   await openCell(page, "PostgreSQL read committed, P4: occurs", "PostgreSQL read committed: lost update");
   await openCell(page, "MySQL repeatable read, G2: occurs", "MySQL repeatable read: write skew");
   await editor(page).getByText("42").first().waitFor();
-  await undoToOversell(page);
+  await undoTo(page, OVERSELL);
   calm();
 });
 
@@ -75,21 +76,23 @@ test("a refused text and an edit stay with their own SQL when a cell's run comes
   };
   await paste(page, OVERSELL);
   await button(page, "MySQL repeatable read: stale read", true).waitFor();
-  await append("T1: SELECT * FROM stock JOIN orders;");
+  await append(JOIN);
   await page.locator(".cm-problem").waitFor();
   await openLostUpdate();
-  const stored = await page.evaluate(() => Object.values(localStorage).join());
-  assert.match(stored, /stock JOIN orders/);
   await append("T1: SELEC");
   await page.locator(".cm-problem").waitFor();
-  await undoToOversell(page);
+  await undoTo(page, OVERSELL + JOIN);
   await openLostUpdate();
   await append("T3: SELECT 7;");
   await page.getByRole("button", { name: /^MySQL read committed/, pressed: true }).waitFor();
   await caption(page, /T3/);
+  await button(page, "All levels, anomalies…").click();
+  await page.locator(".anomalies").waitFor();
+  assert.equal(await button(page, "Back to the run before").count(), 0);
+  await page.keyboard.press("Escape");
   await button(page, "Undo").click();
   await editor(page).getByText("T3").waitFor({ state: "detached" });
-  await undoToOversell(page);
+  await undoTo(page, OVERSELL + JOIN);
   calm();
 });
 

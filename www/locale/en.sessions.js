@@ -22,5 +22,5 @@ export default {
   "sessions.everyOrder": "Try every order: {result}",
   "sessions.table": "All levels, anomalies…",
   "sessions.legend":
-    "Each cell opens a test from Martin Kleppmann’s Hermitage, with its own SQL. ✓ prevented · ✗ occurs · R/O prevented only if the reader does not write. A level’s name opens the present SQL at that level.",
+    "Each cell opens a test from Martin Kleppmann’s Hermitage, with its own SQL. ✓ prevented, though the run may show another anomaly · ✗ occurs · R/O prevented only if the reader does not write. A level’s name opens the figure’s SQL at that level.",
 };

@@ -23,5 +23,5 @@ export default {
   "sessions.everyOrder": "尝试所有顺序：{result}",
   "sessions.table": "全部级别与异常…",
   "sessions.legend":
-    "每个单元格打开 Martin Kleppmann 的 Hermitage 中的一项测试，各有自己的 SQL。✓ 已防止 · ✗ 会发生 · R/O 仅当读者不写入时才能防止。点击级别名称，可在该级别下打开当前的 SQL。",
+    "每个单元格打开 Martin Kleppmann 的 Hermitage 中的一项测试，各有自己的 SQL。✓ 已防止，但运行中可能出现别的异常 · ✗ 会发生 · R/O 仅当读事务不写入时才能防止。点击级别名称，可在该级别下打开图中的 SQL。",
 };

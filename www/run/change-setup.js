@@ -5,11 +5,16 @@ import { callCoreAsync } from "../core/engine.js";
 import { isCoreError } from "../core/errors.js";
 import { prefersReducedMotion } from "../lib/theme.js";
 
-/** @typedef {import("./run-page.js").RunPage} RunPage */
-/** @typedef {{link: string, text: string, scenarioId: string | null, isModified: boolean, field: string}} Former */
+/** @typedef {import("./run-page.js").RunPage & {savedRuns?: import("./saved-runs.js").SavedRuns}} RunPage */
+/**
+ * @typedef {{link: string, text: string, scenarioId: string | null, isModified: boolean, field: string,
+ *   draft?: string}} Former
+ */
 
 /** The runs that changes have replaced, the latest last. @type {WeakMap<RunPage, Former[]>} */
 const formerRuns = new WeakMap();
+/** The pages whose run was edited after the last change. Only Undo leads back from there, edit by edit. */
+const edited = new WeakSet();
 const FORMER_MAX = 20;
 /** The field of a change that opens another scenario. */
 const CELL = "cell";
@@ -33,7 +38,11 @@ async function replaceRun(page, field, textOf) {
   // A workload shows only while the run plays.
   const plays = ["workload", "restLow", "restHigh"].includes(field);
   // Opening anything else ends what can be taken back.
-  if (!formerRuns.has(page)) page.on("open", ({ isSame, replaces }) => isSame || replaces || formerRuns.set(page, []));
+  if (!formerRuns.has(page))
+    page.on("open", ({ isSame, replaces }) => {
+      edited[isSame ? "add" : "delete"](page);
+      if (!isSame && !replaces) formerRuns.set(page, []);
+    });
   const runs = formerRuns.get(page) ?? [];
   formerRuns.set(page, runs);
   try {
@@ -42,6 +51,7 @@ async function replaceRun(page, field, textOf) {
     page.emit("closing");
     run.saveRecoveryPoint(true);
     const { recoveryLink: link, recoveryText, scenarioId, isModified } = run;
+    const draft = field === CELL ? page.savedRuns?.drafts.protocol : undefined;
     // One value is not worth a place among the saved runs.
     await reopen(
       page,
@@ -50,7 +60,7 @@ async function replaceRun(page, field, textOf) {
     );
     // After a look at several cells, one Undo leads back.
     const isBrowsing = field === CELL && runs.at(-1)?.field === CELL && !isModified;
-    const all = isBrowsing ? runs : [...runs, { link, text: recoveryText, scenarioId, isModified, field }];
+    const all = isBrowsing ? runs : [...runs, { link, text: recoveryText, scenarioId, isModified, field, draft }];
     formerRuns.set(page, all.slice(-FORMER_MAX));
     page.undo.push(() => takeBack(page), all[all.length - 1].isModified);
   } catch (error) {
@@ -64,7 +74,7 @@ async function replaceRun(page, field, textOf) {
 
 /** The number of changes that can be taken back. @param {RunPage} page */
 export function formerCount(page) {
-  return formerRuns.get(page)?.length ?? 0;
+  return edited.has(page) ? 0 : (formerRuns.get(page)?.length ?? 0);
 }
 
 /** Brings back the run before the last change, at the step at which it stood. @param {RunPage} page */
@@ -77,6 +87,10 @@ export async function takeBack(page) {
     const options = { replaces: true };
     await reopen(page, () => (former.link ? run.openLink(former.link, options) : run.openText(former.text, options)));
     run.setOrigin(former);
+    if (former.draft !== undefined) {
+      page.savedRuns?.setDraft("protocol", former.draft);
+      page.emit("restored");
+    }
     formerRuns.set(page, runs.slice(0, -1));
     const before = runs.at(-2);
     if (before) page.undo.push(() => takeBack(page), before.isModified);
