@@ -4107,6 +4107,7 @@ export interface InitOutput {
     readonly playground_about: (a: number) => [number, number, number];
     readonly playground_act: (a: number, b: any) => [number, number];
     readonly playground_after: (a: number, b: number, c: number, d: number, e: number, f: number, g: number) => [number, number, number];
+    readonly playground_anomalyRow: (a: number, b: number) => [number, number, number];
     readonly playground_answerInPhrases: (a: number) => void;
     readonly playground_atEnd: (a: number) => number;
     readonly playground_beginLink: (a: number, b: number) => [number, number, number];

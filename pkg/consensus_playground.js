@@ -575,6 +575,23 @@ export class Playground {
         return takeFromExternrefTable0(ret[0]);
     }
     /**
+     * An `AnomalyRow`, or null after the last.
+     * @param {number} row
+     * @returns {any}
+     */
+    anomalyRow(row) {
+        if (this.__wbg_inst !== undefined && this.__wbg_inst !== __wbg_instance_id) {
+            throw new Error('Invalid stale object from previous Wasm instance');
+        }
+        let ret;
+        __wbg_call_guard();
+        ret = wasm.playground_anomalyRow(this.__wbg_ptr, row);
+        if (ret[2]) {
+            throw takeFromExternrefTable0(ret[1]);
+        }
+        return takeFromExternrefTable0(ret[0]);
+    }
+    /**
      * Chooses between phrases and English strings for the texts in all later answers.
      * @param {boolean} as_phrases
      */
@@ -4311,7 +4328,7 @@ function __wbg_get_imports() {
             const ret = BigInt.asUintN(64, arg0);
             return ret;
         },
-        build_7fd1630b11b40a2eb4f21d5ef: function() {
+        build_4e42f4a0b5806b6c0dfd16986: function() {
             const table = wasm.__wbindgen_externrefs;
             table.set(0, undefined);
             table.set(1024, undefined);

@@ -50,6 +50,7 @@ export const partMissing: (a: number) => void;
 export const playground_about: (a: number) => [number, number, number];
 export const playground_act: (a: number, b: any) => [number, number];
 export const playground_after: (a: number, b: number, c: number, d: number, e: number, f: number, g: number) => [number, number, number];
+export const playground_anomalyRow: (a: number, b: number) => [number, number, number];
 export const playground_answerInPhrases: (a: number) => void;
 export const playground_atEnd: (a: number) => number;
 export const playground_beginLink: (a: number, b: number) => [number, number, number];

@@ -1,1 +1,0 @@
-import{pa as c,qa as d,ra as e}from"./shared.dd5957f2.js";import"./shared.4f2d68db.js";import"./shared.99b0e839.js";import{e as a,g as b}from"./shared.923020f3.js";import"./shared.beae334f.js";import"./shared.e63efe84.js";import"./shared.f76dc4f4.js";export{e as createPlayer,c as fetchCore,a as lastPanic,b as panicOnPurpose,d as repairFrameAddress};
