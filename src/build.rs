@@ -19,7 +19,7 @@ fn main() {
     }
 }
 
-/// In a checkout, pkg/ is here and contains the manual and the subjects. From a registry, each is unpacked elsewhere.
+/// In a checkout, pkg/ is here and contains the other two crates. From a registry, each lies elsewhere.
 fn locate_pkg() {
     let root = PathBuf::from(std::env::var_os("CARGO_MANIFEST_DIR").expect("Cargo sets it"));
     // With an absolute path, Cargo runs this script again after the checkout was moved or copied. It does not

@@ -71,7 +71,7 @@ fn an_edit_moves_to_a_level_whose_database_can_read_it() {
     assert_eq!((error.line, error.column), (Some(1), Some(5)));
 }
 
-/// The expected signs are Hermitage's. The names of the verdicts are computed without the schedules' evidence.
+/// The expected signs are Hermitage's. The verdicts do not use the schedules' evidence.
 #[test]
 fn each_cell_of_the_table_opens_its_run_at_its_level_and_its_end() {
     let mut session = Session::from_text("protocol sql").unwrap();
