@@ -16,7 +16,7 @@ run: string,
  */
 export type AnomalyRow = {
 /**
- * The user's own order at this level.
+ * The result of the open run's SQL at this level.
  */
 level: LevelChip, cells: Array<AnomalyCell>,
 };

@@ -23,7 +23,7 @@ pub enum Mood {
     Bad,
 }
 
-/// The result of a run so far, without words.
+/// The deadlocks, errors and serializability of a run so far.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Facts {
@@ -39,11 +39,11 @@ pub struct Facts {
     pub serial: Serial,
 }
 
-/// The result of a run so far, for a reader.
+/// The [`Facts`] of a run, with a label and a description.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Verdict {
-    /// The result without words.
+    /// The findings that the label and the sentence describe.
     pub facts: Facts,
     /// Present if no serial order gives the result, and the reason has a name.
     pub anomaly: Option<Anomaly>,

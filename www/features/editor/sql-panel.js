@@ -102,7 +102,7 @@ export class SqlPanel {
       () => {
         if (playground !== app.run.playground) return;
         const source = playground.program() ?? "";
-        // A refused text outlives a change of the level or the order.
+        // The editor keeps text with an error when only the level or the order of statements changes.
         const typed = isVariant && former === source ? this.#editor.text : undefined;
         const text = (typed === former ? undefined : typed) ?? app.savedRuns.drafts.protocol ?? source;
         this.#running = source;

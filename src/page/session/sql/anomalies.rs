@@ -26,8 +26,9 @@ impl Session {
     /// One row of the table, or `None` after the last.
     pub(crate) fn anomaly_row(&mut self, row: usize) -> Option<AnomalyRow> {
         let level = *LEVEL_ORDER.get(row)?;
+        let branch = self.sql_cache()?.branch.as_ref()?;
         Some(AnomalyRow {
-            level: self.sql_cache()?.branch.as_ref()?.chip(level),
+            level: branch.chip(level, &branch.outcomes_at(level)),
             cells: TESTS
                 .iter()
                 .map(|test| self.anomaly_cell(level, test))
@@ -35,7 +36,7 @@ impl Session {
         })
     }
 
-    /// The first attempt that shows the anomaly, or else the plain one.
+    /// Uses the schedule in which the reader also writes only if the anomaly needs that write.
     fn anomaly_cell(&self, level: usize, test: &Test) -> Option<AnomalyCell> {
         let attempt = |schedule: Schedule, writes| {
             let program = schedule.script();
@@ -53,7 +54,8 @@ impl Session {
         Some(if writing.state == CellState::Bad { writing } else { plain })
     }
 
-    /// Reads the text through the protocol's module. A direct call would copy the parser into this part.
+    /// Parses through the protocol's entry. Calling `Script::read` here would link a second copy of the SQL
+    /// parser, of 1.8 MB, into the figure's WebAssembly file.
     pub(super) fn run_as_written(&self, program: &str, level: usize) -> Option<Run> {
         let scenario = self.timeline.scenario();
         let mut config = scenario.config.clone();

@@ -81,18 +81,21 @@ impl Branch {
         let (chosen, starts) = (key.0, end.disk.0.clone()?);
         let whole =
             completed(end.run.clone(), &[]).map_or(end.run.clone(), |it| it.likeliest().clone());
-        let branch = Branch { key, starts, whole, levels: Vec::new(), outcomes: None };
+        let mut branch = Branch { key, starts, whole, levels: Vec::new(), outcomes: None };
         // Few people use read uncommitted, so it has a chip only while it is chosen.
         let has_chip = |&it: &usize| it == chosen || LEVELS[it].1 != Isolation::ReadUncommitted;
-        let outcomes = branch.outcomes_at(chosen).ok();
-        Some(Branch {
-            levels: LEVEL_ORDER.into_iter().filter(has_chip).map(|it| branch.chip(it)).collect(),
-            outcomes: outcomes.and_then(|all| next_outcome(chosen, &all, &branch.whole)),
-            ..branch
-        })
+        for level in LEVEL_ORDER.into_iter().filter(has_chip) {
+            let outcomes = branch.outcomes_at(level);
+            branch.levels.push(branch.chip(level, &outcomes));
+            if level == chosen {
+                branch.outcomes =
+                    outcomes.ok().and_then(|it| next_outcome(level, &it, &branch.whole));
+            }
+        }
+        Some(branch)
     }
 
-    /// The outcomes of the branch's order at a level.
+    /// Runs the branch's statements in the same order at the given isolation level.
     fn outcomes_at(&self, level: usize) -> Result<Outcomes, Refusal> {
         let order = Vec::from_iter(self.whole.steps().map(|step| step.connection));
         // The dialects may differ in the statements that take a step.
@@ -100,13 +103,10 @@ impl Branch {
         completed(self.starts[level].clone()?, if is_written { &[] } else { &order })
     }
 
-    fn chip(&self, level: usize) -> LevelChip {
+    fn chip(&self, level: usize, outcomes: &Result<Outcomes, Refusal>) -> LevelChip {
         let is_chosen = level == self.key.0;
-        let run = match is_chosen {
-            true => Ok(self.whole.clone()),
-            false => self.outcomes_at(level).map(|it| it.likeliest().clone()),
-        };
-        let (label, mood, details) = match run.as_ref().map(Run::verdict) {
+        let run = outcomes.as_ref().map(|it| if is_chosen { &self.whole } else { it.likeliest() });
+        let (label, mood, details) = match run.map(Run::verdict) {
             Ok(verdict) => (verdict.label, verdict.mood.into(), verdict.sentence),
             Err(why) => {
                 (phrase!("refuses line {0}", why.line()), view::Mood::Neutral, why.description())
@@ -120,7 +120,7 @@ impl Branch {
             details: Text(details),
             mood,
             is_chosen,
-            run: run.ok().map(|run| opener(level, &run)),
+            run: run.ok().map(|run| opener(level, run)),
         }
     }
 }

@@ -112,3 +112,15 @@ fn the_second_write_of_g0_goes_ahead_without_transactions() {
     let program = schedule.script().replace("T1: BEGIN;", "").replace("T2: BEGIN;", "");
     assert!(schedule.shows_anomaly(&usual().run_as_written(&program, 0).unwrap()));
 }
+
+#[test]
+fn the_chosen_level_names_a_line_that_only_the_present_order_cannot_run() {
+    let text = "protocol sql\npace manual\naction n1 step-T2\nprogram
+CREATE TABLE t (id INT PRIMARY KEY);
+INSERT INTO t VALUES (1);
+T1: SELECT id INTO @id FROM t;
+T2: INSERT INTO t VALUES (2);";
+    let view = Session::from_text(text).unwrap().sessions().unwrap();
+    let chosen = view.levels.iter().find(|it| it.is_chosen).unwrap();
+    assert_eq!(chosen.label.0.english(), "refuses line 3");
+}

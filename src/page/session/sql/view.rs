@@ -64,7 +64,7 @@ view_types! {
 
     /// One level in the table of anomalies.
     pub(crate) struct AnomalyRow {
-        /// The user's own order at this level.
+        /// The result of the open run's SQL at this level.
         pub level: LevelChip,
         pub cells: Vec<AnomalyCell>,
     }
