@@ -4328,7 +4328,7 @@ function __wbg_get_imports() {
             const ret = BigInt.asUintN(64, arg0);
             return ret;
         },
-        build_4e42f4a0b5806b6c0dfd16986: function() {
+        build_7c6ca2c857ce8ce86828726b0: function() {
             const table = wasm.__wbindgen_externrefs;
             table.set(0, undefined);
             table.set(1024, undefined);
