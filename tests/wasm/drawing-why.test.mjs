@@ -6,7 +6,7 @@ import { whyAnswer } from "../../pkg/node.js";
 import { fieldsOf } from "../../www/core/fields.js";
 import { groupBounds } from "../../www/drawing/backends/hit-test.js";
 import { estimatedText } from "../../www/drawing/font-metrics.js";
-import { centreOf } from "../../www/drawing/geometry.js";
+import { centreOf, distanceToPath } from "../../www/drawing/geometry.js";
 import { axisLength, whyLayout } from "../../www/drawing/layouts/why/why.js";
 import { tableOf } from "../../www/i18n/messages.js";
 import { openPlayground, openText } from "../../xtask/picture.mjs";
@@ -26,6 +26,42 @@ def timeout_tick():
     on_start()
 def always_small(everyone):
     return everyone[0].count < 20
+`;
+/** A duplicate frees the lock of the next holder. The server's steps are close together. */
+const DUPLICATED_RELEASE = `protocol written
+nodes 4
+pace manual
+action n2 want
+deliver n2->n1 Acquire
+deliver n1->n2 Grant
+action n2 done
+duplicate n2->n1 Release
+deliver n2->n1 Release
+action n3 want
+deliver n3->n1 Acquire
+deliver n2->n1 Release
+deliver n1->n3 Grant
+action n4 want
+deliver n4->n1 Acquire
+deliver n1->n4 Grant
+program
+memory(owner=None, state="idle")
+def action_want():
+    my.state = "waiting"
+    send(0, Acquire(purpose="update"))
+def on_Acquire(sender, purpose):
+    if my.owner is None:
+        my.owner = sender
+        send(sender, Grant())
+def on_Grant(sender):
+    my.state = "holding"
+def action_done():
+    my.state = "idle"
+    send(0, Release())
+def on_Release(sender):
+    my.owner = None
+def always_mutex(everyone):
+    return len([node for node in everyone if node.state == "holding"]) <= 1
 `;
 
 const ask = (fields, text = "") => whyAnswer(fieldsOf(fields), text);
@@ -60,6 +96,31 @@ test("texts stay inside and apart, and the largest jump and the violation are na
           const missing = required.filter((key) => !groupOf(scene, key));
           assert.deepEqual([...sceneFaults(scene), ...missing], [], `${playground.sheet().id}, ${width} px`);
         }
+  }
+});
+
+test("a label is nearer to its own event or message than to another", () => {
+  for (const playground of [openText(DUPLICATED_RELEASE), openPlayground(LATE_ACCEPT)]) {
+    analyse(playground, 1);
+    for (let width = 320; width <= 1280; width += 35) {
+      const { scene } = layOut(0, width, undefined, {}, false);
+      const centre = (group) => centreOf(groupBounds(group));
+      const labelled = (groups) => groups.filter(({ key }) => groupOf(scene, `${key} label`));
+      const dots = scene.groups.filter(({ key }) => /^step \d+$/.test(key));
+      const arrows = withRole(scene, "arrow");
+      assert.ok(labelled(dots).length >= 3 && labelled(arrows).length >= 1, `${width} px`);
+      const check = (own, others, gapTo) => {
+        const label = centre(groupOf(scene, `${own.key} label`));
+        for (const other of others)
+          assert.ok(gapTo(own, label) <= gapTo(other, label) + 1, `${width} px: ${own.key} is named at ${other.key}`);
+      };
+      for (const dot of labelled(dots)) {
+        const onLane = dots.filter((other) => Math.abs(centre(other).y - centre(dot).y) < 1);
+        check(dot, onLane, (group, label) => Math.abs(centre(group).x - label.x));
+      }
+      for (const arrow of labelled(arrows))
+        check(arrow, arrows, (group, label) => distanceToPath(label, group.shapes[0].points));
+    }
   }
 });
 

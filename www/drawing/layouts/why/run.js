@@ -1,6 +1,6 @@
 // The lanes of Why: the causal past of the violation in ink, and other faults in grey.
 
-import { between, centreOf, curve, lengthOf, rectAround, slicePath } from "../../geometry.js";
+import { between, centreOf, curve, distanceToPath, lengthOf, rectAround, slicePath } from "../../geometry.js";
 import { LAYER, periodColour } from "../../scene.js";
 import { DASH, TEXT } from "../../sizes.js";
 import { WHY } from "../../sizes/bands.js";
@@ -43,7 +43,7 @@ export function addRun(section) {
   const paths = diagram.arrows.map((arrow) => pathOf(run, arrow));
   // Labels are placed in the order of their items, and later steps are nearer to the violation.
   const items = [...diagram.events, ...diagram.arrows].sort((a, b) => rankOf(a) - rankOf(b) || b.step - a.step);
-  items.forEach((item, index) => ("from" in item ? addMessage(run, item, index) : addEvent(run, item, paths)));
+  items.forEach((item, index) => ("from" in item ? addMessage(run, item, index, paths) : addEvent(run, item, paths)));
   addViolation(run, paths);
   chart.placeLabels();
 }
@@ -58,6 +58,17 @@ const toneOf = ({ isRelevant, isFault }) =>
 /** @type {(run: Run, text: string, size: number) => string} */
 const shortened = ({ chart }, text, size) =>
   chart.scene.measurer.truncate(text, { size, weight: 700 }, WHY.labelWidthEm * size);
+
+/**
+ * Drops the centres that are nearer to another item, since a label there seems to be that item's.
+ * @template T
+ * @param {Point[]} centres
+ * @param {T} own
+ * @param {T[]} all
+ * @param {(centre: Point, item: T) => number} gapTo
+ */
+const nearestToOwn = (centres, own, all, gapTo) =>
+  centres.filter((centre) => all.every((other) => gapTo(centre, own) <= gapTo(centre, other) + 0.01));
 
 /** A lane's head, and its line: dotted while the node is stopped, else in the colour of its term or ballot. @param {Run} run @param {number} index */
 function addLane({ diagram, chart, x, margin }, index) {
@@ -102,18 +113,19 @@ function pathOf({ chart, x, y }, arrow) {
   return curve(from, { x: between(from, to, 0.8).x, y: between(from, to, 0.2).y }, to);
 }
 
-/** @param {Run} run @param {Arrow} arrow @param {number} index */
-function addMessage(run, arrow, index) {
+/** @param {Run} run @param {Arrow} arrow @param {number} index @param {Point[][]} paths of all messages */
+function addMessage(run, arrow, index, paths) {
   const { diagram, chart, isWide } = run;
   const { step, text, period, spacing, isLost, isDecisive } = arrow;
   const isLast = step === diagram.steps && !isLost;
   const path = pathOf(run, arrow);
   const tipGap = isLast ? WHY.marks.violation + 2 : WHY.marks.dot;
+  const points = isLost ? path : slicePath(path, 0, 1 - tipGap / lengthOf(path));
   const size = Math.max(TEXT.minSize, chart.fontSize - 2);
   const isLabelled = isDecisive || spacing >= WHY.wideStep;
   chart.arrow({
     key: `message ${index}`,
-    points: isLost ? path : slicePath(path, 0, 1 - tipGap / lengthOf(path)),
+    points,
     ending: isLost ? "cross" : "head",
     crossColour: "ink",
     style:
@@ -123,6 +135,7 @@ function addMessage(run, arrow, index) {
     label: {
       texts: isLabelled ? [shortened(run, text, size)] : [],
       style: { size, fill: periodColour(period), paddingY: 2 },
+      positions: (box) => nearestToOwn(chart.onPath(points, box), path, paths, distanceToPath),
       gap: WHY.marks.dot,
     },
   });
@@ -142,12 +155,14 @@ function addEvent(run, event, avoid) {
   const core = rectAround({ x: u, y: v }, 2 * WHY.marks.smallDot);
   // Between close lanes, a label below its dot would seem to belong to the next lane.
   const isCrowded = chart.lanes.some((other) => other > v && other < v + 3 * size);
-  const positions = (/** @type {Size} */ box) =>
-    lane === null
-      ? [1, -1].map((side) => chart.point(u + side * (box.w / 2 + WHY.headGap), v))
-      : (isWide || isDecisive || !isCrowded ? [0, 0.35, -0.35] : [0]).flatMap((shift) =>
-          chart.beside(core, box, -1, [shift]).slice(0, isCrowded ? 1 : 2),
-        );
+  const positions = (/** @type {Size} */ box) => {
+    if (lane === null) return [1, -1].map((side) => chart.point(u + side * (box.w / 2 + WHY.headGap), v));
+    const shifts = isWide || isDecisive || !isCrowded ? [0, 0.35, -0.35] : [0];
+    const centres = shifts.flatMap((shift) => chart.beside(core, box, -1, [shift]).slice(0, isCrowded ? 1 : 2));
+    // The decisive label is bold like no other, so it may pass its neighbours.
+    const rivals = isDecisive ? [] : diagram.events.filter((other) => other.lane === lane);
+    return nearestToOwn(centres, event, rivals, (centre, { at }) => Math.abs(centre.x - x(at)));
+  };
   chart.scene.placer.reserve(core);
   if (event !== main) chart.rule({ key: `${key} link`, u, extent: [y(main.lane), v], style: { stroke: "soft" } });
   chart.event({
