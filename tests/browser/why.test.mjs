@@ -418,3 +418,14 @@ def eventually_always_quiet(everyone):
   calm();
   await page.close();
 });
+
+test("a violation in the first state offers no escape", async () => {
+  const { page, calm } = await visit("?lang=en");
+  await openText(page, "protocol written\nnodes 1\nprogram\ndef always_true(everyone):\n    return False\n");
+  await press(page, "Why did it break?");
+  await reaches(page, "done");
+  await answer(page, "is violated at step 0");
+  assert.doesNotMatch(await page.locator("#why").innerText(), /escape/);
+  calm();
+  await page.close();
+});

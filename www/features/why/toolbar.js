@@ -34,11 +34,11 @@ export function toolbar(view) {
 }
 
 /** @param {WhyView} view */
-function status({ app, analysis: { state, report, error, isExplained }, notice }) {
+function status({ app, analysis: { state, report, error, isExplained }, notice, diagram }) {
   if (state === "failed") return app.t("why.failed", { why: say(app, whyOf(app, error)) });
   if (notice) return app.t(notice.key, { step: notice.step });
   if (state === "stopped") return app.t("why.stopped");
-  if (state === "done") return app.t("why.phase.done");
+  if (state === "done") return diagram?.steps === 0 ? "" : app.t("why.phase.done");
   if (report?.runs.length && !isExplained) return app.t("why.phase.explaining");
   return app.t(`why.phase.${report?.phase ?? "starting"}`, {
     count: report?.shortest.toLocaleString(app.language) ?? 0,
