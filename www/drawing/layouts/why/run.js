@@ -159,9 +159,8 @@ function addEvent(run, event, avoid) {
     if (lane === null) return [1, -1].map((side) => chart.point(u + side * (box.w / 2 + WHY.headGap), v));
     const shifts = isWide || isDecisive || !isCrowded ? [0, 0.35, -0.35] : [0];
     const centres = shifts.flatMap((shift) => chart.beside(core, box, -1, [shift]).slice(0, isCrowded ? 1 : 2));
-    // The decisive label is bold like no other, so it may pass its neighbours.
-    const rivals = isDecisive ? [] : diagram.events.filter((other) => other.lane === lane);
-    return nearestToOwn(centres, event, rivals, (centre, { at }) => Math.abs(centre.x - x(at)));
+    const onLane = diagram.events.filter((other) => other.lane === lane);
+    return nearestToOwn(centres, event, onLane, (centre, { at }) => Math.abs(centre.x - x(at)));
   };
   chart.scene.placer.reserve(core);
   if (event !== main) chart.rule({ key: `${key} link`, u, extent: [y(main.lane), v], style: { stroke: "soft" } });
