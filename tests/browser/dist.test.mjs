@@ -120,8 +120,16 @@ async function stopLingeringWorker(page) {
   };
   if (!(await page.evaluate(lingers).catch(() => false))) return;
   const session = await page.context().newCDPSession(page);
+  const scriptURL = await page.evaluate(() => navigator.serviceWorker.controller.scriptURL);
+  const active = new Promise((resolve) =>
+    session.on("ServiceWorker.workerVersionUpdated", ({ versions }) => {
+      const version = versions.find((it) => it.scriptURL === scriptURL && it.status === "activated");
+      if (version) resolve(version);
+    }),
+  );
   await session.send("ServiceWorker.enable");
-  await session.send("ServiceWorker.stopAllWorkers");
+  // If the new worker were stopped too, other open pages would bypass it.
+  await session.send("ServiceWorker.stopWorker", { versionId: (await active).versionId });
   await session.detach();
 }
 
