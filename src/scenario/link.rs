@@ -18,7 +18,7 @@
 //! - The content is packed by hand, since that is several times shorter than any
 //!   general format: forty faults fit a QR code. It is deflated too where that saves a tenth.
 //! - Numbers are for ever. They are written out in tables, and lists are only appended to; what
-//!   this version makes, every later one must read. The golden links in `tests/links` see to it.
+//!   this version makes, every later one must read. The golden links in `tests/stored/links` see to it.
 //! - A link holds exactly what a scenario's text can say. What was read is printed and parsed
 //!   again, so there is one definition of a valid scenario, and nothing that a hostile link holds
 //!   gets past it.

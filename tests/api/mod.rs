@@ -102,7 +102,7 @@ fn a_sweep_keeps_the_rules_of_the_scenario() {
 
 #[test]
 fn a_history_is_checked_against_models_and_isolation_levels() {
-    let stale = include_str!("../released/inputs/stale.jsonl");
+    let stale = include_str!("../stored/files/stale.jsonl");
     let verdict = check_history(stale, "linearizable").unwrap();
     assert!(matches!(&verdict, Verdict::Violated { lines, .. } if lines == &[1, 2]), "{verdict:?}");
     assert_eq!(check_history(stale, "sequential"), Ok(Verdict::Holds));

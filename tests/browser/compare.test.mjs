@@ -130,7 +130,7 @@ test("the playground hands its run over, even before the code for links has come
 });
 
 test("a wrong address opens nothing else, and says why in the page's language", async () => {
-  const [released] = readFileSync("tests/links/compare.txt", "utf8").split("\t");
+  const [released] = readFileSync("tests/stored/links/compare.txt", "utf8").split("\t");
   for (const [address, reason] of [
     ["compare.html?ready=raffle&lang=zh", "没有名为“raffle”的对比"],
     [released.replace("with=raft", "with=rafft"), "there is no protocol “rafft”"],

@@ -11,7 +11,7 @@ useBrowser();
 
 const RUN = "?scenario=raft/figure-8&at=20";
 const DESIGN = "cluster(nodes=2)\ndisk(n=0)\n\ndef action_go():\n    my.n = 1\n";
-const input = (name) => readFileSync(`tests/released/inputs/${name}`);
+const input = (name) => readFileSync(`tests/stored/files/${name}`);
 const atStep = (page, index) => page.waitForFunction((step) => probe.frame?.cursor.index === step, index);
 const toast = (page, text) => page.locator(".toast", { hasText: text }).last().waitFor();
 const editorHas = (page, text) => page.locator(".cm-content", { hasText: text }).waitFor();

@@ -42,7 +42,7 @@ test("a frame fetches no more", async () => {
 });
 
 test("a link of an earlier release fetches the model only for its known counterexamples", async () => {
-  const [, link] = /^written\/counter\t(.*)/m.exec(readFileSync("tests/links/runs/0.2.0-63b61e0c.txt", "utf8"));
+  const [, link] = /^written\/counter\t(.*)/m.exec(readFileSync("tests/stored/links/runs/0.2.0-63b61e0c.txt", "utf8"));
   const { page, fetched } = await visit(`?lang=en#${link}`);
   await ready(page);
   assert.ok(!fetched.has("subjects/counter.json"));

@@ -68,7 +68,7 @@ fn only_an_expectation_about_the_violation_excuses_it() {
 
 #[test]
 fn the_statuses_are_those_of_the_manual() {
-    let stale = include_str!("../released/inputs/stale.jsonl");
+    let stale = include_str!("../stored/files/stale.jsonl");
     let steps = "invoke A put x 1 to n1\nsettle\ninvoke A get x to n2\nsettle";
     let stale_read =
         |fact| format!("protocol written\n{steps}\nexpect {fact}\nprogram\n{UNREPLICATED}");
@@ -104,7 +104,7 @@ fn the_statuses_are_those_of_the_manual() {
         (0, "why raft/two-votes-in-a-term --futures 2", "", "violated"),
         (1, "history -", stale, "violated"),
         (2, "history - --nil unknown", stale, "inconclusive"),
-        (0, "trace -", include_str!("../released/inputs/recording.jsonl"), "holds"),
+        (0, "trace -", include_str!("../stored/files/recording.jsonl"), "holds"),
     ] {
         let found = concluded(status, line, input);
         assert!(found.starts_with(expected), "{line}: {found}");

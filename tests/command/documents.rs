@@ -96,7 +96,7 @@ fn each_output_has_its_own_kind() {
     for (kind, arguments) in [
         (Kind::History, ["run", "quorum/stale-read", "--history"]),
         (Kind::Picture, ["why", "raft/two-votes-in-a-term", "--svg"]),
-        (Kind::Report, ["history", "tests/released/inputs/stale.jsonl", "--html"]),
+        (Kind::Report, ["history", "tests/stored/files/stale.jsonl", "--html"]),
     ] {
         let file = Scratch::new("output", b"");
         playground(&[&arguments[..], &[file.path()]].concat(), None);

@@ -43,7 +43,7 @@ fn colour_follows_the_option_and_the_environment() {
         for arguments in [
             ["run", "raft/leader-election"],
             ["run", "missing"],
-            ["history", "tests/released/inputs/stale.jsonl"],
+            ["history", "tests/stored/files/stale.jsonl"],
         ] {
             let mut command = Command::new(env!("CARGO_BIN_EXE_consensus-playground"));
             command

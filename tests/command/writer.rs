@@ -3,7 +3,7 @@
 use crate::common::scratch::Folder;
 
 const VIOLATED: &str = include_str!("../../scenarios/paxos/late-accept-without-the-rule.txt");
-const HISTORY: &str = include_str!("../released/inputs/stale.jsonl");
+const HISTORY: &str = include_str!("../stored/files/stale.jsonl");
 /// Each command that writes a file, up to the path, and the file that it reads.
 const WRITERS: [(&str, &str); 3] = [
     ("$P run run.txt -q --history", "run.txt"),
@@ -101,10 +101,8 @@ fn a_command_that_fails_leaves_the_earlier_output() {
 
 #[test]
 fn a_full_disk_is_an_error_and_a_closed_pipe_is_silent() {
-    let folder = Folder::with(&[
-        ("task.py", include_str!("../released/inputs/task.py")),
-        ("h.jsonl", HISTORY),
-    ]);
+    let folder =
+        Folder::with(&[("task.py", include_str!("../stored/files/task.py")), ("h.jsonl", HISTORY)]);
     folder.shell("mkfifo pipe");
     for (arguments, status) in [
         ("--help", 0),

@@ -10,3 +10,8 @@ pub mod tier;
 mod worlds;
 
 pub use worlds::*;
+
+/// True if a test that compares a golden file should write it instead.
+pub fn rewrites_goldens() -> bool {
+    std::env::var_os("UPDATE_GOLDENS").is_some_and(|value| value == "1")
+}

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { pathToFileURL } from "node:url";
 import { idle } from "../browser/idle.mjs";
-import { assertKept, exportsOf } from "../released/facts.mjs";
+import { assertGolden, exportsOf } from "../interfaces/golden.mjs";
 import { BUILT, DOCS, ELEMENT, HOST, openAll, visit } from "./sites.mjs";
 
 const inside = async (page) => {
@@ -157,7 +157,7 @@ test("an application made by Vite from the npm package: from its own origin alon
 });
 
 test("the package keeps its released exports", async () => {
-  assertKept("npm-tarball", await exportsOf(join(BUILT, "vite/node_modules/consensus-playground")));
+  assertGolden("npm-tarball", await exportsOf(join(BUILT, "vite/node_modules/consensus-playground")));
 });
 
 test("every door of the package opens where there is no document", async () => {

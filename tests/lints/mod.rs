@@ -41,8 +41,7 @@ fn sources() -> Vec<Source> {
             let path = entry.unwrap().path();
             let name = path.file_name().unwrap().to_string_lossy().into_owned();
             if path.is_dir() {
-                let is_generated =
-                    path.ends_with("tests/released/frozen") || path.ends_with("subjects/generated");
+                let is_generated = path.ends_with("subjects/generated");
                 if name != "node_modules" && name != "target" && !is_generated {
                     folders.push(path);
                 }
@@ -159,7 +158,7 @@ fn no_path_of_a_machine_is_written_down() {
 fn nothing_is_left_unfinished() {
     // Links are packed bytes in letters, among which anything may occur.
     let is_written =
-        |source: &Source| is_not_this(source) && !source.path.starts_with("tests/links/");
+        |source: &Source| is_not_this(source) && !source.path.starts_with("tests/stored/links/");
     each_line(is_written, |line| {
         let leftovers = ["todo!(", "unimplemented!(", "dbg!(", "FIXME", "XXX"];
         let found = leftovers.into_iter().find(|leftover| line.contains(leftover))?;

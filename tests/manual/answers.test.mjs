@@ -105,5 +105,9 @@ test("every declared decisive step has a note, and no answer declares another @s
 
 test("an answer keeps its address @short", () => {
   const names = pages.filter((name) => !name.includes(".zh.")).map((name) => name.replace(".html", ""));
-  assert.deepEqual(names.sort(), read("tests/links/answers.txt").trim().split("\n").sort(), "only add to this list");
+  assert.deepEqual(
+    names.sort(),
+    read("tests/stored/links/answers.txt").trim().split("\n").sort(),
+    "append a new answer to this list",
+  );
 });

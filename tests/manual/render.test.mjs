@@ -79,9 +79,9 @@ test("every form of one run gives the same picture", (context) => {
 
 test("protocols, lessons, modules and comparisons are drawn", (context) => {
   const { svg, refuses } = folderWith(context, {
-    "design.py": fs.readFileSync("tests/released/inputs/design.py"),
-    "node.wasm": fs.readFileSync("tests/links/election-v1.wasm"),
-    "link.txt": fs.readFileSync("tests/links/election-v1.txt"),
+    "design.py": fs.readFileSync("tests/stored/files/design.py"),
+    "node.wasm": fs.readFileSync("tests/stored/links/election-v1.wasm"),
+    "link.txt": fs.readFileSync("tests/stored/links/election-v1.txt"),
   });
   const inputs = ["paxos", "design.py", "node.wasm", "link.txt --module node.wasm", "quorums", "#s1.end"];
   inputs.push("?protocol=abd&nodes=4", "?lesson=copies&step=1", "?lesson=copies&step=3", "compare.html?ready=gossip");
@@ -223,7 +223,7 @@ test("a replaced picture keeps its mode", (context) => {
 test("bad input and options that do not apply write nothing", (context) => {
   const { refuses } = folderWith(context, {
     "a.md": `${BLOCK}\n\n~~~consensus\nprotocol raft\nnonsense\n~~~\n`,
-    "history.jsonl": fs.readFileSync("tests/released/inputs/stale.jsonl"),
+    "history.jsonl": fs.readFileSync("tests/stored/files/stale.jsonl"),
     "empty.txt": "",
   });
   for (const [words, message] of [

@@ -9,7 +9,7 @@ import { after, before, test } from "node:test";
 import { ELEMENT, opened } from "../browser/host.mjs";
 import { STILL, launch, open } from "../browser/lib.mjs";
 import { fileServer, startServer } from "../browser/servers.mjs";
-import { assertKept, exportsOf } from "../released/facts.mjs";
+import { assertGolden, exportsOf } from "../interfaces/golden.mjs";
 
 const { PLAYGROUND_REPOSITORY, PLAYGROUND_PACKAGE } = process.env;
 const home = mkdtempSync(join(tmpdir(), "playground-npm-"));
@@ -55,7 +55,7 @@ async function assertRuns(address, count) {
 test("both packages export the same names, the released ones among them", async () => {
   const fromGit = await exportsOf(join(home, "git", INSTALLED));
   assert.deepEqual(fromGit, await exportsOf(join(home, "packed", INSTALLED)));
-  for (const facts of ["npm-repository", "npm-tarball"]) assertKept(facts, fromGit);
+  for (const facts of ["npm-repository", "npm-tarball"]) assertGolden(facts, fromGit);
 });
 
 for (const [kind, loaders] of Object.entries({ git: ["pkg/npm", "pkg/embed"], packed: ["pkg/npm", "embed"] })) {

@@ -160,7 +160,7 @@ fn omnipaxos_holds_and_fails_without_its_log() {
 /// The file is never rebuilt: it stands for the modules that people have.
 #[test]
 fn a_module_of_version_1_replays_its_link() {
-    Run::from_module(include_bytes!("../links/election-v1.wasm")).unwrap();
-    let run = Run::from_link(include_str!("../links/election-v1.txt").trim()).unwrap();
+    Run::from_module(include_bytes!("../stored/links/election-v1.wasm")).unwrap();
+    let run = Run::from_link(include_str!("../stored/links/election-v1.txt").trim()).unwrap();
     assert_eq!((run.warnings(), &*run.violations()[0].invariant), (&[][..], "election-safety"));
 }

@@ -49,7 +49,8 @@ fn steps_and_overridden_declarations_survive_text_and_link() {
 
 #[test]
 fn the_stored_link_replays_to_its_fingerprint() {
-    let line = include_str!("../links/v1.txt").lines().find(|line| line.contains("action n1 buy"));
+    let line =
+        include_str!("../stored/links/v1.txt").lines().find(|line| line.contains("action n1 buy"));
     let Link { scenario, recorded } = decode(line.unwrap().split_once('\t').unwrap().0).unwrap();
     assert_eq!(transcript::report(&scenario).fingerprint, recorded.unwrap().fingerprint);
 }

@@ -9,6 +9,7 @@ use std::path::{Path, PathBuf};
 use consensus_playground::scenario::{presets, text, transcript};
 
 use super::shipped::for_every_preset;
+use crate::common::rewrites_goldens;
 
 pub(super) const REWRITE: &str = "cargo xtask update";
 /// The length of the long runs; the test of the WebAssembly module plays as far.
@@ -18,17 +19,13 @@ fn golden_folder() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/golden")
 }
 
-pub(super) fn rewrites() -> bool {
-    std::env::var_os("UPDATE_GOLDENS").is_some_and(|value| value == "1")
-}
-
 /// Compares with a golden file, or rewrites it; what is wrong, where something is.
 fn compare(name: &str, found: &str) -> Option<String> {
     let path = golden_folder().join(name);
     if fs::read_to_string(&path).is_ok_and(|expected| expected == found) {
         return None;
     }
-    if rewrites() {
+    if rewrites_goldens() {
         fs::create_dir_all(path.parent().unwrap()).unwrap();
         fs::write(&path, found).unwrap();
         return None;
@@ -87,7 +84,7 @@ fn no_golden_file_is_without_its_scenario() {
             }
             let name = path.strip_prefix(golden_folder()).unwrap().to_owned();
             if !known.contains(&name) {
-                assert!(rewrites(), "no scenario has {}: run `{REWRITE}`", path.display());
+                assert!(rewrites_goldens(), "no scenario has {}: run `{REWRITE}`", path.display());
                 fs::remove_file(path).unwrap();
             }
             count += 1;

@@ -31,7 +31,7 @@ fn the_files_of_the_repository_have_their_kind_with_and_without_a_name() {
         "crates",
         "www",
         "words",
-        "tests/released/inputs",
+        "tests/stored/files",
     ];
     let mut paths = folders.map(PathBuf::from).to_vec();
     let (mut count, mut wrong) = (0, Vec::new());
@@ -150,7 +150,7 @@ fn every_form_of_link_survives_chat_and_mail() {
 #[test]
 fn stored_links_and_the_pages_comparisons_are_valid() {
     let stored = ["s1", "compare"]
-        .map(|name| fs::read_to_string(format!("tests/links/{name}.txt")).unwrap());
+        .map(|name| fs::read_to_string(format!("tests/stored/links/{name}.txt")).unwrap());
     let ids = "consensus leaders library reads loss quorums gossip commit views".split(' ');
     let ready = ids.flat_map(|id| {
         [format!("compare.html?ready={id}"), format!("https://a.org/embed/?compare={id}")]

@@ -1,20 +1,15 @@
 //! Share links: whatever was put in comes out, and nothing else ever does.
 
-use std::path::{Path, PathBuf};
-
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use consensus_playground::scenario::blocks::Blocks;
 use consensus_playground::scenario::link::{
-    Link, LinkError, Recorded, decode, encode, encode_with_blocks, from_query, to_query,
+    Link, LinkError, Recorded, decode, encode, from_query, to_query,
 };
 use consensus_playground::scenario::{Language, Scenario, Step, bounds, presets, text};
 use consensus_playground::timeline::{BranchId, Moment, Timeline};
 use proptest::prelude::*;
 
-use crate::released::facts::is_freezing;
-
-#[path = "../links/scenarios.rs"]
+#[path = "link_samples.rs"]
 mod scenarios;
 
 const ALPHABET: &str = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
@@ -322,73 +317,6 @@ fn a_query_says_what_it_can_and_what_is_wrong() {
     }
     assert_eq!(to_query(&text::parse("protocol raft\nrun 100").unwrap()), None, "it has a step");
     assert_eq!(to_query(&text::parse("protocol raft\ntitle Me").unwrap()), None, "it has a title");
-}
-
-#[test]
-fn links_of_the_past_are_kept_for_ever() {
-    let mut count = 0;
-    for line in include_str!("../links/v1.txt").lines().filter(|line| !line.starts_with('#')) {
-        let (link, said) = line.split_once('\t').unwrap();
-        let found = decode(link).unwrap();
-        assert_eq!(text::print(&found.scenario).trim_end().replace('\n', "\\n"), said, "{link}");
-        assert_eq!(encode(&found), link, "today it would be another link");
-        count += 1;
-    }
-    assert!(count >= 5);
-}
-
-/// Recorded runs that show a fault which was corrected since, and the fault: each still opens and plays to
-/// its end, but is another run.
-const CORRECTED: &[(&str, &str)] =
-    &[("raft/log-lost-in-a-restart", "a crash took the whole log, not only what was not synced")];
-
-/// Adds to the present version's file each link of a built-in run that none of `files` has.
-fn record_links(folder: &Path, files: &[PathBuf]) {
-    let kept: String = files.iter().map(|file| std::fs::read_to_string(file).unwrap()).collect();
-    let present = folder.join(concat!(env!("CARGO_PKG_VERSION"), ".txt"));
-    let mut lines = std::fs::read_to_string(&present).unwrap_or_default();
-    for preset in presets::all() {
-        let scenario = text::parse(preset.text).unwrap();
-        let timeline = Timeline::open(scenario.clone()).unwrap();
-        let branch = BranchId(0);
-        let end = Moment { branch, index: timeline.length(branch) };
-        let link = Link { scenario, recorded: Some(timeline.record(end)) };
-        let link = encode_with_blocks(&link, &Blocks::of_text(preset.text));
-        if !kept.contains(&link) {
-            lines += &format!("{}\t{link}\n", preset.id);
-        }
-    }
-    if !lines.is_empty() {
-        std::fs::write(present, lines).unwrap();
-    }
-}
-
-/// A change that makes one of these runs diverge breaks links that people have.
-#[test]
-fn runs_of_every_version_still_replay() {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/links/runs");
-    let files = || -> Vec<PathBuf> {
-        let paths = std::fs::read_dir(&folder).unwrap().map(|entry| entry.unwrap().path());
-        paths.filter(|path| path.extension().is_some_and(|extension| extension == "txt")).collect()
-    };
-    if is_freezing() {
-        record_links(&folder, &files());
-    }
-    assert!(files().len() >= 5, "a release has lost its file");
-    for path in files() {
-        let version = path.file_stem().unwrap().to_string_lossy().into_owned();
-        let lines = std::fs::read_to_string(&path).unwrap();
-        assert!(!lines.is_empty(), "{version} has its links");
-        for line in lines.lines() {
-            let (name, link) = line.split_once('\t').unwrap();
-            let Link { scenario, recorded } = decode(link).unwrap();
-            let timeline = Timeline::open(scenario).unwrap();
-            let divergence = timeline.divergence(&recorded.unwrap());
-            if !CORRECTED.iter().any(|(corrected, _)| *corrected == name) {
-                assert_eq!(divergence, None, "{version}: {name}");
-            }
-        }
-    }
 }
 
 #[test]

@@ -8,9 +8,9 @@ use consensus_playground::model::action::ActionKind;
 use consensus_playground::scenario::expect::leader;
 use consensus_playground::world::{Schedule, World, kind_name};
 
-use super::golden::{REWRITE, rewrites};
+use super::golden::REWRITE;
 use crate::common::subject::{Subject, carry_out};
-use crate::common::{RAFT, messages};
+use crate::common::{RAFT, messages, rewrites_goldens};
 
 const PAGE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/docs/published.md");
 const MULTI_PAXOS: Subject = Subject("multi_paxos");
@@ -27,7 +27,7 @@ fn runs_agree_with_published_numbers_and_the_manual_shows_them() {
         let length = page[start..].find("<!-- /generated -->").expect(&marker);
         page.replace_range(start..start + length, &format!("\n\n{content}\n"));
     }
-    if rewrites() && page != old {
+    if rewrites_goldens() && page != old {
         return fs::write(PAGE, page).unwrap();
     }
     assert!(page == old, "docs/published.md is outdated; run `{REWRITE}`");

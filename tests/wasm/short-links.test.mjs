@@ -9,7 +9,7 @@ import { sample } from "./tier.mjs";
 
 const ADDRESS = "https://a-rather-long-user-name.github.io/consensus-playground/#";
 
-const LEDGER = readFileSync(new URL("../links/frozen.txt", import.meta.url), "utf8")
+const LEDGER = readFileSync(new URL("../stored/links/frozen.txt", import.meta.url), "utf8")
   .trim()
   .split("\n");
 /** The link of each run's last archived version. */

@@ -6,7 +6,7 @@ import { folder } from "./drawn.mjs";
 
 const { families } = JSON.parse(readFileSync(new URL("../../words/terms.json", import.meta.url), "utf8"));
 
-const ARCHIVED = readFileSync(new URL("../links/frozen.txt", import.meta.url), "utf8");
+const ARCHIVED = readFileSync(new URL("../stored/links/frozen.txt", import.meta.url), "utf8");
 const isNew = ({ picture }) => !ARCHIVED.includes(`${picture.scenario} `);
 
 /** New subjects come last, so that they do not change the random cases of the others. */

@@ -127,9 +127,9 @@ test("no text of an unedited example is taken for a user's", async () => {
 
 test("no text of an example in a released link is taken for a user's", LARGE, async () => {
   const translator = await translatorFor("written");
-  const files = readdirSync(new URL("tests/links/runs/", root)).filter((name) => name.endsWith(".txt"));
+  const files = readdirSync(new URL("tests/stored/links/runs/", root)).filter((name) => name.endsWith(".txt"));
   const sources = new Set();
-  for (const line of files.flatMap((file) => read(`tests/links/runs/${file}`).match(/^written.*/gm) ?? [])) {
+  for (const line of files.flatMap((file) => read(`tests/stored/links/runs/${file}`).match(/^written.*/gm) ?? [])) {
     const [name, link] = line.split("\t");
     const playground = Playground.fromLink(link);
     const [source, docstring] = [playground.program(), playground.sheet().source];

@@ -153,7 +153,7 @@ fn transcripts(project: &Project) -> Result<()> {
 
 /// Runs tests that compare generated files, and lets them write those files instead.
 fn rewrite(tests: Cmd<'_>) -> Result<()> {
-    run_quietly(tests.env("UPDATE_GOLDENS", "1").env_remove("FREEZE"))
+    run_quietly(tests.env("UPDATE_GOLDENS", "1").env_remove("RECORD_RELEASE"))
 }
 
 fn run_quietly(command: Cmd<'_>) -> Result<()> {

@@ -17,11 +17,11 @@ fn an_example_is_recognised_by_its_source_until_that_is_edited() {
     assert_eq!((source("versions"), source(""), name_of("")), (None, None, None));
 }
 
-/// With `FREEZE=1`, adds the present versions to the record first.
+/// With `RECORD_RELEASE=1`, adds the present versions to the record first.
 #[test]
 fn every_released_version_is_known() {
     let mut record = fs::read_to_string(RELEASED).unwrap();
-    if std::env::var_os("FREEZE").is_some_and(|value| value == "1") {
+    if std::env::var_os("RECORD_RELEASE").is_some_and(|value| value == "1") {
         for (name, _) in versions() {
             let line = format!("{name} {}\n", checksum(source(name).unwrap()));
             if !record.contains(&line) {

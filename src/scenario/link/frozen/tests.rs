@@ -11,7 +11,7 @@ use crate::scenario::{DEPARTURE, presets, text};
 use crate::timeline::Timeline;
 
 /// A line for each version ever frozen: the run's id, its archive, its content's checksum and its link.
-const LEDGER: &str = "tests/links/frozen.txt";
+const LEDGER: &str = "tests/stored/links/frozen.txt";
 /// The reader of a link downloads one whole archive; the writer, all archives of the subject.
 const RUNS_PER_ARCHIVE: usize = 10;
 
@@ -102,7 +102,7 @@ fn an_archive_holds_its_source_once_and_gives_short_links() {
     }
 }
 
-/// With `FREEZE=1`, archives the changed runs afterwards.
+/// With `RECORD_RELEASE=1`, archives the changed runs afterwards.
 #[test]
 fn every_version_that_a_link_can_name_is_kept() {
     let mut names = BTreeSet::from([INDEX.to_owned()]);
@@ -116,7 +116,7 @@ fn every_version_that_a_link_can_name_is_kept() {
     for line in file(INDEX).unwrap() {
         assert!(names.contains(line.split_once(' ').unwrap().1), "the index names {line}");
     }
-    if std::env::var_os("FREEZE").is_some_and(|value| value == "1") {
+    if std::env::var_os("RECORD_RELEASE").is_some_and(|value| value == "1") {
         freeze_changed_runs();
     }
 }
