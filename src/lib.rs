@@ -63,7 +63,6 @@ pub mod protocol;
 #[doc(hidden)]
 #[allow(rustdoc::private_intra_doc_links)] // Its modules are read with `--document-private-items`.
 pub mod protocols;
-mod released;
 #[doc(hidden)]
 pub mod scenario;
 mod sentence;
@@ -85,5 +84,3 @@ extern crate self as consensus_playground;
 #[cfg(not(target_arch = "wasm32"))]
 #[doc(hidden)]
 pub use cli::run_command_line;
-#[doc(hidden)]
-pub use released::*;

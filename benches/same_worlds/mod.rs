@@ -4,7 +4,7 @@
 
 use std::hash::{Hash, Hasher};
 
-use consensus_playground::explore::{Budget, Plan, Surprise};
+use consensus_playground::explore::{Budget, BudgetedEvent, Plan};
 use consensus_playground::model::action::{Action, ActionKind};
 use consensus_playground::model::ids::{ClientId, NodeId};
 use consensus_playground::world::{Status, World};
@@ -58,14 +58,18 @@ impl Same {
             found.push((ActionKind::Deliver(info.id), state.left, state.called));
         });
         let nodes = || (0..world.config().nodes).map(NodeId);
-        let mut costs = |kind: Surprise, action: ActionKind, called: u32| {
+        let mut costs = |kind: BudgetedEvent, action: ActionKind, called: u32| {
             found.extend(state.left.less(kind).map(|left| (action, left, called)));
         };
         for node in nodes() {
             for timer in world.timers(node) {
-                costs(Surprise::Timer, ActionKind::Fire { node, timer: timer.timer }, state.called);
+                costs(
+                    BudgetedEvent::Timer,
+                    ActionKind::Fire { node, timer: timer.timer },
+                    state.called,
+                );
             }
-            costs(Surprise::Crash, ActionKind::Crash(node), state.called);
+            costs(BudgetedEvent::Crash, ActionKind::Crash(node), state.called);
         }
         for client in (0..world.config().clients).map(ClientId) {
             for (place, operation) in self.plan.offers.iter().enumerate() {
@@ -73,7 +77,7 @@ impl Same {
                 for node in nodes().filter(|_| state.called & bit == 0) {
                     let (node, operation) = (Some(node), operation.clone());
                     let kind = ActionKind::Invoke { client, node, operation };
-                    costs(Surprise::Operation, kind, state.called | bit);
+                    costs(BudgetedEvent::Operation, kind, state.called | bit);
                 }
             }
         }

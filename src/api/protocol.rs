@@ -154,8 +154,9 @@
 pub use consistency::Model;
 #[doc(inline)]
 pub use stdx::added::Added;
+#[doc(inline)]
+pub use stdx::{Phrase, Say, phrase};
 
-pub use crate::model::card::{Card, Tally};
 pub use crate::model::ids::{
     ClientId, Endpoint, NODES_MAX, NodeId, NodeSet, RuleId, RuleSet, TimerId,
 };
@@ -164,7 +165,6 @@ pub use crate::model::operation::{
     APPEND, CAS, DELETE, DEQUEUE, ENQUEUE, GET, LOCK, OPERATION_KINDS, Operation, OperationKind,
     Outcome, PROPOSE, PUT, STAMP, TRANSFER, Text, UNLOCK,
 };
-pub use crate::model::phrase::{Phrase, Say};
 pub use crate::model::view::{
     Field, Formula, LOG_CELLS_MAX, LogCell, LogView, MessageLabel, Meter, NodeView, Quorum, Shape,
     WholeLog,
@@ -193,8 +193,7 @@ pub(super) fn definition<P: Protocol>() -> Result<Definition, Error> {
 }
 
 fn sheet_problem(sheet: &Sheet) -> Option<String> {
-    // Released programs were free to choose the id of modules.
-    if protocols::find(sheet.id).is_some() && sheet.id != protocols::wasm::ID {
+    if protocols::find(sheet.id).is_some() {
         return Some("a built-in protocol has this id; expected another".to_owned());
     }
     let (nodes, (fewest, most)) = (sheet.nodes_default, sheet.nodes_range);

@@ -8,7 +8,7 @@ use super::goal::{Stop, Tracker, switches_rule};
 use super::play::{Block, Play};
 use super::{Challenge, Chapter, Exercise, Item, Lesson, Question, Task, assignment};
 use crate::explore::{Goal, goal_of};
-use crate::model::figure::TILED_NODES_MAX;
+use crate::model::picture::TILED_NODES_MAX;
 use crate::scenario::blocks::Blocks;
 use crate::scenario::{Scenario, TextError, expect, presets, text};
 use crate::timeline::{BranchId, Timeline};

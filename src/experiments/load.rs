@@ -132,6 +132,7 @@ impl<O: Observer> LoadedRun<O> {
     }
 
     /// The time from when a request was due until its answer.
+    #[cfg(any(test, target_arch = "wasm32"))]
     pub fn latency_ms(&self, index: usize) -> Option<u64> {
         Some(self.record(index)?.completion.as_ref()?.return_ms - self.request(index).due_ms)
     }

@@ -9,17 +9,9 @@ use crate::model::operation::{GET, Operation, Outcome, PUT};
 use crate::scenario::Scenario;
 use crate::world::{ClientConditions, Config, World, bounds};
 
-/// The times of a cluster, in milliseconds.
-#[derive(Clone, Copy)]
-pub(super) struct TimeScale {
-    /// The longest one-way delay of any link.
-    pub delay_ms: u64,
-    /// The longest timer that a node starts with, such as an election timeout.
-    pub timer_ms: u64,
-}
-
 /// Removes a scenario's workload and disks, and makes its clients wait long enough for its cluster.
-pub(super) fn prepare(scenario: &mut Scenario) -> Result<TimeScale, String> {
+/// Returns the longest one-way delay of any link, in milliseconds.
+pub(super) fn prepare(scenario: &mut Scenario) -> Result<u64, String> {
     let sheet = scenario.sheet();
     if ![GET, PUT].iter().all(|kind| sheet.operations.contains(kind))
         || reads_unwritten_value(scenario)
@@ -27,7 +19,7 @@ pub(super) fn prepare(scenario: &mut Scenario) -> Result<TimeScale, String> {
         return Err(format!("{} has no register to read and write", sheet.title));
     }
     scenario.config.workload = None;
-    scenario.config.clear_initial_disks();
+    scenario.config.disks.clear();
     let world = scenario.entry().world(scenario.config.clone());
     let world = world.map_err(|error| error.to_string())?;
     let delay_ms = longest_delay_ms(&world);
@@ -41,7 +33,7 @@ pub(super) fn prepare(scenario: &mut Scenario) -> Result<TimeScale, String> {
     if client.retry_ms == ClientConditions::default().retry_ms {
         client.retry_ms = client.retry_ms.max(bounded(10 * delay_ms));
     }
-    Ok(TimeScale { delay_ms, timer_ms })
+    Ok(delay_ms)
 }
 
 /// True for a user-defined protocol that gives `put` and `get` another meaning, such as a set's.
@@ -52,7 +44,7 @@ pub(crate) fn reads_unwritten_value(scenario: &Scenario) -> bool {
         scenario.config.code()?;
         let mut header = scenario.clone();
         header.config.clients = header.config.clients.max(1);
-        header.config.clear_initial_disks();
+        header.config.disks.clear();
         let mut run = LoadedRun::new(&header, ()).ok()?;
         let [before, _, after] = [get(), put(VALUE), get()].map(|operation| {
             run.schedule(Request { due_ms: 0, client: ClientId(0), node: None, operation })
@@ -69,7 +61,7 @@ pub(crate) fn reads_unwritten_value(scenario: &Scenario) -> bool {
 fn longest_delay_ms(world: &World) -> u64 {
     let (members, mut longest_ms) = (world.config().members(), 0);
     for node in members.nodes().iter().map(Endpoint::Node) {
-        for other in members.iter().map(NodeId::endpoint).filter(|other| *other != node) {
+        for other in members.iter().filter(|other| *other != node) {
             for link in [world.link(node, other), world.link(other, node)] {
                 longest_ms = longest_ms.max(link.delay_max_ms);
             }
@@ -80,24 +72,24 @@ fn longest_delay_ms(world: &World) -> u64 {
 
 /// The time in which a cluster that has answered its first request finishes starting: a few round trips and
 /// heartbeats. The seed adds a part of a heartbeat, so that requests are not in step with the timers.
-pub(super) fn settling_ms(world: &World, scale: TimeScale) -> u64 {
+pub(super) fn settling_ms(world: &World, delay_ms: u64) -> u64 {
     let timers = (0..world.config().nodes).flat_map(|node| world.timers(NodeId(node)));
     let heartbeat_ms = timers.map(|timer| timer.span_ms).min().unwrap_or(0);
-    8 * scale.delay_ms + 3 * heartbeat_ms + heartbeat_ms * (world.config().seed % 31) / 31
+    8 * delay_ms + 3 * heartbeat_ms + heartbeat_ms * (world.config().seed % 31) / 31
 }
 
 /// Puts a client that has no site into the site of a node, if there are sites.
 pub(super) fn place_beside(config: &mut Config, client: ClientId, node: NodeId) {
-    let (mut sites, client) = (config.sites(), Endpoint::Client(client));
+    let (mut sites, client) = (config.sites.clone(), Endpoint::Client(client));
     if let (None, Some(site)) = (sites.locate(client), sites.locate(Endpoint::Node(node))) {
-        sites.0[site].members.insert(client.member());
-        config.set_sites(&sites);
+        sites.0[site].members.insert(client);
+        config.sites = sites;
     }
 }
 
 /// The nodes of the nearest site that has any; all nodes for a client without a site.
 pub(super) fn nearest_nodes(config: &Config, client: ClientId) -> Vec<NodeId> {
-    let sites = config.sites();
+    let sites = config.sites.clone();
     let site = sites.nearest_node(client).and_then(|node| sites.locate(Endpoint::Node(node)));
     site.map_or(NodeSet::all(config.nodes), |site| sites[site].members.nodes()).iter().collect()
 }

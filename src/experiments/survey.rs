@@ -7,7 +7,7 @@
 
 use serde::Serialize;
 
-use super::register::{self, TimeScale, get, put};
+use super::register::{self, get, put};
 use crate::history::staleness;
 use crate::model::action::ActionKind;
 use crate::model::ids::{ClientId, NodeId};
@@ -56,12 +56,12 @@ pub struct ReadsAfter {
 pub fn survey(scenario: &Scenario, seeds: u32) -> Result<Survey, String> {
     let mut header = scenario.clone();
     header.config.clients = header.config.clients.max(2);
-    let scale = register::prepare(&mut header)?;
+    let delay_ms = register::prepare(&mut header)?;
     let write_at = register::nearest_nodes(&header.config, WRITER)[0];
     register::place_beside(&mut header.config, WRITER, write_at);
     let read_nodes = register::nearest_nodes(&header.config, READER);
 
-    let mut waits_ms = WAITS.map(|quarters| quarters * scale.delay_ms.max(4) / 4).to_vec();
+    let mut waits_ms = WAITS.map(|quarters| quarters * delay_ms.max(4) / 4).to_vec();
     let mut survey = Survey::empty(&waits_ms);
     let mut remaining = 1..=seeds;
     while let Some(seed) = remaining.next() {
@@ -70,7 +70,7 @@ pub fn survey(scenario: &Scenario, seeds: u32) -> Result<Survey, String> {
         config.seed = seed.into();
         register::place_beside(&mut config, READER, read_at);
         let world = header.entry().world(config).map_err(|error| error.to_string())?;
-        survey.add(world, scale, write_at, read_at);
+        survey.add(world, delay_ms, write_at, read_at);
         // A write that spreads by timers can outlast the waits. All seeds then run again with one more.
         let last = survey.staleness[waits_ms.len() - 1];
         if last.stale > 0 && last.wait_ms < header.config.client.patience_ms.into() {
@@ -94,12 +94,12 @@ impl Survey {
     fn add(
         &mut self,
         mut world: World,
-        scale: TimeScale,
+        delay_ms: u64,
         write_at: NodeId,
         read_at: NodeId,
     ) -> Option<()> {
         call(&mut world, WRITER, write_at, put(1))?;
-        let settled_ms = world.now_ms() + register::settling_ms(&world, scale);
+        let settled_ms = world.now_ms() + register::settling_ms(&world, delay_ms);
         wait_until(&mut world, settled_ms)?;
         // A trial in a fork finds the node to ask, and fills no cache of the measured run.
         let server = |client, node, operation| {

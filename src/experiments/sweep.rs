@@ -160,8 +160,8 @@ impl<'a> Sweep<'a> {
             has_run: false,
             limit: None,
             // The timeouts have to fit the round trips.
-            keeps_nodes: scenario.config.has_sites(),
-            keeps_settings: scenario.config.has_sites(),
+            keeps_nodes: !scenario.config.sites.is_empty(),
+            keeps_settings: !scenario.config.sites.is_empty(),
         }
     }
 
@@ -363,7 +363,7 @@ fn setting_out(sweep: &Sweep<'_>, chaos: &mut Chaos) -> Scenario {
         config.settings.clone_from(&sweep.scenario.config.settings);
     }
     design::restrict(config);
-    if sweep.scenario.config.has_sites() {
+    if !sweep.scenario.config.sites.is_empty() {
         sites::keep_deployment(config, &sweep.scenario.config);
     }
     if sweep.keeps_nodes {
@@ -439,17 +439,15 @@ fn random_event(world: &World, chaos: &mut Chaos) -> ActionKind {
         1..=3 => ActionKind::Restart(node),
         4 => ActionKind::Pause(node),
         5..=6 => ActionKind::Resume(node),
-        7 => ActionKind::Partition(Box::new(random_side(nodes, chaos))),
-        8 => {
-            ActionKind::Cut { from: Box::new(NodeSet::of(node)), to: Box::new(NodeSet::of(other)) }
-        }
+        7 => ActionKind::Partition(random_side(nodes, chaos).into()),
+        8 => ActionKind::Cut { from: NodeSet::of(node).into(), to: NodeSet::of(other).into() },
         9..=10 => ActionKind::HealAll,
         11 => ActionKind::HoldDisk(node),
         12..=13 => ActionKind::SyncDisk(node),
         14 => ActionKind::SetClockRate { node, rate_permille: 950 + chaos.below(101) as u32 },
         15 => {
             let command = chaos.below(world.sheet().commands.len() as u64) as u8;
-            world.config().command(command, other).at(node)
+            world.config().command(node, command, other)
         }
         _ => {
             let client = ClientId(chaos.below(world.config().clients.into()) as u8);

@@ -29,35 +29,29 @@ pub mod spec;
 pub(crate) mod sql_orders;
 mod states;
 
-pub(crate) use crate::model::budget::BudgetedEvent;
-pub use crate::model::budget::{Budget, Surprise};
+pub use crate::model::budget::{Budget, BudgetedEvent};
 pub use cycles::{is_endless, with_cycles};
 pub use ladder::Ladder;
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) use request::all_known;
 pub(crate) use request::kind_of_offer;
+#[cfg(any(test, target_arch = "wasm32"))]
+pub(crate) use request::leads;
 pub(crate) use request::liveness::{difference, expect_no_answer};
 pub use request::{
     ANSWERED, CONVERGED, Goal, Hunt, OFFERS_MAX, Plan, Properties, Reductions, Request,
     SearchOptions, UNREPAIRED, WAIT_MS, goal_of, hunt, hunts, options,
 };
-pub(crate) use request::{LIVENESS, budgeted_event_of, leads};
+pub(crate) use request::{LIVENESS, budgeted_event_of};
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) use result::dead_end_run;
 pub use result::{
-    After, Caption, Exploration, ExplorationView, FoundRun, PRUNED, Story, add_second_client,
-    after, minimise, open, run_caveats, run_of, search_caveats, searchable, tell, tell_with,
-    worlds_after,
+    After, Caption, Exploration, ExplorationView, FoundRun, Story, add_second_client, after,
+    minimise, open, run_caveats, run_of, search_caveats, searchable, tell, tell_with, worlds_after,
 };
 pub use result::{HandlerReport, PropertyReport, SearchFacts, SearchReport, search_report};
-#[cfg(not(target_arch = "wasm32"))]
-#[allow(deprecated)]
-pub use search::Threads;
-#[allow(deprecated)]
-pub use search::VisitAwake;
 pub use search::{
     Breadth, Counts, Finding, Hints, Limits, Progress, Pruned, Search, Space, Strategy, Visit,
     Visited, Way, begin, run_along,
 };
-// `Situation` is the released name.
-pub use states::{Evidence, Move, SearchState as Situation, Worlds};
+pub use states::{Evidence, Move, SearchState, Worlds};

@@ -7,8 +7,14 @@
 use crate::model::schedule::{ScheduleStep, StepKind};
 
 /// Separates a row from the matching values in the key of a derived row.
-pub(crate) const MEMBER_OF: &str = " ∈ ";
+const MEMBER_OF: &str = " ∈ ";
 const DELETED: &str = "∅";
+
+/// The row from which a key is derived, if it is a derived one.
+#[cfg(any(test, target_arch = "wasm32"))]
+pub(crate) fn source_row(key: &str) -> Option<&str> {
+    Some(key.split_once(MEMBER_OF)?.0)
+}
 
 /// The schedule without misses, in which the value of each read identifies a write.
 ///

@@ -6,7 +6,7 @@
 
 use serde::Serialize;
 
-use crate::model::ids::{ClientId, MessageId, NodeId, NodeSet, RuleId, TimerId};
+use crate::model::ids::{ClientId, EndpointSet, MessageId, NodeId, RuleId, TimerId};
 use crate::model::operation::{Operation, Text};
 
 /// Something that happens, and when.
@@ -62,18 +62,18 @@ pub enum ActionKind {
     /// Messages from one set of nodes to another no longer arrive (one way).
     Cut {
         /// The senders.
-        from: Box<NodeSet>,
+        from: Box<EndpointSet>,
         /// The receivers.
-        to: Box<NodeSet>,
+        to: Box<EndpointSet>,
     },
     /// These nodes are cut off from all others, both ways.
-    Partition(Box<NodeSet>),
+    Partition(Box<EndpointSet>),
     /// Messages from one set of nodes to another arrive again (one way).
     Heal {
         /// The senders.
-        from: Box<NodeSet>,
+        from: Box<EndpointSet>,
         /// The receivers.
-        to: Box<NodeSet>,
+        to: Box<EndpointSet>,
     },
     /// Every cut is healed.
     HealAll,
@@ -140,12 +140,77 @@ pub enum ActionKind {
         /// The message as its protocol prints it: one of [`crate::world::World::lies`].
         claim: Text,
     },
+    /// An operator's command without an argument: `command n1 flush`.
+    PlainCommand {
+        /// The node that gets it.
+        node: NodeId,
+        /// An index into [`crate::protocol::Sheet::commands`].
+        command: u8,
+    },
+    /// A step that the node may take at any time: `action n1 work`.
+    NodeAction {
+        /// The node that takes it.
+        node: NodeId,
+        /// An index into [`crate::protocol::Sheet::commands`].
+        action: u8,
+    },
+    /// Sets the outcome of the node's next choice that has none yet: `choose n1 0`.
+    Choose {
+        /// The node that will choose.
+        node: NodeId,
+        /// The index of an option.
+        outcome: u16,
+    },
+    /// The same for the node's first start, after which the cluster starts anew: `choose n1 0 at start`.
+    ChooseAtStart {
+        /// The node that chooses.
+        node: NodeId,
+        /// The index of an option.
+        outcome: u16,
+    },
+    /// The rest of the run repeats for ever. This mark changes nothing.
+    Loop,
+    /// The last action of `fail ireland`, which stops the clients of the site at this index.
+    FailSite(u8),
+    /// The last action of `recover ireland`, after which the site's clients send again.
+    RecoverSite(u8),
+}
+
+/// The most outcomes of one choice that can be named, and of one step that a search tries.
+pub const OUTCOMES_MAX: u16 = 1024;
+
+/// The call of a handler for an entry of [`crate::protocol::Sheet::commands`].
+#[derive(Clone, Copy)]
+pub(crate) struct CommandCall {
+    pub node: NodeId,
+    pub command: u8,
+    /// The node itself, for a handler that takes no argument.
+    pub argument: NodeId,
 }
 
 impl ActionKind {
     /// The action at a moment.
     pub fn at(self, at_ms: u64) -> Action {
         Action { at_ms, kind: self }
+    }
+
+    /// The call that an operator's command or a node's action makes.
+    pub(crate) fn command_call(&self) -> Option<CommandCall> {
+        match *self {
+            ActionKind::Command { node, command, argument } => {
+                Some(CommandCall { node, command, argument })
+            }
+            ActionKind::PlainCommand { node, command }
+            | ActionKind::NodeAction { node, action: command } => {
+                Some(CommandCall { node, command, argument: node })
+            }
+            _ => None,
+        }
+    }
+
+    /// True if a site fails or recovers.
+    pub(crate) fn is_about_site(&self) -> bool {
+        matches!(self, ActionKind::FailSite(_) | ActionKind::RecoverSite(_))
     }
 
     /// The message that it is about.
@@ -210,8 +275,8 @@ inputs! {
     by_ms: u32 = 0,
     node: NodeId = NodeId(0),
     timer: TimerId = TimerId(0),
-    from: Box<NodeSet> = Box::default(),
-    to: Box<NodeSet> = Box::default(),
+    from: Box<EndpointSet> = Box::default(),
+    to: Box<EndpointSet> = Box::default(),
     rate_permille: u32 = 0,
     ahead_ms: u32 = 0,
     rule: RuleId = RuleId(0),
@@ -223,6 +288,8 @@ inputs! {
     command: u8 = 0,
     argument: NodeId = NodeId(0),
     claim: Text = Text::default(),
+    outcome: u16 = 0,
+    site: u8 = 0,
 }
 
 /// A kind of action, as texts, links and the page's requests write and read it.
@@ -318,6 +385,13 @@ actions! {
     24 SetRuleAt { node: node, rule: rule, on: on } "rule" "rule {rule} {on} for {node}";
     25 Corrupt { 0: node } "corrupt" "corrupt {node}";
     26 Lie { node: node, to: argument, claim: claim } "lie" "lie {node} {argument} {claim}";
+    27 PlainCommand { node: node, command: command } "command" "command {node} {command}";
+    28 NodeAction { node: node, action: command } "action" "action {node} {command}";
+    29 Choose { node: node, outcome: outcome } "choose" "choose {node} {outcome}";
+    30 ChooseAtStart { node: node, outcome: outcome } "choose" "choose {node} {outcome} at start";
+    31 Loop {} "loop" "loop";
+    32 FailSite { 0: site } "fail" "fail {site}";
+    33 RecoverSite { 0: site } "recover" "recover {site}";
 }
 
 impl ActionKind {

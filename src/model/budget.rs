@@ -8,13 +8,10 @@ use std::fmt;
 use std::hash::{Hash, Hasher};
 use stdx::worded;
 
-// The enum keeps its released name, because the public interface may gain no name outside `api`.
-pub(crate) use Surprise as BudgetedEvent;
-
-/// A kind of event that a [`Budget`] limits. Inside the crate it is called `BudgetedEvent`.
+/// A kind of event that a [`Budget`] limits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[repr(u8)]
-pub enum Surprise {
+pub enum BudgetedEvent {
     /// A client calls an operation.
     Operation,
     /// A timer fires.

@@ -3,7 +3,7 @@
 
 use serde::Serialize;
 
-use crate::model::figure::Cell;
+use crate::model::picture::Cell;
 use crate::model::text;
 
 /// The steps of a run that a diagram shows together.
@@ -99,10 +99,6 @@ pub(crate) struct LaneMark {
     pub numbers: Vec<u64>,
 }
 
-/// A span from this slot on is the band of a stored value. The kinds of mark are released, so they gain no
-/// variant.
-pub(crate) const BAND_SLOT: u64 = 1 << 16;
-
 /// The kinds of mark.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
@@ -115,6 +111,8 @@ pub(crate) enum LaneMarkKind {
     /// A state that lasts. With a number, it is a round that waits for so many answers, and its messages
     /// matter no more once it has ended.
     Span,
+    /// A value that a node stores, for as long as it does.
+    Band,
     /// The span of a node that is crashed, paused or Byzantine.
     Fault,
     /// The point at which a node recorded its state.
@@ -138,6 +136,13 @@ pub struct LaneAdditions {
     /// If only some messages carry the figure's idea: for each that was sent and does, its colour, or 0 to
     /// keep that of its period.
     pub(crate) main: Option<Vec<Option<u64>>>,
+}
+
+impl LaneMarkKind {
+    /// True for a mark that lasts until the next one in its slot.
+    pub fn lasts(self) -> bool {
+        matches!(self, LaneMarkKind::Span | LaneMarkKind::Band)
+    }
 }
 
 impl LaneMark {

@@ -2,11 +2,8 @@
 
 pub mod action;
 pub mod budget;
-pub mod card;
 pub mod caveat;
-pub mod command;
 pub(crate) mod cutoff;
-pub mod figure;
 pub mod history;
 pub mod ids;
 pub mod initial_data;
@@ -16,7 +13,8 @@ pub mod phrase;
 pub(crate) mod picture;
 pub mod request;
 pub(crate) mod schedule;
-pub(crate) mod sites;
+mod sets;
+pub mod sites;
 pub(crate) mod staleness;
 pub(crate) mod text;
 pub mod view;

@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 
-use super::figure::Cell;
+use super::picture::Cell;
 use crate::model::text;
 
 /// A schedule with the words of its figure.

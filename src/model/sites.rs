@@ -1,9 +1,8 @@
 //! Sites: the data centres, regions or availability zones in which nodes and clients are located.
 
-use std::fmt::Write;
 use std::ops::Deref;
 
-use super::ids::{ClientId, Endpoint, NodeId, NodeSet};
+use super::ids::{ClientId, Endpoint, EndpointSet, NodeId};
 
 /// The most sites of a scenario.
 pub(crate) const SITES_MAX: u8 = 32;
@@ -11,17 +10,17 @@ pub(crate) const SITES_MAX: u8 = 32;
 pub(crate) const NAME_CHARS_MAX: usize = 40;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Site {
+pub struct Site {
     pub name: String,
-    /// Nodes and clients; see [`Endpoint::member`].
-    pub members: NodeSet,
+    /// Nodes and clients.
+    pub members: EndpointSet,
     /// Round trips in milliseconds to each earlier site, and then within this site if a scenario gives one.
     pub round_trips: Vec<u32>,
 }
 
 /// The sites of a scenario, in the order of their lines. If there are any, every node is in exactly one.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Sites(pub Vec<Site>);
+pub struct Sites(pub Vec<Site>);
 
 impl Deref for Sites {
     type Target = [Site];
@@ -34,12 +33,12 @@ impl Deref for Sites {
 impl Sites {
     /// The index of the site of a node or client.
     pub fn locate(&self, endpoint: Endpoint) -> Option<usize> {
-        self.iter().position(|site| site.members.contains(endpoint.member()))
+        self.iter().position(|site| site.members.contains(endpoint))
     }
 
     /// The members of all sites.
-    pub fn members(&self) -> NodeSet {
-        self.iter().fold(NodeSet::default(), |all, site| all.union(site.members))
+    pub fn members(&self) -> EndpointSet {
+        self.iter().fold(EndpointSet::default(), |all, site| all.union(site.members))
     }
 
     pub fn round_trip_ms(&self, one: usize, other: usize) -> Option<u32> {
@@ -64,7 +63,7 @@ impl Sites {
     }
 
     /// The names of a set's members, with a site's name in place of a whole site.
-    pub fn names(&self, mut set: NodeSet) -> Vec<String> {
+    pub fn names(&self, mut set: EndpointSet) -> Vec<String> {
         let mut names = Vec::new();
         for site in self.iter() {
             if !site.members.is_empty() && site.members.without(set).is_empty() {
@@ -72,39 +71,7 @@ impl Sites {
                 set = set.without(site.members);
             }
         }
-        names.extend(set.iter().map(|member| member.endpoint().to_string()));
+        names.extend(set.iter().map(|member| member.to_string()));
         names
-    }
-
-    /// The form that a configuration holds in memory: the words `sNAME mCODE… rMILLISECONDS…` for each site.
-    pub fn encode(&self) -> String {
-        let mut text = String::new();
-        for site in self.iter() {
-            let _ = write!(text, " s{}", site.name);
-            let members = site.members.iter().map(|member| ('m', u32::from(member.0)));
-            for (tag, number) in members.chain(site.round_trips.iter().map(|ms| ('r', *ms))) {
-                let _ = write!(text, " {tag}{number}");
-            }
-        }
-        text
-    }
-
-    /// The inverse of [`Sites::encode`].
-    pub fn decode(text: &str) -> Sites {
-        let mut sites: Vec<Site> = Vec::new();
-        for word in text.split_whitespace() {
-            let (tag, rest) = word.split_at_checked(1).unwrap_or_default();
-            let number: u32 = rest.parse().unwrap_or(0);
-            match (tag, sites.last_mut(), Endpoint::from_code(number as u16)) {
-                ("m", Some(site), Some(endpoint)) => site.members.insert(endpoint.member()),
-                ("r", Some(site), _) => site.round_trips.push(number),
-                _ => sites.push(Site {
-                    name: rest.to_owned(),
-                    members: NodeSet::default(),
-                    round_trips: Vec::new(),
-                }),
-            }
-        }
-        Sites(sites)
     }
 }

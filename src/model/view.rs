@@ -132,6 +132,8 @@ pub struct Formula {
     /// The quorums it speaks of, by name and size. Drawn as sets of nodes that are as far apart as
     /// they can be: those that still meet are the nodes that carry the knowledge over.
     pub quorums: Vec<Quorum>,
+    /// The number of nodes from which those quorums are taken; zero without quorums.
+    pub voters: u16,
 }
 
 impl Formula {
@@ -149,6 +151,7 @@ impl Formula {
             holds: shared.is_some(),
             meaning: meaning(shared),
             quorums: vec![one, other],
+            voters: nodes,
         }
     }
 
@@ -177,6 +180,7 @@ impl Formula {
             holds,
             meaning,
             quorums: Vec::new(),
+            voters: 0,
         }
     }
 }

@@ -30,6 +30,18 @@ staleAtMs: number | null,
  * True for a stale read after the partition has healed, by a client that had one before.
  */
 isStillStale: boolean,
+/**
+ * The node that answered. Only a comparison fills this field and the following ones.
+ */
+replica: number | null,
+/**
+ * True for a refusal or an abort.
+ */
+isRefusal: boolean, gaveUpMs: number | null,
+/**
+ * True if it waits for the end of the faults.
+ */
+awaitsEnd: boolean,
 };
 
 export type CallView = { client: number, isWrite: boolean, atMs: number,
@@ -217,24 +229,6 @@ awaitsEnd: boolean,
  */
 export type Period = "whole" | "partition" | "crash" | "fail" | "loss" | "faults";
 
-/**
- * The details of an answer that the released [`Sent`] has no fields for.
- */
-export type Reply = {
-/**
- * The node that answered.
- */
-replica: number | null,
-/**
- * True for a refusal or an abort.
- */
-isRefusal: boolean, gaveUpMs: number | null,
-/**
- * True if it waits for the end of the faults.
- */
-awaitsEnd: boolean,
-};
-
 export type Role = "leader" | "follower";
 
 export type RuleView = { id: string, text: string, isOn: boolean,
@@ -299,9 +293,9 @@ isNeverStale: boolean, bands: Array<Array<BandsHeld>>,
  */
 elections: Array<[number, number]>,
 /**
- * One for each call, as `replies`.
+ * One for each call.
  */
-operations: Array<BandsOperation>, replies: Array<Reply>,
+operations: Array<BandsOperation>,
 /**
  * One for each group; the groups depend on both sides.
  */

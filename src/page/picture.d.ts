@@ -289,7 +289,7 @@ export type Part = { "kind": "table" } & Table | { "kind": "log" } & Log | { "ki
  */
 export type Picture = {
 /**
- * The page sets `sites` and `sessions`, for which the released type has no variant.
+ * The page sets `sites` and `sessions` once it has loaded their figures.
  */
 arrangement: Arrangement | "sites" | "sessions",
 /**

@@ -85,11 +85,6 @@ violated: Array<string>,
 };
 
 /**
- * The placement of a figure's tiles.
- */
-export type Arrangement = "circle" | "rows" | "tiers" | "line" | "panel" | "lanes" | "versions";
-
-/**
  * A message.
  */
 export type Arrow = {
@@ -245,6 +240,18 @@ staleAtMs: number | null,
  * True for a stale read after the partition has healed, by a client that had one before.
  */
 isStillStale: boolean,
+/**
+ * The node that answered. Only a comparison fills this field and the following ones.
+ */
+replica: number | null,
+/**
+ * True for a refusal or an abort.
+ */
+isRefusal: boolean, gaveUpMs: number | null,
+/**
+ * True if it waits for the end of the faults.
+ */
+awaitsEnd: boolean,
 };
 
 /**
@@ -329,28 +336,6 @@ request: string,
  * The indices of the levels whose runs are all runs of this one, itself included.
  */
 covers: Array<number>,
-};
-
-/**
- * A node's card.
- */
-export type Card = {
-/**
- * Its activity: `leads`, `voted for n5`. Empty where its role says as much.
- */
-activity: string,
-/**
- * The answers that it counts, where it counts some.
- */
-tally: Tally | null,
-/**
- * The end of its log, or its copy of the data. Values side by side under one key have one index.
- */
-cells: Array<LogCell>,
-/**
- * The number of cells that are left out.
- */
-skipped: number,
 };
 
 /**
@@ -732,7 +717,7 @@ frontier: number,
  */
 tableBytes: number,
 /**
- * The transitions that were left out, in the order of [`PRUNED`].
+ * The transitions that were left out, in the order of the fields of [`Pruned`](crate::explore::Pruned).
  */
 pruned: Array<number>,
 /**
@@ -777,71 +762,6 @@ value: string,
 };
 
 /**
- * The figure of a cluster at one step. Without tiles, the page draws the nodes' cards on a circle.
- */
-export type Figure = {
-/**
- * The placement of the tiles.
- */
-arrangement: Arrangement,
-/**
- * The names of the tiers, from the top; a name may be empty.
- */
-tiers: Array<string>,
-/**
- * One tile for each node in order, then further tiles of nodes that stand in a second tier.
- */
-tiles: Array<Tile>,
-/**
- * The parts that belong to no single node: groups, marks, a track, a race.
- */
-parts: Array<Part>,
-/**
- * For each kind of message, the tiers of its sender and its receiver, where nodes stand in several;
- * then the number of its step, where the steps are numbered.
- */
-routes: Array<Array<number>>,
-/**
- * Arrows from the endpoint `at` to the endpoint `to`, the weightiest first; `colour` is the kind of
- * message. One from a client to itself is a remark on its last answer, and an `Open` or `Missing` one
- * between nodes is the label of such a message in flight; the latter is grey.
- */
-arrows: Array<Cell>,
-/**
- * For each client, its latest operation in plainer words than its arguments in a row; or else empty.
- */
-requests: Array<string>,
-/**
- * The kinds of message that are beside the point at this step. They are drawn small, without labels.
- */
-background: Array<number>,
-/**
- * The clients that are beside the point at this step. They are shown as unused ones are.
- */
-bystanders: Array<number>,
-/**
- * The Byzantine nodes.
- */
-byzantine: Array<number>,
-/**
- * The present state in a sentence. It follows the caption of a user's action, and screen readers get it.
- */
-summary: string,
-/**
- * True if the stage needs the row of a design: for actions, choices, output or a loop.
- */
-isDesign: boolean,
-/**
- * True if the source has declarations, by which it can be checked without options.
- */
-isDeclared: boolean,
-/**
- * For each command of a source `action`, `plain` if it takes no argument, or else `about`.
- */
-commands: Array<string>,
-};
-
-/**
  * The arithmetic that a protocol's safety rests on, with the numbers of a cluster.
  */
 export type Formula = {
@@ -866,6 +786,10 @@ meaning: string,
  * they can be: those that still meet are the nodes that carry the knowledge over.
  */
 quorums: Array<Quorum>,
+/**
+ * The number of nodes from which those quorums are taken; zero without quorums.
+ */
+voters: number,
 };
 
 /**
@@ -1127,7 +1051,7 @@ numbers: Array<number>,
 /**
  * The kinds of mark.
  */
-export type LaneMarkKind = "stamp" | "vector" | "span" | "fault" | "cut" | "tally" | "heap" | "sum";
+export type LaneMarkKind = "stamp" | "vector" | "span" | "band" | "fault" | "cut" | "tally" | "heap" | "sum";
 
 /**
  * The steps of a run that a diagram shows together.
@@ -1249,46 +1173,6 @@ sent: Array<number>,
  * The invariants that became false.
  */
 violated: Array<string>,
-};
-
-/**
- * The steps during which one node leads in one period. Of several leaders that of the latest period counts.
- */
-export type LeaderSpan = {
-/**
- * The node's name.
- */
-node: string,
-/**
- * Its activity (`leads`) if that is the same throughout, else its role (`coordinator`).
- */
-role: string,
-/**
- * The term, ballot or view.
- */
-period: number,
-/**
- * The first step.
- */
-from: number,
-/**
- * The last step.
- */
-to: number,
-};
-
-/**
- * The leaders that are known so far.
- */
-export type LeaderSpans = {
-/**
- * The spans, in order.
- */
-spans: Array<LeaderSpan>,
-/**
- * False if another call will find more.
- */
-isComplete: boolean,
 };
 
 /**
@@ -1461,6 +1345,20 @@ form: string,
 };
 
 /**
+ * The entry or value of a node's latest period.
+ */
+export type Newest = {
+/**
+ * Its text.
+ */
+text: string,
+/**
+ * The term, ballot or view in which it was made.
+ */
+period: number,
+};
+
+/**
  * The next action.
  */
 export type NextView = {
@@ -1515,9 +1413,9 @@ timers: Array<TimerFrame>,
  */
 view: NodeView,
 /**
- * Its card.
+ * What it shows as a dot, in a cluster that is too large for tiles.
  */
-card: Card,
+newest: Newest | null,
 };
 
 /**
@@ -1676,41 +1574,6 @@ gaveUpIndex: number | null,
  * The pace of a scenario after its steps.
  */
 export type Pace = "by-time" | "by-hand" | "at-random";
-
-/**
- * A list of cells, and how it is drawn.
- */
-export type Part = {
-/**
- * How it is drawn.
- */
-kind: PartKind,
-/**
- * Its name.
- */
-name: string,
-/**
- * A second line or a remark.
- */
-note: string,
-/**
- * The number that its kind needs.
- */
-size: number,
-/**
- * The state of the whole part.
- */
-state: CellState,
-/**
- * Its cells.
- */
-cells: Array<Cell>,
-};
-
-/**
- * The kinds of part.
- */
-export type PartKind = "log" | "arcs" | "table" | "tally" | "track" | "group" | "mark" | "race" | "order" | "ring" | "keys" | "matrix";
 
 /**
  * A sentence or word, or something that is written the same in every language.
@@ -2410,20 +2273,6 @@ staleness: Array<ReadsAfter>,
 };
 
 /**
- * Answers, counted.
- */
-export type Tally = {
-/**
- * Those it has.
- */
-count: number,
-/**
- * Those it needs.
- */
-needed: number,
-};
-
-/**
  * The content of an item.
  */
 export type Task = { "lesson": Lesson } | { "challenge": Challenge } | { "exercise": Exercise };
@@ -2444,49 +2293,6 @@ column: number,
  * The problem and its remedy.
  */
 message: string,
-};
-
-/**
- * A node in a figure.
- */
-export type Tile = {
-/**
- * The node.
- */
-node: number,
-/**
- * Its tier. Between rows, 1 marks a hub: a node that talks to all others, as a leader does.
- */
-tier: number,
-/**
- * The words below its name; `None` for the activity on the node's card. A node that stands in
- * several tiers may have none in one; if its parts are empty there too, the tile is drawn small.
- */
-status: string | null,
-/**
- * The label in its corner, such as `ballot 11`; `None` for the node's period, empty for none.
- */
-chip: string | null,
-/**
- * That label in more words, for a card that has the room; or else empty.
- */
-longChip: string,
-/**
- * The period whose colour that label has. So has its lane, or the head of its row if it has no label.
- */
-colour: number,
-/**
- * True if it is drawn as the leader; `None` to go by the shape of the node's role.
- */
-leads: boolean | null,
-/**
- * The text in which the user can type now.
- */
-editor: string | null,
-/**
- * Its parts, from the top. Their kinds and sizes stay the same through a run, so that nodes do not move.
- */
-parts: Array<Part>,
 };
 
 /**
@@ -2531,28 +2337,6 @@ text: string,
 export type Tone = "append" | "vote" | "client" | "control";
 
 /**
- * The cost of a partition.
- */
-export type TradeoffView = {
-/**
- * Requests that were due during the split, equally many for each client.
- */
-asked: number,
-/**
- * Those that succeeded before their client's next request was due.
- */
-answered: number,
-/**
- * Reads answered during the split.
- */
-reads: number,
-/**
- * Those that saw every write acknowledged before them.
- */
-fresh: number,
-};
-
-/**
  * A schedule, ready to be drawn. A column is a step, or a whole statement of SQL, counted from 1.
  */
 export type VersionsView = { titles: Array<string>, keys: Array<string>, steps: Array<DrawnStep>,
@@ -2590,24 +2374,6 @@ why: string,
  * The reason with its template, for other languages.
  */
 said: Phrase,
-};
-
-/**
- * A step in a picture.
- */
-export type WhyColumn = {
-/**
- * The step.
- */
-step: number,
-/**
- * Its position.
- */
-x: number,
-/**
- * What happens in it, in English.
- */
-text: string,
 };
 
 /**
@@ -2684,28 +2450,6 @@ rule: string,
  * Its statement.
  */
 text: string,
-};
-
-/**
- * A picture with the steps that can be selected in it.
- */
-export type WhyPicture = {
-/**
- * An `svg` element.
- */
-markup: string,
-/**
- * The top of the chart.
- */
-top: number,
-/**
- * The bottom of the lanes.
- */
-bottom: number,
-/**
- * All steps of a short run, and some of a long one.
- */
-columns: Array<WhyColumn>,
 };
 
 /**

@@ -24,7 +24,6 @@ fn the_types_of_the_page_are_those_of_rust() {
     types.visit::<protocol::Sheet>();
     types.visit::<session::About>();
     types.visit::<session::MetricsView>();
-    types.visit::<session::TradeoffView>();
     types.visit::<session::CursorView>();
     types.visit::<session::BranchView>();
     types.visit::<session::LabelView>();
@@ -41,7 +40,6 @@ fn the_types_of_the_page_are_those_of_rust() {
     types.visit::<session::OperationView>();
     types.visit::<session::ProtocolText>();
     types.visit::<session::LastView>();
-    types.visit::<session::leaders::LeaderSpans>();
     types.visit::<session::design::DesignView>();
     types.visit::<session::versions::VersionsView>();
     types.visit::<session::design::OpenChoice>();
@@ -53,7 +51,6 @@ fn the_types_of_the_page_are_those_of_rust() {
     types.visit::<super::history::HistoryFiles>();
     types.visit::<super::search::SearchPlan>();
     types.visit::<super::search::KnownCounterexample>();
-    types.visit::<crate::model::figure::Figure>();
     types.visit::<crate::model::lanes::Lanes>();
     types.visit::<crate::model::view::Formula>();
     types.visit::<crate::model::view::Meter>();
@@ -70,7 +67,6 @@ fn the_types_of_the_page_are_those_of_rust() {
     types.visit::<crate::experiments::survey::Survey>();
     types.visit::<crate::why::Report>();
     types.visit::<crate::why::Escape>();
-    types.visit::<crate::why::picture::Picture>();
     types.check("src/page/types.d.ts");
 }
 
@@ -155,11 +151,10 @@ fn the_types_of_the_why_diagram_are_those_of_rust() {
     types.check("src/page/why.d.ts");
 }
 
-/// The package's declarations do not contain these types, so they may change with the page.
 #[test]
 fn the_types_of_the_picture_are_those_of_rust() {
     let mut types = Declared::default();
     types.visit::<crate::model::picture::Picture>();
-    types.visit::<crate::model::figure::Arrangement>();
+    types.visit::<crate::model::picture::Arrangement>();
     types.check("src/page/picture.d.ts");
 }

@@ -292,21 +292,9 @@ impl Playground {
         plain(&self.session.metrics())
     }
 
-    /// The cost of cutting the first `cut` nodes off.
-    #[wasm_bindgen(unchecked_return_type = "TradeoffView")]
-    pub fn tradeoff(&self, cut: u16) -> Result<JsValue, JsValue> {
-        self.session.tradeoff(cut).map_err(thrown).and_then(|view| plain(&view))
-    }
-
     /// The scenario's text with one line of its header changed.
     pub fn changed(&self, line: &str) -> Result<String, JsValue> {
         self.session.changed(line).map_err(thrown)
-    }
-
-    /// The text of the same scenario for another protocol.
-    #[wasm_bindgen(js_name = forProtocol)]
-    pub fn for_protocol(&self, id: &str) -> Result<String, JsValue> {
-        self.session.for_protocol(id).map_err(thrown)
     }
 
     /// The present branch as text.
@@ -438,13 +426,7 @@ impl Playground {
         plain(&self.session.nodes())
     }
 
-    /// The protocol's figure of the present step.
-    #[wasm_bindgen(unchecked_return_type = "Figure")]
-    pub fn figure(&mut self) -> Result<JsValue, JsValue> {
-        plain(&self.session.figure())
-    }
-
-    /// The typed figure that the page draws, as in `picture.d.ts`. It is no part of the package's API.
+    /// The typed figure that the page draws, as in `picture.d.ts`.
     #[wasm_bindgen(skip_typescript)]
     pub fn picture(&mut self) -> Result<JsValue, JsValue> {
         plain(&self.session.picture())
@@ -517,12 +499,6 @@ impl Playground {
     #[wasm_bindgen(unchecked_return_type = "NoteView[]")]
     pub fn notes(&self) -> Result<JsValue, JsValue> {
         plain(&self.session.notes())
-    }
-
-    /// The leaders of the present branch up to a step. Call it again until the answer is complete.
-    #[wasm_bindgen(js_name = leaderSpans, unchecked_return_type = "LeaderSpans")]
-    pub fn leader_spans(&mut self, until: f64) -> Result<JsValue, JsValue> {
-        plain(self.session.leader_spans(count(until)))
     }
 
     /// A node now and before the last action; with `in_words`, a source's values are worded for a reader.

@@ -1,12 +1,12 @@
 //! A handler's choices, and what else it leaves on record beside its effects.
 //!
-//! An outcome comes from the run ([`crate::model::command::Command::Choice`]) or else from the seed. In a
+//! An outcome comes from the run ([`crate::model::action::ActionKind::Choose`]) or else from the seed. In a
 //! search it is the first one, and the search calls the handler again for each other.
 
 use std::sync::Arc;
 
 use super::{Context, Definition, Protocol, TimerChange};
-use crate::model::command::OUTCOMES_MAX;
+use crate::model::action::OUTCOMES_MAX;
 use crate::model::ids::NodeId;
 
 /// The most outcomes of a random draw on which a search branches.

@@ -10,12 +10,11 @@ use std::hash::Hash;
 use std::marker::PhantomData;
 use std::sync::Arc;
 
-use crate::model::card::Card;
 use crate::model::ids::{NodeId, RuleId, RuleSet, TimerId};
 use crate::model::initial_data::{Owner, Remembered};
 use crate::model::lanes::LaneAdditions;
 use crate::model::operation::{Operation, Text};
-use crate::model::picture::Picture;
+use crate::model::picture::{NodePicture, Picture};
 use crate::model::view::{Field, Formula, MessageLabel, Meter, NodeView, WholeLog};
 use crate::protocol::cluster::{Cluster, ClusterState};
 use crate::protocol::observation::{LocalState, Observation, RecentSteps};
@@ -136,8 +135,13 @@ pub(crate) trait Machine: Renamer {
     /// The view of a disk alone.
     fn disk_view(&self, disk: &dyn Any) -> NodeView;
     /// A node's card.
-    fn card(&self, owner: Owner<'_>, rules: RuleSet, disk: &dyn Any, node: Option<&Opaque>)
-    -> Card;
+    fn node_picture(
+        &self,
+        owner: Owner<'_>,
+        rules: RuleSet,
+        disk: &dyn Any,
+        node: Option<&Opaque>,
+    ) -> NodePicture;
     /// The protocol's figure.
     fn figure(&self, recent: RecentSteps<'_>) -> Picture;
     /// What the last of the steps adds to a space-time diagram.
@@ -383,18 +387,15 @@ impl<P: Protocol> Machine for Typed<P> {
         P::default().disk_view(seen(disk))
     }
 
-    fn card(
+    fn node_picture(
         &self,
         owner: Owner<'_>,
         rules: RuleSet,
         disk: &dyn Any,
         node: Option<&Opaque>,
-    ) -> Card {
+    ) -> NodePicture {
         let (protocol, disk, node) = (P::default(), seen(disk), node.map(|node| seen(&**node)));
-        match protocol.node_picture(&LocalState { owner, rules, disk, node }) {
-            Some(picture) => Card::of_picture(picture),
-            None => protocol.card(&owner, disk, node),
-        }
+        protocol.node_picture(&LocalState { owner, rules, disk, node })
     }
 
     fn figure(&self, recent: RecentSteps<'_>) -> Picture {

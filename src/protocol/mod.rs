@@ -26,7 +26,6 @@ use std::fmt::Debug;
 use std::hash::Hash;
 use std::sync::Arc;
 
-use crate::model::card::Card;
 use crate::model::ids::{NodeId, RuleId, RuleSet, TimerId};
 use crate::model::initial_data::{Owner, Remembered};
 use crate::model::lanes::LaneAdditions;
@@ -173,7 +172,7 @@ pub trait Protocol: Clone + Default + Send + Sync + 'static {
     fn disk<'a>(&self, node: &'a Self::Node) -> &'a Self::Disk;
 
     /// The part of `disk` that survives a crash under these rules: all of it, unless a durability rule is
-    /// off. whose writes are held the world knows what is on it, and does not ask.
+    /// off. It is not asked about a disk whose writes are held, because the world knows that disk's content.
     fn surviving(&self, disk: &Self::Disk, rules: RuleSet) -> Self::Disk;
 
     /// The disk that replaces a lost one: nothing, but for what tells the one
@@ -208,24 +207,10 @@ pub trait Protocol: Clone + Default + Send + Sync + 'static {
     /// words.
     fn check_invariants(
         &self,
-        ghost: &mut Self::Ghost,
-        cluster: &Cluster<'_, Self>,
-        touched: NodeId,
-        report: &mut dyn FnMut(u8, Phrase),
-    ) {
-        self.observe(ghost, cluster, touched, &mut |invariant, why| {
-            report(invariant, Phrase::Plain(why))
-        });
-    }
-
-    /// The form of [`Protocol::check_invariants`] in 0.1.0, with reasons that cannot be translated.
-    #[doc(hidden)]
-    fn observe(
-        &self,
         _ghost: &mut Self::Ghost,
         _cluster: &Cluster<'_, Self>,
         _touched: NodeId,
-        _report: &mut dyn FnMut(u8, String),
+        _report: &mut dyn FnMut(u8, Phrase),
     ) {
     }
 
@@ -253,16 +238,10 @@ pub trait Protocol: Clone + Default + Send + Sync + 'static {
     /// The view of a disk alone, which is all that a crashed node has.
     fn disk_view(&self, disk: &Self::Disk) -> NodeView;
 
-    /// The card of a node that keeps all rules. A crashed node has only its disk.
-    fn card(&self, owner: &Owner<'_>, disk: &Self::Disk, node: Option<&Self::Node>) -> Card {
-        let local = LocalState { owner: *owner, rules: RuleSet(!0), disk, node };
-        self.node_picture(&local).map(Card::of_picture).unwrap_or_default()
-    }
-
-    /// The description of one node; `None` for a protocol that implements [`Self::card`] instead.
-    #[doc(hidden)] // For the built-in protocols alone.
-    fn node_picture(&self, _local: &LocalState<'_, Self>) -> Option<NodePicture> {
-        None
+    /// The description of one node, from its own state alone.
+    #[doc(hidden)] // For the page, which cannot load a program's own protocol.
+    fn node_picture(&self, _local: &LocalState<'_, Self>) -> NodePicture {
+        NodePicture::default()
     }
 
     /// The protocol's own figure; for more than nine nodes, its summary alone.

@@ -4,10 +4,10 @@
 use std::any::Any;
 use std::marker::PhantomData;
 
-use crate::model::figure::TILED_NODES_MAX;
 use crate::model::history::{History, OperationRecord};
 use crate::model::ids::{MessageId, NodeId, RuleSet, TimerId};
 use crate::model::initial_data::Owner;
+use crate::model::picture::TILED_NODES_MAX;
 use crate::protocol::{Opaque, Protocol, seen};
 
 /// After so many steps, what a client has asked or heard is no news.

@@ -7,8 +7,9 @@ use crate::model::budget::{self, Budget, BudgetedEvent};
 use crate::model::ids::{CLIENTS_MAX, Endpoint, NodeId, RuleSet};
 use crate::protocol::Sheet;
 use crate::world::bounds::{RATE_PERMILLE_MAX, SPAN_MS_MAX};
-use crate::world::workload;
-use crate::world::{ClockConditions, Config, LinkConditions, SetupError, WorkloadConditions};
+use crate::world::{
+    ClockConditions, Config, LinkConditions, SetupError, WorkloadConditions, workload,
+};
 use stdx::{phrase, worded};
 
 /// Reads a header line; false where the keyword is none.
@@ -96,7 +97,7 @@ pub(super) fn header<'a>(
         }
         "start-clock" => {
             let node = line.node()?;
-            places.nodes.push((node, line.place()));
+            places.nodes.push((node.into(), line.place()));
             let mut clock = ClockConditions { rate_permille: 1000, ahead_ms: 0 };
             each_part(line, "`rate` or `ahead` and a number", &mut |line, word| {
                 const RATE: &str = "milliseconds per 1000 true ones";
@@ -136,7 +137,7 @@ pub(super) fn header<'a>(
                 }
                 let place = line.place_here();
                 for node in line.nodes()?.iter() {
-                    places.nodes.push((node, place.clone()));
+                    places.nodes.push((node.into(), place.clone()));
                     config.rules_off_at.entry(node).or_default().0 |= off.0;
                 }
                 break;
@@ -144,7 +145,7 @@ pub(super) fn header<'a>(
         }
         "disk" => {
             let node = line.node()?;
-            places.nodes.push((node, line.place()));
+            places.nodes.push((node.into(), line.place()));
             let place = line.place_here();
             let text = line.rest().join(" ");
             config.disks.insert(node, text);
@@ -165,7 +166,7 @@ fn link(line: &mut Line<'_>, config: &mut Config, places: &mut HeaderPlaces) -> 
     else {
         return line.error(EXPECTED);
     };
-    let (sites, start) = (config.sites(), line.clone());
+    let start = line.clone();
     for member in senders.union(receivers).iter() {
         places.nodes.push((member, line.place()));
     }
@@ -174,7 +175,7 @@ fn link(line: &mut Line<'_>, config: &mut Config, places: &mut HeaderPlaces) -> 
         for other in receivers.iter() {
             for &(from, to) in &[(one, other), (other, one)][..if one_way == left { 1 } else { 2 }]
             {
-                let base = config.default_link(&sites, from.endpoint(), to.endpoint());
+                let base = config.default_link(from, to);
                 config.links.insert((from, to), conditions(&mut start.clone(), base)?);
             }
         }
@@ -189,7 +190,7 @@ fn link(line: &mut Line<'_>, config: &mut Config, places: &mut HeaderPlaces) -> 
 /// Places in the header that name nodes and disks: they can be checked only at its end.
 #[derive(Default)]
 pub(super) struct HeaderPlaces {
-    nodes: Vec<(NodeId, TextError)>,
+    nodes: Vec<(Endpoint, TextError)>,
     disks: Vec<(NodeId, TextError)>,
     /// The last line that gave a size: of the cluster, or a setting.
     sizes: Option<TextError>,
@@ -199,7 +200,7 @@ pub(super) struct HeaderPlaces {
 pub(super) fn finish(scenario: &Scenario, places: HeaderPlaces) -> Parsed<()> {
     let config: &Config = &scenario.config;
     for (node, place) in places.nodes {
-        let message = match node.endpoint() {
+        let message = match node {
             Endpoint::Node(node) if node.0 >= config.nodes => {
                 worded!("there is no {0}: {1|node|nodes}", node, config.nodes)
             }

@@ -3,7 +3,9 @@
 
 use super::bounds::WORDS_BYTES_MAX;
 use super::{Language, TextError};
-use crate::model::ids::{CLIENTS_MAX, ClientId, Endpoint, NODES_MAX, NodeId, NodeSet, RuleId};
+use crate::model::ids::{
+    CLIENTS_MAX, ClientId, Endpoint, EndpointSet, NODES_MAX, NodeId, NodeSet, RuleId,
+};
 use crate::model::sites::Site;
 use crate::protocol::Sheet;
 use crate::world::bounds::SPAN_MS_MAX;
@@ -253,9 +255,9 @@ impl<'a> Line<'a> {
     }
 
     /// A node, a client, or the members of a site; `None` for any other word of a scenario without sites.
-    pub(crate) fn members_named(&self, name: &str) -> Parsed<Option<NodeSet>> {
+    pub(crate) fn members_named(&self, name: &str) -> Parsed<Option<EndpointSet>> {
         Ok(match endpoint(name) {
-            Some(endpoint) => Some(NodeSet::of(endpoint.member())),
+            Some(endpoint) => Some(EndpointSet::of(endpoint)),
             None if self.sites.is_empty() || matches!(name, "" | "|" | "*") => None,
             None => Some(self.sites[self.site_named(name)?].members),
         })
@@ -263,24 +265,24 @@ impl<'a> Line<'a> {
 
     /// One or more nodes, or sites for their nodes.
     pub(crate) fn nodes(&mut self) -> Parsed<NodeSet> {
-        self.set(false)
+        self.set(false).map(EndpointSet::nodes)
     }
 
     /// One or more nodes, clients and sites.
-    pub(crate) fn members(&mut self) -> Parsed<NodeSet> {
+    pub(crate) fn members(&mut self) -> Parsed<EndpointSet> {
         self.set(true)
     }
 
     #[inline(never)]
-    fn set(&mut self, has_clients: bool) -> Parsed<NodeSet> {
-        let (mut set, first) = (NodeSet::default(), self.next);
+    fn set(&mut self, has_clients: bool) -> Parsed<EndpointSet> {
+        let (mut set, first) = (EndpointSet::default(), self.next);
         while let Some(word) = self.peek().filter(|word| has_clients || client(word).is_none()) {
             self.next += 1;
             let Some(members) = self.members_named(word)? else {
                 self.next -= 1;
                 break;
             };
-            set = set.union(if has_clients { members } else { members.nodes() });
+            set = set.union(if has_clients { members } else { members.nodes().into() });
         }
         if set.is_empty() {
             self.next = first;
@@ -334,7 +336,7 @@ impl<'a> Line<'a> {
     }
 
     /// Two sets of nodes, clients and sites around an arrow: `n1 n2 -> n3`, both ways with `<->`.
-    pub(crate) fn sides(&mut self) -> Parsed<(NodeSet, NodeSet, bool)> {
+    pub(crate) fn sides(&mut self) -> Parsed<(EndpointSet, EndpointSet, bool)> {
         const EXPECTED: &str = "expected nodes, an arrow and nodes, such as n1->n2 or n1 n2 <-> n3";
         let text: String = self.rest().join(" ");
         let (left, right, both) = match (text.split_once("<->"), text.split_once("->")) {
@@ -343,7 +345,7 @@ impl<'a> Line<'a> {
             (None, None) => return self.error(EXPECTED),
         };
         let set = |side: &str| {
-            let mut set = NodeSet::default();
+            let mut set = EndpointSet::default();
             for name in side.split_whitespace() {
                 let Some(members) = self.members_named(name)? else { return self.error(EXPECTED) };
                 set = set.union(members);

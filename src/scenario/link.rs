@@ -41,6 +41,7 @@ use stdx::wording::counted;
 
 mod actions;
 pub(crate) mod address;
+mod commands;
 mod content;
 mod delta;
 mod error;

@@ -7,8 +7,7 @@ use std::fmt;
 
 use crate::model::action::{ActionKind, Input};
 use crate::model::budget::Budget;
-use crate::model::command::Command;
-use crate::model::ids::{ClientId, Endpoint, NodeId, NodeSet};
+use crate::model::ids::{ClientId, Endpoint, EndpointSet, NodeId};
 use crate::protocol::{Definition, Sheet};
 use crate::protocols::{self, Entry, REGISTRY};
 use crate::world::{ClientConditions, Config, LinkConditions, Schedule};
@@ -31,13 +30,11 @@ mod scripted;
 pub(crate) mod sites;
 pub mod text;
 pub mod transcript;
-pub(crate) mod transfer;
 
 pub use expect::Expectation;
 pub(crate) use header::budget as read_budget;
 pub(crate) use parse::is_header_word;
 pub use print::{print_network_of, print_workload};
-pub use transfer::transfer;
 
 /// The bounds on a scenario. A document beyond one is refused, with the bound named.
 pub mod bounds {
@@ -295,6 +292,7 @@ impl Scenario {
 pub fn default_config(sheet: &Sheet) -> Config {
     Config {
         nodes: sheet.nodes_default,
+        sites: Default::default(),
         clients: 1,
         seed: 1,
         network: LinkConditions::default(),
@@ -314,7 +312,7 @@ pub fn default_config(sheet: &Sheet) -> Config {
 pub(crate) fn default_network(config: &Config) -> LinkConditions {
     let ordered = config.design().is_some_and(|design| design.is_ordered);
     let network = LinkConditions { ordered, ..LinkConditions::default() };
-    match config.has_sites() {
+    match !config.sites.is_empty() {
         true => LinkConditions { delay_min_ms: 1, delay_max_ms: 1, ..network },
         false => network,
     }
@@ -347,7 +345,7 @@ pub(crate) fn unknown_participant(config: &Config, step: &Step) -> Option<Phrase
         Endpoint::Node(id) => node(id),
         Endpoint::Client(id) => client(id),
     };
-    let nodes = |set: NodeSet| set.iter().find_map(|member| endpoint(Some(member.endpoint())));
+    let nodes = |set: EndpointSet| set.iter().find_map(|member| endpoint(Some(member)));
     match step {
         Step::Message(_, selector) => endpoint(selector.from).or_else(|| endpoint(selector.to)),
         Step::Expect(expectation) => match expectation {
@@ -367,9 +365,7 @@ pub(crate) fn unknown_participant(config: &Config, step: &Step) -> Option<Phrase
             let inputs = kind.inputs();
             kind.form().inputs.iter().find_map(|input| match input {
                 Input::node => node(inputs.node),
-                Input::argument if matches!(Command::of(kind), None | Some(Command::About(..))) => {
-                    node(inputs.argument)
-                }
+                Input::argument => node(inputs.argument),
                 Input::asked => inputs.asked.and_then(node),
                 Input::from => nodes(*inputs.from),
                 Input::to => nodes(*inputs.to),

@@ -7,17 +7,15 @@ use super::header::{HeaderPlaces, finish, header};
 use super::line_reader::{Line, Lines, Parsed, client, language_of, node, rule, words};
 use super::program::{self, Program};
 use super::{MessageVerb, Pace, Scenario, Selector, Step, TextError, unknown_participant};
-use crate::model::action::{ACTION_FORMS, ActionForm, ActionKind, Input, Inputs};
-use crate::model::command::{Command, OUTCOMES_MAX};
-use crate::model::ids::{NodeId, NodeSet};
+use crate::model::action::{ACTION_FORMS, ActionForm, ActionKind, Input, Inputs, OUTCOMES_MAX};
+use crate::model::ids::{EndpointSet, NodeId};
 use crate::model::operation::Operation;
 use crate::protocol::Sheet;
 use crate::protocols;
 use crate::world::bounds::{CLOCK_MS_MAX, RATE_PERMILLE_MAX, SPAN_MS_MAX};
 use crate::world::{Config, Status, kind_of_name};
 use consistency::{MODELS, Model};
-use stdx::text_file;
-use stdx::{phrase, worded};
+use stdx::{phrase, text_file, worded};
 
 const HEADERS: &str = "title, about, nodes, clients, seed, pace, open-at, budget, network, link, site, \
                        rtt, waiting, workload, start-clock, set, without or disk";
@@ -96,7 +94,7 @@ fn parse_of(
     let sheet = scenario.sheet();
     declare_by_settings(text, &mut scenario);
     super::sites::read(text, &mut scenario)?;
-    let sites = scenario.config.sites();
+    let sites = scenario.config.sites.clone();
     let mut places = HeaderPlaces::default();
     let mut step_lines = Vec::new();
     let mut blocks = BlockScanner::default();
@@ -191,7 +189,7 @@ fn registered_protocol(line: &mut Line<'_>, program: Option<Program>) -> Parsed<
 /// # Errors
 /// As [`parse`].
 pub(crate) fn parse_steps(scenario: &Scenario, text: &str) -> Parsed<Vec<Step>> {
-    let sites = scenario.config.sites();
+    let sites = &scenario.config.sites;
     let (mut line, mut steps) = (Line::new(1, text).with_sites(&sites), Vec::new());
     let keyword = line.word("a step")?;
     if !step(&mut line, keyword, &mut steps, scenario.sheet(), &scenario.config)? {
@@ -303,8 +301,9 @@ fn act(
         }
         "partition" => return partition(line, steps, config).map(|()| true),
         "fail" | "recover" => loop {
-            let command = if keyword == "fail" { Command::Fail } else { Command::Recover };
-            steps.push(Step::Act(command(line.site()? as u8).at(NodeId(0))));
+            let action =
+                if keyword == "fail" { ActionKind::FailSite } else { ActionKind::RecoverSite };
+            steps.push(Step::Act(action(line.site()? as u8)));
             if line.peek().is_none() {
                 return Ok(true);
             }
@@ -339,11 +338,9 @@ fn act(
             ActionKind::SetRule { rule, on }
         }
         "invoke" => invocation(line, sheet)?,
-        "command" | "action" | "choose" => {
-            let node = line.node()?;
-            command(line, keyword, sheet, config)?.at(node)
-        }
-        "loop" => Command::Loop.at(NodeId(0)),
+        "command" | "action" => command(line, keyword, sheet, config)?,
+        "choose" => choice(line)?,
+        "loop" => ActionKind::Loop,
         _ => {
             let begins = |form: &&ActionForm| form.line.split(' ').next() == Some(keyword);
             let form = ACTION_FORMS.iter().find(begins);
@@ -368,8 +365,9 @@ fn partition(line: &mut Line<'_>, steps: &mut Vec<Step>, config: &Config) -> Par
     while line.accept("|") {
         groups.push(line.members()?);
     }
-    let last = if groups.len() > 1 { groups.pop().unwrap_or_default() } else { NodeSet::default() };
-    let unlocated = last.without(last.nodes()).without(config.sites().members());
+    let last =
+        if groups.len() > 1 { groups.pop().unwrap_or_default() } else { EndpointSet::default() };
+    let unlocated = last.without(last.nodes().into()).without(config.sites.members());
     for side in groups {
         steps.push(Step::Act(ActionKind::Partition(Box::new(side))));
         // A partition of nodes alone does not apply to clients without a site.
@@ -403,27 +401,37 @@ fn inputs(line: &mut Line<'_>, sheet: &Sheet, form: &ActionForm) -> Parsed<Input
     Ok(inputs)
 }
 
-/// What follows the node of `command`, `action` or `choose`.
-fn command(line: &mut Line<'_>, keyword: &str, sheet: &Sheet, config: &Config) -> Parsed<Command> {
-    if keyword == "choose" {
-        let outcome = line.number("the index of an option", 0, (OUTCOMES_MAX - 1).into())? as u16;
-        return match line.accept("at") {
-            false => Ok(Command::Choice(outcome)),
-            true if line.word("start")? == "start" => Ok(Command::InitialChoice(outcome)),
-            true => line.unexpected("start"),
-        };
+/// What follows `choose`.
+fn choice(line: &mut Line<'_>) -> Parsed<ActionKind> {
+    let node = line.node()?;
+    let outcome = line.number("the index of an option", 0, (OUTCOMES_MAX - 1).into())? as u16;
+    match line.accept("at") {
+        false => Ok(ActionKind::Choose { node, outcome }),
+        true if line.word("start")? == "start" => Ok(ActionKind::ChooseAtStart { node, outcome }),
+        true => line.unexpected("start"),
     }
-    let declared = |place: u8| config.command(place, NodeId(0));
-    let fits = |place: &u8| matches!(declared(*place), Command::Action(_)) == (keyword == "action");
+}
+
+/// What follows `command` or `action`.
+fn command(
+    line: &mut Line<'_>,
+    keyword: &str,
+    sheet: &Sheet,
+    config: &Config,
+) -> Parsed<ActionKind> {
+    let node = line.node()?;
+    let fits = |place: &u8| config.is_action(*place) == (keyword == "action");
     let places = (0..sheet.commands.len() as u8).filter(fits);
     let names: Vec<&str> = places.map(|place| sheet.commands[usize::from(place)].name).collect();
     if names.is_empty() {
         return line.error(format!("{} has no {keyword}s", sheet.title));
     }
     let names = names.join(" or ");
-    match sheet.command(line.word(&names)?).filter(fits).map(declared) {
-        Some(Command::About(place, _)) => Ok(Command::About(place, line.node()?)),
-        Some(command) => Ok(command),
+    match sheet.command(line.word(&names)?).filter(fits).map(|it| config.command(node, it, node)) {
+        Some(ActionKind::Command { command, .. }) => {
+            Ok(ActionKind::Command { node, command, argument: line.node()? })
+        }
+        Some(action) => Ok(action),
         None => line.unexpected(&names),
     }
 }

@@ -3,8 +3,7 @@
 use std::fmt::Write;
 
 use super::expect::{Expectation, status_word};
-use super::program;
-use super::{MessageVerb, Pace, Scenario, Selector, Step, default_network};
+use super::{MessageVerb, Pace, Scenario, Selector, Step, default_network, program};
 use crate::model::ids::{Endpoint, NodeSet, RuleSet};
 use crate::model::sites::Sites;
 use crate::protocol::Sheet;
@@ -17,7 +16,7 @@ use stdx::worded;
 /// Prints a scenario; parsing the result gives the same scenario.
 pub fn print(scenario: &Scenario) -> String {
     let sheet = scenario.sheet();
-    let sites = scenario.config.sites();
+    let sites = &scenario.config.sites;
     let mut lines = header(scenario, sheet, &sites);
     if !scenario.steps.is_empty() {
         lines.push(String::new());
@@ -66,10 +65,9 @@ fn header(scenario: &Scenario, sheet: &Sheet, sites: &Sites) -> Vec<String> {
     if config.network != network {
         line(format!("network {}", print_network(&config.network, &network)));
     }
-    for ((from, to), conditions) in &config.links {
-        let (from, to) = (from.endpoint(), to.endpoint());
+    for (&(from, to), conditions) in &config.links {
         // A link that is as the network must still say something.
-        let mut text = print_network(conditions, &config.default_link(sites, from, to));
+        let mut text = print_network(conditions, &config.default_link(from, to));
         if text.is_empty() {
             text = delay(conditions);
         }
@@ -106,7 +104,7 @@ fn header(scenario: &Scenario, sheet: &Sheet, sites: &Sites) -> Vec<String> {
         let nodes: NodeSet = alike.map(|(node, _)| *node).collect();
         line(format!("without {} for {nodes}", names(off)));
     }
-    for (node, text) in config.initial_disks() {
+    for (node, text) in &config.disks {
         line(format!("disk {node} {text}"));
     }
     lines
@@ -171,7 +169,7 @@ pub fn print_step(sheet: &Sheet, step: &Step) -> String {
 impl Scenario {
     /// Prints one step, with the names of this scenario's sites.
     pub fn step_text(&self, step: &Step) -> String {
-        step_line(self.sheet(), &self.config.sites(), step)
+        step_line(self.sheet(), &self.config.sites, step)
     }
 }
 

@@ -1,7 +1,7 @@
 //! Scenarios of a text that lists its own steps, as SQL does. The first setting is the text's level.
 
 use super::{Language, Pace, Scenario, Step};
-use crate::model::command::Command;
+use crate::model::action::ActionKind;
 use crate::model::ids::NodeId;
 
 /// A step of a script: the index of its action, and the outcome of its choice.
@@ -26,11 +26,9 @@ impl Scenario {
         shown: usize,
     ) -> Scenario {
         let actions = |&(action, outcome): &ScriptedStep| {
-            let choice = (outcome > 0).then_some(Command::Choice(outcome));
-            choice
-                .into_iter()
-                .chain([Command::Action(action)])
-                .map(|it| Step::Act(it.at(NodeId(0))))
+            let node = NodeId(0);
+            let choice = (outcome > 0).then_some(ActionKind::Choose { node, outcome });
+            choice.into_iter().chain([ActionKind::NodeAction { node, action }]).map(Step::Act)
         };
         let mut scenario = Scenario::of(self.protocol, self.config.definition.clone());
         scenario.config.settings[0] = level;

@@ -5,7 +5,7 @@ use std::sync::OnceLock;
 use super::blocks::BlockScanner;
 use super::line_reader::{Line, Lines, Parsed, endpoint};
 use super::{Scenario, TextError, default_network};
-use crate::model::ids::{Endpoint, NodeSet};
+use crate::model::ids::{Endpoint, EndpointSet, NodeSet};
 use crate::model::sites::{NAME_CHARS_MAX, SITES_MAX, Site, Sites};
 use crate::world::Config;
 use crate::world::bounds::SPAN_MS_MAX;
@@ -63,14 +63,14 @@ fn read_lines(text: &str, scenario: &mut Scenario) -> Parsed<()> {
     let named = config.nodes;
     config.nodes = nodes.unwrap_or(named);
     let (low, high) = sheet.nodes_range;
-    let homeless = NodeSet::all(config.nodes.min(high)).without(members);
+    let homeless = EndpointSet::from(NodeSet::all(config.nodes.min(high))).without(members);
     let message = match homeless.iter().next() {
         Some(node) => worded!("{0} is in no site; expected every node in a `site` line", node),
         None if !(low..=high).contains(&named) => {
             worded!("{0} takes {1} to {2|node|nodes}, here are {3}", sheet.title, low, high, named)
         }
         None => {
-            config.set_sites(&sites);
+            config.sites = sites;
             config.network = default_network(config);
             return Ok(());
         }
@@ -81,7 +81,7 @@ fn read_lines(text: &str, scenario: &mut Scenario) -> Parsed<()> {
 /// Sets the numbers of nodes and clients that the sites imply.
 pub(super) fn count_members(sites: &Sites, config: &mut Config) {
     for member in sites.members().iter() {
-        match member.endpoint() {
+        match member {
             Endpoint::Node(node) => config.nodes = node.0 + 1,
             Endpoint::Client(client) => config.clients = client.0 + 1,
         }
@@ -117,9 +117,9 @@ fn members(
     sites: &Sites,
     nodes: Option<u16>,
     clients: Option<u16>,
-) -> Parsed<NodeSet> {
+) -> Parsed<EndpointSet> {
     const MEMBER: &str = "a node such as n1 or a client such as A";
-    let mut members = NodeSet::default();
+    let mut members = EndpointSet::default();
     while line.peek().is_some() {
         let Some(member) = endpoint(line.word(MEMBER)?) else { return line.unexpected(MEMBER) };
         if let Some(other) = sites.locate(member) {
@@ -140,7 +140,7 @@ fn members(
                     count
                 ));
             }
-            _ => members.insert(member.member()),
+            _ => members.insert(member),
         }
     }
     Ok(members)

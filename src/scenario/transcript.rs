@@ -9,12 +9,9 @@ use std::ops::Range;
 use super::run::{self, Driver, StepError};
 use super::{Language, Scenario, Step, expect, text};
 use crate::model::action::{Action, ActionKind};
-use crate::model::command::Command;
 use crate::model::ids::{Endpoint, MessageId, NodeId};
-use crate::world::Coverage;
-use crate::world::Refusal;
-use crate::world::World;
 use crate::world::bounds::ACTION_WORK_MAX;
+use crate::world::{Coverage, Refusal, World};
 use source::Fields;
 pub(crate) use source::changes_at;
 use stdx::meter::Meter;
@@ -201,15 +198,15 @@ impl Driver for Writer {
         let (step, now_ms, first) = (self.sim.step(), self.sim.now_ms(), self.lines.len());
         let ignores_time =
             self.sim.config().design().is_some_and(|it| it.is_declared && !it.reads_clock);
-        match Command::of(&action.kind) {
+        match action.kind {
             // The step that makes the choice shows it.
-            Some(Command::Choice(_)) => {}
-            Some(Command::InitialChoice(_)) => self.start(),
-            Some(Command::Loop) => {
+            ActionKind::Choose { .. } => {}
+            ActionKind::ChooseAtStart { .. } => self.start(),
+            ActionKind::Loop => {
                 self.cycle = Some((first, step));
                 self.lines.push("\n-- loop: these steps repeat for ever".to_owned());
             }
-            None if action.kind == ActionKind::Wait && ignores_time => {}
+            ActionKind::Wait if ignores_time => {}
             _ => {
                 self.lines.push(format!("{step:>5} {now_ms:>6} ms  {text}"));
                 self.output();

@@ -2,9 +2,9 @@
 
 use super::Transition;
 use super::difference::{Difference, differences};
-use crate::model::figure::{CellState, TILED_NODES_MAX};
 use crate::model::ids::NodeId;
 use crate::model::lanes::LaneMarkKind;
+use crate::model::picture::{CellState, TILED_NODES_MAX};
 use crate::model::view::{Field, NodeView};
 use crate::protocol::observation::RecentSteps;
 use crate::protocol::source_code::{ChangedPart, Notation};
@@ -104,7 +104,7 @@ fn lane_mark(Transition { before, after, .. }: Transition<'_>, node: NodeId) -> 
         return None;
     }
     let mark = after.lane_additions(Some(before), &[])?.marks.into_iter().find(|mark| {
-        matches!(mark.kind, LaneMarkKind::Stamp | LaneMarkKind::Span)
+        matches!(mark.kind, LaneMarkKind::Stamp | LaneMarkKind::Span | LaneMarkKind::Band)
             && mark.node == node.0
             && mark.cell.state != CellState::Missing
             && !mark.cell.text.is_empty()

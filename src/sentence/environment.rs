@@ -2,8 +2,7 @@
 
 use super::{Transition, label, sends, series};
 use crate::model::action::ActionKind;
-use crate::model::command::Command;
-use crate::model::ids::{Endpoint, NodeSet, RuleId};
+use crate::model::ids::{Endpoint, EndpointSet, RuleId};
 use crate::protocol::wording::{listed, quoted};
 use crate::world::{MessageInfo, Status, World};
 use stdx::{Phrase, Say, phrase};
@@ -59,23 +58,23 @@ pub(super) fn event(world: &World, action: &ActionKind) -> Phrase {
         };
     }
     let name = |rule: &RuleId| world.sheet().rules[usize::from(rule.0)].id;
-    let names = |nodes: &NodeSet| listed(world.sites().names(*nodes));
+    let names = |nodes: &EndpointSet| listed(world.sites().names(*nodes));
     let site_name = |site: u8| world.sites()[usize::from(site)].name.clone();
-    match (action, self::Command::of(action)) {
-        (Pause(node), _) => phrase!("{0} pauses", node),
-        (Resume(node), _) => phrase!("{0} resumes where it paused", node),
-        (LoseDisk(node), _) => phrase!("{0} loses its disk", node),
-        (HoldDisk(node), _) => phrase!("{0}’s disk stalls", node),
-        (SyncDisk(node), _) => phrase!("{0}’s writes reach its disk", node),
-        (Corrupt(node), _) => phrase!("{0} turns Byzantine", node),
-        (Cut { from, to }, _) => phrase!("{0} can no longer reach {1}", names(from), names(to)),
-        (Heal { from, to }, _) => phrase!("{0} can reach {1} again", names(from), names(to)),
-        (Partition(side), _) => {
+    match action {
+        Pause(node) => phrase!("{0} pauses", node),
+        Resume(node) => phrase!("{0} resumes where it paused", node),
+        LoseDisk(node) => phrase!("{0} loses its disk", node),
+        HoldDisk(node) => phrase!("{0}’s disk stalls", node),
+        SyncDisk(node) => phrase!("{0}’s writes reach its disk", node),
+        Corrupt(node) => phrase!("{0} turns Byzantine", node),
+        Cut { from, to } => phrase!("{0} can no longer reach {1}", names(from), names(to)),
+        Heal { from, to } => phrase!("{0} can reach {1} again", names(from), names(to)),
+        Partition(side) => {
             let others = world.other_side(**side);
             phrase!("A partition separates {0} from {1}", names(side), names(&others))
         }
-        (HealAll, _) => phrase!("All links work again"),
-        (SetClockRate { node, rate_permille }, _) => {
+        HealAll => phrase!("All links work again"),
+        SetClockRate { node, rate_permille } => {
             let percent = format!("{}.{}", rate_permille / 10, rate_permille % 10);
             phrase!(
                 "{0}’s clock now runs at {1}% of true speed",
@@ -83,26 +82,26 @@ pub(super) fn event(world: &World, action: &ActionKind) -> Phrase {
                 percent.trim_end_matches(".0")
             )
         }
-        (JumpClock { node, ahead_ms }, _) => {
+        JumpClock { node, ahead_ms } => {
             phrase!("{0}’s clock jumps {1} ms ahead", node, ahead_ms)
         }
-        (SetRule { rule, on: true }, _) => phrase!("The rule “{0}” is switched on", name(rule)),
-        (SetRule { rule, .. }, _) => phrase!("The rule “{0}” is switched off", name(rule)),
-        (SetRuleAt { node, rule, on: true }, _) => {
+        SetRule { rule, on: true } => phrase!("The rule “{0}” is switched on", name(rule)),
+        SetRule { rule, .. } => phrase!("The rule “{0}” is switched off", name(rule)),
+        SetRuleAt { node, rule, on: true } => {
             phrase!("{0} follows the rule “{1}” from now on", node, name(rule))
         }
-        (SetRuleAt { node, rule, .. }, _) => {
+        SetRuleAt { node, rule, .. } => {
             phrase!("{0} no longer follows the rule “{1}”", node, name(rule))
         }
-        (ActionKind::Command { node, .. }, Some(self::Command::Choice(outcome))) => {
+        ActionKind::Choose { node, outcome } => {
             phrase!("{0} will take option {1} at a coming choice", node, outcome + 1)
         }
-        (ActionKind::Command { node, .. }, Some(self::Command::InitialChoice(outcome))) => {
+        ActionKind::ChooseAtStart { node, outcome } => {
             phrase!("The run starts anew, and {0} takes option {1} at its start", node, outcome + 1)
         }
-        (_, Some(self::Command::Loop)) => phrase!("The rest of the run repeats for ever"),
-        (_, Some(self::Command::Fail(site))) => phrase!("The site {0} fails", site_name(site)),
-        (_, Some(self::Command::Recover(site))) => phrase!("The site {0} is back", site_name(site)),
+        ActionKind::Loop => phrase!("The rest of the run repeats for ever"),
+        &ActionKind::FailSite(site) => phrase!("The site {0} fails", site_name(site)),
+        &ActionKind::RecoverSite(site) => phrase!("The site {0} is back", site_name(site)),
         _ => world.describe(action).said(),
     }
 }

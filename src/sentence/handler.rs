@@ -1,7 +1,6 @@
 //! The sentence of a step at a node: a message, a timer, a request, a command, a restart or a crash.
 
 use super::{Sentence, Transition, effects, label, sends, series};
-use crate::model::command::Command;
 use crate::model::ids::{NodeId, NodeSet};
 use crate::model::view::Shape;
 use crate::protocol::wording::{Event, Form, NodeStep, Quorum, Wording, listed};
@@ -182,9 +181,9 @@ pub(super) fn command_opening(
     if let Some(connection) = scripted.and_then(|it| it.names().get(usize::from(index))) {
         return phrase!("{0} sends its next statement", connection.text);
     }
-    match Command::new(index, argument) {
-        Command::Action(_) => phrase!("{0} takes the action {1}", node, name),
-        _ => phrase!("{0} gets the command {1}", node, name),
+    match world.config().is_action(index) {
+        true => phrase!("{0} takes the action {1}", node, name),
+        false => phrase!("{0} gets the command {1}", node, name),
     }
 }
 
@@ -196,11 +195,9 @@ fn command_name(
     has_target: bool,
 ) -> Phrase {
     let name = world.sheet().commands[usize::from(index)].name;
-    match Command::new(index, argument) {
-        Command::About(_, other) if has_target && other != node => {
-            phrase!("“{0}” for {1}", name, other)
-        }
-        _ => phrase!("“{0}”", name),
+    match has_target && argument != node {
+        true => phrase!("“{0}” for {1}", name, argument),
+        false => phrase!("“{0}”", name),
     }
 }
 

@@ -15,7 +15,6 @@ pub(crate) mod upcoming;
 pub(crate) use handler::choice;
 
 use crate::model::action::ActionKind;
-use crate::model::command::Command;
 use crate::model::ids::{MessageId, RuleSet};
 use crate::protocol::Answer;
 use crate::protocol::wording::{Form, NodeStep, Wording, quoted};
@@ -120,7 +119,7 @@ impl WordedStep<'_> {
             }
             (_, ActionKind::Wait) => false,
             // The step that uses the choice tells its effect.
-            (_, kind) if matches!(Command::of(kind), Some(Command::Choice(_))) => false,
+            (_, ActionKind::Choose { .. }) => false,
             // A crashed or isolated node loses every heartbeat.
             (_, ActionKind::Drop(id)) => {
                 before.message(*id).is_some_and(|it| !it.lost || it.from.node().is_none())

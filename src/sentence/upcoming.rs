@@ -2,7 +2,6 @@
 
 use super::{Transition, environment, handler};
 use crate::model::action::{Action, ActionKind};
-use crate::model::command::Command;
 use crate::model::ids::NodeId;
 use crate::protocol::wording::quoted;
 use crate::world::World;
@@ -26,11 +25,13 @@ pub(crate) fn upcoming(world: &World, action: &ActionKind) -> Phrase {
         }
         ActionKind::Retry(client) => phrase!("{0} retries", client),
         ActionKind::GiveUp(client) => phrase!("{0} gives up", client),
-        ActionKind::Command { node, command, argument }
-            if Command::new(*command, *argument).place().is_some() =>
-        {
-            handler::command_opening(world, *node, *command, *argument, has_target(world, action))
-        }
+        _ if let Some(call) = action.command_call() => handler::command_opening(
+            world,
+            call.node,
+            call.command,
+            call.argument,
+            has_target(world, action),
+        ),
         _ => environment::event(world, action),
     }
 }

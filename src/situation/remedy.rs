@@ -4,7 +4,6 @@ use super::job::{Claim, Job, Verdict};
 use super::lab::{Lab, ROUNDS, Undecided};
 use super::probe::act;
 use crate::model::action::ActionKind;
-use crate::model::command::Command;
 use crate::world::World;
 use crate::world::repair::repairs;
 
@@ -66,7 +65,7 @@ pub(super) async fn find(
 /// The recovery of a site restarts its nodes, so they are no repairs of their own.
 fn possible_repairs(world: &World) -> Vec<ActionKind> {
     let mut possible = repairs(world);
-    let recoveries = possible.iter().filter(|repair| Command::of(repair).is_some());
+    let recoveries = possible.iter().filter(|repair| repair.is_about_site());
     let included = Vec::from_iter(recoveries.flat_map(|recovery| world.prelude(recovery)));
     possible.retain(|repair| !included.contains(repair));
     possible

@@ -7,7 +7,6 @@ use super::probe::{nodes_where, running};
 use super::remedy::Remedy;
 use super::steady::leaders;
 use crate::model::action::ActionKind;
-use crate::model::command::Command;
 use crate::model::ids::{NodeId, NodeSet};
 use crate::model::operation::Operation;
 use crate::protocol::wording::listed;
@@ -290,13 +289,13 @@ fn all_of(repairs: &[ActionKind], world: &World) -> Phrase {
 }
 
 fn event(repair: &ActionKind, world: &World) -> Phrase {
-    match (repair, Command::of(repair)) {
-        (ActionKind::Resume(node), _) => phrase!("{0} resumes", node),
-        (ActionKind::SyncDisk(node), _) => phrase!("{0}’s disk works again", node),
-        (ActionKind::SetClockRate { node, .. }, _) => {
+    match repair {
+        ActionKind::Resume(node) => phrase!("{0} resumes", node),
+        ActionKind::SyncDisk(node) => phrase!("{0}’s disk works again", node),
+        ActionKind::SetClockRate { node, .. } => {
             phrase!("{0}’s clock runs at true speed", node)
         }
-        (_, Some(Command::Recover(site))) => {
+        &ActionKind::RecoverSite(site) => {
             phrase!("the site {0} is back", world.sites()[usize::from(site)].name)
         }
         _ => phrase!("the network heals"),

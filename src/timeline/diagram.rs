@@ -1,7 +1,6 @@
 //! Records for the space-time diagram: a small one for each action, kept beside it.
 
 use crate::model::action::{Action, ActionCode, ActionKind};
-use crate::model::command::Command;
 use crate::model::ids::{Endpoint, MessageId};
 use crate::timeline::{BranchId, Timeline};
 use crate::world::World;
@@ -15,8 +14,7 @@ pub struct EventRecord {
     pub code: ActionCode,
     /// The sender of a message, or the node, client or rule that the action is about.
     pub first: i32,
-    /// The receiver of a message, a timer, the node asked, whether the rule holds now,
-    /// or whether a site fails.
+    /// The receiver of a message, a timer, the node asked, or whether the rule holds now.
     pub second: i32,
     /// The kind of message, or the operator's command.
     pub kind: i32,
@@ -64,18 +62,17 @@ impl EventRecord {
             | ActionKind::LoseDisk(id)
             | ActionKind::HoldDisk(id)
             | ActionKind::SyncDisk(id)
+            | ActionKind::Choose { node: id, .. }
+            | ActionKind::ChooseAtStart { node: id, .. }
             | ActionKind::SetClockRate { node: id, .. }
             | ActionKind::JumpClock { node: id, .. } => event.first = node(*id),
             ActionKind::Command { node: id, command, argument } => {
-                let meaning = Command::new(*command, *argument);
-                event.first = if meaning.site().is_some() { -1 } else { node(*id) };
-                event.kind = meaning.place().map_or(-1, i32::from);
-                event.second = match meaning {
-                    Command::About(_, other) => node(other),
-                    Command::Fail(_) => 1,
-                    Command::Recover(_) => 0,
-                    _ => -1,
-                };
+                (event.first, event.second, event.kind) =
+                    (node(*id), node(*argument), (*command).into());
+            }
+            ActionKind::PlainCommand { node: id, command }
+            | ActionKind::NodeAction { node: id, action: command } => {
+                (event.first, event.kind) = (node(*id), (*command).into());
             }
             ActionKind::Lie { node: id, to, .. } => {
                 (event.first, event.second) = (node(*id), node(*to))
@@ -89,6 +86,9 @@ impl EventRecord {
                 event.first = i32::from(Endpoint::Client(*client).code());
             }
             ActionKind::Wait
+            | ActionKind::Loop
+            | ActionKind::FailSite(_)
+            | ActionKind::RecoverSite(_)
             | ActionKind::Cut { .. }
             | ActionKind::Partition(_)
             | ActionKind::Heal { .. }

@@ -5,13 +5,10 @@ use std::ops::Range;
 
 use super::{BranchId, Moment, Timeline};
 use crate::model::action::{Action, ActionKind};
-use crate::model::command::Command;
-use crate::model::ids::NodeId;
 use crate::scenario::bounds::STEP_ACTIONS_MAX;
 use crate::scenario::run::selector_of;
 use crate::scenario::{MessageVerb, Scenario, Step};
-use crate::world::Schedule;
-use crate::world::World;
+use crate::world::{Schedule, World};
 
 impl Timeline {
     /// The run up to a moment as a scenario that unfolds to exactly the same actions.
@@ -97,9 +94,8 @@ impl Timeline {
         actions: Range<u64>,
     ) -> u64 {
         let commands = (0..world.sites().len() as u8)
-            .flat_map(|site| [Command::Fail(site), Command::Recover(site)]);
-        let mut lengths = commands.filter_map(|command| {
-            let last = command.at(NodeId(0));
+            .flat_map(|site| [ActionKind::FailSite(site), ActionKind::RecoverSite(site)]);
+        let mut lengths = commands.filter_map(|last| {
             let prelude = world.prelude(&last);
             let length = prelude.len();
             let expected = prelude.into_iter().chain([last]).map(|kind| kind.at(world.now_ms()));

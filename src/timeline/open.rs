@@ -5,13 +5,11 @@ use std::fmt;
 use std::mem::take;
 
 use super::{BranchId, Moment, Timeline};
-use crate::model::action::Action;
-use crate::model::command::Command;
+use crate::model::action::{Action, ActionKind};
 use crate::scenario::link::Recorded;
 use crate::scenario::run::{Driver, StepError, Unfolding};
 use crate::scenario::{Scenario, Step, Words};
-use crate::world::Refusal;
-use crate::world::{SetupError, World};
+use crate::world::{Refusal, SetupError, World};
 use stdx::{phrase, worded};
 
 /// Why a scenario cannot be opened.
@@ -148,7 +146,7 @@ impl Timeline {
                 }
             }
             self.ranges.push((self.own_length(), self.cursor.index));
-            if matches!(&step, Step::Act(kind) if Command::of(kind) == Some(Command::Loop)) {
+            if matches!(step, Step::Act(ActionKind::Loop)) {
                 self.loop_start = Some(self.cursor.index);
             }
             if let Step::Expect(expectation) = step {

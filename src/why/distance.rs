@@ -12,7 +12,6 @@ use super::script::breaches;
 use super::successors::{state_key, variants};
 use crate::explore::{Breadth, Finding, Limits, Progress, Pruned, Space, Visit};
 use crate::model::action::{Action, ActionKind};
-use crate::model::command::Command;
 use crate::timeline::{BranchId, Timeline};
 use crate::world::World;
 use stdx::stable_hash::hash_of;
@@ -142,7 +141,7 @@ impl Continuations {
         inputs.retain(|kind| match kind {
             ActionKind::Wait | ActionKind::Deliver(_) | ActionKind::Delay { .. } => false,
             ActionKind::Drop(_) => losses_matter,
-            _ => !matches!(Command::of(kind), Some(Command::Choice(_) | Command::Action(_))),
+            _ => !matches!(kind, ActionKind::Choose { .. } | ActionKind::NodeAction { .. }),
         });
         inputs.iter_mut().for_each(|kind| kind.set_message(crate::model::ids::MessageId(0)));
         Continuations { start, inputs, futures: futures.clone(), work: Cell::new(0) }

@@ -4,7 +4,6 @@ use super::failure::is_fault_or_repair;
 use super::report::{Event, Events, Message};
 use super::script::is_choice;
 use crate::model::action::ActionKind;
-use crate::model::command::Command;
 use crate::model::ids::{ClientId, Endpoint, MessageId, NodeId};
 use crate::model::view::{Field, MessageLabel};
 use crate::protocol::source_code::ChangedPart;
@@ -88,8 +87,8 @@ pub(super) fn events(timeline: &Timeline, length: u64, roots: Vec<u32>) -> Event
             |node: NodeId| (node.index(), transition.brief_at(node).unwrap_or_default().english());
         events.steps.push(Event {
             lane: actor.map(lane),
-            text: match Command::of(kind) {
-                Some(Command::Loop) if u64::from(step) == length => {
+            text: match kind {
+                ActionKind::Loop if u64::from(step) == length => {
                     "nothing more has to happen".to_owned()
                 }
                 _ => text,

@@ -6,7 +6,6 @@ use language::Fairness;
 
 use super::failure::{Failure, Goal};
 use crate::model::action::{Action, ActionKind};
-use crate::model::command::Command;
 use crate::model::ids::{ClientId, NodeId};
 use crate::world::repair::{PROGRESS_MS, repairs};
 use crate::world::{Schedule, World};
@@ -249,7 +248,7 @@ impl Futures {
         while !untried.is_empty() {
             let count = untried.len() as u64;
             let (node, place) = untried.swap_remove(below(count, count) as usize);
-            let (kind, mut used) = (Command::Action(place).at(node), COPY_WORK);
+            let (kind, mut used) = (ActionKind::NodeAction { node, action: place }, COPY_WORK);
             let is_optional =
                 self.failure.is_liveness() && config.fairness(&kind) == Fairness::None;
             let is_enabled = !is_optional && world.may_have_effect(node, &kind, &mut used);

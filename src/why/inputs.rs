@@ -10,7 +10,6 @@ use super::failure::is_fault_or_repair;
 use super::futures::Futures;
 use super::script::is_chosen_loss;
 use crate::model::action::{Action, ActionKind, Input};
-use crate::model::command::Command;
 use crate::model::ids::NodeId;
 use crate::timeline::{BranchId, Timeline};
 use crate::world::World;
@@ -58,24 +57,20 @@ impl Origin {
     fn of(world: &World, action: &ActionKind, is_liveness: bool) -> Self {
         use ActionKind::{Delay, Drop, Duplicate, Invoke, Lie, SetRule, SetRuleAt, Wait};
         let is_loss = |id| world.envelope(id).is_some_and(|it| is_chosen_loss(world, it));
-        match (action, Command::of(action)) {
+        match action {
             _ if is_liveness && world.config().fairness(action) == Fairness::None => Origin::User,
-            (_, Some(command)) => Origin::of_command(command),
-            (Drop(id), _) if is_loss(*id) => Origin::Fault,
-            (Duplicate(_) | Lie { .. }, _) => Origin::Fault,
-            (Invoke { .. } | SetRule { .. } | SetRuleAt { .. }, _) => Origin::User,
-            (Wait | Delay { .. }, _) => Origin::Notation,
+            ActionKind::NodeAction { .. } => Origin::Schedule,
+            ActionKind::Command { .. } | ActionKind::PlainCommand { .. } => Origin::User,
+            ActionKind::FailSite(_) | ActionKind::RecoverSite(_) => Origin::Fault,
+            ActionKind::Choose { .. } | ActionKind::ChooseAtStart { .. } | ActionKind::Loop => {
+                Origin::Notation
+            }
+            Drop(id) if is_loss(*id) => Origin::Fault,
+            Duplicate(_) | Lie { .. } => Origin::Fault,
+            Invoke { .. } | SetRule { .. } | SetRuleAt { .. } => Origin::User,
+            Wait | Delay { .. } => Origin::Notation,
             _ if is_fault_or_repair(action) => Origin::Fault,
             _ => Origin::Schedule,
-        }
-    }
-
-    fn of_command(command: Command) -> Self {
-        match command {
-            Command::Action(_) => Origin::Schedule,
-            Command::About(..) | Command::Plain(_) => Origin::User,
-            Command::Fail(_) | Command::Recover(_) => Origin::Fault,
-            Command::Choice(_) | Command::InitialChoice(_) | Command::Loop => Origin::Notation,
         }
     }
 }

@@ -1,18 +1,16 @@
 //! The analysis of one run, and its report.
 
-use super::Options;
 use super::cause::{Cause, TurningPoint};
 use super::curve::{Curve, DENSE_STEPS_MAX};
 use super::distance::{Distances, SEARCH_MODEL};
 use super::events::events;
 use super::futures::Futures;
 use super::inputs::Origin;
-use super::jumps;
 use super::report::{Events, Jump, MissingRule, RunReport, Share};
 use super::rules::{self, Remedy};
 use super::script::kind_at;
+use super::{Options, jumps};
 use crate::model::action::ActionKind;
-use crate::model::command::Command;
 use crate::sentence::Transition;
 use crate::timeline::{BranchId, Timeline};
 use crate::world::bounds::ACTION_WORK_MAX;
@@ -200,7 +198,7 @@ impl Run {
         let kind = kind_at(&self.timeline, step);
         let is_repair =
             matches!(kind, Restart(_) | Resume(_) | SyncDisk(_) | Heal { .. } | HealAll)
-                || matches!(Command::of(kind), Some(Command::Recover(_)));
+                || matches!(kind, ActionKind::RecoverSite(_));
         !is_repair && self.curve.inputs.origin(step as u32) == Origin::Fault
     }
 

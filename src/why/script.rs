@@ -4,7 +4,6 @@
 //! a message by the step that sent it, and only then by its content.
 
 use crate::model::action::{Action, ActionKind};
-use crate::model::command::Command;
 use crate::model::ids::{Endpoint, MessageId, NodeId};
 use crate::protocol::tolerance::{FaultKind, Tolerance};
 use crate::timeline::{BranchId, Timeline};
@@ -86,9 +85,9 @@ impl Replay {
     pub fn record(&mut self, id: u32, action: &Action) -> Option<Entry> {
         let mut entry = self.entry(id, action);
         self.apply(id, action.clone())?;
-        match Command::of(&action.kind) {
-            Some(Command::Choice(_) | Command::Loop) => return None,
-            Some(Command::InitialChoice(_)) => {}
+        match action.kind {
+            ActionKind::Choose { .. } | ActionKind::Loop => return None,
+            ActionKind::ChooseAtStart { .. } => {}
             _ => entry.outcomes = outcomes(&self.world),
         }
         // An invariant that reads the clock may become false by a wait alone.
@@ -120,7 +119,10 @@ impl Replay {
             trial.apply(&action).ok()?;
             if !trial.choices().is_empty() && outcomes(&trial) != entry.outcomes {
                 for (node, outcome) in &entry.outcomes {
-                    self.apply(entry.id, Command::Choice(*outcome).at(*node).at(0))?;
+                    self.apply(
+                        entry.id,
+                        ActionKind::Choose { node: *node, outcome: *outcome }.at(0),
+                    )?;
                 }
             }
             taken.outcomes.clone_from(&entry.outcomes);
@@ -186,7 +188,7 @@ pub(super) fn kind_at(timeline: &Timeline, step: u64) -> &ActionKind {
 
 /// True if a step only sets an outcome for the step that follows.
 pub(super) fn is_choice(timeline: &Timeline, step: u64) -> bool {
-    matches!(Command::of(kind_at(timeline, step)), Some(Command::Choice(_)))
+    matches!(kind_at(timeline, step), ActionKind::Choose { .. })
 }
 
 /// How far an action departs from what the protocol may assume: the messages that it overtakes on an ordered

@@ -3,8 +3,7 @@
 use super::failure::Failure;
 use super::futures::COPY_WORK;
 use super::script::outcomes;
-use crate::model::action::Action;
-use crate::model::command::Command;
+use crate::model::action::{Action, ActionKind};
 use crate::protocol::choice::next_outcomes;
 use crate::world::World;
 use stdx::stable_hash::hash_of;
@@ -42,11 +41,13 @@ pub(super) fn variants(
     work: &mut u64,
 ) -> Option<Vec<(Vec<Action>, World)>> {
     let with = |outcomes: &[(_, u16)]| -> Vec<Action> {
-        let choices = outcomes.iter().map(|(node, outcome)| Command::Choice(*outcome).at(*node));
+        let choices = outcomes
+            .iter()
+            .map(|(node, outcome)| ActionKind::Choose { node: *node, outcome: *outcome });
         choices.map(|kind| kind.at(world.now_ms())).chain([action.clone()]).collect()
     };
     let drawn = after(world, &with(&[]), work)?;
-    let is_initial = matches!(Command::of(&action.kind), Some(Command::InitialChoice(_)));
+    let is_initial = matches!(action.kind, ActionKind::ChooseAtStart { .. });
     if is_initial || drawn.choices().first().is_none_or(|choice| !choice.is_drawn) {
         return Some(vec![(with(&[]), drawn)]);
     }

@@ -11,10 +11,9 @@ use super::node::Status;
 use super::refusal::{changes_something, within};
 use super::{Refusal, World};
 use crate::model::action::{Action, ActionKind};
-use crate::model::command::Command;
 use crate::model::cutoff::Cutoff;
 use crate::model::history::Completion;
-use crate::model::ids::{ClientId, Endpoint, MessageId, NodeId, NodeSet, TimerId};
+use crate::model::ids::{ClientId, Endpoint, EndpointSet, MessageId, NodeId, TimerId};
 use crate::model::operation::Operation;
 use crate::protocol::machine::Input;
 use crate::protocol::{Answer, Reply, Request};
@@ -134,20 +133,22 @@ impl World {
             ActionKind::Retry(client) => self.retry(*client),
             ActionKind::GiveUp(client) => self.give_up(*client),
             ActionKind::Command { node, command, argument } => {
-                match Command::new(*command, *argument) {
-                    Command::Loop => {}
-                    Command::Fail(site) => self.failed_sites |= 1 << site,
-                    Command::Recover(site) => self.failed_sites &= !(1 << site),
-                    Command::Choice(outcome) => self.set_outcomes(&[(*node, outcome)]),
-                    Command::InitialChoice(outcome) => {
-                        self.record = record;
-                        let mut outcomes = self.outcomes_taken();
-                        outcomes.push((*node, outcome));
-                        self.start_anew(&outcomes);
-                    }
-                    _ => self.command(*node, *command, *argument),
-                }
+                self.command(*node, *command, *argument);
             }
+            ActionKind::PlainCommand { node, command }
+            | ActionKind::NodeAction { node, action: command } => {
+                self.command(*node, *command, *node)
+            }
+            ActionKind::Choose { node, outcome } => self.set_outcomes(&[(*node, *outcome)]),
+            ActionKind::ChooseAtStart { node, outcome } => {
+                self.record = record;
+                let mut outcomes = self.outcomes_taken();
+                outcomes.push((*node, *outcome));
+                self.start_anew(&outcomes);
+            }
+            ActionKind::Loop => {}
+            ActionKind::FailSite(site) => self.failed_sites |= 1 << site,
+            ActionKind::RecoverSite(site) => self.failed_sites &= !(1 << site),
         }
         self.observe_messages();
         self.hops = 0;
@@ -170,7 +171,7 @@ impl World {
             ActionKind::Duplicate(message)
                 if self.config.stream_of(self.in_flight(*message)?).is_some() =>
             {
-                Err(Refusal::STREAM)
+                Err(Refusal::Stream)
             }
             ActionKind::Drop(message) | ActionKind::Duplicate(message) => {
                 self.in_flight(*message).map(|_| ())
@@ -199,7 +200,7 @@ impl World {
                     Err(Refusal::TimerNotArmed(*node))
                 }
             }
-            ActionKind::Crash(_) if self.config.scripted().is_some() => Err(Refusal::NO_CRASHES),
+            ActionKind::Crash(_) if self.config.scripted().is_some() => Err(Refusal::NoCrashes),
             ActionKind::Crash(node) => match self.known_status(*node)? {
                 Status::Up | Status::Paused => Ok(()),
                 Status::Down => Err(Refusal::NotUp(*node, Status::Down)),
@@ -289,7 +290,7 @@ impl World {
                 match self.clients.get(client.index()) {
                     None => Err(Refusal::NoSuchClient(*client)),
                     Some(_) if self.is_stopped(Endpoint::Client(*client)) => {
-                        Err(Refusal::SITE_FAILED)
+                        Err(Refusal::SiteFailed)
                     }
                     Some(state) if state.open.is_some() => Err(Refusal::ClientBusy(*client)),
                     Some(_) => Ok(()),
@@ -303,8 +304,20 @@ impl World {
                 }
             }
             ActionKind::Command { node, command, argument } => {
-                self.known_status(*node)?;
-                self.check_command(*node, Command::new(*command, *argument))
+                self.must_be_up(*node)?;
+                self.known_status(*argument)?;
+                self.check_command(kind, *node, *command, *argument)
+            }
+            ActionKind::PlainCommand { node, command }
+            | ActionKind::NodeAction { node, action: command } => {
+                self.must_be_up(*node)?;
+                self.check_command(kind, *node, *command, *node)
+            }
+            ActionKind::Choose { node, .. } => self.check_choice(*node),
+            ActionKind::ChooseAtStart { node, .. } => self.check_initial_choice(*node),
+            ActionKind::Loop => Ok(()),
+            ActionKind::FailSite(site) | ActionKind::RecoverSite(site) => {
+                changes_something(usize::from(*site) < self.sites().len())
             }
         }
     }
@@ -346,9 +359,9 @@ impl World {
         }
     }
 
-    fn known(&self, nodes: NodeSet) -> Result<(), Refusal> {
+    fn known(&self, nodes: EndpointSet) -> Result<(), Refusal> {
         let strangers = nodes.without(self.config.members());
-        match strangers.iter().next().map(NodeId::endpoint) {
+        match strangers.iter().next() {
             Some(Endpoint::Node(node)) => Err(Refusal::NoSuchNode(node)),
             Some(Endpoint::Client(client)) => Err(Refusal::NoSuchClient(client)),
             None => Ok(()),

@@ -1,6 +1,7 @@
 //! The configuration of a world: everything that is fixed before the first action.
 
-use crate::model::ids::{NodeId, RuleSet};
+use crate::model::ids::{Endpoint, NodeId, RuleSet};
+use crate::model::sites::Sites;
 use crate::protocol::Definition;
 use stdx::sorted_map::SortedMap;
 
@@ -78,7 +79,7 @@ pub struct Config {
     /// The conditions of all links that have none of their own.
     pub network: LinkConditions,
     /// Links that differ, by sender and receiver. A client appears under its code as an endpoint.
-    pub links: SortedMap<(NodeId, NodeId), LinkConditions>,
+    pub links: SortedMap<(Endpoint, Endpoint), LinkConditions>,
     /// The patience of clients.
     pub client: ClientConditions,
     /// The workload of clients that ask by themselves, if they do.
@@ -94,13 +95,15 @@ pub struct Config {
     /// Disks that are not empty at the start, in the words of the protocol. An entry beyond the last node
     /// holds the scenario's sites.
     pub disks: SortedMap<NodeId, String>,
+    /// The data centres in which nodes and clients are; empty for none.
+    pub sites: Sites,
     /// The text that defines the protocol, where one does.
     pub definition: Option<Definition>,
 }
 
 impl Config {
     pub(super) fn is_ordered(&self, envelope: &super::Envelope) -> bool {
-        let own = self.links.get(&(envelope.from.member(), envelope.to.member()));
+        let own = self.links.get(&(envelope.from, envelope.to));
         own.unwrap_or(&self.network).ordered
     }
 }

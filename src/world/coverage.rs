@@ -7,7 +7,6 @@ use serde::{Deserialize, Serialize};
 use super::bounds::{MESSAGES_MAX, OPERATIONS_MAX, RECEIVER_MESSAGES_MAX};
 use super::{Config, World};
 use crate::model::caveat::Caveat;
-use crate::model::command::Command;
 use crate::model::cutoff::{Cutoff, Cutoffs};
 use crate::model::ids::{NodeId, RuleSet};
 use crate::protocol::Sheet;
@@ -198,7 +197,7 @@ impl Coverage {
             note(self.operations, kind.number().into(), "client_", kind.name);
         }
         for (place, kind) in sheet.commands.iter().enumerate() {
-            let is_action = matches!(config.command(place as u8, NodeId(0)), Command::Action(_));
+            let is_action = config.is_action(place as u8);
             note(self.commands, place, if is_action { "action_" } else { "command_" }, kind.name);
         }
         (idle, count)

@@ -1,8 +1,7 @@
 //! Actions and nodes in one line each, in the words of scenarios.
 
 use super::{World, kind_name};
-use crate::model::action::{ActionCode, ActionForm, ActionKind, Input, Inputs};
-use crate::model::command::Command;
+use crate::model::action::{ActionForm, ActionKind, Input, Inputs};
 use crate::model::ids::{MessageId, NodeId};
 use crate::model::sites::Sites;
 use crate::protocol::Sheet;
@@ -16,18 +15,6 @@ pub(crate) fn action_line(
     inputs: &Inputs,
     message: &str,
 ) -> String {
-    let command = Command::new(inputs.command, inputs.argument);
-    let line = match command {
-        _ if form.code != ActionCode::Command => form.line,
-        Command::About(..) => form.line,
-        Command::Plain(_) => "command {node} {command}",
-        Command::Action(_) => "action {node} {command}",
-        Command::Choice(_) => "choose {node} {argument}",
-        Command::InitialChoice(_) => "choose {node} {argument} at start",
-        Command::Loop => "loop",
-        Command::Fail(_) => "fail {argument}",
-        Command::Recover(_) => "recover {argument}",
-    };
     let value = |input: &Input| match input {
         Input::message => message.to_owned(),
         Input::by_ms => inputs.by_ms.to_string(),
@@ -52,17 +39,15 @@ pub(crate) fn action_line(
             let command = sheet.commands.get(usize::from(inputs.command));
             command.map_or("?", |command| command.name).to_owned()
         }
-        Input::argument => match command {
-            Command::Choice(outcome) | Command::InitialChoice(outcome) => outcome.to_string(),
-            Command::Fail(site) | Command::Recover(site) => {
-                sites.get(usize::from(site)).map_or("?", |site| &site.name).to_owned()
-            }
-            _ => inputs.argument.to_string(),
-        },
+        Input::argument => inputs.argument.to_string(),
+        Input::outcome => inputs.outcome.to_string(),
+        Input::site => {
+            sites.get(usize::from(inputs.site)).map_or("?", |site| &site.name).to_owned()
+        }
         Input::claim => inputs.claim.to_string(),
     };
     let (mut template, mut values) = (String::new(), Vec::new());
-    for word in line.split(' ') {
+    for word in form.line.split(' ') {
         let input = form.inputs.iter().find(|input| input.name() == word);
         let said = input.map(value);
         if said.as_deref() == Some("") {

@@ -5,18 +5,16 @@ use std::sync::Arc;
 use language::{Design, Fairness, Handler};
 
 use super::{Config, Refusal, Status, World};
-use crate::model::action::ActionKind;
+use crate::model::action::{ActionKind, OUTCOMES_MAX};
 use crate::model::budget::Budget;
-use crate::model::command::{Command, OUTCOMES_MAX};
 use crate::model::ids::NodeId;
 use crate::model::schedule::Schedule;
 use crate::model::view::Field;
-use crate::protocol::ChoiceMade;
-use crate::protocol::Fault;
 use crate::protocol::choice::{Record, next_outcomes};
 use crate::protocol::definition::Declarations;
 use crate::protocol::source_code::{ChangedPart, Notation, SourceCode};
 use crate::protocol::tolerance::{FaultKind, Tolerance};
+use crate::protocol::{ChoiceMade, Fault};
 use stdx::meter::Meter;
 use stdx::worded;
 
@@ -62,7 +60,7 @@ impl Config {
         let former = declared(self);
         self.settings[index] = value;
         let Some(((nodes, is_ordered), new)) = former.zip(declared(self)) else { return };
-        if nodes == Some(self.nodes) && !self.has_sites() {
+        if nodes == Some(self.nodes) && self.sites.is_empty() {
             self.nodes = new.0.unwrap_or(self.nodes);
         }
         if is_ordered == self.network.ordered {
@@ -105,8 +103,10 @@ impl Config {
 
     /// The fairness of an event after the end of faults. Only an action's can be other than weak.
     pub(crate) fn fairness(&self, event: &ActionKind) -> Fairness {
-        match (Command::of(event), self.design()) {
-            (Some(Command::Action(action)), Some(design)) => design.fairness(action.into()),
+        match (event, self.design()) {
+            (ActionKind::NodeAction { action, .. }, Some(design)) => {
+                design.fairness((*action).into())
+            }
             _ => Fairness::Weak,
         }
     }
@@ -122,17 +122,25 @@ impl Config {
         if waits { Status::Paused } else { status }
     }
 
-    /// The command or action at this place of the descriptor, about a node if it takes one.
-    pub fn command(&self, place: u8, argument: NodeId) -> Command {
-        let Some(program) = self.code().map(SourceCode::program) else {
-            return self
-                .scripted()
-                .map_or(Command::About(place, argument), |_| Command::Action(place));
-        };
-        match program.commands.get(usize::from(place)..) {
-            Some(rest) if rest.len() <= program.design().actions => Command::Action(place),
-            Some([handler, ..]) if handler.inputs.is_empty() => Command::Plain(place),
-            _ => Command::About(place, argument),
+    /// The action that calls an entry of the sheet's commands at a node. It has the argument only if
+    /// the entry takes one.
+    pub fn command(&self, node: NodeId, command: u8, argument: NodeId) -> ActionKind {
+        let handler =
+            self.code().and_then(|code| code.program().commands.get(usize::from(command)));
+        match handler {
+            _ if self.is_action(command) => ActionKind::NodeAction { node, action: command },
+            Some(handler) if handler.inputs.is_empty() => {
+                ActionKind::PlainCommand { node, command }
+            }
+            _ => ActionKind::Command { node, command, argument },
+        }
+    }
+
+    /// True if this entry of the sheet's commands is a step that a node may take at any time.
+    pub(crate) fn is_action(&self, command: u8) -> bool {
+        match self.code() {
+            Some(code) => code.program().is_action(command.into()),
+            None => self.scripted().is_some(),
         }
     }
 }
@@ -234,7 +242,8 @@ impl World {
         let first = if self.config.scripted().is_some() { 0 } else { end - declared };
         let mut work = 0;
         for node in (0..self.config.nodes).map(NodeId) {
-            let actions = (first..end).map(|place| Command::Action(place as u8).at(node));
+            let actions =
+                (first..end).map(|place| ActionKind::NodeAction { node, action: place as u8 });
             possible.extend(actions.filter(|kind| self.may_have_effect(node, kind, &mut work)));
         }
         possible
@@ -306,30 +315,33 @@ impl World {
         *self = new;
     }
 
-    /// Checks a command of a node that exists.
-    pub(super) fn check_command(&self, node: NodeId, command: Command) -> Result<(), Refusal> {
-        let is_possible = match command {
-            Command::Loop => true,
-            Command::Fail(site) | Command::Recover(site) => usize::from(site) < self.sites.len(),
-            Command::Choice(_) if self.outcomes_set(node) >= OUTCOMES_MAX.into() => {
-                return Err(Refusal::Bound("outcomes set ahead", OUTCOMES_MAX.into()));
-            }
-            Command::Choice(_) => true,
-            // Any other action would be a step without an outcome.
-            Command::InitialChoice(_) => {
-                self.step == self.outcomes_taken().len() as u64
-                    && self.choices().iter().any(|choice| choice.node == node && choice.is_drawn)
-            }
-            Command::About(place, _) | Command::Plain(place) | Command::Action(place) => {
-                self.must_be_up(node)?;
-                let fits = match command {
-                    Command::About(_, argument) => self.known_status(argument).map(|_| true)?,
-                    _ => !matches!(self.config.command(place, node), Command::About(..)),
-                };
-                let is_known = fits && usize::from(place) < self.sheet.commands.len();
-                return if is_known { Ok(()) } else { Err(Refusal::NoSuchName) };
-            }
-        };
-        super::refusal::changes_something(is_possible)
+    /// Refuses a command or action that the protocol does not declare in this form.
+    pub(super) fn check_command(
+        &self,
+        kind: &ActionKind,
+        node: NodeId,
+        command: u8,
+        argument: NodeId,
+    ) -> Result<(), Refusal> {
+        let is_declared = usize::from(command) < self.sheet.commands.len()
+            && self.config.command(node, command, argument) == *kind;
+        if is_declared { Ok(()) } else { Err(Refusal::NoSuchName) }
+    }
+
+    pub(super) fn check_choice(&self, node: NodeId) -> Result<(), Refusal> {
+        self.known_status(node)?;
+        match self.outcomes_set(node) < OUTCOMES_MAX.into() {
+            true => Ok(()),
+            false => Err(Refusal::Bound("outcomes set ahead", OUTCOMES_MAX.into())),
+        }
+    }
+
+    pub(super) fn check_initial_choice(&self, node: NodeId) -> Result<(), Refusal> {
+        self.known_status(node)?;
+        // Any other action would be a step without an outcome.
+        super::refusal::changes_something(
+            self.step == self.outcomes_taken().len() as u64
+                && self.choices().iter().any(|choice| choice.node == node && choice.is_drawn),
+        )
     }
 }

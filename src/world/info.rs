@@ -7,10 +7,10 @@ use serde::Serialize;
 
 use super::{Envelope, Payload, Status, World};
 use crate::model::action::ActionKind;
-use crate::model::card::Card;
-use crate::model::ids::{ClientId, Endpoint, MessageId, NodeId, NodeSet, OperationId, TimerId};
+use crate::model::ids::{ClientId, Endpoint, EndpointSet, MessageId, NodeId, OperationId, TimerId};
 use crate::model::initial_data::Owner;
 use crate::model::operation::{Operation, Text};
+use crate::model::picture::NodePicture;
 use crate::model::view::{Field, Formula, MessageLabel, Meter, NodeView, WholeLog};
 use crate::protocol::cluster::ClusterState;
 use crate::protocol::{Answer, Definition, Sheet};
@@ -160,10 +160,10 @@ impl World {
         }
     }
 
-    /// A node's card on the stage.
-    pub fn node_card(&self, node: NodeId) -> Card {
+    /// The picture of one node.
+    pub(crate) fn node_picture(&self, node: NodeId) -> NodePicture {
         let owner = Owner { node, nodes: self.config.nodes, settings: &self.config.settings };
-        self.machine.card(
+        self.machine.node_picture(
             owner,
             self.rules_of(node),
             self.disk_seen(node),
@@ -218,7 +218,7 @@ impl World {
 
     /// Why a node would refuse an operator's command now, if it would; `None` for all other actions.
     pub fn refused(&self, kind: &ActionKind) -> Option<String> {
-        let ActionKind::Command { .. } = kind else { return None };
+        kind.command_call()?;
         let mut world = self.clone();
         world.apply(&kind.clone().at(self.now_ms())).ok()?;
         world.last.refused
@@ -364,7 +364,7 @@ impl World {
     }
 
     /// For each node, the nodes and clients that it cannot reach.
-    pub fn cuts(&self) -> &[NodeSet] {
+    pub fn cuts(&self) -> &[EndpointSet] {
         &self.network.cuts()[..self.nodes.len()]
     }
 
@@ -388,7 +388,7 @@ impl World {
 
     /// True if an action lets an operator overrule the protocol.
     pub fn overrules(&self, kind: &ActionKind) -> bool {
-        matches!(kind, ActionKind::Command { command, .. } if self.machine.overrules(*command))
+        kind.command_call().is_some_and(|call| self.machine.overrules(call.command))
     }
 
     /// The consistency that clients are promised while all rules hold.

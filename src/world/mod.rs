@@ -61,13 +61,11 @@ use timers::NextTimers;
 use crate::model::history::History;
 use crate::model::ids::{ClientId, MessageId, NodeId, RuleSet};
 use crate::model::initial_data::{Owner, Past};
-use crate::model::sites::Sites;
-use crate::protocol::Opaque;
 use crate::protocol::choice::Record;
 use crate::protocol::cluster::ClusterState;
 use crate::protocol::machine::Machine;
 use crate::protocol::source_code::GhostVariables;
-use crate::protocol::{Effects, Execution, Reply, Sheet};
+use crate::protocol::{Effects, Execution, Opaque, Reply, Sheet};
 use stdx::Phrase;
 use stdx::added::Added;
 use stdx::stable_hash::{StableHasher, hash_of};
@@ -112,7 +110,6 @@ pub struct World {
     sheet: &'static Sheet,
     machine: &'static dyn Machine,
     config: Arc<Config>,
-    sites: Arc<Sites>,
     /// A bit for each site.
     failed_sites: u32,
     now_ms: u64,
@@ -181,10 +178,9 @@ impl World {
             };
             nodes.push(Arc::new(NodeSlot::new(disk, clock)));
         }
-        let sites = Arc::new(config.sites());
         let clients = (0..config.clients)
             .map(|client| {
-                let nearest = sites.nearest_node(ClientId(client));
+                let nearest = config.sites.nearest_node(ClientId(client));
                 let contact = nearest.map_or(client.into(), |node| node.0) % config.nodes;
                 Client::new(u32::from(client) + 1, NodeId(contact))
             })
@@ -192,7 +188,6 @@ impl World {
         let mut world = World {
             sheet,
             machine,
-            sites,
             failed_sites: 0,
             now_ms: 0,
             step: 0,
@@ -277,7 +272,7 @@ impl World {
     /// The operations from before the run, as far as the disks tell with which it began.
     pub fn past(&self) -> Past {
         let Config { nodes, disks, settings, .. } = self.config();
-        if !self.config.has_initial_disks() {
+        if self.config.disks.is_empty() {
             return Past::default();
         }
         let empty = Self::empty_disk(self.machine, &self.config);

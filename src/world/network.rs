@@ -6,10 +6,9 @@ use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
 use super::Status;
-use crate::model::ids::{CLIENTS_MAX, Endpoint, MessageId, NodeId, NodeSet};
-use crate::protocol::Opaque;
+use crate::model::ids::{CLIENTS_MAX, Endpoint, EndpointSet, MessageId, NodeId};
 use crate::protocol::machine::Machine;
-use crate::protocol::{Reply, Request};
+use crate::protocol::{Opaque, Reply, Request};
 use stdx::stable_hash::{StableHasher, hash_of, scramble};
 
 /// The content of a message.
@@ -87,7 +86,7 @@ pub(crate) struct Network {
     waiting: Vec<u16>,
     /// The endpoints that each node cannot reach. Rows for clients follow only as far as they are needed,
     /// which keeps the fingerprints of released runs.
-    cuts: Arc<Vec<NodeSet>>,
+    cuts: Arc<Vec<EndpointSet>>,
     next_id: u32,
     /// The sum of the scrambled hashes of all messages in flight: the same for every order.
     multiset: u64,
@@ -102,7 +101,7 @@ impl Network {
             in_flight: Vec::new(),
             due: Vec::new(),
             waiting: vec![0; usize::from(nodes) + usize::from(CLIENTS_MAX)],
-            cuts: Arc::new(vec![NodeSet::default(); usize::from(nodes)]),
+            cuts: Arc::new(vec![EndpointSet::default(); usize::from(nodes)]),
             next_id: 0,
             multiset: 0,
             overflow: 0,
@@ -252,7 +251,7 @@ impl Network {
 
     /// True if messages between these endpoints are lost.
     pub fn is_cut(&self, from: Endpoint, to: Endpoint) -> bool {
-        self.cuts.get(self.row(from)).is_some_and(|unreachable| unreachable.contains(to.member()))
+        self.cuts.get(self.row(from)).is_some_and(|unreachable| unreachable.contains(to))
     }
 
     /// True if a link from or to a client is cut.
@@ -262,7 +261,7 @@ impl Network {
     }
 
     /// For each node, and then for some clients, the endpoints that it cannot reach.
-    pub fn cuts(&self) -> &[NodeSet] {
+    pub fn cuts(&self) -> &[EndpointSet] {
         &self.cuts
     }
 
@@ -272,15 +271,15 @@ impl Network {
     }
 
     /// Cuts or heals every link from one set to another, one way.
-    pub fn set_cut(&mut self, from: NodeSet, to: NodeSet, cut: bool) {
+    pub fn set_cut(&mut self, from: EndpointSet, to: EndpointSet, cut: bool) {
         let nodes = self.nodes();
         for sender in from.iter() {
-            let row = self.row(sender.endpoint());
+            let row = self.row(sender);
             // Clients send nothing to each other.
-            let mut targets = if row < nodes { to } else { to.nodes() };
+            let mut targets = if row < nodes { to } else { to.nodes().into() };
             targets.remove(sender);
             let cuts = Arc::make_mut(&mut self.cuts);
-            cuts.resize(cuts.len().max(row + 1), NodeSet::default());
+            cuts.resize(cuts.len().max(row + 1), EndpointSet::default());
             cuts[row] = if cut { cuts[row].union(targets) } else { cuts[row].without(targets) };
             while cuts.len() > nodes && cuts.pop_if(|last| last.is_empty()).is_some() {}
         }

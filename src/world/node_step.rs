@@ -4,7 +4,6 @@ use std::hash::Hasher;
 
 use super::{Payload, World};
 use crate::model::action::{Action, ActionKind};
-use crate::model::command::Command;
 use crate::model::ids::{Endpoint, NodeId, RuleId};
 use crate::protocol::wording::{Event, NodeStep, Wording};
 use stdx::stable_hash::StableHasher;
@@ -28,12 +27,9 @@ impl World {
                 }
             }
             ActionKind::Fire { timer, .. } => Event::Timer(*timer),
-            ActionKind::Command { argument, .. } => {
-                Event::Command(Command::of(action)?.place()?, *argument)
-            }
             ActionKind::Restart(_) => Event::Restart,
             ActionKind::Crash(_) => Event::Crash,
-            _ => return None,
+            _ => action.command_call().map(|call| Event::Command(call.command, call.argument))?,
         };
         let (node, mut sent, mut replies) = (self.last.touched?, Vec::new(), Vec::new());
         let in_flight = self.last.sent.iter().filter_map(|id| self.envelope(*id));
@@ -57,7 +53,7 @@ impl World {
             clock_ms,
             applied,
             missed,
-            has_data: self.config.clients > 0 || self.config.has_initial_disks(),
+            has_data: self.config.clients > 0 || !self.config.disks.is_empty(),
         })
     }
 

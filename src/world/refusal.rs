@@ -44,15 +44,15 @@ pub enum Refusal {
     Honest(NodeId),
     /// The liar cannot make that message; the reason names those that it can make.
     NoSuchLie(&'static str),
+    /// The client is in a site that has failed.
+    SiteFailed,
+    /// The SQL model has no crashes.
+    NoCrashes,
+    /// A stream delivers each message once and in order.
+    Stream,
 }
 
 impl Refusal {
-    /// This released type gains no variant, so the one that carries a free reason serves.
-    pub(crate) const SITE_FAILED: Refusal = Refusal::NoSuchLie("the client's site has failed");
-    pub(crate) const NO_CRASHES: Refusal = Refusal::NoSuchLie("the SQL model has no crashes");
-    pub(crate) const STREAM: Refusal =
-        Refusal::NoSuchLie("a stream delivers each message once, in order and without gaps");
-
     /// A stable word for the kind of reason, for translation.
     pub fn code(&self) -> &'static str {
         match self {
@@ -73,9 +73,9 @@ impl Refusal {
             Refusal::NothingToDo => "nothing-to-do",
             Refusal::NoLies => "no-lies",
             Refusal::Honest(_) => "honest",
-            &Refusal::SITE_FAILED => "site-failed",
-            &Refusal::STREAM => "stream",
-            &Refusal::NO_CRASHES => "no-crashes",
+            Refusal::SiteFailed => "site-failed",
+            Refusal::Stream => "stream",
+            Refusal::NoCrashes => "no-crashes",
             Refusal::NoSuchLie(_) => "no-such-lie",
         }
     }
@@ -120,6 +120,11 @@ impl fmt::Display for Refusal {
             }
             Refusal::Honest(node) => write!(f, "{node} is honest: `corrupt` it first"),
             Refusal::NoSuchLie(reason) => f.write_str(reason),
+            Refusal::SiteFailed => f.write_str("the client's site has failed"),
+            Refusal::NoCrashes => f.write_str("the SQL model has no crashes"),
+            Refusal::Stream => {
+                f.write_str("a stream delivers each message once, in order and without gaps")
+            }
         }
     }
 }

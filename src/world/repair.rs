@@ -1,7 +1,6 @@
 //! Making everything whole: what demands progress afterwards, here and in the explorer, heals alike.
 
 use crate::model::action::ActionKind;
-use crate::model::command::Command;
 use crate::model::ids::NodeId;
 use crate::world::{Config, Status, World};
 
@@ -44,7 +43,7 @@ pub fn repairs_of_all(world: &World) -> Vec<ActionKind> {
     }
     if world.config().restarts() {
         let failed = (0..world.sites().len()).filter(|site| world.has_failed(*site));
-        repairs.extend(failed.map(|site| Command::Recover(site as u8).at(NodeId(0))));
+        repairs.extend(failed.map(|site| ActionKind::RecoverSite(site as u8)));
     }
     repairs
 }

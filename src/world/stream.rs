@@ -115,6 +115,6 @@ impl World {
     pub(super) fn check_stream(&self, message: &Envelope) -> Result<(), Refusal> {
         let Some(link) = self.config.stream_of(message) else { return Ok(()) };
         let first = self.envelopes().find(|it| it.link() == Some(link) && !it.is_severed);
-        first.filter(|it| it.id == message.id).map(drop).ok_or(Refusal::STREAM)
+        first.filter(|it| it.id == message.id).map(drop).ok_or(Refusal::Stream)
     }
 }

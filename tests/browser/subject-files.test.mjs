@@ -49,7 +49,9 @@ test("a link of an earlier release fetches the model only for its known countere
   await showPanel(page, "explore");
   await page.locator("#explore-rule").waitFor();
   assert.ok(fetched.has("subjects/counter.json"));
-  assert.deepEqual(await page.evaluate(() => probe.core.hunts().map(({ rule }) => rule)), ["count-once"]);
+  assert.deepEqual(await page.evaluate(() => probe.core.knownCounterexamples().map(({ entry }) => entry.rule)), [
+    "count-once",
+  ]);
   await page.close();
 });
 

@@ -6,8 +6,7 @@ use consensus_playground::model::operation::Operation;
 use consensus_playground::protocols::REGISTRY;
 use consensus_playground::scenario::run::matching;
 use consensus_playground::timeline::{BranchId, Moment, Timeline};
-use consensus_playground::world::Schedule;
-use consensus_playground::world::{MessageInfo, World, kind_of_name};
+use consensus_playground::world::{MessageInfo, Schedule, World, kind_of_name};
 use proptest::prelude::*;
 
 use super::subject::{Subject, carry_out};
@@ -57,7 +56,7 @@ pub fn field(sim: &World, node: u16, name: &str) -> String {
 /// Any action at all, possible or not, over small numbers.
 pub fn any_action() -> impl Strategy<Value = ActionKind> {
     let node = || (0..6u16).prop_map(NodeId);
-    let set = || (0..32u128).prop_map(|bits| Box::new(NodeSet::from_bits(bits)));
+    let set = || (0..32u128).prop_map(|bits| NodeSet::from_bits(bits).into());
     let message = || (0..60u32).prop_map(MessageId);
     let client = || (0..3u8).prop_map(ClientId);
     prop_oneof![

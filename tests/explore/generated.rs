@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use consensus_playground::experiments::sweep::sweep_seed_of;
 use consensus_playground::explore::{
-    self, Budget, Exploration, Finding, Progress, Reductions, Surprise, tell,
+    self, Budget, BudgetedEvent, Exploration, Finding, Progress, Reductions, tell,
 };
 use consensus_playground::model::action::ActionKind;
 use consensus_playground::model::ids::MessageId;
@@ -76,7 +76,7 @@ fn check_run(search: &dyn Exploration, case: &str) {
         }
     });
     assert!(
-        losses <= scenario.budget.unwrap_or_default().of(Surprise::Drop),
+        losses <= scenario.budget.unwrap_or_default().of(BudgetedEvent::Drop),
         "a loss too many: {case}"
     );
     let Finding::Violation { property, why } = run.finding else { panic!("{case}") };
@@ -169,16 +169,16 @@ fn budget_of(scenario: &Scenario) -> Budget {
         world.for_each_message(&mut |message| {
             let link = Some((message.from, message.to, message.kind));
             if !seen.contains(&message.id) && std::mem::replace(&mut last, link) == link {
-                count(Surprise::Duplicate);
+                count(BudgetedEvent::Duplicate);
             }
             seen.push(message.id);
         });
         match kind {
-            ActionKind::Fire { .. } => count(Surprise::Timer),
-            ActionKind::Crash(_) => count(Surprise::Crash),
-            ActionKind::Command { .. } => count(Surprise::Command),
-            ActionKind::HoldDisk(_) => count(Surprise::Hold),
-            ActionKind::Drop(_) => count(Surprise::Drop),
+            ActionKind::Fire { .. } => count(BudgetedEvent::Timer),
+            ActionKind::Crash(_) => count(BudgetedEvent::Crash),
+            ActionKind::Command { .. } => count(BudgetedEvent::Command),
+            ActionKind::HoldDisk(_) => count(BudgetedEvent::Hold),
+            ActionKind::Drop(_) => count(BudgetedEvent::Drop),
             _ => {}
         }
     });

@@ -3,7 +3,6 @@
 use std::collections::BTreeSet;
 
 use consensus_playground::model::action::ActionKind;
-use consensus_playground::model::command::Command;
 use consensus_playground::model::ids::NodeId;
 use consensus_playground::scenario::text;
 use consensus_playground::timeline::{BranchId, Timeline};
@@ -53,7 +52,7 @@ pub fn outcomes(world: &World, kind: &ActionKind) -> Vec<World> {
     };
     let with = |outcome| {
         let mut world = world.clone();
-        world.apply(&Command::Choice(outcome).at(drawn.node).at(0)).unwrap();
+        world.apply(&ActionKind::Choose { node: drawn.node, outcome }.at(0)).unwrap();
         outcomes(&world, kind)
     };
     (0..drawn.count).flat_map(with).collect()

@@ -9,7 +9,6 @@ use consensus_playground::explore::{
     searchable, tell, with_cycles, worlds_after,
 };
 use consensus_playground::model::action::{Action, ActionKind};
-use consensus_playground::model::command::Command;
 use consensus_playground::protocols::REGISTRY;
 use consensus_playground::scenario::{link, presets, text, transcript};
 use consensus_playground::timeline::{BranchId, Timeline};
@@ -77,7 +76,7 @@ fn free_steps(actions: &[Action]) -> usize {
     let is_free = |action: &&Action| {
         let is_lost_in_crash = follows_crash && matches!(action.kind, ActionKind::Drop(_));
         follows_crash = is_lost_in_crash || matches!(action.kind, ActionKind::Crash(_));
-        !is_lost_in_crash && !matches!(Command::of(&action.kind), Some(Command::Choice(_)))
+        !is_lost_in_crash && !matches!(action.kind, ActionKind::Choose { .. })
     };
     actions.iter().filter(is_free).count()
 }

@@ -1,13 +1,13 @@
 //! The ways to search: each finds what it claims to find, sees what it claims to see, and its runs replay;
 //! and the properties that a search can demand beyond invariants.
 
-use consensus_playground::explore::spec::{ModelSpace, PaxosModel, TwoPhaseCommitModel};
+use consensus_playground::explore::spec::{ModelSpace, TwoPhaseCommitModel};
 use consensus_playground::explore::{
-    ANSWERED, CONVERGED, Counts, Finding, Limits, Progress, Request, Search, Space, Strategy,
-    UNREPAIRED, Way, Worlds, begin, open, run_of, searchable, tell, worlds_after,
+    ANSWERED, CONVERGED, Finding, Limits, Progress, Request, Search, Space, Strategy, UNREPAIRED,
+    Way, Worlds, begin, open, run_of, searchable, tell, worlds_after,
 };
 use consensus_playground::model::action::ActionKind;
-use consensus_playground::model::budget::{Budget, Surprise};
+use consensus_playground::model::budget::{Budget, BudgetedEvent};
 use consensus_playground::scenario::{Scenario, link, text, transcript};
 use consensus_playground::timeline::Timeline;
 
@@ -170,16 +170,6 @@ fn a_guided_search_reaches_a_goal_with_fewer_states() {
 }
 
 #[test]
-#[allow(deprecated)]
-fn the_released_search_on_threads_still_counts_all_states() {
-    use consensus_playground::explore::Threads;
-    let space = ModelSpace(Box::new(PaxosModel::new(3, 2, 2).unwrap()));
-    let search = to_the_end(Box::new(Threads::new(space, Limits::default(), 2)));
-    let Counts { distinct, generated, depth, frontier, .. } = search.counts();
-    assert_eq!((distinct, generated, depth, frontier), (3_921, 23_563, 17, 0));
-}
-
-#[test]
 fn a_run_that_is_not_linearizable_is_found_though_all_invariants_hold() {
     // Gossip promises no more than that all will agree some day.
     let header = "protocol gossip\nnodes 3\nclients 2\n";
@@ -233,7 +223,7 @@ fn a_scenario_says_its_budget_and_what_is_found_keeps_it() {
     let told = tell(exploration.scenario(), &run).unwrap();
     assert!(told.text.contains("\nbudget operations 1 crashes 1\n"), "{}", told.text);
     let budget = link::decode(&told.link).unwrap().scenario.budget.unwrap();
-    assert_eq!((budget.of(Surprise::Operation), budget.of(Surprise::Crash)), (1, 1));
+    assert_eq!((budget.of(BudgetedEvent::Operation), budget.of(BudgetedEvent::Crash)), (1, 1));
     // The request overrides the scenario.
     let asked = open(&text::parse(header).unwrap(), "budget timers=2").unwrap();
     assert_eq!(asked.scenario().budget, Some(Budget::parse("timers=2").unwrap()));

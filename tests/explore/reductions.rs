@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use consensus_playground::explore::{
-    Breadth, Counts, Finding, Limits, Move, Plan, Progress, Request, Search, Situation, Space,
+    Breadth, Counts, Finding, Limits, Move, Plan, Progress, Request, Search, SearchState, Space,
     Worlds, searchable, worlds_after,
 };
 use consensus_playground::scenario::{Scenario, text};
@@ -38,9 +38,9 @@ fn search(header: &str, request: &str) -> (Counts, Option<(String, usize)>) {
     finished(Breadth::new(worlds(header, request), Limits { states: 400_000, ..Limits::default() }))
 }
 
-type Successor = (Move, u64, Situation);
+type Successor = (Move, u64, SearchState);
 
-fn successors(space: &Worlds, state: &Situation) -> Vec<Successor> {
+fn successors(space: &Worlds, state: &SearchState) -> Vec<Successor> {
     let mut all = Vec::new();
     space.successors(state, &mut |step, fingerprint, make| {
         all.push((step.clone(), fingerprint, make()));
@@ -121,7 +121,7 @@ fn walk_twins(space: &Worlds, seed: u64, offers: &[u8], case: &str) {
     }
 }
 
-fn name(space: &Worlds, state: &Situation) -> Option<String> {
+fn name(space: &Worlds, state: &SearchState) -> Option<String> {
     space.finding(state).map(|finding| match finding {
         Finding::Violation { property, .. } => property,
         Finding::Goal => "goal".to_owned(),

@@ -3,7 +3,6 @@
 
 use consensus_playground::experiments::sweep::sweep_seed_of;
 use consensus_playground::model::action::ActionKind;
-use consensus_playground::model::command::Command;
 use consensus_playground::scenario::Scenario;
 use consensus_playground::timeline::{BranchId, Timeline};
 use stdx::conclusion::Conclusion;
@@ -44,7 +43,7 @@ fn count(run: &Scenario, kind: &str) -> usize {
         let consensus_playground::model::action::Action { kind: own, at_ms } = action;
         match (kind, own) {
             ("waits", _) => std::mem::replace(&mut now_ms, *at_ms) < *at_ms,
-            ("commands", _) => matches!(Command::of(own), Some(Command::Plain(_))),
+            ("commands", _) => matches!(own, ActionKind::PlainCommand { .. }),
             ("timers", ActionKind::Fire { .. })
             | ("crashes", ActionKind::Crash(_))
             | ("drops", ActionKind::Drop(_)) => true,

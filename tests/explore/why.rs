@@ -282,7 +282,7 @@ fn a_sweep_that_ends_in_a_deadlock_names_the_rule_that_was_missed_at_the_start()
     let run = &analysis.report().runs[0];
     assert!(run.jumps[0].text.ends_with("is dropped"), "{run:?}");
     assert_eq!((run.missing_rules[0].step, &*run.missing_rules[0].rule), (0, "repeat"));
-    assert!(picture::svg(run, analysis.events(0)).contains("Switched off"));
+    assert!(picture::svg(run, analysis.events(0), &str::to_owned).contains("Switched off"));
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! Explanations of designs: early causes of late failures, and steps in the terms of the source code.
 
 use consensus_playground::scenario::transcript;
-use consensus_playground::why::picture::{self, Target};
+use consensus_playground::why::picture;
 
 use crate::common::analyses::{analysed, given, written};
 
@@ -76,9 +76,8 @@ def always_empty(): return ghost.count == 0";
     let (run, events) = (given(&analysis), analysis.events(0));
     assert_eq!(events.steps[4].label, "stores “type: data, txn: 8”");
     assert!(run.reason.contains("ghost.count 1"), "{}", run.reason);
-    let drawn = picture::draw(&run, events, Target::File, &str::to_owned);
-    let [column] = &drawn.columns[..] else { panic!("{:?}", drawn.columns) };
-    assert!(column.text.ends_with("(choices: 2, 2, 2, 2)") && drawn.markup.contains("n1 store"));
+    assert!(events.steps.iter().any(|step| step.text.ends_with("(choices: 2, 2, 2, 2)")));
+    assert!(picture::svg(&run, events, &str::to_owned).contains("n1 store"));
 }
 
 #[test]

@@ -6,8 +6,7 @@ use std::collections::BTreeSet;
 use consensus_playground::model::action::ActionKind;
 use consensus_playground::model::ids::{ClientId, NodeId, NodeSet, RuleId};
 use consensus_playground::model::operation::Operation;
-use consensus_playground::world::World;
-use consensus_playground::world::{Schedule, Status};
+use consensus_playground::world::{Schedule, Status, World};
 
 use crate::common::check_dead;
 use crate::common::subject::Subject;
@@ -96,10 +95,8 @@ fn event(nodes: u16, draws: &mut Draws) -> ActionKind {
         1..=3 => ActionKind::Restart(node),
         4 => ActionKind::Pause(node),
         5..=6 => ActionKind::Resume(node),
-        7 => ActionKind::Partition(Box::new(NodeSet::of(node))),
-        8 => {
-            ActionKind::Cut { from: Box::new(NodeSet::of(node)), to: Box::new(NodeSet::of(other)) }
-        }
+        7 => ActionKind::Partition(NodeSet::of(node).into()),
+        8 => ActionKind::Cut { from: NodeSet::of(node).into(), to: NodeSet::of(other).into() },
         9..=10 => ActionKind::HealAll,
         11 => ActionKind::HoldDisk(node),
         12..=13 => ActionKind::SyncDisk(node),

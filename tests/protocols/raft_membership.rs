@@ -55,12 +55,10 @@ fn random_event(chaos: &mut Chaos, nodes: u16) -> ActionKind {
         1..=3 => ActionKind::Restart(node),
         4 => ActionKind::Pause(node),
         5..=6 => ActionKind::Resume(node),
-        7 => ActionKind::Partition(Box::new(
-            (0..nodes).map(NodeId).filter(|_| chaos.below(2) == 0).collect(),
-        )),
-        8 => {
-            ActionKind::Cut { from: Box::new(NodeSet::of(node)), to: Box::new(NodeSet::of(other)) }
-        }
+        7 => ActionKind::Partition(
+            (0..nodes).map(NodeId).filter(|_| chaos.below(2) == 0).collect::<NodeSet>().into(),
+        ),
+        8 => ActionKind::Cut { from: NodeSet::of(node).into(), to: NodeSet::of(other).into() },
         9..=10 => ActionKind::HealAll,
         11 => ActionKind::HoldDisk(node),
         12..=13 => ActionKind::SyncDisk(node),

@@ -5,8 +5,7 @@ use crate::common::{act, all_messages, field, go_on, messages, world};
 use consensus_playground::model::action::ActionKind;
 use consensus_playground::model::ids::{ClientId, Endpoint, NodeId, NodeSet, TimerId};
 use consensus_playground::model::operation::Operation;
-use consensus_playground::world::World;
-use consensus_playground::world::{Refusal, Schedule, Status};
+use consensus_playground::world::{Refusal, Schedule, Status, World};
 
 const BY_HAND: &str = "nodes 3\npace by-hand\nwithout pre-vote leader-stickiness\n";
 
@@ -156,8 +155,8 @@ fn a_cut_is_one_way_and_healed_alone() {
 #[test]
 fn a_partition_cuts_both_ways_and_leaves_clients_alone() {
     let mut sim = by_hand("clients 2\npartition n1\ninvoke A get x to n1\ninvoke B get x to n2");
-    assert_eq!(sim.cuts()[0], NodeSet::from_bits(0b110));
-    assert_eq!(sim.cuts()[1], NodeSet::from_bits(0b001));
+    assert_eq!(sim.cuts()[0].nodes(), NodeSet::from_bits(0b110));
+    assert_eq!(sim.cuts()[1].nodes(), NodeSet::from_bits(0b001));
     go_on(&mut sim, "deliver A->n1 Request\ndeliver B->n2 Request\ndeliver n1->A Reply\nheal");
     assert!(sim.cuts().iter().all(|cut| cut.is_empty()));
 }

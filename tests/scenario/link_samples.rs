@@ -5,7 +5,7 @@ use std::sync::Arc;
 use consensus_playground::model::action::ActionKind;
 use consensus_playground::model::budget::Budget;
 use consensus_playground::model::ids::{
-    ClientId, Endpoint, NodeId, NodeSet, RuleId, RuleSet, TimerId,
+    ClientId, Endpoint, EndpointSet, NodeId, NodeSet, RuleId, RuleSet, TimerId,
 };
 use consensus_playground::model::operation::{AMOUNT_MAX, Operation};
 use consensus_playground::protocol::SettingRange;
@@ -17,9 +17,9 @@ use consensus_playground::scenario::{
 };
 use consensus_playground::world::bounds::{CLOCK_MS_MAX, RATE_PERMILLE_MAX, SPAN_MS_MAX};
 use consensus_playground::world::{
-    ClientConditions, ClockConditions, Config, LinkConditions, Status, WorkloadConditions,
+    ClientConditions, ClockConditions, Config, LinkConditions, REPLY_KIND, REQUEST_KIND, Status,
+    WorkloadConditions,
 };
-use consensus_playground::world::{REPLY_KIND, REQUEST_KIND};
 use proptest::collection::{btree_map, vec};
 use proptest::option;
 use proptest::prelude::*;
@@ -194,7 +194,10 @@ fn config() -> impl Strategy<Value = Config> {
                         clients,
                         seed,
                         network,
-                        links: links.into_iter().collect(),
+                        links: links
+                            .into_iter()
+                            .map(|((from, to), it)| ((from.into(), to.into()), it))
+                            .collect(),
                         client,
                         workload,
                         clocks: clocks.into_iter().collect(),
@@ -202,6 +205,7 @@ fn config() -> impl Strategy<Value = Config> {
                         rules_off_at: rules_off_at.into_iter().collect(),
                         settings,
                         disks: disks.into_iter().collect(),
+                        sites: Default::default(),
                         definition: None,
                     }
                 },
@@ -221,8 +225,8 @@ fn client(clients: u8) -> impl Strategy<Value = ClientId> + Clone {
     (0..clients).prop_map(ClientId)
 }
 
-fn node_set(nodes: u16) -> impl Strategy<Value = Box<NodeSet>> {
-    (1..=NodeSet::all(nodes).bits()).prop_map(|bits| Box::new(NodeSet::from_bits(bits)))
+fn node_set(nodes: u16) -> impl Strategy<Value = Box<EndpointSet>> {
+    (1..=NodeSet::all(nodes).bits()).prop_map(|bits| NodeSet::from_bits(bits).into())
 }
 
 fn selector((nodes, clients): (u16, u8)) -> impl Strategy<Value = Selector> {

@@ -2,8 +2,7 @@
 
 use consensus_playground::api::Run;
 use consensus_playground::experiments::sweep::sweep_seed_of;
-use consensus_playground::model::command::Command;
-use consensus_playground::model::ids::NodeId;
+use consensus_playground::model::action::ActionKind;
 use consensus_playground::protocols::REGISTRY;
 use consensus_playground::scenario::link::{self, Link};
 use consensus_playground::scenario::{Scenario, text, transcript};
@@ -132,8 +131,8 @@ fn mistakes_are_reported_with_their_line() {
 fn a_failure_by_hand_is_exported_as_one_line() {
     let mut timeline =
         played(&raft(&format!("{ELECTED}invoke A put x 1\nrun 2\npartition canada\n")));
-    for command in [Command::Fail(0), Command::Recover(0)] {
-        timeline.act_now(command.at(NodeId(0))).unwrap();
+    for command in [ActionKind::FailSite(0), ActionKind::RecoverSite(0)] {
+        timeline.act_now(command).unwrap();
     }
     let exported = text::print(&timeline.export(timeline.cursor()));
     assert!(exported.starts_with(&raft("")), "{exported}");

@@ -104,13 +104,12 @@ test("what is known to find a run goes into the form's fields and out of them ag
   for (const protocol of protocols) {
     const playground = Playground.fromText(`protocol ${protocol}\n`);
     const known = playground.knownCounterexamples();
-    const hunts = playground.hunts();
-    const rules = new Set(playground.sheet().rules.map(({ id }) => id));
+    const rules = playground.sheet().rules.map(({ id }) => id);
+    const covered = new Set(known.map(({ entry }) => entry.rule));
     assert.deepEqual(
-      known.map(({ entry }) => entry).filter(({ rule }) => rules.has(rule)),
-      hunts,
+      rules.filter((rule) => !covered.has(rule)),
+      [],
     );
-    assert.deepEqual(new Set(hunts.map(({ rule }) => rule)), rules);
     for (const { entry: run, form } of known) {
       const { rule } = run;
       runs++;

@@ -276,7 +276,7 @@ test("every sentence of every scenario is said in Chinese, with nothing left of 
     hear("spaceTime", 64, -1, 0);
     hear("versions");
     if (playground.atEnd()) hear("levelRow", 4);
-    for (const call of [["sites"], ["operations", 0], ["leaderSpans", length]]) hear(...call);
+    for (const call of [["sites"], ["operations", 0]]) hear(...call);
     hear("transcript", 0, length);
     for (const words of seen) heard.add(words);
     playground.free();

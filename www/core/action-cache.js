@@ -84,8 +84,7 @@ export class ActionCache {
       const rows = this.playground.diagram(branch, scan.scanned, to);
       for (let offset = 0; offset < rows.length; offset += ROW) {
         const code = rows[offset + CODE];
-        const isSiteFailure = code === Code.COMMAND && rows[offset + A] < 0 && rows[offset + B] > 0;
-        if (isSiteFailure || (code >= Code.CRASH && code <= Code.SET_RULE) || code === Code.SET_RULE_AT) {
+        if (code === Code.FAIL_SITE || (code >= Code.CRASH && code <= Code.SET_RULE) || code === Code.SET_RULE_AT) {
           scan.faults.push({ index: scan.scanned + offset / ROW, code, cut: (rows[offset + FLAGS] & FLAG_CUT) !== 0 });
         }
         if (rows[offset + FLAGS] & FLAG_VIOLATED) scan.violations.push(scan.scanned + offset / ROW);

@@ -46,4 +46,8 @@ export const Code = Object.freeze({
   COMMAND: 23,
   SET_RULE_AT: 24,
   CORRUPT: 25,
+  PLAIN_COMMAND: 27,
+  NODE_ACTION: 28,
+  FAIL_SITE: 32,
+  RECOVER_SITE: 33,
 });

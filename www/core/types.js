@@ -24,7 +24,6 @@
 /** @typedef {import("../../src/page/types.js").Meter} Meter */
 /** @typedef {import("../../src/page/types.js").About} About */
 /** @typedef {import("../../src/page/types.js").MetricsView} Metrics */
-/** @typedef {import("../../src/page/types.js").TradeoffView} Tradeoff */
 
 /**
  * An enum whose variants carry values: an object that has one of their names.

@@ -24,6 +24,8 @@ const ICONS = {
   [Code.CLOCK_RATE]: ["clock", A],
   [Code.CLOCK_JUMP]: ["clock", A],
   [Code.COMMAND]: ["step-forward", A],
+  [Code.PLAIN_COMMAND]: ["step-forward", A],
+  [Code.NODE_ACTION]: ["step-forward", A],
   [Code.CORRUPT]: ["mask", A],
   [Code.RETRY]: ["restart", A],
   // At this size the icon "cut" looks like a plus, so two bars stand for the gap in a link.
@@ -31,6 +33,8 @@ const ICONS = {
   [Code.PARTITION]: ["pause"],
   [Code.HEAL]: ["plus"],
   [Code.HEAL_ALL]: ["plus"],
+  [Code.FAIL_SITE]: ["cross"],
+  [Code.RECOVER_SITE]: ["restart"],
   [Code.SET_RULE]: ["rule"],
   [Code.SET_RULE_AT]: ["rule"],
 };
@@ -134,15 +138,10 @@ export class ContentReader {
         if (former) former.to = Math.min(former.to, step);
         const isCrash = code === Code.CRASH;
         if (isCrash || code === Code.PAUSE) found.outages.push({ from: step, to: last, node, isCrash });
-      } else if (code === Code.COMMAND && node < 0) {
-        // A site fails or recovers.
-        found.icons.push({ step, name: data[offset + B] ? "cross" : "restart", endpoints: [] });
       } else if (code in ICONS) {
         const [name, ...columns] = ICONS[code];
         const endpoints = columns.map((column) => data[offset + column]);
-        // A choice and the start of a loop are recorded as commands, but call no handler.
-        const isSilent = code === Code.COMMAND && data[offset + KIND] < 0;
-        if (!isSilent && endpoints.every((it) => it >= 0)) found.icons.push({ step, name, endpoints });
+        if (endpoints.every((it) => it >= 0)) found.icons.push({ step, name, endpoints });
       }
     });
     return found;

@@ -5,7 +5,6 @@ pub mod checker;
 mod explanation;
 pub mod formats;
 pub mod history;
-pub mod history_files;
 mod invariants;
 mod linearizability;
 mod model;

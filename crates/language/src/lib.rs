@@ -20,7 +20,6 @@
 //! # Ok::<(), language::Problem>(())
 //! ```
 
-mod deadline;
 mod event;
 mod footprint;
 mod format;
@@ -41,7 +40,6 @@ mod tree;
 mod value;
 mod work;
 
-pub use deadline::deadlines_ms;
 pub use event::{
     Choice, Done, Effect, Environment, Event, Item, Message, NODE_VALUES_MAX, Node, Step,
     Surroundings, Verdict,

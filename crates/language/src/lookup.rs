@@ -30,9 +30,7 @@ impl<O: Observer> Run<'_, O> {
             }
             return Ok(None);
         }
-        if let (Object::Dict(entries), Value::Text(_)) = (self.heap.object(number), key)
-            && !key.is_symbolic()
-        {
+        if let (Object::Dict(entries), Value::Text(_)) = (self.heap.object(number), key) {
             // Dictionaries often serve as records. This counts the same work as below, but copies no key.
             for (place, (other, _)) in entries.iter().enumerate() {
                 self.work(0, spot)?;

@@ -58,7 +58,7 @@ impl<O: Observer> Run<'_, O> {
     /// A value as `str(…)` prints it.
     pub fn print(&mut self, value: &Value, spot: Spot) -> Checked<String> {
         match value {
-            Value::Text(text) if !value.is_symbolic() => Ok(text.to_string()),
+            Value::Text(text) => Ok(text.to_string()),
             value => self.repr(value, spot),
         }
     }
@@ -160,7 +160,7 @@ pub(crate) fn print_plain(plain: &Value, text: &mut String) {
         Value::Bool(true) => *text += "True",
         Value::Bool(false) => *text += "False",
         Value::Int(number) => *text += &number.to_string(),
-        Value::Text(_) if let Some(number) = plain.exact() => *text += &number.to_string(),
+        Value::Symbolic(_) => *text += &plain.exact().unwrap_or_default().to_string(),
         Value::Text(words) => quote(words, text),
         _ => *text += "None",
     }

@@ -23,8 +23,7 @@ use std::sync::{Arc, OnceLock};
 
 use crate::parse::Class;
 use crate::problem::{Problem, Problems};
-use crate::tree::Function;
-use crate::tree::Input;
+use crate::tree::{Function, Input};
 use crate::value::{Graph, Value};
 pub use design::Design;
 pub use fairness::Fairness;
@@ -167,6 +166,11 @@ pub struct Handler {
 type SymmetryCheck = fn(&Program) -> Vec<Problem>;
 
 impl Program {
+    /// True if this entry of [`Program::commands`] is an `action_` function. Those come last.
+    pub fn is_action(&self, command: usize) -> bool {
+        command + self.design().actions >= self.commands.len()
+    }
+
     /// The text of `designs(…)`, and the line on which that text begins. The language does not read it.
     pub fn designs(&self) -> Option<(&str, u32)> {
         self.designs.as_ref().map(|(text, line)| (&**text, *line))

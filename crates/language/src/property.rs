@@ -199,7 +199,7 @@ impl Program {
         Ok(match &answer {
             // A text says what is wrong; an empty one says that nothing is.
             Value::Text(text) if text.is_empty() => Verdict::Holds,
-            Value::Text(text) if !answer.is_symbolic() => Verdict::Broken(text.to_string()),
+            Value::Text(text) => Verdict::Broken(text.to_string()),
             // Python takes these for true, but they are a forgotten `all`, or a verdict with its reason.
             Value::Object(number) if contains_false(run.heap.object(*number)) => {
                 Verdict::Broken(worded!(

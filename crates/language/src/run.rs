@@ -62,7 +62,6 @@ pub(crate) struct Run<'a, O = ()> {
     pub sees_world: bool,
     /// True during `on_start`.
     pub is_starting: bool,
-    pub has_read_clock: bool,
     pub environment: Environment<'a>,
     pub ghost: design::Ghost,
     pub trace: design::Trace,
@@ -123,7 +122,6 @@ impl<'a, O: Observer> Run<'a, O> {
             may_act: true,
             sees_world: false,
             is_starting: false,
-            has_read_clock: false,
             environment: Environment::default(),
             ghost: design::Ghost::default(),
             trace: design::Trace::default(),

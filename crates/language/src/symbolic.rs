@@ -4,8 +4,7 @@
 //! A symbolic number is a [`Term`] together with its value for one solution of the [`Constraints`]. Code
 //! behaves as it would with that value, and [`record`] tells what the behaviour depended on.
 //!
-//! [`Value`] is released and gains no variant, so a symbolic number is a text that begins with a mark. The
-//! record belongs to the thread, because [`Value::number`] has no other place for it.
+//! The record belongs to the thread, because [`Value::number`] has no other place for it.
 
 mod constraints;
 mod moments;
@@ -14,6 +13,7 @@ mod term;
 
 use std::cell::RefCell;
 use std::cmp::Ordering;
+use std::sync::Arc;
 
 use crate::tree::{Callee, Expression, Operator};
 use crate::value::Value;
@@ -22,9 +22,12 @@ pub use moments::{Horizon, solution_of};
 pub use solver::TooHard;
 pub use term::Term;
 
-const MARK: &str = "\0now\0";
-/// A computation whose term would be longer needs the exact values of its operands.
-const BYTES_MAX: usize = 400;
+/// A term, and its value for the present solution.
+#[derive(Debug, PartialEq, Eq, Hash)]
+pub struct Symbolic {
+    term: Term,
+    value: i64,
+}
 
 thread_local! {
     static RECORD: RefCell<Option<Dependencies>> = const { RefCell::new(None) };
@@ -60,24 +63,19 @@ impl Value {
         if term.as_constant().is_some() {
             return Value::Int(value);
         }
-        let mut text = format!("{MARK}{value}");
-        term.encode(&mut text);
-        Value::text(&text)
+        Value::Symbolic(Arc::new(Symbolic { term: term.clone(), value }))
     }
 
     #[inline]
     pub(crate) fn is_symbolic(&self) -> bool {
-        matches!(self, Value::Text(text) if text.starts_with(MARK))
+        matches!(self, Value::Symbolic(_))
     }
 
     /// The term and the present value of a symbolic number.
     #[doc(hidden)]
     pub fn as_symbolic(&self) -> Option<(Term, i64)> {
-        let Value::Text(text) = self else { return None };
-        let mut words = text.strip_prefix(MARK).filter(|it| it.len() <= BYTES_MAX)?.split(' ');
-        let next = &mut || words.next()?.parse().ok();
-        let value = next()?;
-        Some((Term::decode(next)?, value))
+        let Value::Symbolic(number) = self else { return None };
+        Some((number.term.clone(), number.value))
     }
 
     /// The same for any number.
@@ -118,14 +116,14 @@ pub(crate) fn order(one: &Value, other: &Value) -> Option<Ordering> {
     Some(less(other, one)?.cmp(&less(one, other)?))
 }
 
-/// The result of an operator, if a term can express it.
+/// The result of an operator, if a small term can express it. Otherwise it needs the exact operands.
 #[cold]
 pub(crate) fn binary(operator: Operator, one: &Value, other: &Value) -> Option<Value> {
     let ((one, one_value), (other, other_value)) = (one.as_term()?, other.as_term()?);
     let value =
         apply(operator, &Term::constant(one_value), &Term::constant(other_value))?.as_constant()?;
-    let result = Value::symbolic(&apply(operator, &one, &other)?, value.try_into().ok()?);
-    result.as_term().map(|_| result)
+    let term = apply(operator, &one, &other).filter(Term::is_small)?;
+    Some(Value::symbolic(&term, value.try_into().ok()?))
 }
 
 fn apply(operator: Operator, one: &Term, other: &Term) -> Option<Term> {

@@ -12,6 +12,7 @@ use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
 use crate::footprint::{Location, Read};
+use crate::symbolic::Symbolic;
 
 /// A value: a plain one, or an object by its number.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -27,6 +28,9 @@ pub enum Value {
     Text(Arc<str>),
     /// An object of the heap or graph.
     Object(u32),
+    /// A number that depends on the clock. Only searches make one.
+    // It comes last, because the hashes of the other variants are in stored links.
+    Symbolic(Arc<Symbolic>),
 }
 
 /// A value that holds others.
@@ -47,7 +51,7 @@ pub enum Object {
     Range(i64, i64, i64),
 }
 
-/// The kind of a record that is a frozen set. [`Object`] is released, and gains no variant.
+/// The kind of a record that is a frozen set. Stored links have the hashes of frozen sets in this form.
 pub(crate) const FROZENSET: u16 = u16::MAX;
 
 /// The objects that some values reach, in canonical order.
@@ -411,8 +415,8 @@ impl Heap {
     /// `None` where a value cannot be in a set, or lies too deep.
     pub fn order(&self, one: &Value, other: &Value, depth: u32) -> Option<Ordering> {
         let rank = |value: &Value| match value {
-            Value::Bool(_) | Value::Int(_) => Some(0),
-            Value::Text(_) => Some(u32::from(!value.is_symbolic())),
+            Value::Bool(_) | Value::Int(_) | Value::Symbolic(_) => Some(0),
+            Value::Text(_) => Some(1),
             Value::Object(number) => match self.object(*number) {
                 Object::Tuple(_) => Some(2),
                 set if set.is_set() => Some(4),
@@ -467,7 +471,7 @@ impl Value {
         match self {
             Value::Bool(value) => Some(i64::from(*value)),
             Value::Int(value) => Some(*value),
-            Value::Text(_) if self.is_symbolic() => self.exact(),
+            Value::Symbolic(_) => self.exact(),
             _ => None,
         }
     }

@@ -2,7 +2,6 @@
 
 use std::cmp::Ordering;
 
-use crate::deadline::Compared;
 use crate::problem::{Checked, Spot, problem};
 use crate::run::{Observer, Run};
 use crate::symbolic;
@@ -25,7 +24,7 @@ impl<O: Observer> Run<'_, O> {
             Value::None => "None",
             Value::Bool(_) => "a truth value",
             Value::Int(_) => "a number",
-            Value::Text(_) if value.is_symbolic() => "a number",
+            Value::Symbolic(_) => "a number",
             Value::Text(_) => "a text",
             Value::Object(number) => match self.heap.object(*number) {
                 Object::List(_) => "a list",
@@ -51,9 +50,7 @@ impl<O: Observer> Run<'_, O> {
             Value::None => false,
             Value::Bool(value) => *value,
             Value::Int(number) => *number != 0,
-            Value::Text(_) if value.is_symbolic() => {
-                symbolic::order(value, &Value::Int(0)) != Some(Ordering::Equal)
-            }
+            Value::Symbolic(_) => symbolic::order(value, &Value::Int(0)) != Some(Ordering::Equal),
             Value::Text(text) => !text.is_empty(),
             Value::Object(number) => {
                 let object = self.heap.object(*number);
@@ -203,10 +200,6 @@ impl<O: Observer> Run<'_, O> {
         other: &Value,
         spot: Spot,
     ) -> Checked<bool> {
-        if let (true, Value::Int(one), Value::Int(other)) = (self.has_read_clock, one, other) {
-            let (difference, is_in_handler) = (one.saturating_sub(*other), !self.my.is_empty());
-            Compared { spot, how, difference, is_in_handler }.log();
-        }
         Ok(match how {
             Comparison::Equal => self.equals(one, other, spot, 0)?,
             Comparison::Different => !self.equals(one, other, spot, 0)?,
@@ -234,8 +227,8 @@ impl<O: Observer> Run<'_, O> {
 
     fn contains(&mut self, all: &Value, value: &Value, spot: Spot) -> Checked<bool> {
         match all {
-            Value::Text(text) if !all.is_symbolic() => match value {
-                Value::Text(part) if !value.is_symbolic() => Ok(text.contains(&**part)),
+            Value::Text(text) => match value {
+                Value::Text(part) => Ok(text.contains(&**part)),
                 _ => problem(spot, format!("a text holds texts only, not {}", self.kind(value))),
             },
             Value::Object(number) if !self.heap.object(*number).is_record() => {

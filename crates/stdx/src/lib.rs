@@ -10,8 +10,6 @@ pub mod meter;
 pub mod one_line;
 mod phrase;
 pub mod scc;
-#[doc(hidden)]
-pub mod separator;
 pub mod sorted_map;
 pub mod stable_hash;
 pub mod text_file;

@@ -100,7 +100,9 @@ pub fn execute(arguments: &WhyArguments) -> Result<Ending, Diagnostic> {
         false => {}
     }
     match (svg_file, results.runs.first()) {
-        (Some(file), Some(first)) => file.replace(picture::svg(first, analysis.events(0)))?,
+        (Some(file), Some(first)) => {
+            file.replace(picture::svg(first, analysis.events(0), &str::to_owned))?
+        }
         (Some(_), None) => report::warning("--svg: not written, since there is no curve yet"),
         (None, _) => {}
     }

@@ -83,7 +83,11 @@ fn requests_and_commands(timeline: &Timeline) -> usize {
     let Moment { branch, index } = timeline.cursor();
     let actions = (0..index).filter_map(|at| timeline.action(branch, at));
     actions
-        .filter(|it| matches!(it.kind, ActionKind::Invoke { .. } | ActionKind::Command { .. }))
+        .filter(|it| {
+            matches!(it.kind, ActionKind::Invoke { .. })
+                || it.kind.command_call().is_some()
+                || it.kind.is_about_site()
+        })
         .count()
 }
 

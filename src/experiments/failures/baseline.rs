@@ -90,7 +90,7 @@ impl Baseline {
         let writes = writes::series(&run.world, plan.write_kind, variant, count)?;
         let (first_leader, patience_ms) = (plan.leader(&run.world), plan.patience_ms());
         let home = first_leader.unwrap_or(NodeId(0));
-        let first_writer = plan.sites.locate(home.endpoint()).unwrap_or(0);
+        let first_writer = plan.sites.locate(home.into()).unwrap_or(0);
         let client = plan.clients[first_writer];
         if !plan.writes_once()
             && call(&mut run, client, first_leader, &writes[WARM_UP], patience_ms)?.answer.is_none()
@@ -138,7 +138,7 @@ impl Baseline {
 
     /// The node in a site that may acknowledge a write of that site's client. Distance does not decide here.
     fn local_entry(&self, plan: &Plan, site: usize) -> Option<NodeId> {
-        let local = plan.sites[site].members.intersection(plan.replicas());
+        let local = plan.sites[site].members.nodes().intersection(plan.replicas());
         match self.leader {
             Some(leader) if local.contains(leader) => Some(leader),
             Some(_) => self.entry(site).filter(|node| local.contains(*node)),
@@ -257,7 +257,7 @@ impl Baseline {
         trial: &mut Trial,
     ) -> Result<Vec<(usize, &Operation)>, String> {
         let entry_of = |site: usize, claimants: NodeSet| {
-            let local = claimants.intersection(plan.sites[site].members).iter().next();
+            let local = claimants.intersection(plan.sites[site].members.nodes()).iter().next();
             local.or(trial.routes[site].map(|route| route.node))
         };
         let claimants = leaders::claimants(plan, &run.world);

@@ -82,12 +82,12 @@ fn no_quorum(plan: &Plan, world: &World, reached: NodeSet, key: &str) -> Option<
 fn no_service(plan: &Plan, world: &World, reached: NodeSet, leaders: NodeSet) -> Option<Phrase> {
     let service = plan.model.service?;
     if !reached.contains(SERVICE_NODE) {
-        let site = &plan.sites[plan.sites.locate(SERVICE_NODE.endpoint())?].name;
+        let site = &plan.sites[plan.sites.locate(SERVICE_NODE.into())?].name;
         return Some(phrase!("{0} is out of reach, in {1}", service.name(), site));
     }
     let leader = leaders.intersection(reached).iter().next();
     let follows =
-        |it: &NodeId| leader.is_none_or(|leader| !world.is_cut(leader.endpoint(), it.endpoint()));
+        |it: &NodeId| leader.is_none_or(|leader| !world.is_cut(leader.into(), (*it).into()));
     let left = reached.intersection(plan.replicas()).iter().filter(follows).count() as u32;
     let least = |id, left: u32| setting(&plan.basis, id).filter(|least| *least > left);
     match service {

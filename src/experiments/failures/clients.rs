@@ -3,7 +3,7 @@
 
 use crate::experiments::load::{LoadedRun, Observer, Request};
 use crate::model::action::{Action, ActionKind};
-use crate::model::ids::{ClientId, Endpoint, NodeId, NodeSet};
+use crate::model::ids::{ClientId, Endpoint, EndpointSet, NodeId};
 use crate::model::operation::{Operation, Outcome};
 use crate::model::view::Shape;
 use crate::scenario::Step;
@@ -18,12 +18,12 @@ const EXTRA_RETRIES_MAX: u32 = 120;
 
 /// The nodes that have acted and the clients that have retried, since the set was last emptied.
 #[derive(Clone, Default)]
-pub(super) struct Active(NodeSet);
+pub(super) struct Active(EndpointSet);
 
 impl Observer for Active {
     fn observe(&mut self, action: &Action, world: &World) {
         if let ActionKind::Retry(client) = action.kind {
-            self.0.insert(Endpoint::Client(client).member());
+            self.0.insert(client);
         } else if let Some(node) = world.last().touched {
             self.0.insert(node);
         }
@@ -46,7 +46,7 @@ pub(super) struct Call {
     has_retried: bool,
     extra_retries: u32,
     /// The reachable nodes that lead; `None` if the client needs no leader.
-    leaders: Option<NodeSet>,
+    leaders: Option<EndpointSet>,
     /// A new leader, when to ask it next, and how many more times.
     asks: Option<(NodeId, u64, u32)>,
 }
@@ -88,7 +88,7 @@ impl Call {
 
     /// Makes the client turn to every successor of this leader.
     pub fn following(self, leader: Option<NodeId>) -> Self {
-        Call { leaders: leader.map(NodeSet::of), ..self }
+        Call { leaders: leader.map(EndpointSet::of), ..self }
     }
 
     /// The node that has answered, unless retries have gone to other nodes too.
@@ -97,7 +97,7 @@ impl Call {
     }
 
     /// Takes the answer, or repeats the request if it has failed.
-    fn update(&mut self, run: &mut Run, active: NodeSet) -> Result<(), String> {
+    fn update(&mut self, run: &mut Run, active: EndpointSet) -> Result<(), String> {
         let Some(record) = run.record(self.request) else { return Ok(()) };
         let rest_ms = match &record.completion {
             Some(done)
@@ -124,9 +124,9 @@ impl Call {
         Ok(())
     }
 
-    fn steer(&mut self, run: &mut Run, active: NodeSet) -> Result<(), String> {
+    fn steer(&mut self, run: &mut Run, active: EndpointSet) -> Result<(), String> {
         let (world, client, now_ms) = (&run.world, self.client, run.world.now_ms());
-        let is_retrying = active.contains(Endpoint::Client(client).member());
+        let is_retrying = active.contains(client);
         let contact = self.contact(world);
         self.has_retried |= is_retrying;
         if !self.has_retried {
@@ -241,7 +241,7 @@ pub(super) fn best_route(
     write: &Operation,
     span_ms: u64,
 ) -> Result<Option<Route>, String> {
-    let (mut targets, mut tried) = (vec![leader(&run.world), None], NodeSet::default());
+    let (mut targets, mut tried) = (vec![leader(&run.world), None], EndpointSet::default());
     let mut routes = Vec::new();
     while let Some(target) = targets.pop() {
         let mut copy = run.clone();

@@ -2,8 +2,7 @@
 
 use super::plan::Plan;
 use crate::model::action::ActionKind;
-use crate::model::command::Command;
-use crate::model::ids::{NodeId, NodeSet};
+use crate::model::ids::{Endpoint, EndpointSet, NodeId};
 
 /// A row's fault, with the indices of its sites.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -23,14 +22,16 @@ pub(super) enum Prelude {
     BrokenLink(usize, usize),
 }
 
-fn cut(from: NodeSet, to: NodeSet) -> Option<ActionKind> {
+fn cut(from: EndpointSet, to: EndpointSet) -> Option<ActionKind> {
     (!from.is_empty() && !to.is_empty())
         .then(|| ActionKind::Cut { from: from.into(), to: to.into() })
 }
 
 /// A site's members, without a service that stands for a quorum: the other sites have members of that too.
-fn own_members(plan: &Plan, site: usize) -> NodeSet {
-    plan.sites[site].members.without(plan.spanning_service().into_iter().collect())
+fn own_members(plan: &Plan, site: usize) -> EndpointSet {
+    plan.sites[site]
+        .members
+        .without(plan.spanning_service().map(Endpoint::Node).into_iter().collect())
 }
 
 fn cut_link(plan: &Plan, one: usize, other: usize) -> Vec<ActionKind> {
@@ -95,7 +96,7 @@ impl Fault {
         match self {
             // The restart from its disk stands for the takeover by another member of the quorum.
             Fault::Fails(site) => {
-                let failure = Command::Fail(site as u8).at(NodeId(0));
+                let failure = ActionKind::FailSite(site as u8);
                 [failure].into_iter().chain(self.spared(plan).map(ActionKind::Restart)).collect()
             }
             Fault::CutOff(site) => vec![ActionKind::Partition(own_members(plan, site).into())],
@@ -108,7 +109,7 @@ impl Fault {
 
     pub fn repair(self) -> ActionKind {
         match self {
-            Fault::Fails(site) => Command::Recover(site as u8).at(NodeId(0)),
+            Fault::Fails(site) => ActionKind::RecoverSite(site as u8),
             _ => ActionKind::HealAll,
         }
     }
@@ -132,7 +133,7 @@ impl Prelude {
             _ => plan.sites.members(),
         };
         // Heartbeats to the service still pass, or else the lag would be one more partition.
-        let service: NodeSet = plan.service().into_iter().collect();
+        let service: EndpointSet = plan.service().map(Endpoint::Node).into_iter().collect();
         let from = plan.sites[site].members.without(service);
         let to = reached.without(from).without(service);
         cut(from, to).into_iter().collect()

@@ -160,8 +160,9 @@ impl Experiment {
             return Ok(None);
         }
         if leading.is_empty() && site.is_some() {
-            let has_replica =
-                |it: &usize| !plan.sites[*it].members.intersection(plan.replicas()).is_empty();
+            let has_replica = |it: &usize| {
+                !plan.sites[*it].members.nodes().intersection(plan.replicas()).is_empty()
+            };
             self.untried = (0..plan.sites.len())
                 .rev()
                 .filter(|it| Some(*it) != site)

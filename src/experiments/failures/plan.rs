@@ -39,7 +39,7 @@ pub(super) struct Plan {
 impl Plan {
     pub fn new(scenario: &Scenario) -> Result<Self, Phrase> {
         let mut config = Config { seed: 1, workload: None, ..scenario.config.clone() };
-        if !config.has_sites() {
+        if config.sites.is_empty() {
             return Err(phrase!(
                 "This run has no sites; expected lines such as `site east n1 n2 A`."
             ));
@@ -56,7 +56,7 @@ impl Plan {
         let clients = client_for_each_site(&mut config)?;
         let world = scenario.entry().world(config.clone()).map_err(|error| error.said())?;
         let (candidate, start) = first_election(scenario, &world).unzip();
-        let (sites, steps) = (config.sites(), start.map(Step::Act).into_iter().collect());
+        let (sites, steps) = (config.sites.clone(), start.map(Step::Act).into_iter().collect());
         let empty = Scenario::of(scenario.protocol, config.definition.clone());
         let (basis, timeout_ms) = (Scenario { config, steps, ..empty }, longest_timeout_ms(&world));
         let model = Model::of(&basis);
@@ -120,7 +120,7 @@ impl Plan {
     }
 
     pub fn site_of(&self, node: Option<NodeId>) -> Option<usize> {
-        self.sites.locate(node?.endpoint())
+        self.sites.locate(node?.into())
     }
 
     /// The sites whose clients keep running.
@@ -131,7 +131,7 @@ impl Plan {
 
 /// The first client of each site. A site without a client gets a new one.
 fn client_for_each_site(config: &mut Config) -> Result<Vec<ClientId>, Phrase> {
-    let (mut sites, mut clients) = (config.sites(), Vec::new());
+    let (mut sites, mut clients) = (config.sites.clone(), Vec::new());
     for site in 0..sites.len() {
         let first_in = |place| {
             (0..CLIENTS_MAX).map(ClientId).find(|id| sites.locate(Endpoint::Client(*id)) == place)
@@ -140,11 +140,11 @@ fn client_for_each_site(config: &mut Config) -> Result<Vec<ClientId>, Phrase> {
             "The table needs a client in each site, and a run has at most {0} clients.",
             CLIENTS_MAX
         ))?;
-        sites.0[site].members.insert(Endpoint::Client(client).member());
+        sites.0[site].members.insert(client);
         config.clients = config.clients.max(client.0 + 1);
         clients.push(client);
     }
-    config.set_sites(&sites);
+    config.sites = sites;
     Ok(clients)
 }
 
@@ -167,9 +167,8 @@ pub(super) fn election_timer(world: &World, node: NodeId) -> Option<(TimerId, u6
 
 fn has_short_election_timeout(world: &World) -> bool {
     let nodes = || (0..world.config().nodes).map(NodeId);
-    let delay = |from: NodeId, to: NodeId| {
-        u64::from(world.link(from.endpoint(), to.endpoint()).delay_max_ms)
-    };
+    let delay =
+        |from: NodeId, to: NodeId| u64::from(world.link(from.into(), to.into()).delay_max_ms);
     nodes().any(|node| {
         election_timer(world, node)
             .is_some_and(|(_, ms)| nodes().any(|peer| ms < delay(node, peer) + delay(peer, node)))

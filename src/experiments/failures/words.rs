@@ -207,7 +207,7 @@ pub(super) fn name(plan: &Plan, fault: Fault) -> Phrase {
 pub(super) fn nodes_left(plan: &Plan, fault: Fault) -> Option<Phrase> {
     let Fault::Fails(site) = fault else { return None };
     let (all, left) =
-        (plan.replicas().len(), plan.replicas().without(plan.sites[site].members).len());
+        (plan.replicas().len(), plan.replicas().without(plan.sites[site].members.nodes()).len());
     Some(match plan.service() {
         Some(_) => phrase!("{0} of {1|replica|replicas} left", left, all),
         None => phrase!("{0} of {1|node|nodes} left", left, all),

@@ -2,14 +2,12 @@
 
 use super::{Chaos, tolerance};
 use crate::model::action::ActionKind;
-use crate::model::command::Command;
-use crate::model::ids::NodeId;
 use crate::timeline::Timeline;
 use crate::world::Config;
 
 /// Takes over the sites, with the clients and their timeouts, which have to fit the round trips.
 pub(super) fn keep_deployment(config: &mut Config, original: &Config) {
-    config.set_sites(&original.sites());
+    config.sites.clone_from(&original.sites);
     config.links.clone_from(&original.links);
     config.clients = config.clients.max(original.clients);
     config.client = original.client;
@@ -21,13 +19,12 @@ pub(super) fn disturb(timeline: &mut Timeline, chaos: &mut Chaos) -> Result<(), 
     let site = chaos.below(world.sites().len() as u64) as usize;
     let action = match (chaos.below(60), world.has_failed(site)) {
         (0, _) => ActionKind::Partition(Box::new(world.sites()[site].members)),
-        (1, false) => Command::Fail(site as u8).at(NodeId(0)),
-        (1..=8, true) => Command::Recover(site as u8).at(NodeId(0)),
+        (1, false) => ActionKind::FailSite(site as u8),
+        (1..=8, true) => ActionKind::RecoverSite(site as u8),
         _ => return Ok(()),
     };
-    let is_command = Command::of(&action).is_some();
     // Clients that stop for good could not show progress in the end.
-    if is_command && !world.config().restarts() {
+    if action.is_about_site() && !world.config().restarts() {
         return Ok(());
     }
     for part in world.prelude(&action) {

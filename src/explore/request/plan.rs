@@ -3,7 +3,6 @@
 use super::properties::Properties;
 use crate::model::action::ActionKind;
 use crate::model::budget::{Budget, BudgetedEvent};
-use crate::model::command::Command;
 use crate::model::ids::NodeId;
 use crate::model::operation::{Operation, OperationKind, PROPOSE, PUT, TRANSFER, Text};
 use crate::model::view::Shape;
@@ -162,9 +161,7 @@ pub(crate) fn budgeted_event_of(kind: &ActionKind) -> Option<BudgetedEvent> {
         ActionKind::Partition(_) | ActionKind::Cut { .. } => BudgetedEvent::Cut,
         ActionKind::Retry(_) => BudgetedEvent::Retry,
         ActionKind::GiveUp(_) => BudgetedEvent::GiveUp,
-        _ if matches!(Command::of(kind), Some(Command::About(..) | Command::Plain(_))) => {
-            BudgetedEvent::Command
-        }
+        ActionKind::Command { .. } | ActionKind::PlainCommand { .. } => BudgetedEvent::Command,
         ActionKind::HoldDisk(_) => BudgetedEvent::Hold,
         ActionKind::LoseDisk(_) => BudgetedEvent::Disk,
         ActionKind::JumpClock { .. } => BudgetedEvent::Jump,

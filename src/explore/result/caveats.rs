@@ -6,10 +6,9 @@ use super::undecided::{open_copies, open_liveness, slow_message};
 use crate::explore::request::{Goal, LIVENESS, Plan, Properties, budgeted_event_of};
 use crate::explore::search::Finding;
 use crate::explore::states::{Evidence, Extent, STARTS_MAX, Worlds};
-use crate::model::action::ActionKind;
+use crate::model::action::{ActionKind, OUTCOMES_MAX};
 use crate::model::budget::{Budget, BudgetedEvent};
 use crate::model::caveat::Caveat;
-use crate::model::command::OUTCOMES_MAX;
 use crate::model::cutoff::Cutoff;
 use crate::model::ids::{NodeId, RuleSet, TimerId};
 use crate::protocol::choice::RANDOM_OUTCOMES_MAX;
@@ -121,8 +120,7 @@ fn untested_asserts(origin: &World, evidence: &Evidence) -> Option<Caveat> {
 /// Without requests, only elections and views are left to test. A built-in protocol may have neither.
 fn without_requests(origin: &World, evidence: &Evidence) -> Option<Caveat> {
     let (sheet, config) = (origin.sheet(), origin.config());
-    if sheet.operations.is_empty() || evidence.coverage.has_requests() || config.has_initial_disks()
-    {
+    if sheet.operations.is_empty() || evidence.coverage.has_requests() || !config.disks.is_empty() {
         return None;
     }
     // These periods number the leaders.

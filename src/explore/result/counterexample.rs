@@ -3,12 +3,10 @@
 
 use serde::Serialize;
 
-use crate::explore::request::Goal;
 use crate::explore::request::liveness::{Difference, difference, expect_no_answer, is_liveness};
-use crate::explore::request::{CONVERGED, LIVENESS, UNREPAIRED};
+use crate::explore::request::{CONVERGED, Goal, LIVENESS, UNREPAIRED};
 use crate::explore::search::Finding;
-use crate::model::action::Action;
-use crate::model::command::Command;
+use crate::model::action::{Action, ActionKind};
 use crate::model::ids::ClientId;
 use crate::scenario::bounds::WORDS_BYTES_MAX;
 use crate::scenario::link::{self, Link};
@@ -31,7 +29,7 @@ pub struct FoundRun {
 impl FoundRun {
     /// The place of the action `loop`, if the rest of the run repeats for ever.
     pub fn loop_start(&self) -> Option<usize> {
-        self.actions.iter().position(|action| Command::of(&action.kind) == Some(Command::Loop))
+        self.actions.iter().position(|action| action.kind == ActionKind::Loop)
     }
 }
 
@@ -90,8 +88,7 @@ pub fn tell_with(
     let end = Moment { branch: end.branch, index: timeline.length(end.branch) };
     let mut told = timeline.export(end);
     // Before these, the cluster is as the seed would have started it.
-    let is_initial =
-        |it: &&Action| matches!(Command::of(&it.kind), Some(Command::InitialChoice(_)));
+    let is_initial = |it: &&Action| matches!(it.kind, ActionKind::ChooseAtStart { .. });
     told.open_at = actions.iter().take_while(is_initial).count() as _;
     let lines = (told.steps.iter().skip(own_steps)).map(|step| scenario.step_text(step)).collect();
     if let Some(Caption { language, title, note }) = caption {

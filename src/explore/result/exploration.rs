@@ -16,11 +16,8 @@ use super::counterexample::{FoundRun, searchable};
 use super::found::{dead_end_run, run_of};
 use super::report::{SearchReport, search_report};
 use crate::explore::cycles::with_cycles;
-use crate::explore::request::Plan;
-use crate::explore::request::Request;
-use crate::explore::search::Finding;
-use crate::explore::search::Progress;
-use crate::explore::search::{Search, begin};
+use crate::explore::request::{Plan, Request};
+use crate::explore::search::{Finding, Progress, Search, begin};
 use crate::explore::states::Worlds;
 use crate::model::caveat::Caveat;
 use crate::scenario::Scenario;
@@ -76,7 +73,7 @@ pub struct ExplorationView {
     pub frontier: u64,
     /// Bytes of the table of visited states.
     pub table_bytes: u64,
-    /// The transitions that were left out, in the order of [`PRUNED`].
+    /// The transitions that were left out, in the order of the fields of [`Pruned`](crate::explore::Pruned).
     pub pruned: Vec<u64>,
     /// The expected number of states missed because two share a fingerprint, times a million.
     pub collisions_millionths: u64,
@@ -92,9 +89,6 @@ pub struct ExplorationView {
     /// Why it is false, or what goal was reached; nothing where nothing was found.
     pub why: Option<String>,
 }
-
-/// The names of what is left out.
-pub const PRUNED: [&str; 6] = ["dead", "idle", "equal", "reordered", "budget", "depth"];
 
 struct WorldsExploration {
     scenario: Scenario,

@@ -17,7 +17,7 @@ pub use conclusion::SearchFacts;
 pub use counterexample::{
     Caption, FoundRun, Story, add_second_client, searchable, tell, tell_with,
 };
-pub use exploration::{Exploration, ExplorationView, PRUNED, open, worlds_after};
+pub use exploration::{Exploration, ExplorationView, open, worlds_after};
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) use found::dead_end_run;
 pub use found::run_of;

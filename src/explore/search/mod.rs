@@ -12,20 +12,13 @@ mod guided;
 mod hints;
 mod space;
 mod strategy;
-#[cfg(not(target_arch = "wasm32"))]
-mod threads;
 mod visited;
 mod walks;
 
 pub use breadth::{Breadth, Counts, Limits, Progress, run_along};
 pub use hints::Hints;
-#[allow(deprecated)]
-pub use space::VisitAwake;
 pub use space::{Finding, Pruned, Space, Visit};
 pub use strategy::{Strategy, Way, begin};
-#[cfg(not(target_arch = "wasm32"))]
-#[allow(deprecated)]
-pub use threads::Threads;
 pub use visited::Visited;
 
 /// A search under way.

@@ -21,16 +21,6 @@ pub trait Space {
     /// Returns what was left out and why.
     fn successors(&self, state: &Self::State, visit: Visit<'_, Self>) -> Pruned;
 
-    /// The successors; no step sleeps any more.
-    #[deprecated(since = "0.2.0", note = "sleep sets made no search faster; use `successors`")]
-    #[allow(deprecated)]
-    fn awake(&self, state: &Self::State, asleep: &[u64], visit: VisitAwake<'_, Self>) -> Pruned {
-        let _ = asleep;
-        self.successors(state, &mut |step, fingerprint, make| {
-            visit(step, fingerprint, make, &Vec::new)
-        })
-    }
-
     /// Says whether transitions count for the space's statistics: not while another worker takes the same.
     fn set_counting(&self, _is_counting: bool) {}
 
@@ -50,15 +40,6 @@ pub trait Space {
 /// for no more.
 pub type Visit<'a, S> =
     &'a mut dyn FnMut(&<S as Space>::Step, u64, &mut dyn FnMut() -> <S as Space>::State) -> bool;
-
-/// As [`Visit`], with a list that is always empty.
-#[deprecated(since = "0.2.0", note = "sleep sets made no search faster; use `Visit`")]
-pub type VisitAwake<'a, S> = &'a mut dyn FnMut(
-    &<S as Space>::Step,
-    u64,
-    &mut dyn FnMut() -> <S as Space>::State,
-    &dyn Fn() -> Vec<u64>,
-) -> bool;
 
 /// A finding of a search.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -30,7 +30,7 @@ use language::{Cells, Location, Patch, Read};
 use super::branch::Branches;
 use super::effect::LocalTransition;
 use super::local_cache::Call;
-use crate::model::command::OUTCOMES_MAX;
+use crate::model::action::OUTCOMES_MAX;
 use crate::model::ids::NodeId;
 use crate::world::InternedNodes;
 use stdx::fingerprint_table::FingerprintTable;

@@ -3,7 +3,7 @@
 
 use super::evidence::Evidence;
 use super::moves::Move;
-use crate::model::command::OUTCOMES_MAX;
+use crate::model::action::OUTCOMES_MAX;
 use crate::model::cutoff::Cutoff;
 use crate::model::ids::NodeId;
 use crate::protocol::TimerChange;

@@ -17,7 +17,6 @@ use super::moves::Move;
 use crate::explore::request::{Plan, budgeted_event_of};
 use crate::model::action::ActionKind;
 use crate::model::budget::BudgetedEvent;
-use crate::model::command::Command;
 use crate::model::cutoff::Cutoffs;
 use crate::model::ids::{ClientId, Endpoint, NodeId, NodeSet};
 use crate::world::{SplitWorld, Status, World};
@@ -88,7 +87,7 @@ impl MoveList<'_> {
         }
         let ahead_ms = self.plan.wait_ms;
         self.budgeted(BudgetedEvent::Jump, Move::Act(ActionKind::JumpClock { node, ahead_ms }));
-        let alone = ActionKind::Partition(Box::new(NodeSet::of(node)));
+        let alone = ActionKind::Partition(NodeSet::of(node).into());
         self.budgeted(BudgetedEvent::Cut, Move::Act(alone));
     }
 
@@ -99,11 +98,9 @@ impl MoveList<'_> {
         }
         self.fair.extend(world.timer_ids(node).map(|timer| ActionKind::Fire { node, timer }));
         let (config, commands) = (world.config(), 0..world.sheet().commands.len() as u8);
-        for command in commands.clone().map(|index| config.command(index, node)) {
-            if let Command::Action(_) = command {
-                self.moves.push((Move::Act(command.at(node)), None, 0));
-                self.fair.push(command.at(node));
-            }
+        for action in commands.clone().filter(|command| config.is_action(*command)) {
+            self.moves.push((Move::Act(ActionKind::NodeAction { node, action }), None, 0));
+            self.fair.push(ActionKind::NodeAction { node, action });
         }
         if config.may_crash(node) {
             self.budgeted(BudgetedEvent::Crash, Move::Act(ActionKind::Crash(node)));
@@ -126,10 +123,10 @@ impl MoveList<'_> {
         }
         for index in commands {
             for argument in (0..world.config().nodes).map(NodeId) {
-                match config.command(index, argument) {
-                    Command::Action(_) => {}
-                    Command::Plain(_) if argument != node => {}
-                    command => self.budgeted(BudgetedEvent::Command, Move::Act(command.at(node))),
+                match config.command(node, index, argument) {
+                    ActionKind::NodeAction { .. } => {}
+                    ActionKind::PlainCommand { .. } if argument != node => {}
+                    command => self.budgeted(BudgetedEvent::Command, Move::Act(command)),
                 }
             }
         }
@@ -154,8 +151,12 @@ impl EnabledMoves {
     /// True if the enabled moves can be cached without hashing the nodes' fields. False if `plan.acts` has a
     /// kind of action whose guard may read those.
     fn is_guard_key_enough(plan: &Plan) -> bool {
-        use ActionKind::{Command, Corrupt, Fire};
-        plan.acts.iter().all(|kind| matches!(kind, Command { .. } | Corrupt(_) | Fire { .. }))
+        use ActionKind::{Corrupt, Fire};
+        plan.acts.iter().all(|kind| {
+            matches!(kind, Corrupt(_) | Fire { .. })
+                || kind.command_call().is_some()
+                || kind.is_about_site()
+        })
     }
 
     /// The key under which a world's enabled moves are cached: a hash of all that their guards read, except
@@ -196,7 +197,7 @@ impl EnabledMoves {
             listed.node(world, node);
         }
         for site in (0..world.sites().len()).filter(|site| world.has_failed(*site)) {
-            let recovery = Command::Recover(site as u8).at(NodeId(0));
+            let recovery = ActionKind::RecoverSite(site as u8);
             // A failed data centre recovers only after its nodes have restarted, each by a move of its own.
             if world.prelude(&recovery).is_empty() {
                 listed.repair(recovery);

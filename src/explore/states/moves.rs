@@ -3,7 +3,6 @@
 
 use crate::explore::request::{Plan, leads};
 use crate::model::action::{Action, ActionKind};
-use crate::model::command::Command;
 use crate::model::ids::{ClientId, Endpoint, MessageId, NodeId};
 use crate::model::operation::Operation;
 use crate::world::bounds::MESSAGES_MAX;
@@ -49,10 +48,9 @@ impl Move {
     pub(in crate::explore) fn key(&self) -> u64 {
         match self {
             Move::Deliver(hash) => *hash,
-            Move::Act(ActionKind::Command { node, command, argument }) if self.is_action() => {
-                scramble(
-                    u64::from(node.0) << 32 | u64::from(*command) << 16 | u64::from(argument.0),
-                )
+            Move::Act(ActionKind::NodeAction { node, action }) => {
+                // Random walks choose by this key, so another constant would give each seed another run.
+                scramble(u64::from(node.0) << 32 | u64::from(*action) << 16 | 0xFFFE)
             }
             other => hash_of(other),
         }
@@ -60,7 +58,7 @@ impl Move {
 
     /// True if the move runs a spontaneous action of a user-defined model (an `action_` function).
     pub(super) fn is_action(&self) -> bool {
-        matches!(self, Move::Act(kind) if matches!(Command::of(kind), Some(Command::Action(_))))
+        matches!(self, Move::Act(ActionKind::NodeAction { .. }))
     }
 
     /// The crashing node, if the move is a crash and the model says that a crash loses incoming messages.

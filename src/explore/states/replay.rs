@@ -5,7 +5,6 @@ use super::moves::Move;
 use super::worlds::{SearchState, Worlds};
 use crate::explore::search::Space;
 use crate::model::action::{Action, ActionKind};
-use crate::model::command::Command;
 use crate::model::ids::{MessageId, NodeId};
 use crate::world::{Envelope, SplitWorld, World};
 
@@ -14,7 +13,7 @@ pub(in crate::explore) const END_OF_FAULTS: Move = Move::Act(ActionKind::Wait);
 
 /// The marker at which the loop of a liveness counterexample begins.
 pub(in crate::explore) fn loop_mark() -> Move {
-    Move::Act(Command::Loop.at(NodeId(0)))
+    Move::Act(ActionKind::Loop)
 }
 
 /// A world with the actions that led to it.
@@ -86,7 +85,11 @@ impl Worlds {
         let mut replay = Replay { world: self.origin().clone(), actions: Vec::new() };
         replay.drop_all(self.origin().severed_messages())?;
         for (index, Transition { mut step, branch, .. }) in transitions.into_iter().enumerate() {
-            let choice = if step.is_some() { Command::Choice } else { Command::InitialChoice };
+            let is_start = step.is_none();
+            let choice = |&(node, outcome): &(NodeId, u16)| match is_start {
+                true => Move::Act(ActionKind::ChooseAtStart { node, outcome }),
+                false => Move::Act(ActionKind::Choose { node, outcome }),
+            };
             if step == Some(END_OF_FAULTS) {
                 is_fair = true;
                 step = (!replay.world.broken_links().is_empty())
@@ -102,7 +105,7 @@ impl Worlds {
                 }
             }
             let first_new = MessageId(replay.world.messages_sent());
-            let choices = branch.outcomes.iter().map(|&(node, it)| Move::Act(choice(it).at(node)));
+            let choices = branch.outcomes.iter().map(choice);
             for step in choices.chain(step) {
                 step.apply(&mut replay.world, self.plan(), &mut |action| {
                     replay.actions.push(action)
@@ -131,7 +134,7 @@ impl Worlds {
         let actions = self.own_actions(steps)?;
         for (index, action) in actions.iter().enumerate() {
             world.apply(action).ok()?;
-            if Command::of(&action.kind) == Some(Command::Loop) {
+            if action.kind == ActionKind::Loop {
                 start = Some((index + 1, world.clone()));
             }
         }

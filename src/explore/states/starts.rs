@@ -8,7 +8,7 @@ use super::extension::Extension;
 use super::moves::Move;
 use super::worlds::{SearchState, Worlds};
 use crate::explore::search::{Space, Visit};
-use crate::model::command::OUTCOMES_MAX;
+use crate::model::action::OUTCOMES_MAX;
 use crate::world::World;
 
 /// The limit on initial states. They are all built in one expansion, which cannot be interrupted.

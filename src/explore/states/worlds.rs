@@ -33,9 +33,7 @@ use super::starts::STARTS_MAX;
 use super::symmetry::{InFlight, Renamings, Sums};
 use super::time::Time;
 use super::verdicts::Verdicts;
-use crate::explore::request::Judged;
-use crate::explore::request::liveness;
-use crate::explore::request::{Defaults, Goal, Plan};
+use crate::explore::request::{Defaults, Goal, Judged, Plan, liveness};
 use crate::explore::search::{Finding, Pruned, Space, Visit};
 use crate::history::promise::is_telling;
 use crate::model::budget::{Budget, BudgetedEvent};
@@ -420,11 +418,6 @@ impl Worlds {
     /// The numbers of checked and of undecided client histories, and the reason why one is undecided.
     pub fn judged(&self) -> (u64, u64, Option<String>) {
         self.judged.counts()
-    }
-
-    /// The hash of each checked client history, with the reason if it stayed undecided.
-    pub fn judged_histories(&self) -> Vec<(u64, Option<String>)> {
-        self.judged.histories()
     }
 
     /// The coverage of the states visited so far, and the bounds that they have met.

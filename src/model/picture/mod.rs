@@ -2,8 +2,7 @@
 //! or zero for none.
 //!
 //! A protocol describes a [`Picture`]. The session completes it for the page with ids, shorter texts,
-//! callouts and the defaults of tiles. Fields that are not serialised are read by that completion, or by
-//! the conversion to the released [`Figure`](super::figure::Figure).
+//! callouts and the defaults of tiles. Fields that are not serialised are read by that completion.
 
 /// Derives what all types of a picture need.
 macro_rules! picture_types {
@@ -15,22 +14,53 @@ macro_rules! picture_types {
     )*};
 }
 
+mod cell;
+#[cfg(test)]
+pub(crate) mod listing;
 mod node;
 mod panels;
 mod parts;
 pub(crate) mod shorter;
 
-pub(crate) use super::figure::{Arrangement, CellState};
 use super::ids::{Endpoint, NodeId};
 use crate::model::text::{self, Excerpt};
+pub(crate) use cell::*;
 pub(crate) use node::*;
 pub(crate) use panels::*;
 pub(crate) use parts::*;
 
+/// The most nodes that get tiles. The figure of a larger cluster is its summary alone.
+pub(crate) const TILED_NODES_MAX: u16 = 9;
+
+/// Typed characters that no request can hold, each with the one that stands for it.
+pub(crate) const STAND_INS: [(char, char); 2] = [(' ', '␣'), ('#', '＃')];
+
+/// The placement of a figure's tiles.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, serde::Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(rename_all = "kebab-case")]
+pub(crate) enum Arrangement {
+    /// Around a circle.
+    #[default]
+    Circle,
+    /// One row for each node, with the logs aligned by index.
+    Rows,
+    /// In named tiers.
+    Tiers,
+    /// One behind the other, below the tiles of the first tier.
+    Line,
+    /// Around a circle, beside a ring or a matrix.
+    Panel,
+    /// At the heads of the lanes of a space-time diagram.
+    Lanes,
+    /// One store between the lanes of two transactions.
+    Versions,
+}
+
 picture_types! {
     /// The figure of a cluster at one step.
     pub struct Picture {
-        /// The page sets `sites` and `sessions`, for which the released type has no variant.
+        /// The page sets `sites` and `sessions` once it has loaded their figures.
         #[cfg_attr(test, ts(type = "Arrangement | \"sites\" | \"sessions\""))]
         pub(crate) arrangement: Arrangement,
         /// The names of the tiers, from the top; a name may be empty.

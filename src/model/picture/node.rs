@@ -1,8 +1,14 @@
 //! The picture of one node, made from that node's state alone. A figure arranges node pictures as tiles and
-//! adds an observer's knowledge. The released [`Card`](crate::model::card::Card) is a conversion.
+//! adds an observer's knowledge.
 
-use super::{CellState, Entry, Row, Tally};
+use stdx::worded;
+
+use super::{CellState, Entry, Log, Part, Row, Tally, shorter};
 use crate::model::ids::NodeId;
+use crate::model::view::{LogCell, LogView};
+
+/// The most entries or values on a default tile.
+const DEFAULT_ENTRIES_MAX: usize = 14;
 
 /// A protocol's description of one node.
 #[derive(Default)]
@@ -61,6 +67,44 @@ impl NodePicture {
         NodePicture { values, ..self }
     }
 
+    /// A node that has only this log, whose entries are plain text.
+    pub(crate) fn of_log(log: LogView) -> Self {
+        let log_length = log.skipped + log.cells.len() as u64;
+        let entry = |(index, cell): (u64, LogCell)| {
+            let mut entry = plain_entry(index, cell.text, cell.period);
+            if entry.text.is_empty() && entry.colour == 0 {
+                entry.state = CellState::Missing;
+            }
+            entry
+        };
+        let entries = (log.skipped + 1..).zip(log.cells).map(entry).collect();
+        NodePicture::default().with_log(log_length, entries)
+    }
+
+    /// The end of the log, or else the newest values as entries.
+    pub(crate) fn last_entries(&self) -> Vec<Entry> {
+        if self.log_length > 0 {
+            return self.entries[self.entries.len().saturating_sub(DEFAULT_ENTRIES_MAX)..].to_vec();
+        }
+        let mut values: Vec<&StoredValue> = self.values.iter().collect();
+        while values.len() > DEFAULT_ENTRIES_MAX {
+            let oldest = (0..values.len()).min_by_key(|index| values[*index].colour);
+            values.remove(oldest.unwrap_or_default());
+        }
+        let first = (self.values.len() - values.len()) as u64 + 1;
+        (first..).zip(values).map(|(index, it)| plain_entry(index, it.brief(), it.colour)).collect()
+    }
+
+    /// The parts of the node's tile, if its protocol's figure has no tile for it.
+    pub(crate) fn default_parts(&self) -> Vec<Part> {
+        let mut parts = vec![Log::new("", self.last_entries()).into()];
+        let Tally { needed, count, .. } = self.tally;
+        if needed > 0 {
+            parts.push(Tally { slots: needed, count, ..Tally::default() }.into());
+        }
+        parts
+    }
+
     /// The first version of a key.
     #[inline(never)]
     pub(crate) fn value(&self, key: &str) -> Option<&StoredValue> {
@@ -68,11 +112,26 @@ impl NodePicture {
     }
 }
 
+fn plain_entry(index: u64, text: String, colour: u64) -> Entry {
+    let mut entry = Entry::new(index, text, colour, CellState::Settled);
+    shorter::parse_entry(&mut entry);
+    entry
+}
+
 impl StoredValue {
     #[inline(never)]
     pub fn new(index: u64, key: &str, text: &str, colour: u64) -> Self {
         let (key, text) = (key.to_owned(), text.to_owned());
         StoredValue { index, key, text, colour, ..StoredValue::default() }
+    }
+
+    /// The value with its key, as in `x=5`.
+    pub fn brief(&self) -> String {
+        let home = self.hint_for.map(|home| format!("→{home}")).unwrap_or_default();
+        match &*self.key {
+            "" => self.text.clone(),
+            key => worded!("{0}={1}{2}", key, self.text, home),
+        }
     }
 
     /// The value as a row of a table.

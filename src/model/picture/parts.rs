@@ -62,9 +62,6 @@ picture_types! {
         pub version: String,
         #[serde(serialize_with = "text::one")]
         pub text: String,
-        /// The text with its version as `show(…)` gave it, which the released figure passes on.
-        #[serde(skip)]
-        pub given: Option<String>,
         #[serde(serialize_with = "text::one")]
         pub note: String,
         /// The number of a step on the track, which stands before the note.
@@ -168,9 +165,6 @@ picture_types! {
         #[serde(serialize_with = "text::one")]
         pub note: String,
         pub state: StepState,
-        /// The state and colour as `show(…)` gave them, which the released figure passes on.
-        #[serde(skip)]
-        pub given: Option<(CellState, u64)>,
     }
 
     /// A `failed` step has ended in an abort or a no. A `lost` one was forgotten in a crash.

@@ -41,7 +41,6 @@ pub(crate) fn parse_row(row: &mut Row) {
         && text.starts_with(' ')
         && version.trim_ascii().strip_prefix('v').is_some_and(is_number)
     {
-        row.given = Some(row.text.clone());
         (row.version, row.text) = (version.trim_ascii().to_owned(), text.trim_ascii().to_owned());
     }
 }

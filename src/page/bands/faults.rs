@@ -1,8 +1,7 @@
 //! Whom a fault affects, and the actions that begin and end it.
 
 use crate::model::action::ActionKind;
-use crate::model::command::Command;
-use crate::model::ids::{ClientId, Endpoint, NodeId, NodeSet};
+use crate::model::ids::{ClientId, EndpointSet, NodeId};
 use crate::model::sites::Sites;
 use crate::scenario::comparison::{Call, Fault, FaultKind, Plan, Role};
 use crate::scenario::expect::leader;
@@ -36,7 +35,7 @@ impl Fault {
         };
         match node {
             Some(node) if self.is_partition() => {
-                self.kind = FaultKind::Partition(NodeSet::of(node))
+                self.kind = FaultKind::Partition(EndpointSet::of(node))
             }
             Some(node) => self.kind = FaultKind::Crash(node),
             None => {}
@@ -44,19 +43,19 @@ impl Fault {
     }
 
     /// The nodes and clients that it stops or cuts off; none for a role.
-    pub fn members(&self, sites: &Sites) -> NodeSet {
+    pub fn members(&self, sites: &Sites) -> EndpointSet {
         match self.kind {
             FaultKind::Partition(side) => side,
-            FaultKind::Crash(node) => NodeSet::of(node),
+            FaultKind::Crash(node) => EndpointSet::of(node),
             FaultKind::SiteFailure(site) => sites[usize::from(site)].members,
             FaultKind::Loss(_) | FaultKind::PartitionOf(_) | FaultKind::CrashOf(_) => {
-                NodeSet::default()
+                EndpointSet::default()
             }
         }
     }
 
     pub fn affects(&self, client: ClientId, sites: &Sites) -> bool {
-        self.members(sites).contains(Endpoint::Client(client).member())
+        self.members(sites).contains(client)
     }
 }
 
@@ -97,7 +96,7 @@ impl Plan {
                 FaultKind::Crash(node) if !self.is_down(node, ms, world) => {
                     actions.push(ActionKind::Restart(node));
                 }
-                FaultKind::SiteFailure(site) => actions.push(Command::Recover(site).at(NodeId(0))),
+                FaultKind::SiteFailure(site) => actions.push(ActionKind::RecoverSite(site)),
                 _ => {}
             }
         }
@@ -111,7 +110,7 @@ impl Plan {
                 }
                 FaultKind::Partition(side) => ActionKind::Partition(Box::new(side)),
                 FaultKind::Crash(node) => ActionKind::Crash(node),
-                FaultKind::SiteFailure(site) => Command::Fail(site).at(NodeId(0)),
+                FaultKind::SiteFailure(site) => ActionKind::FailSite(site),
                 FaultKind::Loss(_) | FaultKind::PartitionOf(_) | FaultKind::CrashOf(_) => continue,
             });
         }

@@ -59,6 +59,13 @@ pub(crate) struct Sent {
     pub stale_at_ms: Option<u64>,
     /// True for a stale read after the partition has healed, by a client that had one before.
     pub is_still_stale: bool,
+    /// The node that answered. Only a comparison fills this field and the following ones.
+    pub replica: Option<usize>,
+    /// True for a refusal or an abort.
+    pub is_refusal: bool,
+    pub gave_up_ms: Option<u64>,
+    /// True if it waits for the end of the faults.
+    pub awaits_end: bool,
 }
 
 /// How the replicas stand at the end of the figure.

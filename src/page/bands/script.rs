@@ -1,6 +1,6 @@
 //! Edits of the script that all three runs follow, and the values that it writes.
 
-use crate::model::ids::{ClientId, NodeId, NodeSet};
+use crate::model::ids::{ClientId, EndpointSet, NodeId};
 use crate::model::operation::Operation;
 use crate::page::session::SessionError;
 use crate::scenario::comparison::{self, Fault, FaultKind, Plan};
@@ -34,7 +34,7 @@ impl Script {
             node: None,
         });
         let faults = self.partition.iter().map(|&Partition { replica, from_ms, to_ms }| Fault {
-            kind: FaultKind::Partition(NodeSet::of(NodeId(replica as u16))),
+            kind: FaultKind::Partition(EndpointSet::of(NodeId(replica as u16))),
             from_ms,
             to_ms,
         });

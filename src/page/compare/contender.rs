@@ -1,7 +1,7 @@
 //! One side as it runs. A side with a helper has a node more than the comparison, so its replica n1 is its
 //! node n2. Nothing outside this file and [`super::side`] sees a side's own numbers.
 
-use crate::model::ids::{NodeId, NodeSet};
+use crate::model::ids::{EndpointSet, NodeId};
 use crate::page::bands::{Reach, Run};
 use crate::scenario::Scenario;
 use crate::scenario::comparison::{
@@ -21,9 +21,11 @@ impl Contender {
     /// `plan` is the comparison's resolved plan.
     pub fn of(comparison: &Comparison, plan: &Plan, side: usize) -> Contender {
         // A helper stands for a replicated service, so it avoids the faults.
-        let sites = comparison.headers[side].config.sites();
-        let hit =
-            plan.faults.iter().fold(NodeSet::default(), |all, it| all.union(it.members(&sites)));
+        let sites = &comparison.headers[side].config.sites;
+        let hit = plan
+            .faults
+            .iter()
+            .fold(EndpointSet::default(), |all, it| all.union(it.members(&sites)));
         let spared =
             sites.iter().position(|site| site.members.intersection(hit).is_empty()).unwrap_or(0);
         let own = &comparison.sides[side];
@@ -79,7 +81,7 @@ impl Comparison {
 
     /// As [`Comparison::with_extra_helpers`], unless something happens to the first side's helper.
     pub(super) fn with_equal_replicas(&self) -> Option<Comparison> {
-        let sites = self.headers[0].config.sites();
+        let sites = &self.headers[0].config.sites;
         let is_hit = self.plan.faults.iter().any(|it| it.members(&sites).contains(NodeId(0)));
         if is_hit && self.helpers(0).ok()? > 0 {
             return None;

@@ -72,7 +72,7 @@ impl Comparison {
         let [Scenario { config, .. }, _] =
             headers(&self.cluster, &self.sides, self.has_extra_helpers, resize)?;
         self.plan.calls.retain(|call| call.client.0 < config.clients);
-        let has_moved = config.sites() != self.headers[0].config.sites();
+        let has_moved = &config.sites != &self.headers[0].config.sites;
         self.plan.homes.truncate(if has_moved { 0 } else { config.clients.into() });
         for home in self.plan.homes.iter_mut().chain(&mut self.plan.leader) {
             home.0 = home.0.min(config.nodes - 1);

@@ -2,7 +2,6 @@
 
 use super::edit::{side_beside, split_header, with_line};
 use crate::model::action::ActionKind;
-use crate::model::command::Command;
 use crate::model::ids::ClientId;
 use crate::model::operation::{GET, PUT};
 use crate::page::bands::{Reach, Run, WORK_MAX};
@@ -175,11 +174,11 @@ fn carry(action: &ActionKind, at_ms: u64, world: &World, comparison: &mut Compar
     }
     let mut has_ended = false;
     for fault in plan.faults.iter_mut().filter(|fault| fault.to_ms == OPEN) {
-        let ends = match (fault.kind, action, Command::of(action)) {
-            (FaultKind::Partition(_), ActionKind::HealAll, _) => true,
-            (FaultKind::Crash(node), ActionKind::Restart(other), _) => node == *other,
-            (FaultKind::SiteFailure(site), _, Some(Command::Recover(other))) => site == other,
-            (FaultKind::Crash(node), _, Some(Command::Recover(site))) => {
+        let ends = match (fault.kind, action) {
+            (FaultKind::Partition(_), ActionKind::HealAll) => true,
+            (FaultKind::Crash(node), ActionKind::Restart(other)) => node == *other,
+            (FaultKind::SiteFailure(site), &ActionKind::RecoverSite(other)) => site == other,
+            (FaultKind::Crash(node), &ActionKind::RecoverSite(site)) => {
                 world.sites()[usize::from(site)].members.contains(node)
             }
             _ => false,

@@ -76,14 +76,14 @@ fn meets_fault_ms(plan: &Plan, call: usize, sides: &[Side]) -> Option<u64> {
     let due_ms = plan.calls[call].at_ms;
     let ends = sides
         .iter()
-        .map(|side| side.operations[call].answered_ms.or(side.replies[call].gave_up_ms));
+        .map(|side| side.operations[call].answered_ms.or(side.operations[call].gave_up_ms));
     let closed_ms = ends.map(|ms| ms.unwrap_or(plan.end_ms)).fold(due_ms + 1, u64::max);
     let met = plan.faults.iter().filter(|fault| fault.from_ms < closed_ms && due_ms < fault.to_ms);
     met.map(|fault| fault.from_ms.max(due_ms)).min()
 }
 
 pub fn groups(plan: &Plan, config: &Config, sides: &[Side]) -> (Period, Vec<Group>) {
-    let sites = &config.sites();
+    let sites = &config.sites;
     let met_ms = |call| meets_fault_ms(plan, call, sides);
     let period = match plan.faults[..] {
         _ if (0..plan.calls.len()).all(|call| met_ms(call).is_none()) => Period::Whole,

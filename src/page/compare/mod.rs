@@ -252,7 +252,7 @@ fn figure(
         trials
             .extend(other_seeds(&comparison).filter_map(|seed| trials_with(&mut contenders, seed)));
     }
-    let all_sites = upper.config.sites();
+    let all_sites = &upper.config.sites;
     let is_plain = |operation: &&Operation| {
         key.is_some() && matches!(operation, Operation::Get { .. } | Operation::Put { .. })
     };

@@ -1,6 +1,6 @@
 //! Turns a comparison's reads and writes into operations that both protocols offer, and locates its clients.
 
-use crate::model::ids::{ClientId, Endpoint, NodeSet};
+use crate::model::ids::{ClientId, Endpoint, EndpointSet};
 use crate::model::operation::{
     APPEND, DEQUEUE, ENQUEUE, GET, LOCK, Operation, OperationKind, PROPOSE, PUT, UNLOCK,
 };
@@ -73,15 +73,15 @@ impl Comparison {
     }
 
     /// A client is on the side of its home, unless its site is another or the partition names clients.
-    fn with_clients(&self, named: NodeSet) -> NodeSet {
-        let (sites, mut side) = (self.headers[0].config.sites(), named);
+    fn with_clients(&self, named: EndpointSet) -> EndpointSet {
+        let (sites, mut side) = (&self.headers[0].config.sites, named);
         for (client, home) in (0..).map(|id| Endpoint::Client(ClientId(id))).zip(&self.plan.homes) {
             let follows = match sites.locate(client) {
                 Some(site) => !named.has_clients() && sites[site].members.contains(*home),
                 None => !named.without(sites.members()).has_clients(),
             };
             if follows && named.contains(*home) {
-                side.insert(client.member());
+                side.insert(client);
             }
         }
         side
@@ -94,9 +94,10 @@ impl Comparison {
             let FaultKind::Partition(side) = self.plan.faults[index].kind else { continue };
             let others = config.members().without(self.with_clients(side));
             if others.nodes().len() < side.nodes().len() && !others.is_empty() {
-                let is_implied = !side.has_clients() && self.with_clients(others.nodes()) == others;
+                let is_implied =
+                    !side.has_clients() && self.with_clients(others.nodes().into()) == others;
                 self.plan.faults[index].kind =
-                    FaultKind::Partition(if is_implied { others.nodes() } else { others });
+                    FaultKind::Partition(if is_implied { others.nodes().into() } else { others });
             }
         }
     }

@@ -45,9 +45,8 @@ pub(crate) struct Side {
     pub bands: Vec<Vec<Held>>,
     /// When a node began to lead, and the node.
     pub elections: Vec<(u64, usize)>,
-    /// One for each call, as `replies`.
+    /// One for each call.
     pub operations: Vec<Sent>,
-    pub replies: Vec<Reply>,
     /// One for each group; the groups depend on both sides.
     pub measures: Vec<Measure>,
     /// The first invariant that the run violates, and when.
@@ -88,20 +87,6 @@ pub(crate) struct Helper {
     pub site: Option<String>,
 }
 
-/// The details of an answer that the released [`Sent`] has no fields for.
-#[derive(Debug, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-#[serde(rename_all = "camelCase")]
-pub(crate) struct Reply {
-    /// The node that answered.
-    pub replica: Option<usize>,
-    /// True for a refusal or an abort.
-    pub is_refusal: bool,
-    pub gave_up_ms: Option<u64>,
-    /// True if it waits for the end of the faults.
-    pub awaits_end: bool,
-}
-
 impl Side {
     /// True if a coordinator reads the versions for each put, since its client brings none.
     pub fn reads_before_writing(&self) -> bool {
@@ -114,13 +99,9 @@ impl Side {
     pub fn of(contender: &Contender, run: &mut Run, trial: &Trial, lines: &str) -> Side {
         let (added, helpers) = (contender.added, run.helpers);
         let shared = |node: NodeId| node.index().checked_sub(added.into());
-        let (mut operations, mut replies) = (Vec::new(), Vec::new());
-        for (call, fate) in trial.fates.iter().enumerate() {
-            let sent = run.operation(call);
-            let stale_at_ms = sent.stale_at_ms.filter(|_| fate.is_stale);
-            operations.push(Sent { waits: fate.waits, stale_at_ms, ..sent });
-            replies.push(Reply::of(run, call, fate, added));
-        }
+        let fates = trial.fates.iter().enumerate();
+        let operations: Vec<Sent> =
+            fates.map(|(call, fate)| sent(run, call, fate, added)).collect();
         let (header, world) = (&run.loaded.scenario, &run.loaded.world);
         let (sheet, config) = (header.sheet(), &header.config);
         let settings =
@@ -178,7 +159,6 @@ impl Side {
                 .collect(),
             measures: Vec::new(),
             operations,
-            replies,
             violation,
             skipped: run.skipped.iter().map(|line| renumbered(line, -i32::from(added))).collect(),
         }
@@ -218,17 +198,19 @@ pub fn differing_switches(sides: &[Side]) -> Vec<(&'static str, bool)> {
     found
 }
 
-impl Reply {
-    fn of(run: &Run, call: usize, fate: &Fate, added: u16) -> Reply {
-        let record = run.loaded.record(call);
-        let replica = run.reply(call).and_then(|reply| reply.from.node());
-        let step = record.and_then(|record| record.gave_up_step);
-        let abandonment = run.loaded.observer.abandonments.iter().find(|it| Some(it.0) == step);
-        Reply {
-            replica: replica.and_then(|node| node.index().checked_sub(added.into())),
-            is_refusal: fate.is_refusal,
-            gave_up_ms: abandonment.and_then(|(_, ms)| run.shown(*ms)),
-            awaits_end: fate.awaits_end(),
-        }
+/// An operation with what a comparison knows of its fate. `added` is the number of helpers.
+fn sent(run: &mut Run, call: usize, fate: &Fate, added: u16) -> Sent {
+    let sent = run.operation(call);
+    let replica = run.reply(call).and_then(|reply| reply.from.node());
+    let step = run.loaded.record(call).and_then(|record| record.gave_up_step);
+    let abandonment = run.loaded.observer.abandonments.iter().find(|it| Some(it.0) == step);
+    Sent {
+        waits: fate.waits,
+        stale_at_ms: sent.stale_at_ms.filter(|_| fate.is_stale),
+        replica: replica.and_then(|node| node.index().checked_sub(added.into())),
+        is_refusal: fate.is_refusal,
+        gave_up_ms: abandonment.and_then(|(_, ms)| run.shown(*ms)),
+        awaits_end: fate.awaits_end(),
+        ..sent
     }
 }

@@ -2,9 +2,8 @@
 
 use super::{Session, SessionError};
 use crate::model::action::{ACTION_FORMS, ActionCode, ActionForm, ActionKind, Input, Inputs};
-use crate::model::command::Command;
 use crate::model::ids::{
-    CLIENTS_MAX, ClientId, Endpoint, MessageId, NODES_MAX, NodeId, NodeSet, TimerId,
+    CLIENTS_MAX, ClientId, Endpoint, EndpointSet, MessageId, NODES_MAX, NodeId, TimerId,
 };
 use crate::model::operation::Operation;
 use crate::protocol::Sheet;
@@ -55,13 +54,13 @@ impl ActionRequest {
         if self.word == "wait" {
             return Ok((ActionKind::Wait, need(self.amount, "an amount")?));
         }
-        if matches!(&*self.word, "fail" | "recover") {
-            let command = if self.word == "fail" { Command::Fail } else { Command::Recover };
-            return Ok((command(small(self.argument, "a site")?).at(NodeId(0)), 0));
-        }
-        // One word switches a rule everywhere, or at the node that is named.
-        let is_meant = |form: &&ActionForm| {
-            form.word == self.word && (form.code != ActionCode::SetRuleAt || self.node.is_some())
+        let is_meant = |form: &&ActionForm| match form.code {
+            // One word switches a rule everywhere, or at the node that is named.
+            ActionCode::SetRuleAt if self.node.is_none() => false,
+            // `command` stands for all three kinds of call; choices have methods of their own.
+            ActionCode::PlainCommand | ActionCode::NodeAction => false,
+            ActionCode::Choose | ActionCode::ChooseAtStart | ActionCode::Loop => false,
+            _ => form.word == self.word,
         };
         let form = ACTION_FORMS.iter().rev().find(is_meant);
         let form = form.ok_or_else(|| worded!("there is no action “{0}”", self.word))?;
@@ -97,6 +96,8 @@ impl ActionRequest {
                 }
                 Input::command => inputs.command = small(self.command, "a command")?,
                 Input::argument => inputs.argument = need_node(self.argument, "argument")?,
+                Input::site => inputs.site = small(self.argument, "a site")?,
+                Input::outcome => {}
                 Input::claim => inputs.claim = self.operation.as_deref().unwrap_or_default().into(),
             }
         }
@@ -109,10 +110,8 @@ impl Session {
     pub(crate) fn requested(&self, request: &ActionRequest) -> Result<(ActionKind, u32), String> {
         let world = self.world();
         let mut requested = request.kind(world.sheet())?;
-        if let ActionKind::Command { node, command, argument } = requested.0
-            && request.word == "command"
-        {
-            requested.0 = world.config().command(command, argument).at(node);
+        if let ActionKind::Command { node, command, argument } = requested.0 {
+            requested.0 = world.config().command(node, command, argument);
         }
         Ok(requested)
     }
@@ -153,7 +152,7 @@ impl Session {
             return Some(refusal.into());
         }
         // Outcomes that were picked for it must not be left over for a later step.
-        if matches!(kind, ActionKind::Command { node, .. } if world.outcomes_set(*node) > 0) {
+        if kind.command_call().is_some_and(|call| world.outcomes_set(call.node) > 0) {
             return None;
         }
         let declined = world.refused(kind).map(SessionError::declined);
@@ -183,8 +182,8 @@ fn need_client(id: Option<u32>) -> Result<ClientId, String> {
     }
 }
 
-fn nodes(ids: &[u32]) -> Result<Box<NodeSet>, String> {
-    let member = |id: &u32| Endpoint::from_code((*id).try_into().ok()?).map(Endpoint::member);
-    let members: Option<NodeSet> = ids.iter().map(member).collect();
+fn nodes(ids: &[u32]) -> Result<Box<EndpointSet>, String> {
+    let member = |id: &u32| Endpoint::from_code((*id).try_into().ok()?);
+    let members: Option<EndpointSet> = ids.iter().map(member).collect();
     members.map(Box::new).ok_or_else(|| "there is no such node".to_owned())
 }

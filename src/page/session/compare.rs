@@ -1,13 +1,10 @@
-//! Sizes and costs of a session, and variants of its scenario: with another
-//! setting, or for another protocol.
+//! Sizes and costs of a session, and its scenario with another setting.
 
-use super::{ANSWER_WORK_MAX, MetricsView, Session, SessionError, TradeoffView};
-use crate::experiments::partition_cost::{Tradeoff, tradeoff};
+use super::{ANSWER_WORK_MAX, MetricsView, Session, SessionError};
 use crate::history::{Staleness, staleness};
 use crate::model::view::{Formula, Meter};
-use crate::protocols;
 use crate::scenario::blocks::{BlockKind, Blocks};
-use crate::scenario::{Scenario, text, transfer};
+use crate::scenario::{Scenario, text};
 use crate::timeline::Timeline;
 use stdx::worded;
 
@@ -66,16 +63,6 @@ impl Session {
         }
     }
 
-    /// The cost of cutting the first `cut` nodes off.
-    ///
-    /// # Errors
-    /// The protocol has no register to read and write.
-    pub fn tradeoff(&self, cut: u16) -> Result<TradeoffView, SessionError> {
-        let Tradeoff { asked, answered, reads, fresh } =
-            tradeoff(self.timeline.scenario(), cut).map_err(SessionError::request)?;
-        Ok(TradeoffView { asked, answered, reads, fresh })
-    }
-
     /// The scenario's text with one line of its header changed: `nodes 5`, `set write-quorum 2`,
     /// `workload queue every 100..300`; `workload none` takes the workload out, and `without` alone
     /// switches all rules on. What the user has done since it was opened is not in it.
@@ -106,62 +93,5 @@ impl Session {
             == (run.protocol, &run.config.definition)
             && !line.starts_with("without");
         Some(self.blocks.for_cell(&with_line(&start, line).ok().filter(|_| fits)?, None))
-    }
-
-    /// The text of the same scenario for another protocol.
-    ///
-    /// # Errors
-    /// There is no such protocol, or something cannot be carried over.
-    pub fn for_protocol(&self, id: &str) -> Result<String, SessionError> {
-        Ok(text::print(&self.transferred(id)?))
-    }
-
-    /// The text of the other run of a comparison. It lacks the time that passes at the end: that passes by
-    /// itself, and a step for it would be an action that this run does not have.
-    #[cfg(any(test, target_arch = "wasm32"))]
-    pub(crate) fn for_comparison(&self, id: &str) -> Result<String, SessionError> {
-        use crate::scenario::Step;
-        let mut scenario = self.transferred(id)?;
-        while scenario.steps.pop_if(|step| matches!(step, Step::At(_) | Step::Run(_))).is_some() {}
-        Ok(text::print(&scenario))
-    }
-
-    fn transferred(&self, id: &str) -> Result<Scenario, SessionError> {
-        let (place, _) = protocols::find(id)
-            .ok_or_else(|| SessionError::text(worded!("there is no protocol “{0}”", id)))?;
-        let mut old = self.timeline.by_the_clock();
-        // The moment of the other run is set by its player.
-        old.open_at = 0;
-        transfer(&old, place).map_err(SessionError::text)
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn another_protocol_is_told_moments_and_not_numbers_of_actions() {
-        let source = "protocol raft\nnodes 3\n\nstep 40\npartition n1\nstep 10\n";
-        let raft = Session::from_text(source).unwrap();
-        let split = raft.timeline.event(crate::timeline::BranchId(0), 39).unwrap().at_ms;
-        let text = raft.for_protocol("abd").unwrap();
-        assert!(text.contains(&format!("at {split}\npartition n1\nat ")), "{text}");
-        assert!(!text.contains("step"), "{text}");
-    }
-
-    #[test]
-    fn the_other_run_of_a_comparison_ends_at_the_last_fault() {
-        let raft =
-            Session::from_text("protocol raft\n\nat 90\ncrash n1\nrun 50\nat 300\n").unwrap();
-        assert!(raft.for_comparison("abd").unwrap().ends_with("\nat 90\ncrash n1\n"));
-        assert!(raft.for_protocol("abd").unwrap().ends_with("\nat 300\n"));
-    }
-
-    #[test]
-    fn the_same_protocol_keeps_its_settings() {
-        let raft = Session::from_text("protocol raft\nset reads lease\nopen-at 3\n\nat 90\n");
-        let text = raft.unwrap().for_protocol("raft").unwrap();
-        assert_eq!(text, "protocol raft\nset reads lease\n\nat 90\n");
     }
 }

@@ -5,7 +5,6 @@ use serde::Serialize;
 
 use super::{ANSWER_WORK_MAX, ActionRequest, Session, SessionError};
 use crate::model::action::ActionKind;
-use crate::model::command::Command;
 use crate::model::ids::NodeId;
 use crate::model::view::Field;
 use crate::page::fields::Fields;
@@ -59,15 +58,12 @@ impl Session {
         let world = self.world();
         let config = world.config();
         let role = |node| config.role(NodeId(node)).unwrap_or_default().to_owned();
-        let action = |kind: &ActionKind| match kind {
-            ActionKind::Command { node, command, .. } => Some((node.0, *command)),
-            _ => None,
-        };
+        let action = |kind: &ActionKind| kind.command_call().map(|it| (it.node.0, it.command));
         let chosen = world.choices().iter().filter(|choice| !choice.is_random);
         let declared = config.code().map_or(0, |code| code.program().invariants.len());
         let violation = world.violations().iter().find(|it| it.step == world.step());
         let initial = |node: NodeId| {
-            world.check(&Command::InitialChoice(0).at(node)).ok()?;
+            world.check(&ActionKind::ChooseAtStart { node, outcome: 0 }).ok()?;
             self.first_open(world.choices().iter().filter(|it| it.node == node), Vec::new())
         };
         let mut words =
@@ -126,7 +122,7 @@ impl Session {
             fields.all("outcomes").iter().filter_map(|it| it.parse().ok()).collect();
         for outcome in &earlier {
             let chooser = NodeId(number("chooser")? as u16);
-            world.apply(&Command::Choice(*outcome).at(chooser).at(at_ms)).ok()?;
+            world.apply(&ActionKind::Choose { node: chooser, outcome: *outcome }.at(at_ms)).ok()?;
         }
         world.apply(&kind.at(at_ms)).ok()?;
         self.first_open(world.choices().iter(), earlier)
@@ -157,12 +153,13 @@ impl Session {
 
     /// Sets the outcome of a node's next choice that has none yet.
     pub(crate) fn choose(&mut self, node: u16, outcome: u16) -> Result<(), SessionError> {
-        Ok(self.timeline.act_now(Command::Choice(outcome).at(NodeId(node)))?)
+        Ok(self.timeline.act_now(ActionKind::Choose { node: NodeId(node), outcome })?)
     }
 
     /// The same for the first `on_start`, which runs again. No time passes: a wait would end the start.
     pub(crate) fn choose_initial(&mut self, node: u16, outcome: u16) -> Result<(), SessionError> {
-        let action = Command::InitialChoice(outcome).at(NodeId(node)).at(self.world().now_ms());
+        let action =
+            ActionKind::ChooseAtStart { node: NodeId(node), outcome }.at(self.world().now_ms());
         Ok(self.timeline.act(&action)?)
     }
 }
@@ -199,7 +196,7 @@ mod tests {
         for outcome in [1, 0, 2] {
             session.choose(0, outcome).unwrap();
         }
-        session.timeline.act_now(Command::Action(0).at(NodeId(0))).unwrap();
+        session.timeline.act_now(ActionKind::NodeAction { node: NodeId(0), action: 0 }).unwrap();
         assert_eq!(session.design().printed, [(4, "c".to_owned())]);
     }
 }

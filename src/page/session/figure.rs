@@ -4,14 +4,12 @@ pub(super) mod callouts;
 mod tiles;
 mod traffic;
 
-use super::ACTION_WORK_MAX;
 use super::opening::SLICE_WORK;
 use super::stage::CARDS_MAX;
-use super::{Session, TextProblem};
+use super::{ACTION_WORK_MAX, Session, TextProblem};
 use crate::model::action::ActionKind;
-use crate::model::figure::{Arrangement, Figure, TILED_NODES_MAX};
 use crate::model::ids::{ClientId, Endpoint, NodeId};
-use crate::model::picture::{Link, Picture};
+use crate::model::picture::{Arrangement, Link, Picture, TILED_NODES_MAX};
 use crate::protocol::observation::{Observed, RecentSteps};
 use crate::scenario::blocks::BlockKind;
 use crate::scenario::{Pace, Scenario, Step};
@@ -73,11 +71,6 @@ impl Session {
         None
     }
 
-    /// The released figure of the present step.
-    pub(crate) fn figure(&mut self) -> Figure {
-        Figure::of(self.described_picture())
-    }
-
     /// The picture of the present step, ready for layout.
     pub(crate) fn picture(&mut self) -> Picture {
         let (mut picture, world) = (self.described_picture(), self.timeline.world());
@@ -128,7 +121,7 @@ impl Session {
     }
 
     /// The protocol's description of the present step. It does not depend on the steps shown before.
-    pub(super) fn described_picture(&mut self) -> Picture {
+    pub(crate) fn described_picture(&mut self) -> Picture {
         let mut figure = self.figure_of_protocol();
         let has_loop = self.timeline.loop_of(self.timeline.cursor().branch).is_some();
         figure.is_design |= has_loop
@@ -213,7 +206,7 @@ pub(super) fn key_count(scenario: &Scenario) -> u64 {
             keys.push(operation.key());
         }
     }
-    (keys.len() as u64).max(scenario.config.has_initial_disks().into())
+    (keys.len() as u64).max((!scenario.config.disks.is_empty()).into())
 }
 
 #[cfg(test)]

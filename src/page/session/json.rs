@@ -5,7 +5,6 @@ use serde::Serialize;
 
 use super::{LanguageWords, NoteView, Session};
 use crate::model::action::ActionKind;
-use crate::model::command::Command;
 use crate::model::ids::{ClientId, NodeId};
 use crate::model::text;
 use crate::scenario::Pace;
@@ -210,14 +209,16 @@ fn action_json(world: &World, kind: &ActionKind) -> ActionJson {
         }
         ActionKind::Retry(client) => of_client("retry", client),
         ActionKind::GiveUp(client) => of_client("give-up", client),
-        ActionKind::Command { node, .. } => match Command::of(kind) {
-            Some(Command::Action(_)) => on_node("action", node),
-            Some(Command::Choice(_) | Command::InitialChoice(_)) => on_node("choose", node),
-            Some(Command::Loop) => plain("loop"),
-            Some(Command::Fail(_)) => plain("fail"),
-            Some(Command::Recover(_)) => plain("recover"),
-            _ => on_node("command", node),
-        },
+        ActionKind::Command { node, .. } | ActionKind::PlainCommand { node, .. } => {
+            on_node("command", node)
+        }
+        ActionKind::NodeAction { node, .. } => on_node("action", node),
+        ActionKind::Choose { node, .. } | ActionKind::ChooseAtStart { node, .. } => {
+            on_node("choose", node)
+        }
+        ActionKind::Loop => plain("loop"),
+        ActionKind::FailSite(_) => plain("fail"),
+        ActionKind::RecoverSite(_) => plain("recover"),
         ActionKind::Corrupt(node) => on_node("corrupt", node),
         ActionKind::Lie { node, .. } => on_node("lie", node),
     }

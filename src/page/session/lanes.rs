@@ -4,10 +4,9 @@ mod looping;
 
 use super::Session;
 use crate::model::action::ActionKind;
-use crate::model::command::Command;
-use crate::model::figure::{Cell, CellState};
 use crate::model::ids::{Endpoint, MessageId, NodeId};
 use crate::model::lanes::{Arrow, LaneEvent, LaneMark, LaneMarkKind, Lanes};
+use crate::model::picture::{Cell, CellState};
 use crate::model::view::{Field, NodeView};
 use crate::world::bounds::ACTION_WORK_MAX;
 use crate::world::{Status, World};
@@ -112,8 +111,7 @@ fn event(
             sent.push(info.id);
         }
     });
-    let chosen = step.and_then(|(_, action)| Command::of(action));
-    event.starts_anew = matches!(chosen, Some(Command::InitialChoice(_)));
+    event.starts_anew = matches!(step, Some((_, ActionKind::ChooseAtStart { .. })));
     event.sent = sent.iter().filter_map(|id| arrow(world, *id)).collect();
     let additions = world.lane_additions(before, &sent);
     for id in (0..world.config().nodes).map(NodeId) {
@@ -156,14 +154,16 @@ fn describe(event: &mut LaneEvent, before: &World, action: &ActionKind, world: &
         ActionKind::Fire { timer, .. } => {
             event.cause = sheet.timers[usize::from(timer.0)].name.to_owned();
         }
-        ActionKind::Command { .. } => match Command::of(action).and_then(Command::place) {
-            Some(place) => {
-                event.cause = sheet.commands[usize::from(place)].name.to_owned();
-                event.is_command = true;
-            }
-            // A choice shows in the step that meets it.
-            None => event.at = None,
-        },
+        _ if let Some(call) = action.command_call() => {
+            event.cause = sheet.commands[usize::from(call.command)].name.to_owned();
+            event.is_command = true;
+        }
+        // A choice shows in the step that meets it.
+        ActionKind::Choose { .. }
+        | ActionKind::ChooseAtStart { .. }
+        | ActionKind::Loop
+        | ActionKind::FailSite(_)
+        | ActionKind::RecoverSite(_) => event.at = None,
         ActionKind::Invoke { client, .. } | ActionKind::Retry(client) => {
             event.at = Some(Endpoint::Client(*client).code());
         }
@@ -253,8 +253,9 @@ fn usual_marks(before: Option<&World>, world: &World, id: NodeId, marks: &mut Ve
     } else if let Some((_, text, colour)) =
         newest(&now).filter(|it| Some(it) != newest(&earlier).as_ref())
     {
-        // A source's card has the entry without the request that it came with.
-        let brief = world.config().source().and_then(|_| world.node_card(id).cells.pop());
+        // A source's picture has the entry without the request that it came with.
+        let brief =
+            world.config().source().and_then(|_| world.node_picture(id).last_entries().pop());
         let brief = brief.map(|cell| cell.text).filter(|text| !text.is_empty());
         marks.push(stamp(brief.unwrap_or(text), colour));
     } else if world.config().is_design() {
@@ -272,7 +273,7 @@ fn usual_marks(before: Option<&World>, world: &World, id: NodeId, marks: &mut Ve
             marks.push(mark);
         }
     } else if let Some(before) = before.filter(|_| present.is_none()) {
-        let [was, is] = [before, world].map(|it| it.node_card(id).activity);
+        let [was, is] = [before, world].map(|it| it.node_picture(id).activity);
         if was != is && !is.is_empty() {
             let cell = Cell::new(is, 0, CellState::Open);
             marks.push(LaneMark::new(LaneMarkKind::Stamp, id.0, 0, cell));

@@ -4,7 +4,7 @@
 //! tested natively; `wasm.rs` only converts.
 
 mod action;
-// Only the browser edits annotations and asks for leaders.
+// Only the browser edits annotations.
 #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
 mod annotations;
 #[cfg(any(test, target_arch = "wasm32"))]
@@ -23,8 +23,6 @@ mod json;
 mod lanes;
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(super) mod lasso;
-#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
-pub(super) mod leaders;
 mod opening;
 #[cfg(any(test, target_arch = "wasm32"))]
 mod outlook;
@@ -69,8 +67,7 @@ use crate::scenario::blocks::Blocks;
 use crate::scenario::{Language, Words, print_network_of, print_workload};
 use crate::timeline::{BranchId, Moment, Timeline};
 use crate::world::bounds::ACTION_WORK_MAX;
-use crate::world::workload;
-use crate::world::{World, kind_name};
+use crate::world::{World, kind_name, workload};
 use stdx::meter::Meter;
 use stdx::worded;
 
@@ -89,7 +86,6 @@ pub struct Session {
     #[cfg(any(test, target_arch = "wasm32"))]
     sql: Option<Box<dyn std::any::Any>>,
     annotations: annotations::Annotations,
-    leaders: Option<leaders::LeaderScan>,
     opening: opening::Opening,
     recent: Option<figure::RecentWorlds>,
     picture_cache: figure::PictureCache,
@@ -111,7 +107,6 @@ impl Session {
             #[cfg(any(test, target_arch = "wasm32"))]
             sql: None,
             annotations,
-            leaders: None,
             opening,
             recent: None,
             picture_cache,
@@ -264,7 +259,7 @@ impl Session {
                 clock_rate,
                 timers: world.timers(id).into_iter().map(timer).collect(),
                 view,
-                card: self.card(id),
+                newest: self.newest(id),
             }
         };
         (0..world.config().nodes).map(NodeId).map(frame).collect()

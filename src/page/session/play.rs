@@ -8,7 +8,7 @@ use serde::Serialize;
 use super::{Session, SessionError};
 use crate::course::Words;
 use crate::course::play::{Play, Tracker};
-use crate::model::figure::TILED_NODES_MAX;
+use crate::model::picture::TILED_NODES_MAX;
 use crate::scenario::Language;
 
 /// The units of work that one answer may replay for each goal.

@@ -6,7 +6,6 @@ use super::Session;
 use super::figure::key_count;
 use super::opening::SLICE_WORK;
 use crate::model::action::{Action, ActionKind};
-use crate::model::command::Command;
 use crate::model::ids::{RuleId, RuleSet};
 #[cfg(test)]
 use crate::model::phrase::declared;
@@ -122,7 +121,7 @@ impl Session {
         let is_part = |it: &&Action| matches!(it.kind, Crash(_) | Restart(_) | GiveUp(_) | Drop(_));
         let Some(first) = action(index).filter(is_part) else { return false };
         let mut instant = (index..).map_while(action).take_while(|it| it.at_ms == first.at_ms);
-        instant.find(|it| !is_part(it)).and_then(|it| Command::of(&it.kind)?.site()).is_some()
+        instant.find(|it| !is_part(it)).is_some_and(|it| it.kind.is_about_site())
     }
 
     /// The next action in a few words; empty if none is recorded or due.

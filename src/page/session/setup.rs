@@ -130,7 +130,7 @@ impl Session {
         }
         let mut setup = self.setup();
         match field {
-            "nodes" | "clients" if self.world().config().has_sites() => {
+            "nodes" | "clients" if !self.world().config().sites.is_empty() => {
                 return self.with_sites(field, value);
             }
             "delayLow" | "delayHigh" => {

@@ -4,11 +4,11 @@ mod carry_over;
 mod edit;
 mod protocol;
 
+use crate::model::action::ActionKind;
 use serde::Serialize;
 
 use super::Session;
-use crate::model::command::Command;
-use crate::model::ids::{ClientId, Endpoint, NodeId, NodeSet};
+use crate::model::ids::{ClientId, Endpoint, EndpointSet, NodeId, NodeSet};
 use crate::model::view::{Quorum, Shape};
 use crate::world::bounds::ACTION_WORK_MAX;
 use crate::world::{Status, World};
@@ -81,33 +81,33 @@ struct QuorumLine {
     sizes: Vec<Quorum>,
 }
 
-fn codes(set: NodeSet) -> Vec<u16> {
-    set.iter().map(|member| member.0).collect()
+fn codes(set: EndpointSet) -> Vec<u16> {
+    set.iter().map(|member| member.code()).collect()
 }
 
 /// The links from one set to another. Clients send nothing to each other.
-fn links(from: NodeSet, to: NodeSet) -> impl Iterator<Item = (Endpoint, Endpoint)> {
+fn links(from: EndpointSet, to: EndpointSet) -> impl Iterator<Item = (Endpoint, Endpoint)> {
     from.iter()
-        .flat_map(move |one| to.iter().map(move |other| (one.endpoint(), other.endpoint())))
+        .flat_map(move |one| to.iter().map(move |other| (one, other)))
         .filter(|(one, other)| one != other && one.node().or(other.node()).is_some())
 }
 
-fn are_separated(world: &World, one: NodeSet, other: NodeSet) -> bool {
+fn are_separated(world: &World, one: EndpointSet, other: EndpointSet) -> bool {
     links(one, other).next().is_some()
         && links(one, other).all(|(from, to)| world.is_cut(from, to) && world.is_cut(to, from))
 }
 
-fn has_cut(world: &World, one: NodeSet, other: NodeSet) -> bool {
+fn has_cut(world: &World, one: EndpointSet, other: EndpointSet) -> bool {
     world.has_cuts()
         && links(one, other).any(|(from, to)| world.is_cut(from, to) || world.is_cut(to, from))
 }
 
 /// The members of the sites that reach no other site. If that holds for all sites, as it does for both of
 /// two, the others count as cut off from a site that has most of the nodes.
-fn cut_off_members(world: &World) -> NodeSet {
+fn cut_off_members(world: &World) -> EndpointSet {
     let (sites, all) = (world.sites(), world.sites().members());
     let alone = sites.iter().filter(|it| are_separated(world, it.members, all.without(it.members)));
-    let alone = alone.fold(NodeSet::default(), |set, site| set.union(site.members));
+    let alone = alone.fold(EndpointSet::default(), |set, site| set.union(site.members));
     match sites.iter().find(|site| 2 * site.members.nodes().len() > all.nodes().len()) {
         Some(largest) if alone == all => all.without(largest.members),
         _ => alone,
@@ -158,14 +158,14 @@ fn site_links(world: &World) -> Vec<SiteLink> {
     found
 }
 
-fn other_cuts(world: &World, site_links: &[SiteLink], cut_off: NodeSet) -> Vec<(u16, u16)> {
+fn other_cuts(world: &World, site_links: &[SiteLink], cut_off: EndpointSet) -> Vec<(u16, u16)> {
     if !world.has_cuts() {
         return Vec::new();
     }
     let (sites, all) = (world.sites(), world.config().members());
     let is_shown = |from: Endpoint, to: Endpoint| match sites.locate(from).zip(sites.locate(to)) {
         Some((a, b)) => site_links.iter().any(|it| it.is_cut && it.sites == (a.min(b), a.max(b))),
-        None => cut_off.contains(from.member()) || cut_off.contains(to.member()),
+        None => cut_off.contains(from) || cut_off.contains(to),
     };
     let cuts = links(all, all).filter(|&(from, to)| world.is_cut(from, to) && !is_shown(from, to));
     cuts.map(|(from, to)| (from.code(), to.code())).collect()
@@ -207,14 +207,14 @@ impl Session {
         let group_of = |node: NodeId| -> NodeSet {
             running
                 .iter()
-                .filter(|it| !has_cut(world, NodeSet::of(node), NodeSet::of(*it)))
+                .filter(|it| !has_cut(world, EndpointSet::of(node), EndpointSet::of(*it)))
                 .collect()
         };
         let groups = running.iter().filter(|_| world.has_cuts()).map(group_of);
         let group = groups.max_by_key(|it| it.len()).unwrap_or(running);
         let is_majority = quorums.iter().all(|it| it.size == u32::from(count / 2 + 1));
         Some(QuorumLine {
-            nodes: codes(group),
+            nodes: codes(group.into()),
             is_split: group != running,
             needed: quorums.iter().map(|it| it.size).max()?,
             sizes: if is_majority { Vec::new() } else { quorums },
@@ -227,8 +227,8 @@ impl Session {
         let mut actions =
             (0..cursor.index).filter_map(|at| self.timeline.action(cursor.branch, at));
         self.notable_rules_off() > 0
-            || world.config().has_initial_disks()
-            || actions.any(|it| matches!(Command::of(&it.kind), Some(Command::About(..))))
+            || !world.config().disks.is_empty()
+            || actions.any(|it| matches!(it.kind, ActionKind::Command { .. }))
     }
 }
 

@@ -5,9 +5,9 @@ use std::task::Poll;
 use serde::Serialize;
 
 use super::{Session, SessionError};
-use crate::model::figure::TILED_NODES_MAX;
 #[cfg(test)]
 use crate::model::phrase::declared;
+use crate::model::picture::TILED_NODES_MAX;
 use crate::scenario::Language;
 use crate::situation::{Assessment, Sentences, Situation};
 use crate::world::{Schedule, World};

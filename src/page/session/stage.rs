@@ -1,22 +1,20 @@
-//! The stage's questions beside the state: cards, and what happens next.
+//! The stage's questions beside the state: what a dot shows, and what happens next.
 
-use super::{NextView, Session};
+use super::{Newest, NextView, Session};
 use crate::model::action::ActionKind;
-use crate::model::card::Card;
 use crate::model::ids::NodeId;
+use crate::model::picture::CellState;
 
 /// With more nodes than this a card is a dot, which shows the newest of what it holds.
 pub(super) const CARDS_MAX: u16 = 24;
 
 impl Session {
-    /// A node's card.
-    pub(super) fn card(&self, node: NodeId) -> Card {
-        let world = self.timeline().world();
-        let mut card = world.node_card(node);
-        if world.config().nodes > CARDS_MAX {
-            card.keep_newest(1);
-        }
-        card
+    /// The entry or value of a node's latest period.
+    pub(super) fn newest(&self, node: NodeId) -> Option<Newest> {
+        let entries = self.world().node_picture(node).last_entries();
+        let entry = entries.into_iter().max_by_key(|entry| entry.colour)?;
+        let text = if entry.state == CellState::Missing { String::new() } else { entry.text };
+        Some(Newest { text, period: entry.colour })
     }
 
     /// The next action, if one is due or recorded.

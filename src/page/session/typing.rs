@@ -3,9 +3,9 @@
 
 use super::{Session, SessionError};
 use crate::model::action::ActionKind;
-use crate::model::figure::STAND_INS;
 use crate::model::ids::{ClientId, Endpoint, NodeId};
 use crate::model::operation::{Operation, Outcome};
+use crate::model::picture::STAND_INS;
 use crate::world::World;
 use stdx::worded;
 
@@ -111,7 +111,7 @@ mod tests {
         let mut session = Session::from_text("protocol written rga\ncrash n3\n").unwrap();
         session.timeline.seek(crate::timeline::BranchId(0), 1);
         session.edit(1, "to be #1", 8).unwrap();
-        assert_eq!(session.figure().tiles[1].editor.as_deref(), Some("to be #1"));
+        assert_eq!(session.picture().tiles[1].editor.as_deref(), Some("to be #1"));
         let length = session.cursor().length;
         assert!(session.edit(2, "x", 1).is_err() && session.edit(1, &"x".repeat(201), 0).is_err());
         assert_eq!(session.cursor().length, length);

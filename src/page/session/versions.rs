@@ -13,7 +13,7 @@ mod verdict;
 use serde::Serialize;
 
 use super::Session;
-use crate::model::figure::{Cell, CellState};
+use crate::model::picture::{Cell, CellState};
 use crate::model::schedule::{Schedule, ScheduleStep, StepKind};
 use crate::model::text;
 use verdict::ScheduleVerdict;

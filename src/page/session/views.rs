@@ -3,7 +3,6 @@
 
 use serde::Serialize;
 
-use crate::model::card::Card;
 use crate::model::text;
 use crate::model::view::{Field, NodeView};
 use crate::scenario::Pace;
@@ -86,17 +85,6 @@ views! {
         /// The most writes that one read was behind.
         behind_most: u32,
     }
-    /// The cost of a partition.
-    TradeoffView {
-        /// Requests that were due during the split, equally many for each client.
-        asked: u32,
-        /// Those that succeeded before their client's next request was due.
-        answered: u32,
-        /// Reads answered during the split.
-        reads: u32,
-        /// Those that saw every write acknowledged before them.
-        fresh: u32,
-    }
     /// A setting's value.
     SettingValue {
         /// The setting.
@@ -159,8 +147,16 @@ views! {
         timers: Vec<TimerFrame>,
         /// Its state.
         view: NodeView,
-        /// Its card.
-        card: Card,
+        /// What it shows as a dot, in a cluster that is too large for tiles.
+        newest: Option<Newest>,
+    }
+    /// The entry or value of a node's latest period.
+    Newest {
+        /// Its text.
+        #[serde(serialize_with = "text::one")]
+        text: String,
+        /// The term, ballot or view in which it was made.
+        period: u64,
     }
     /// The next action.
     NextView {

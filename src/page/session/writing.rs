@@ -12,12 +12,11 @@
 
 use std::hint::black_box;
 
+use crate::model::action::ActionKind;
 use serde::Serialize;
 
 use super::opening::DONE;
 use super::{ANSWER_WORK_MAX, Session, SessionError};
-use crate::model::command::Command;
-use crate::model::ids::NodeId;
 use crate::protocol::{Definition, Fault, Name, Sheet, Source};
 use crate::protocols::{self, WRITTEN};
 use crate::scenario::{Pace, Scenario, Step, text};
@@ -319,18 +318,18 @@ fn carried_over(old: &Scenario, definition: Definition) -> (Scenario, Option<Phr
         }
     }
     new.config.disks.clone_from(&config.disks);
-    if new.config.nodes != config.nodes || new.config.clients < config.clients {
-        new.config.set_sites(&Default::default());
+    if new.config.nodes == config.nodes && new.config.clients >= config.clients {
+        new.config.sites.clone_from(&config.sites);
     }
     // A disk may name a field that is gone.
-    if config.has_initial_disks() && Timeline::open(new.clone()).is_err() {
-        new.config.clear_initial_disks();
+    if !config.disks.is_empty() && Timeline::open(new.clone()).is_err() {
+        new.config.disks.clear();
     }
     for step in &old.steps {
         if matches!(step, Step::Expect(_)) || !is_edited && matches!(step, Step::Note(..)) {
             continue;
         }
-        if *step == Step::Act(Command::Loop.at(NodeId(0))) {
+        if *step == Step::Act(ActionKind::Loop) {
             return (new, Some(phrase!("the loop, which only a new search can confirm.")));
         }
         let line = old.step_text(step);

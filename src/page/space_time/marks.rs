@@ -2,8 +2,8 @@
 
 use super::model::{Bar, BarKind, Content, Heap, Relation, Stamp, Sum, Tone};
 use super::{Lasting, Log};
-use crate::model::figure::CellState;
-use crate::model::lanes::{BAND_SLOT, LaneMark, LaneMarkKind as Kind};
+use crate::model::lanes::{LaneMark, LaneMarkKind as Kind};
+use crate::model::picture::CellState;
 
 fn tone(state: CellState) -> Tone {
     match state {
@@ -23,7 +23,7 @@ pub(super) fn bars(log: &Log<'_>) -> Vec<Bar> {
             _ if cell.state == CellState::Missing => return None,
             Kind::Fault => BarKind::Fault,
             Kind::Span if !mark.numbers.is_empty() => BarKind::Round,
-            Kind::Span if slot >= BAND_SLOT => BarKind::Band,
+            Kind::Band => BarKind::Band,
             Kind::Span => BarKind::State,
             _ => return None,
         };

@@ -141,7 +141,7 @@ fn lasting(events: &[LaneEvent]) -> Vec<Lasting<'_>> {
         for mark in &event.marks {
             let mut is_own_event = false;
             if let Some(last) = all.iter_mut().rfind(|it| slot(it.mark) == slot(mark)) {
-                if mark.kind == LaneMarkKind::Span && last.mark.cell == mark.cell {
+                if mark.kind.lasts() && last.mark.cell == mark.cell {
                     continue;
                 }
                 let own = usize::from(mark.node);

@@ -3,8 +3,8 @@
 use super::messages::{alternatives, trigger};
 use super::model::{Column, Content, Message, Phases, Role, SpaceTime, Stamp, Step, Tally};
 use super::{Log, intern};
-use crate::model::figure::Cell;
 use crate::model::lanes::LaneMarkKind as Kind;
+use crate::model::picture::Cell;
 
 /// With more messages than this, columns sum up their stamps, unless the figure is about quorums.
 const MESH: usize = 40;

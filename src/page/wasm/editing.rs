@@ -22,12 +22,6 @@ impl Playground {
         self.session.set_title(en, zh).map_err(thrown)
     }
 
-    /// Replaces the note at a moment; two empty texts delete it. Texts and links contain it.
-    #[wasm_bindgen(js_name = setNote)]
-    pub fn set_note(&mut self, branch: u32, index: u32, en: &str, zh: &str) -> Result<(), JsValue> {
-        self.session.set_note(moment(branch, index), en, zh).map_err(thrown)
-    }
-
     /// Names the actions by which a person changed the run: branch and index of the moment after each, oldest
     /// first. Texts and links then say where the run leaves its notes.
     #[wasm_bindgen(js_name = setInterventions)]
@@ -55,12 +49,6 @@ impl Playground {
     #[wasm_bindgen(js_name = newRun)]
     pub fn new_run(&self, fields: &str) -> Result<String, JsValue> {
         self.session.new_run(Fields(fields)).map_err(thrown)
-    }
-
-    /// The text of this scenario for another protocol, as the other run of a comparison.
-    #[wasm_bindgen(js_name = forComparison)]
-    pub fn for_comparison(&self, id: &str) -> Result<String, JsValue> {
-        self.session.for_comparison(id).map_err(thrown)
     }
 
     /// A scenario's text with the fields `title`, `title.zh`, `about` and `about.zh` in its header.

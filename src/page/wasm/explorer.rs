@@ -19,14 +19,6 @@ impl Playground {
         plain(&explore::options(self.session.timeline().scenario()))
     }
 
-    /// The known counterexamples, by rule of the protocol.
-    #[wasm_bindgen(unchecked_return_type = "Hunt[]")]
-    pub fn hunts(&self) -> Result<JsValue, JsValue> {
-        let mut known = explore::hunts().map_err(|error| thrown(SessionError::text(error)))?;
-        known.retain(|hunt| hunt.is_about(self.session.timeline().scenario()));
-        plain(&known)
-    }
-
     /// The known counterexamples of the protocol, each with its filled form.
     #[wasm_bindgen(js_name = knownCounterexamples, unchecked_return_type = "KnownCounterexample[]")]
     pub fn known_counterexamples(&self) -> Result<JsValue, JsValue> {

@@ -53,11 +53,4 @@ impl Playground {
     pub fn next_clause(&self) -> Result<JsValue, JsValue> {
         super::texts::phrase(&self.session.upcoming())
     }
-
-    /// The recorded action that comes next, in one line.
-    // This method is released, so it must answer without a lazily loaded part.
-    pub fn upcoming(&self) -> String {
-        let cursor = self.session.cursor();
-        self.session.describe(cursor.branch, cursor.index)
-    }
 }

@@ -13,8 +13,7 @@ use crate::page::session::{Session, SessionError};
 use crate::scenario::text::{parse, print};
 use crate::timeline::Timeline;
 use crate::why::picture::diagram::{Answer, WhyDiagram};
-use crate::why::picture::{self, Target};
-use crate::why::{self, Analysis, Options, ShownViolation};
+use crate::why::{self, Analysis, Options, ShownViolation, picture};
 
 thread_local! {
     static ANALYSIS: RefCell<Option<Analysis>> = const { RefCell::new(None) };
@@ -58,9 +57,8 @@ pub fn why_answer(fields: &str, text: &str) -> Result<JsValue, JsValue> {
             let property = Some(fields.get("property")).filter(|id| !id.is_empty());
             let scenario = parse(text).map_err(refused)?;
             super::judging::require_checker(&scenario)?;
-            // Only the page sets `trace`. Callers that instantiate modules by name get no lines without it.
             let has_source = scenario.config.code().is_some();
-            if fields.is_on("trace") && has_source && !why::cause::code::is_provided() {
+            if has_source && !why::cause::code::is_provided() {
                 return Err(refused(crate::lazy_modules::ask_for_part("code")));
             }
             let analysis = Analysis::new(&scenario, property, options).map_err(refused)?;
@@ -92,7 +90,6 @@ fn answer(analysis: &mut Analysis, fields: Fields<'_>) -> Result<JsValue, JsValu
         analysis.advance(number("work").into());
         return plain(&analysis.report());
     }
-    // Only the page asks for `explain` and `diagram`, which are no stable interface.
     if fields.get("request") == "explain" {
         let is_done = analysis.explain(usize::MAX, number("work").into());
         return plain(&(analysis.report(), is_done));
@@ -119,11 +116,7 @@ fn answer(analysis: &mut Analysis, fields: Fields<'_>) -> Result<JsValue, JsValu
                 let diagram = WhyDiagram::new(report, events, answer, number("width"), &translate);
                 return plain(&(diagram, untranslated.take()));
             }
-            let target = match fields.is_on("file") {
-                true => Target::File,
-                false => Target::Page { width: number("width"), height: number("height") },
-            };
-            let picture = picture::draw(report, events, target, &translate);
+            let picture = picture::svg(report, events, &translate);
             plain(&(picture, untranslated.take()))
         }
         _ => Err(refused("there is no such request or run")),

@@ -2,11 +2,10 @@
 
 use super::rules::{self, Quorum};
 use super::{Abd, Phase};
-use crate::model::figure::{Cell, CellState};
 use crate::model::ids::{NodeId, NodeSet};
 use crate::model::lanes::{LaneAdditions, LaneMark, LaneMarkKind};
 use crate::model::operation::Text;
-use crate::model::picture::{Arrangement, NodePicture, Picture, StoredValue};
+use crate::model::picture::{Arrangement, Cell, CellState, NodePicture, Picture, StoredValue};
 use crate::protocol::observation::{LocalState, Observation};
 use crate::protocols::copies::{self, Round};
 use crate::protocols::parts;

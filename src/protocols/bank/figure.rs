@@ -1,14 +1,13 @@
 //! What the figures of the commit protocols share: a participant's tile, and the state of a transaction.
 
 use super::{Record, Shard, State, Tx};
-use crate::model::card::{Card, cells_of};
 use crate::model::history::History;
 use crate::model::ids::{NodeId, NodeSet};
 use crate::model::operation::{Operation, Text};
 use crate::model::picture::{
     CellState, NodePicture, Outcome, Part, Row, StoredValue, Tile, Trace, TraceKind,
 };
-use crate::model::view::{LOG_CELLS_MAX, LogCell};
+use crate::model::view::LOG_CELLS_MAX;
 use crate::protocols::arrows;
 use crate::protocols::parts::{self, row};
 use stdx::worded;
@@ -217,19 +216,4 @@ fn progress(shard: &Shard) -> String {
 fn known_outcome(shard: &Shard) -> &'static str {
     let state = shown(shard).map(|(_, record)| record.state);
     state.filter(|state| state.is_decided()).map_or("coordinates", State::word)
-}
-
-/// A card with a participant's activity.
-pub fn activity(shard: &Shard) -> Card {
-    Card::of(progress(shard))
-}
-
-/// A card with a coordinator's activity.
-pub fn coordinator_activity(shard: &Shard) -> Card {
-    Card::of(known_outcome(shard))
-}
-
-/// The cells of a shard's card.
-pub fn cells(shard: &Shard) -> Vec<LogCell> {
-    cells_of(&values(shard))
 }

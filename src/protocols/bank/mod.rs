@@ -24,7 +24,6 @@ mod view;
 pub(super) mod wording;
 
 pub use desk::{Reads, Register, place_of, reply_all};
-pub use figure::{activity, cells, coordinator_activity};
 pub use invariants::{Ghost, INVARIANTS};
 pub use shard::{Record, Refusal, Shard, State, Vote, Write};
 pub use view::{disk_view, fact, tx_list, whole_log};

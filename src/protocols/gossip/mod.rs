@@ -66,8 +66,7 @@ use crate::protocol::tolerance::{FaultKind, Tolerance};
 use crate::protocol::wording::{NodeStep, Wording};
 use crate::protocol::{Cluster, CommandKind, Context, Protocol, Request, Sheet, TimerKind};
 use consistency::Model;
-use stdx::Phrase;
-use stdx::worded;
+use stdx::{Phrase, worded};
 
 /// A round of anti-entropy begins.
 pub const ROUND: TimerId = TimerId(0);
@@ -260,8 +259,8 @@ impl Protocol for Gossip {
         view::disk_view(disk)
     }
 
-    fn node_picture(&self, local: &LocalState<'_, Self>) -> Option<NodePicture> {
-        Some(figure::node_picture(local))
+    fn node_picture(&self, local: &LocalState<'_, Self>) -> NodePicture {
+        figure::node_picture(local)
     }
 
     fn figure(&self, seen: &Observation<'_, Self>) -> Picture {

@@ -1,9 +1,8 @@
 //! The view of a node for a person.
 
-use super::merkle;
 use super::message::hash_words;
 use super::state::{Disk, Node, Version};
-use super::{Gossip, rules};
+use super::{Gossip, merkle, rules};
 use crate::model::view::{Field, Formula, Meter, NodeView, Shape};
 use crate::protocol::Cluster;
 use stdx::worded;
@@ -114,6 +113,7 @@ pub fn formulas(nodes: u16, settings: &[u32]) -> Vec<Formula> {
             rounds * u64::from(rules::interval_ms(settings))
         ),
         quorums: Vec::new(),
+        voters: 0,
     }];
     let kept_ms = u64::from(value(rules::CERTIFICATES_MS));
     let needed_ms = rules::certificates_min_ms(nodes, settings);
@@ -134,6 +134,7 @@ pub fn formulas(nodes: u16, settings: &[u32]) -> Vec<Formula> {
         })
         .to_owned(),
         quorums: Vec::new(),
+        voters: 0,
     });
     if value(rules::EXCHANGE) == rules::EXCHANGE_MERKLE {
         let depth = merkle::DEPTH;
@@ -146,6 +147,7 @@ pub fn formulas(nodes: u16, settings: &[u32]) -> Vec<Formula> {
                 depth
             ),
             quorums: Vec::new(),
+            voters: 0,
         });
     }
     formulas

@@ -259,8 +259,8 @@ impl Protocol for Paxos {
         view::disk_view(disk)
     }
 
-    fn node_picture(&self, local: &LocalState<'_, Self>) -> Option<NodePicture> {
-        Some(figure::node_picture(local))
+    fn node_picture(&self, local: &LocalState<'_, Self>) -> NodePicture {
+        figure::node_picture(local)
     }
 
     fn figure(&self, seen: &Observation<'_, Self>) -> Picture {

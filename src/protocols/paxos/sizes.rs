@@ -102,6 +102,7 @@ pub fn formulas(nodes: u16, settings: &[u32]) -> Vec<Formula> {
         Formula {
             text: "|Q1| + |Q2| > n",
             filled: format!("{q1} + {q2} > {count}"),
+            voters: nodes,
             holds: meets,
             meaning: if meets {
                 "Whoever proposes next hears from an acceptor that accepted what was chosen.".into()
@@ -117,6 +118,7 @@ pub fn formulas(nodes: u16, settings: &[u32]) -> Vec<Formula> {
         Formula {
             text: "n ≥ 2f + 1",
             filled: format!("{count} ≥ 2·{crashes} + 1"),
+            voters: nodes,
             // The larger of two intersecting quorums is at least a majority, so n ≥ 2f + 1 always holds.
             holds: true,
             meaning: worded!(

@@ -60,8 +60,7 @@ use crate::protocol::tolerance::{FaultKind, Tolerance};
 use crate::protocol::wording::{NodeStep, Wording};
 use crate::protocol::{Answer, Cluster, Context, Protocol, Request, Sheet, TimerKind};
 use consistency::Model;
-use stdx::Phrase;
-use stdx::worded;
+use stdx::{Phrase, worded};
 
 /// A node leads what it hears nothing of.
 pub const IN_DOUBT: TimerId = TimerId(0);
@@ -260,8 +259,8 @@ impl Protocol for PaxosCommit {
         false // Each account is at one shard alone.
     }
 
-    fn node_picture(&self, local: &LocalState<'_, Self>) -> Option<NodePicture> {
-        Some(figure::node_picture(local))
+    fn node_picture(&self, local: &LocalState<'_, Self>) -> NodePicture {
+        figure::node_picture(local)
     }
 
     fn figure(&self, seen: &Observation<'_, Self>) -> Picture {
@@ -326,6 +325,7 @@ impl Protocol for PaxosCommit {
             Formula {
                 text: "acceptors = 2F + 1",
                 filled: format!("{acceptors} = 2 \u{b7} {faults} + 1"),
+                voters: acceptors as u16,
                 holds: true,
                 meaning,
                 quorums: vec![
@@ -345,6 +345,7 @@ impl Protocol for PaxosCommit {
                           the A acceptors and on to n1; less those that stay within a node."
                         .to_owned(),
                 quorums: Vec::new(),
+                voters: 0,
             },
         ]
     }

@@ -65,6 +65,7 @@ pub fn formulas(nodes: u16, settings: &[u32]) -> Vec<Formula> {
             holds: servers > f,
             meaning: serves,
             quorums: Vec::new(),
+            voters: 0,
         },
         Formula {
             text: "acknowledgements ≥ f",
@@ -72,6 +73,7 @@ pub fn formulas(nodes: u16, settings: &[u32]) -> Vec<Formula> {
             holds: awaited >= f,
             meaning: durability(settings, f, awaited).english(),
             quorums: Vec::new(),
+            voters: 0,
         },
     ]
 }

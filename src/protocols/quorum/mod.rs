@@ -75,8 +75,7 @@ use crate::protocol::wording::{NodeStep, Wording};
 use crate::protocol::{Cluster, Context, Protocol, Request, Sheet, TimerKind};
 use consistency::Model;
 use ring::Sizes;
-use stdx::Phrase;
-use stdx::worded;
+use stdx::{Phrase, worded};
 
 /// A coordinator asks again whoever has not answered.
 pub const RETRANSMIT: TimerId = TimerId(0);
@@ -283,8 +282,8 @@ impl Protocol for Quorum {
         Sizes::of(owner.nodes, owner.settings).homes(key).contains(&owner.node)
     }
 
-    fn node_picture(&self, local: &LocalState<'_, Self>) -> Option<NodePicture> {
-        Some(figure::node_picture(local))
+    fn node_picture(&self, local: &LocalState<'_, Self>) -> NodePicture {
+        figure::node_picture(local)
     }
 
     fn figure(&self, seen: &Observation<'_, Self>) -> Picture {

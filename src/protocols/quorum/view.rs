@@ -113,6 +113,7 @@ pub fn formulas(sizes: Sizes) -> Vec<Formula> {
     };
     let formula = |text, filled, holds, meaning: &str, quorums| Formula {
         text,
+        voters: n as u16,
         filled,
         holds,
         meaning: if is_sloppy { sloppy(meaning) } else { meaning.to_owned() },

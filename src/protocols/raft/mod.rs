@@ -81,8 +81,7 @@ use crate::protocol::tolerance::{FaultKind, Tolerance};
 use crate::protocol::{Cluster, Context, Protocol, Request, Sheet, TimerKind};
 use crate::protocols::store::STORE_OPERATIONS;
 use stdx::added::Added;
-use stdx::worded;
-use stdx::{Phrase, phrase};
+use stdx::{Phrase, phrase, worded};
 
 /// The election timer. On expiry a leader checks that it still has a quorum; other voters campaign.
 pub const ELECTION: TimerId = TimerId(0);
@@ -344,8 +343,8 @@ impl Protocol for Raft {
         node.configuration_up_to(u64::MAX).1.members().contains(owner.node)
     }
 
-    fn node_picture(&self, local: &LocalState<'_, Self>) -> Option<NodePicture> {
-        Some(figure::node_picture(local))
+    fn node_picture(&self, local: &LocalState<'_, Self>) -> NodePicture {
+        figure::node_picture(local)
     }
 
     fn figure(&self, seen: &Observation<'_, Self>) -> Picture {

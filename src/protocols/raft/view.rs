@@ -159,6 +159,7 @@ pub fn formulas(members: u32) -> Vec<Formula> {
     vec![Formula {
         text: "2f + 1 ≤ n",
         filled: format!("2·{faults} + 1 ≤ {members}"),
+        voters: members as u16,
         holds: true,
         meaning: worded!(
             "Of {0|member|members} a majority is {1}. Any two majorities share a node, and \

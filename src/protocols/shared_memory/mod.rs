@@ -72,8 +72,7 @@ use crate::protocol::observation::{LocalState, Observation};
 use crate::protocol::tolerance::{FaultKind, Tolerance};
 use crate::protocol::wording::{NodeStep, Wording};
 use crate::protocol::{Cluster, Context, Protocol, Request, Sheet, TimerKind};
-use stdx::Phrase;
-use stdx::worded;
+use stdx::{Phrase, worded};
 
 /// An access is not answered.
 pub const REISSUE: TimerId = TimerId(0);
@@ -217,8 +216,8 @@ impl Protocol for SharedMemory {
         owner.node == MEMORY
     }
 
-    fn node_picture(&self, local: &LocalState<'_, Self>) -> Option<NodePicture> {
-        Some(figure::node_picture(local))
+    fn node_picture(&self, local: &LocalState<'_, Self>) -> NodePicture {
+        figure::node_picture(local)
     }
 
     fn figure(&self, seen: &Observation<'_, Self>) -> Picture {
@@ -281,6 +280,7 @@ impl Protocol for SharedMemory {
                 holds: is_one,
                 meaning: tearing.to_owned(),
                 quorums: Vec::new(),
+                voters: 0,
             },
             Formula {
                 text: "accesses of a read = words + 2",
@@ -288,6 +288,7 @@ impl Protocol for SharedMemory {
                 holds: true,
                 meaning: worded!("{0} {1|thread shares|threads share} the memory.", cost, threads),
                 quorums: Vec::new(),
+                voters: 0,
             },
         ]
     }

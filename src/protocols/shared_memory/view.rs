@@ -2,7 +2,7 @@
 
 use super::state::{Disk, Node, Step, Task, Work, joined};
 use super::{MEMORY, WRITER};
-use crate::model::card::cells_of;
+use crate::model::picture::StoredValue;
 use crate::model::view::{Field, LOG_CELLS_MAX, LogCell, LogView, NodeView, Shape, WholeLog};
 use stdx::{Phrase, phrase, worded};
 
@@ -102,7 +102,13 @@ fn disk_fields(disk: &Disk, is_memory: bool) -> NodeView {
 }
 
 fn cells(disk: &Disk) -> Vec<LogCell> {
-    cells_of(&super::figure::words(disk))
+    let cell = |word: &StoredValue| LogCell {
+        index: word.index,
+        period: word.colour,
+        text: word.brief(),
+        committed: word.is_committed,
+    };
+    super::figure::words(disk).iter().map(cell).collect()
 }
 
 /// The writes that all words are from; and the last word of a register that is whole.

@@ -260,8 +260,8 @@ impl Protocol for ThreePhaseCommit {
         false // Each account is at one shard alone.
     }
 
-    fn node_picture(&self, local: &LocalState<'_, Self>) -> Option<NodePicture> {
-        Some(figure::node_picture(local))
+    fn node_picture(&self, local: &LocalState<'_, Self>) -> NodePicture {
+        figure::node_picture(local)
     }
 
     fn figure(&self, seen: &Observation<'_, Self>) -> Picture {
@@ -302,6 +302,7 @@ impl Protocol for ThreePhaseCommit {
             Formula {
                 text: "Vc + Va > V",
                 filled: format!("{commit} + {abort} > {sites}"),
+                voters: sites as u16,
                 holds: true,
                 meaning: "A quorum that commits and a quorum that aborts share one of the sites \
                           of a transfer, and a site is never on both sides."
@@ -319,6 +320,7 @@ impl Protocol for ThreePhaseCommit {
                           P participants: a round trip more than two-phase commit."
                     .to_owned(),
                 quorums: Vec::new(),
+                voters: 0,
             },
         ]
     }

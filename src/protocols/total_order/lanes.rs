@@ -2,9 +2,9 @@
 //! arrival can be compared with the order of delivery.
 
 use super::{Message, Node, TotalOrder, figure, rules};
-use crate::model::figure::{Cell, CellState};
 use crate::model::ids::NodeId;
 use crate::model::lanes::{LaneAdditions, LaneMark, LaneMarkKind as Kind};
+use crate::model::picture::{Cell, CellState};
 use crate::protocol::observation::Observation;
 use stdx::worded;
 

@@ -42,10 +42,12 @@ pub fn formulas(nodes: u16, settings: &[u32]) -> Vec<Formula> {
                 worded!("Two groups of nodes can each go on without the {0|other|others}.", crashes)
             },
             quorums: Vec::new(),
+            voters: 0,
         },
         Formula {
             text: "S + C > n",
             filled: format!("{stable} + {collect} > {count}"),
+            voters: count as u16,
             holds: meet,
             meaning: if meet {
                 "A new sequencer hears from a node that has each stable message.".to_owned()

@@ -287,8 +287,8 @@ impl Protocol for TwoPhaseCommit {
         false // Each account is at one shard alone.
     }
 
-    fn node_picture(&self, local: &LocalState<'_, Self>) -> Option<NodePicture> {
-        Some(figure::node_picture(local))
+    fn node_picture(&self, local: &LocalState<'_, Self>) -> NodePicture {
+        figure::node_picture(local)
     }
 
     fn figure(&self, seen: &Observation<'_, Self>) -> Picture {
@@ -344,6 +344,7 @@ impl Protocol for TwoPhaseCommit {
                       must answer, and no crash of the coordinator is survived: F = 0."
                 .to_owned(),
             quorums: Vec::new(),
+            voters: 0,
         }]
     }
 

@@ -19,12 +19,11 @@ use std::any::Any;
 
 use guest::wire::Event;
 
-use crate::model::card::Card;
 use crate::model::ids::{NodeId, RuleId, RuleSet, TimerId};
 use crate::model::initial_data::{Owner, Remembered};
-use crate::model::picture::Picture;
+use crate::model::picture::{NodePicture, Picture};
 use crate::model::view::{MessageLabel, NodeView, WholeLog};
-use crate::protocol::observation::Observation;
+use crate::protocol::observation::{LocalState, Observation};
 use crate::protocol::tolerance::{FaultKind, Tolerance};
 use crate::protocol::wording::{NodeStep, Wording};
 use crate::protocol::{Cluster, Context, Definition, Fault, Protocol, Request, Sheet, Source};
@@ -165,8 +164,8 @@ impl Protocol for Wasm {
         view::disk_view(disk)
     }
 
-    fn card(&self, owner: &Owner<'_>, disk: &Disk, node: Option<&Node>) -> Card {
-        view::card(owner, disk, node)
+    fn node_picture(&self, local: &LocalState<'_, Self>) -> NodePicture {
+        view::node_picture(local)
     }
 
     fn figure(&self, seen: &Observation<'_, Self>) -> Picture {

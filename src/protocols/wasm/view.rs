@@ -5,16 +5,14 @@ use guest::wire::Value;
 
 use super::state::{Disk, Message, Node};
 use super::{Wasm, raft_mapping};
-use crate::model::card::Card;
-use crate::model::ids::NodeId;
-use crate::model::initial_data::Owner;
+use crate::model::ids::{NodeId, RuleSet};
 use crate::model::operation::Operation;
 use crate::model::picture::{
-    Arrangement, CellState, Entry, Log, Mark, Picture, Row, TableStyle, Tile, shorter,
+    Arrangement, CellState, Entry, Log, Mark, NodePicture, Picture, Row, TableStyle, Tile, shorter,
 };
 use crate::model::view::{Field, LOG_CELLS_MAX, LogCell, LogView, MessageLabel, NodeView, Shape};
 use crate::protocol::Protocol;
-use crate::protocol::observation::Observation;
+use crate::protocol::observation::{LocalState, Observation};
 use crate::protocols::raft::Raft;
 use crate::protocols::{interned, parts};
 use stdx::{worded, wording};
@@ -101,16 +99,22 @@ pub fn disk_view(disk: &Disk) -> NodeView {
     }
 }
 
-pub fn card(owner: &Owner<'_>, disk: &Disk, node: Option<&Node>) -> Card {
-    let mut card = match (disk.raft(), log(&disk.view, LOG_CELLS_MAX)) {
-        (Some(raft), _) => Raft.card(owner, &raft.disk, node.and_then(|node| node.disk.raft())),
-        (_, Some(log)) => Card::default().with_log(log.skipped + log.cells.len() as u64, log.cells),
-        _ => Card::default(),
+pub fn node_picture(local: &LocalState<'_, Wasm>) -> NodePicture {
+    let LocalState { owner, rules: _, disk, node } = *local;
+    let mut picture = match disk.raft() {
+        // A library has no rules to switch off.
+        Some(raft) => Raft.node_picture(&LocalState {
+            owner,
+            rules: RuleSet(!0),
+            disk: &raft.disk,
+            node: node.and_then(|node| node.disk.raft()),
+        }),
+        None => log(&disk.view, LOG_CELLS_MAX).map(NodePicture::of_log).unwrap_or_default(),
     };
     if node.is_some_and(|node| node.trap.is_some()) {
-        TRAPPED.clone_into(&mut card.activity);
+        TRAPPED.clone_into(&mut picture.activity);
     }
-    card
+    picture
 }
 
 pub fn figure(seen: &Observation<'_, Wasm>) -> Picture {

@@ -15,13 +15,21 @@ use stdx::phrase;
 use stdx::stable_hash::hash_of;
 
 /// All that a draw depends on beside the node and the moment.
-fn key_of(event: &Event<'_>) -> u64 {
+fn key_of(program: &language::Program, event: &Event<'_>) -> u64 {
     match event {
         Event::Start => hash_of(&0_u8),
         Event::Message { from, message } => hash_of(&(1_u8, from, message)),
         Event::Timer(timer) => hash_of(&(2_u8, timer)),
         Event::Request { client, .. } => hash_of(&(3_u8, client)),
-        Event::Command { command, node } => hash_of(&(4_u8, command, node)),
+        Event::Command { command, node } => {
+            // Stored links replay the draws that were made with these numbers in place of a missing argument.
+            let argument = match program.commands[*command].inputs.len() {
+                _ if program.is_action(*command) => u16::MAX - 1,
+                0 => u16::MAX,
+                _ => *node,
+            };
+            hash_of(&(4_u8, command, argument))
+        }
     }
 }
 
@@ -39,7 +47,7 @@ fn step(
     let outcome = |kind, name: &dyn Fn(u16) -> String| {
         draws.set(draws.get() + 1);
         let draw = &mut |it: &Context<'_, Written>| {
-            it.draw(*key.get_or_init(|| key_of(event)), draws.get())
+            it.draw(*key.get_or_init(|| key_of(&node.code.program, event)), draws.get())
         };
         shared.borrow_mut().choose(kind, draw, name)
     };

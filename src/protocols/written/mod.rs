@@ -25,14 +25,13 @@ use std::sync::Arc;
 
 use language::{Event, Graph, Value};
 
-use crate::model::card::Card;
 use crate::model::ids::{NodeId, RuleId, RuleSet, TimerId};
 use crate::model::initial_data::{Owner, Remembered};
 use crate::model::lanes::LaneAdditions;
 use crate::model::operation::Text;
-use crate::model::picture::Picture;
+use crate::model::picture::{NodePicture, Picture};
 use crate::model::view::{Field, MessageLabel, Meter, NodeView, WholeLog};
-use crate::protocol::observation::Observation;
+use crate::protocol::observation::{LocalState, Observation};
 use crate::protocol::wording::{NodeStep, Wording};
 use crate::protocol::{Cluster, Context, Definition, Fault, Protocol, Request, Sheet, Source};
 use consistency::Model;
@@ -256,8 +255,8 @@ impl Protocol for Written {
         view::node_view(node)
     }
 
-    fn card(&self, _owner: &Owner<'_>, disk: &Disk, node: Option<&Node>) -> Card {
-        view::card(disk, node)
+    fn node_picture(&self, local: &LocalState<'_, Self>) -> NodePicture {
+        view::node_picture(local.disk, local.node)
     }
 
     fn figure(&self, seen: &Observation<'_, Self>) -> Picture {

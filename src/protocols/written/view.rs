@@ -6,7 +6,7 @@ use language::{Graph, Item, Program};
 use super::figure::{self, datum::Datum};
 use super::node_names::named;
 use super::state::{Disk, Message, Node};
-use crate::model::card::Card;
+use crate::model::picture::{NodePicture, StoredValue};
 use crate::model::view::{
     Field, LOG_CELLS_MAX, LogCell, LogView, MessageLabel, NodeView, Shape, WholeLog,
 };
@@ -93,23 +93,23 @@ pub fn node_view(node: &Node) -> NodeView {
     view
 }
 
-/// The card of a running node, or of the disk that a crashed one has left.
-pub fn card(disk: &Disk, node: Option<&Node>) -> Card {
-    let mut card = contents(disk, node);
+/// The picture of a running node, or of the disk that a crashed one has left.
+pub fn node_picture(disk: &Disk, node: Option<&Node>) -> NodePicture {
+    let mut picture = contents(disk, node);
     if node.is_some_and(|node| !node.is_liar && role_field(&node.code.program).is_none()) {
         // Otherwise the stage would show the role, which is only “node”.
-        "running".clone_into(&mut card.activity);
+        "running".clone_into(&mut picture.activity);
     }
-    card
+    picture
 }
 
-/// A card with the log, or else with the fields that say something in few letters.
-fn contents(disk: &Disk, node: Option<&Node>) -> Card {
+/// The log, or else the fields that say something in few letters.
+fn contents(disk: &Disk, node: Option<&Node>) -> NodePicture {
     let (program, state) = match (node, &disk.code, &disk.state) {
-        _ if disk.is_liar => return Card::default(),
+        _ if disk.is_liar => return NodePicture::default(),
         (Some(node), ..) => (&node.code.program, &node.state),
         (None, Some(code), Some(state)) => (&code.program, state),
-        _ => return Card::default(),
+        _ => return NodePicture::default(),
     };
     let there = state.roots.len() - 1;
     if let Some(mut log) = log(program, state) {
@@ -121,7 +121,7 @@ fn contents(disk: &Disk, node: Option<&Node>) -> Card {
                 cell.text = text;
             }
         }
-        return Card::default().with_log(log.skipped + log.cells.len() as u64, log.cells);
+        return NodePicture::of_log(log);
     }
     let said = places(program, "role", ROLES).into_iter().chain(places(program, "period", PERIODS));
     let said: Vec<usize> = said.collect();
@@ -134,10 +134,10 @@ fn contents(disk: &Disk, node: Option<&Node>) -> Card {
         let value = shown_value(program, state, place);
         let text = format!("{} {value}", program.fields[place].name);
         let is_told = !EMPTY.contains(&&*value) && text.chars().count() <= CELL_CHARS_MAX;
-        is_told.then_some(LogCell { index: place as u64, period: 0, text, committed: false })
+        is_told.then_some(StoredValue::new(place as u64, "", &text, 0))
     };
     let cells = (0..there).filter(is_shown).filter_map(cell).take(CELLS_MAX);
-    Card::default().with_data(cells.collect())
+    NodePicture::default().with_values(cells.collect())
 }
 
 /// Fewer letters for a printed log entry, since a long one would not be drawn at all.

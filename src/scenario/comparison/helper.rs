@@ -2,7 +2,7 @@
 //! models have at most one, and it is their n1.
 
 use super::text::word_and_rest;
-use crate::model::ids::{NodeId, NodeSet};
+use crate::model::ids::{Endpoint, EndpointSet, NodeId};
 use crate::model::view::Shape;
 use crate::scenario::{Scenario, text};
 use crate::world::World;
@@ -40,19 +40,19 @@ pub fn with_helper(cluster: &str, side: &str, site: usize) -> Option<Scenario> {
 /// Gives a result of [`with_helper`] the nodes and sites of the comparison. It only describes the side, and
 /// may not run.
 pub(super) fn without_helper(mut header: Scenario) -> Scenario {
-    let mut sites = header.config.sites();
+    let mut sites = header.config.sites.clone();
     for site in &mut sites.0 {
         site.members = moved(site.members, -1);
     }
-    header.config.set_sites(&sites);
+    header.config.sites = sites;
     header.config.nodes -= 1;
     header
 }
 
 /// Adds to the number of each node of a set, and keeps its clients.
-pub fn moved(set: NodeSet, by: i16) -> NodeSet {
+pub fn moved(set: EndpointSet, by: i16) -> EndpointSet {
     let nodes = set.nodes().iter().filter_map(|node| node.0.checked_add_signed(by).map(NodeId));
-    set.without(set.nodes()).union(nodes.collect())
+    set.without(set.nodes().into()).union(nodes.map(Endpoint::Node).collect())
 }
 
 /// Adds to the number of each node that a line names.

@@ -21,7 +21,7 @@ mod text;
 
 use super::Scenario;
 use super::link::{self, LinkError};
-use crate::model::ids::{ClientId, NodeId, NodeSet};
+use crate::model::ids::{ClientId, EndpointSet, NodeId};
 use crate::model::operation::Operation;
 
 #[cfg(any(test, target_arch = "wasm32"))]
@@ -90,7 +90,7 @@ pub(crate) struct Fault {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum FaultKind {
-    Partition(NodeSet),
+    Partition(EndpointSet),
     Crash(NodeId),
     SiteFailure(u8),
     /// This percentage of the messages between nodes is lost.

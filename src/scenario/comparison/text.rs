@@ -7,7 +7,6 @@ use stdx::worded;
 use super::helper::{with_helper, without_helper};
 use super::{CALLS_MAX, Call, Comparison, FAULTS_MAX, Fault, FaultKind, LENGTH_MS_MAX, Plan, Role};
 use crate::model::action::ActionKind;
-use crate::model::command::Command;
 use crate::model::ids::{ClientId, NodeId};
 use crate::model::operation::Operation;
 use crate::scenario::{Scenario, Step, text};
@@ -65,8 +64,9 @@ pub fn headers(
         })
     };
     let headers = [header(&sides[0])?, header(&sides[1])?];
-    let shape =
-        |header: &Scenario| (header.config.nodes, header.config.clients, header.config.sites());
+    let shape = |header: &Scenario| {
+        (header.config.nodes, header.config.clients, header.config.sites.clone())
+    };
     if shape(&headers[0]) != shape(&headers[1]) {
         return Err(worded!("both sides need the same {0}", "`nodes`, `clients`, `site`"));
     }
@@ -98,7 +98,7 @@ impl Comparison {
         has_extra_helpers: bool,
     ) -> Result<Comparison, String> {
         let headers = headers(&cluster, &sides, has_extra_helpers, None)?;
-        let (config, sites) = (&headers[0].config, headers[0].config.sites());
+        let (config, sites) = (&headers[0].config, &headers[0].config.sites);
         let home = |client| {
             sites.nearest_node(ClientId(client)).unwrap_or(NodeId(u16::from(client) % config.nodes))
         };
@@ -201,10 +201,10 @@ impl Comparison {
 
 impl FaultKind {
     pub fn started_by(action: &ActionKind) -> Option<FaultKind> {
-        match (action, Command::of(action)) {
-            (ActionKind::Partition(side), _) => Some(FaultKind::Partition(**side)),
-            (ActionKind::Crash(node), _) => Some(FaultKind::Crash(*node)),
-            (_, Some(Command::Fail(site))) => Some(FaultKind::SiteFailure(site)),
+        match action {
+            ActionKind::Partition(side) => Some(FaultKind::Partition(**side)),
+            ActionKind::Crash(node) => Some(FaultKind::Crash(*node)),
+            ActionKind::FailSite(site) => Some(FaultKind::SiteFailure(*site)),
             _ => None,
         }
     }
@@ -213,7 +213,7 @@ impl FaultKind {
         header.step_text(&Step::Act(match self {
             FaultKind::Partition(side) => ActionKind::Partition(Box::new(side)),
             FaultKind::Crash(node) => ActionKind::Crash(node),
-            FaultKind::SiteFailure(site) => Command::Fail(site).at(NodeId(0)),
+            FaultKind::SiteFailure(site) => ActionKind::FailSite(site),
             FaultKind::Loss(percent) => return format!("loss {percent}"),
             FaultKind::PartitionOf(role) => return format!("partition {}", role.word()),
             FaultKind::CrashOf(role) => return format!("crash {}", role.word()),

@@ -2,10 +2,13 @@
 //! Clients and places in lists are a byte each, nodes numbers, sets of nodes bit masks, and a text
 //! has its length before it.
 
+use super::commands::StoredCommand;
 use super::pack::{Read, Reader, Writer};
 use super::steps::unknown;
 use crate::model::action::{ACTION_FORMS, ActionCode, ActionKind, Input, Inputs};
-use crate::model::ids::{CLIENTS_MAX, ClientId, NODES_MAX, NodeId, NodeSet, RuleId, TimerId};
+use crate::model::ids::{
+    CLIENTS_MAX, ClientId, Endpoint, EndpointSet, NODES_MAX, NodeId, NodeSet, RuleId, TimerId,
+};
 use crate::model::operation::{OPERATION_KINDS, Operation, TEXT_BYTES_MAX};
 use crate::protocol::Sheet;
 use crate::scenario::bounds::WORDS_BYTES_MAX;
@@ -21,13 +24,20 @@ const LISTS_FOLLOW: u8 = 0x3F;
 const MEMBERS_MAX: u16 = NODES_MAX + CLIENTS_MAX as u16;
 
 pub(super) fn write_action(out: &mut Writer, kind: &ActionKind) {
+    if let Some(command) = StoredCommand::of(kind) {
+        out.byte(ActionCode::Command as u8);
+        return command.write(out);
+    }
     let sides = match kind {
         ActionKind::Cut { from, to } | ActionKind::Heal { from, to } => [Some(from), Some(to)],
         ActionKind::Partition(side) => [Some(side), None],
         _ => [None, None],
     };
     let sides = sides.into_iter().flatten();
-    if sides.clone().any(|side| NodeSet::from_bits(side.bits()) != **side) {
+    if sides
+        .clone()
+        .any(|side| EndpointSet::from(NodeSet::from_bits(side.nodes().bits())) != **side)
+    {
         out.bytes(&[LISTS_FOLLOW, kind.code() as u8]);
         for side in sides {
             write_list(out, **side);
@@ -42,8 +52,8 @@ pub(super) fn write_action(out: &mut Writer, kind: &ActionKind) {
             Input::message | Input::by_ms => {}
             Input::node => out.number(inputs.node.0),
             Input::timer => out.byte(inputs.timer.0),
-            Input::from => out.number(inputs.from.bits()),
-            Input::to => out.number(inputs.to.bits()),
+            Input::from => out.number(inputs.from.nodes().bits()),
+            Input::to => out.number(inputs.to.nodes().bits()),
             Input::rate_permille => out.number(inputs.rate_permille),
             Input::ahead_ms => out.number(inputs.ahead_ms),
             Input::rule => out.byte(inputs.rule.0),
@@ -59,7 +69,8 @@ pub(super) fn write_action(out: &mut Writer, kind: &ActionKind) {
             Input::client => out.byte(inputs.client.0),
             Input::asked => out.number(inputs.asked.map_or(0, |node| node.0 + 1)),
             Input::operation => inputs.operation.parts().iter().for_each(|part| out.text(part)),
-            Input::command => out.byte(inputs.command),
+            // `StoredCommand` writes the actions that have these.
+            Input::command | Input::outcome | Input::site => {}
             Input::argument => out.number(inputs.argument.0),
             Input::claim => out.text(&inputs.claim),
         }
@@ -69,12 +80,13 @@ pub(super) fn write_action(out: &mut Writer, kind: &ActionKind) {
 pub(super) fn read_action(reader: &mut Reader<'_>, sheet: &Sheet, number: u8) -> Read<ActionKind> {
     let (number, has_lists) = match number {
         0..=4 => return Err(format!("action {number} is never a step")),
+        _ if number == ActionCode::Command as u8 => return StoredCommand::read(reader)?.action(),
         LISTS_FOLLOW => (reader.byte("its kind")?, true),
         number => (number, false),
     };
     let form = ACTION_FORMS.get(usize::from(number)).filter(|form| {
         // Only what has sets of nodes has lists.
-        !has_lists || form.inputs.contains(&Input::from)
+        form.code < ActionCode::PlainCommand && (!has_lists || form.inputs.contains(&Input::from))
     });
     let form = form.ok_or_else(|| unknown("its kind", number))?;
     let side = if has_lists { listed } else { nodes };
@@ -109,11 +121,7 @@ pub(super) fn read_action(reader: &mut Reader<'_>, sheet: &Sheet, number: u8) ->
                 inputs.asked = node.checked_sub(1).map(|node| NodeId(node as u16));
             }
             Input::operation => inputs.operation = read_operation(reader, operation)?,
-            Input::command => inputs.command = reader.byte("the command")?,
-            // See `model/command.rs`. Numbers without a meaning fail when the link is checked as a text.
-            Input::argument if form.code == ActionCode::Command => {
-                inputs.argument = NodeId(reader.number("a node", u16::MAX.into())? as u16);
-            }
+            Input::command | Input::outcome | Input::site => {}
             Input::argument => inputs.argument = node(reader)?,
             Input::claim => {
                 inputs.claim = reader.text("the forged message", WORDS_BYTES_MAX)?.into()
@@ -123,15 +131,15 @@ pub(super) fn read_action(reader: &mut Reader<'_>, sheet: &Sheet, number: u8) ->
     Ok(form.action(inputs))
 }
 
-pub(super) fn write_list(out: &mut Writer, members: NodeSet) {
+pub(super) fn write_list(out: &mut Writer, members: EndpointSet) {
     out.count(members.len() as usize);
-    members.iter().for_each(|member| out.number(member.0));
+    members.iter().for_each(|member| out.number(member.code()));
 }
 
 /// A set of nodes and clients, one after the other.
-pub(super) fn listed(reader: &mut Reader<'_>) -> Read<Box<NodeSet>> {
+pub(super) fn listed(reader: &mut Reader<'_>) -> Read<Box<EndpointSet>> {
     let count = reader.count("the number of nodes", MEMBERS_MAX.into())?;
-    (0..count).map(|_| member(reader)).collect::<Read<NodeSet>>().map(Box::new)
+    (0..count).map(|_| member(reader)).collect::<Read<EndpointSet>>().map(Box::new)
 }
 
 fn read_operation(reader: &mut Reader<'_>, number: u8) -> Read<Operation> {
@@ -150,8 +158,9 @@ pub(super) fn node(reader: &mut Reader<'_>) -> Read<NodeId> {
 }
 
 /// A node or a client.
-pub(super) fn member(reader: &mut Reader<'_>) -> Read<NodeId> {
-    reader.number("a node", u64::from(MEMBERS_MAX) - 1).map(|code| NodeId(code as u16))
+pub(super) fn member(reader: &mut Reader<'_>) -> Read<Endpoint> {
+    let code = reader.number("a node", u64::from(MEMBERS_MAX) - 1)? as u16;
+    Endpoint::from_code(code).ok_or_else(|| format!("there is no node or client {code}"))
 }
 
 pub(super) fn client(reader: &mut Reader<'_>) -> Read<ClientId> {
@@ -162,6 +171,6 @@ pub(super) fn rule(reader: &mut Reader<'_>, sheet: &Sheet) -> Read<RuleId> {
     reader.place("the rule", sheet.rules).map(RuleId)
 }
 
-pub(super) fn nodes(reader: &mut Reader<'_>) -> Read<Box<NodeSet>> {
-    reader.wide("a set of nodes").map(|bits| Box::new(NodeSet::from_bits(bits)))
+pub(super) fn nodes(reader: &mut Reader<'_>) -> Read<Box<EndpointSet>> {
+    reader.wide("a set of nodes").map(|bits| NodeSet::from_bits(bits).into())
 }

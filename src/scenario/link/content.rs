@@ -124,8 +124,8 @@ pub(super) fn write(link: &Link, blocks: &Blocks) -> Vec<u8> {
     if has(LINKS, !config.links.is_empty()) {
         out.count(config.links.len());
         for ((from, to), conditions) in &config.links {
-            out.number(from.0);
-            out.number(to.0);
+            out.number(from.code());
+            out.number(to.code());
             write_conditions(&mut out, conditions);
         }
     }
@@ -150,9 +150,9 @@ pub(super) fn write(link: &Link, blocks: &Blocks) -> Vec<u8> {
             out.number(value);
         }
     }
-    if has(DISKS, config.has_initial_disks()) {
-        out.count(config.initial_disks().count());
-        for (node, text) in config.initial_disks() {
+    if has(DISKS, !config.disks.is_empty()) {
+        out.count(config.disks.len());
+        for (node, text) in &config.disks {
             out.number(node.0);
             out.text(text);
         }
@@ -183,8 +183,8 @@ pub(super) fn write(link: &Link, blocks: &Blocks) -> Vec<u8> {
     if has(BLOCKS, !blocks.is_empty()) {
         out.text(&blocks.printed());
     }
-    if has(SITES, config.has_sites()) {
-        write_sites(&mut out, &config.sites());
+    if has(SITES, !config.sites.is_empty()) {
+        write_sites(&mut out, &config.sites);
     }
     let mut whole = Writer::default();
     whole.byte(scenario.protocol);
@@ -296,7 +296,7 @@ pub(super) fn read(bytes: &[u8]) -> Read<(Link, Blocks)> {
     let blocks =
         if has(BLOCKS) { reader.lines("the moves and challenges", TEXT_BYTES_MAX)? } else { "" };
     if has(SITES) {
-        scenario.config.set_sites(&read_sites(reader)?);
+        scenario.config.sites = read_sites(reader)?;
     }
     match reader.rest().len() {
         0 => Ok((Link { scenario, recorded }, Blocks::of_text(blocks))),

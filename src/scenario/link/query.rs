@@ -170,7 +170,7 @@ fn wrong(name: &str, what: &str) -> LinkError {
 pub fn to_query(scenario: &Scenario) -> Option<String> {
     let Scenario { protocol: _, title, about, config, pace, budget, open_at, steps } = scenario;
     let words = title.len() + about.len();
-    let parts = config.links.len() + config.clocks.len() + config.disks.len();
+    let parts = config.links.len() + config.clocks.len() + config.disks.len() + config.sites.len();
     let parts = parts + config.rules_off_at.len() + usize::from(config.definition.is_some());
     if words + parts + steps.len() > 0 || *open_at > 0 {
         return None;

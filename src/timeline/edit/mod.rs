@@ -10,7 +10,6 @@ use std::ops::Range;
 
 use super::{BranchId, Moment, Timeline};
 use crate::model::action::ActionKind;
-use crate::model::command::Command;
 use crate::world::Refusal;
 use recorded::RecordedStep;
 use replayer::Replayer;
@@ -166,7 +165,7 @@ impl Timeline {
             start..(step - 1..length).find(is_last).map_or(length, |it| it + 1)
         };
         let faults = around(|it| matches!(it, Crash(_) | Restart(_) | GiveUp(_) | Drop(_)));
-        if kind(faults.end - 1).and_then(Command::of).and_then(Command::site).is_some() {
+        if kind(faults.end - 1).is_some_and(ActionKind::is_about_site) {
             let begins_prelude = |start: &u64| {
                 self.prelude_length(&self.world_at(branch, *start), branch, *start..faults.end) > 0
             };
@@ -174,6 +173,6 @@ impl Timeline {
                 return Ok(start..faults.end);
             }
         }
-        Ok(around(|it| matches!(Command::of(it), Some(Command::Choice(_)))))
+        Ok(around(|it| matches!(it, ActionKind::Choose { .. })))
     }
 }

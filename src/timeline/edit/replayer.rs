@@ -9,7 +9,6 @@ use std::ops::Range;
 use super::recorded::{MessagePairs, RecordedStep};
 use super::{EditReport, Fate, Obstacle, REPLAY_WORK_MAX, StepOrigin};
 use crate::model::action::{Action, ActionKind};
-use crate::model::command::Command;
 use crate::scenario::Pace;
 use crate::timeline::{BranchId, Timeline};
 use crate::world::Refusal;
@@ -175,7 +174,7 @@ impl<'a> Replayer<'a> {
     }
 
     fn check(&self, kind: ActionKind) -> Result<ActionKind, Obstacle> {
-        if Command::of(&kind) == Some(Command::Loop) {
+        if kind == ActionKind::Loop {
             return Err(Obstacle::Loop);
         }
         self.timeline.world.check(&kind).map(|()| kind).map_err(Obstacle::Refused)

@@ -20,7 +20,6 @@ use super::code::{Behaviour, CodeReader};
 use super::race::{Race, RaceSearch};
 use super::turning_point::TurningPoint;
 use crate::model::action::ActionKind;
-use crate::model::command::Command;
 use crate::model::ids::Endpoint;
 use crate::timeline::BranchId;
 use crate::why::inputs::Origin;
@@ -271,8 +270,7 @@ impl<'a> Window<'a> {
     /// The step of code that acts on a turning point which is no such step itself.
     fn consequence(&self, turn: u64) -> Option<u64> {
         let is_relevant = |it: &&Step| it.is_code && self.is_cause(it);
-        let is_start =
-            |it: &&Step| matches!(Command::of(&it.kind), Some(Command::InitialChoice(_)));
+        let is_start = |it: &&Step| matches!(it.kind, ActionKind::ChooseAtStart { .. });
         let Some(turn) = self.step(turn).filter(|it| !is_start(it)) else {
             let last = self.steps.iter().rfind(is_relevant).map(|it| it.number);
             return last.filter(|_| self.run.futures.length <= WINDOW_STEPS);

@@ -3,7 +3,6 @@
 use super::code::{Behaviour, CodeReader};
 use super::turning_point::Oracle;
 use crate::model::action::ActionKind;
-use crate::model::command::Command;
 use crate::timeline::BranchId;
 use crate::why::futures::COPY_WORK;
 use crate::why::run::Run;
@@ -64,8 +63,7 @@ impl RaceSearch<'_> {
     fn may_conflict(&self, first: &Entry, second: &Entry) -> bool {
         let node = |entry: &Entry| {
             let kind = &entry.action.kind;
-            let is_event = matches!(kind, ActionKind::Deliver(_))
-                || Command::of(kind).is_some_and(|it| it.place().is_some());
+            let is_event = matches!(kind, ActionKind::Deliver(_)) || kind.command_call().is_some();
             let lane = self.run.events.steps[entry.id as usize - 1].lane;
             lane.filter(|lane| is_event && *lane < self.run.events.nodes)
         };

@@ -167,7 +167,8 @@ def always_once(everyone): return everyone[1].total <= 7\n",
     let mut unlabelled = analysis.events(0).clone();
     let label = std::mem::take(&mut unlabelled.steps[cause.occasion.unwrap() as usize - 1].label);
     assert_eq!(label, "duplicated");
-    let dots = |events| picture::svg(&given(&analysis), events).matches("<circle").count();
+    let dots =
+        |events| picture::svg(&given(&analysis), events, &str::to_owned).matches("<circle").count();
     assert_eq!(dots(analysis.events(0)), dots(&unlabelled) + 1);
 }
 

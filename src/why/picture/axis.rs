@@ -107,6 +107,7 @@ impl Axis {
     }
 
     /// The steps that a pointer can tell apart.
+    #[cfg(any(test, target_arch = "wasm32"))]
     pub fn selectable(&self) -> impl Iterator<Item = u32> {
         (1..=self.length()).filter(|step| self.is_shown(*step)).filter(|step| {
             self.is_detailed(*step) || self.x(*step) / BUCKET != self.x(step - 1) / BUCKET

@@ -6,26 +6,26 @@ use consistency::report::escaped;
 
 /// A colour: its variable in the page's palette, and its value in a file.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) struct Colour(&'static str, &'static str);
+pub(super) struct Colour(pub &'static str);
 
-pub(super) const PAPER: Colour = Colour("var(--bg)", "#fbfaf6");
-pub(super) const PANEL: Colour = Colour("var(--panel)", "#ffffff");
-pub(super) const GRID: Colour = Colour("var(--line)", "#dbd7ca");
-pub(super) const GREY: Colour = Colour("var(--grey)", "#c2c0b8");
-pub(super) const SOFT: Colour = Colour("var(--soft)", "#5e5d57");
-pub(super) const INK: Colour = Colour("var(--ink)", "#1b1c20");
-pub(super) const RED: Colour = Colour("var(--bad)", "#b3231a");
-pub(super) const TINT: Colour = Colour("var(--tint)", "#f1ded9");
-pub(super) const FAULT: Colour = Colour("var(--client)", "#9a5200");
-pub(super) const SEARCH: Colour = Colour("var(--append)", "#0b7285");
+pub(super) const PAPER: Colour = Colour("#fbfaf6");
+pub(super) const PANEL: Colour = Colour("#ffffff");
+pub(super) const GRID: Colour = Colour("#dbd7ca");
+pub(super) const GREY: Colour = Colour("#c2c0b8");
+pub(super) const SOFT: Colour = Colour("#5e5d57");
+pub(super) const INK: Colour = Colour("#1b1c20");
+pub(super) const RED: Colour = Colour("#b3231a");
+pub(super) const TINT: Colour = Colour("#f1ded9");
+pub(super) const FAULT: Colour = Colour("#9a5200");
+pub(super) const SEARCH: Colour = Colour("#0b7285");
 const PERIODS: [Colour; 7] = [
-    Colour("var(--t1)", "#f6e08d"),
-    Colour("var(--t2)", "#b3d4f5"),
-    Colour("var(--t3)", "#bfe3b4"),
-    Colour("var(--t4)", "#dccbf5"),
-    Colour("var(--t5)", "#f8c79e"),
-    Colour("var(--t6)", "#aee5e0"),
-    Colour("var(--t7)", "#f3c9e4"),
+    Colour("#f6e08d"),
+    Colour("#b3d4f5"),
+    Colour("#bfe3b4"),
+    Colour("#dccbf5"),
+    Colour("#f8c79e"),
+    Colour("#aee5e0"),
+    Colour("#f3c9e4"),
 ];
 
 /// The colour that the stage gives to a term or ballot.
@@ -180,7 +180,6 @@ impl Label {
 
 pub(super) struct Canvas {
     pub width: i32,
-    is_file: bool,
     shapes: String,
     /// Apart from the shapes, so that none hides a text.
     texts: String,
@@ -189,12 +188,8 @@ pub(super) struct Canvas {
 
 // Writing to a string cannot fail, so the results of `write!` are dropped.
 impl Canvas {
-    pub fn new(width: i32, is_file: bool) -> Canvas {
-        Canvas { width, is_file, shapes: String::new(), texts: String::new(), taken: Vec::new() }
-    }
-
-    fn paint(&self, colour: Colour) -> &'static str {
-        if self.is_file { colour.1 } else { colour.0 }
+    pub fn new(width: i32) -> Canvas {
+        Canvas { width, shapes: String::new(), texts: String::new(), taken: Vec::new() }
     }
 
     pub fn reserve(&mut self, rect: Rect) {
@@ -209,24 +204,24 @@ impl Canvas {
     }
 
     pub fn stroke(&mut self, path: &str, colour: Colour, width: i32) {
-        let paint = self.paint(colour);
+        let paint = colour.0;
         let _ =
             writeln!(self.shapes, r#"<path d="{path}" stroke="{paint}" stroke-width="{width}"/>"#);
     }
 
     pub fn dashed(&mut self, path: &str, colour: Colour) {
-        let paint = self.paint(colour);
+        let paint = colour.0;
         let _ =
             writeln!(self.shapes, r#"<path d="{path}" stroke="{paint}" stroke-dasharray="2 5"/>"#);
     }
 
     pub fn fill(&mut self, path: &str, colour: Colour) {
-        let paint = self.paint(colour);
+        let paint = colour.0;
         let _ = writeln!(self.shapes, r#"<path d="{path}Z" fill="{paint}"/>"#);
     }
 
     pub fn circle(&mut self, (x, y): Point, radius: i32, fill: Colour, edge: Colour) {
-        let (fill, edge) = (self.paint(fill), self.paint(edge));
+        let (fill, edge) = (fill.0, edge.0);
         let _ = writeln!(
             self.shapes,
             r#"<circle cx="{x}" cy="{y}" r="{radius}" fill="{fill}" stroke="{edge}"/>"#
@@ -241,7 +236,7 @@ impl Canvas {
     /// A label in a rounded box.
     pub fn pill(&mut self, label: &Label, rect: Rect, fill: Colour) {
         let Rect { x, y, width, height } = rect;
-        let (paint, edge) = (self.paint(fill), self.paint(label.font.colour));
+        let (paint, edge) = (fill.0, label.font.colour.0);
         let _ = write!(self.texts, r#"<rect x="{x}" y="{y}" width="{width}" height="{height}" "#);
         let _ =
             writeln!(self.texts, r#"rx="10" fill="{paint}" stroke="{edge}" stroke-width="2"/>"#);
@@ -253,14 +248,14 @@ impl Canvas {
     pub fn write(&mut self, label: &Label, at: Point, anchor: Anchor, halo: Option<Colour>) {
         let (bounds, Font { size, is_bold, colour }) = (label.bounds(at, anchor), label.font);
         self.reserve(bounds);
-        let (fill, red) = (self.paint(colour), self.paint(RED));
+        let (fill, red) = (colour.0, RED.0);
         let anchor = ["start", "middle", "end"][anchor as usize];
         let mut style = format!(r#"font-size="{size}" text-anchor="{anchor}" fill="{fill}""#);
         if is_bold {
             style += r#" font-weight="600""#;
         }
         if let Some(halo) = halo {
-            let _ = write!(style, r#" stroke="{}" stroke-width="4""#, self.paint(halo));
+            let _ = write!(style, r#" stroke="{}" stroke-width="4""#, halo.0);
         }
         for (index, line) in label.lines.iter().enumerate() {
             let y = bounds.y + index as i32 * label.font.line_height() + size;
@@ -290,20 +285,14 @@ impl Canvas {
     }
 
     pub fn finish(self, height: i32, title: &str) -> String {
-        let Canvas { width, is_file, shapes, texts, .. } = self;
-        let head = match is_file {
-            true => format!(
-                "role=\"img\" font-family=\"system-ui, sans-serif\">\n<title>{}</title>\n\
-                 <rect width=\"100%\" height=\"100%\" fill=\"{}\"/>",
-                escaped(title),
-                PAPER.1
-            ),
-            false => "aria-hidden=\"true\">".to_owned(),
-        };
+        let Canvas { width, shapes, texts, .. } = self;
+        let (title, paper) = (escaped(title), PAPER.0);
         format!(
             "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{width}\" height=\"{height}\" \
              viewBox=\"0 0 {width} {height}\" fill=\"none\" stroke-linecap=\"round\" \
-             stroke-linejoin=\"round\" paint-order=\"stroke\" {head}\n{shapes}{texts}</svg>\n"
+             stroke-linejoin=\"round\" paint-order=\"stroke\" role=\"img\" \
+             font-family=\"system-ui, sans-serif\">\n<title>{title}</title>\n\
+             <rect width=\"100%\" height=\"100%\" fill=\"{paper}\"/>\n{shapes}{texts}</svg>\n"
         )
     }
 }

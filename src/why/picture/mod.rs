@@ -10,7 +10,6 @@ mod lanes;
 #[cfg(test)]
 mod tests;
 
-use serde::Serialize;
 use stdx::{phrase, worded};
 
 use super::report::{Event, Events, Jump, RunReport};
@@ -18,49 +17,6 @@ use axis::Axis;
 use canvas::{Anchor, Canvas, Colour, Font, INK, Label, RED, SEARCH, SOFT};
 use chart::Chart;
 use lanes::{Lanes, lane_name, visible_lanes};
-
-/// Where a picture is shown.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
-pub enum Target {
-    /// A file, with its own colours and a headline.
-    File,
-    /// The page, with the colours of its palette.
-    Page {
-        /// In pixels.
-        width: u32,
-        /// The height to fill. The picture is higher if its lanes need that.
-        height: u32,
-    },
-}
-
-/// A picture with the steps that can be selected in it.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "WhyPicture"))]
-#[non_exhaustive]
-pub struct Picture {
-    /// An `svg` element.
-    pub markup: String,
-    /// The top of the chart.
-    pub top: i32,
-    /// The bottom of the lanes.
-    pub bottom: i32,
-    /// All steps of a short run, and some of a long one.
-    pub columns: Vec<Column>,
-}
-
-/// A step in a picture.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "WhyColumn"))]
-#[non_exhaustive]
-pub struct Column {
-    /// The step.
-    pub step: u32,
-    /// Its position.
-    pub x: i32,
-    /// What happens in it, in English.
-    pub text: String,
-}
 
 /// A paragraph below the lanes.
 type Note = (String, Colour);
@@ -81,27 +37,14 @@ struct Scene<'a> {
     size: i32,
 }
 
-/// The picture as a standalone file in English.
-pub fn svg(run: &RunReport, events: &Events) -> String {
-    draw(run, events, Target::File, &str::to_owned).markup
-}
+const WIDTH: i32 = 1280;
+/// The picture is higher if its lanes need that.
+const HEIGHT: i32 = 760;
 
-/// The picture, with every text passed through `translate` before it is measured.
-pub fn draw(
-    run: &RunReport,
-    events: &Events,
-    target: Target,
-    translate: &dyn Fn(&str) -> String,
-) -> Picture {
-    let (width, height) = match target {
-        Target::File => (1280, 760),
-        Target::Page { width, height } => (width.clamp(280, 8000) as i32, height.min(1100) as i32),
-    };
-    let (size, margin, right) = match width {
-        ..600 => (12, 10, width - 20),
-        600..1000 => (14, 18, width - 30),
-        _ => (15, 18, width - 150),
-    };
+/// The picture as an SVG file, with every text passed through `translate` before it is measured.
+pub fn svg(run: &RunReport, events: &Events, translate: &dyn Fn(&str) -> String) -> String {
+    let (width, height) = (WIDTH, HEIGHT);
+    let (size, margin, right) = (15, 18, width - 150);
     let lanes = visible_lanes(events);
     let names = lanes
         .iter()
@@ -109,14 +52,11 @@ pub fn draw(
     let left = margin + 22 + names.fold(2 * size, i32::max).min(width / 8);
     let axis = Axis::new(run, events, left, right);
     let scene = Scene { run, events, translate, axis, lanes: &lanes, margin, left, right, size };
-    let mut canvas = Canvas::new(width, target == Target::File);
+    let mut canvas = Canvas::new(width);
 
-    let (mut top, mut title) = (2, String::new());
-    if target == Target::File {
-        title = scene.say(&run.summary);
-        let headline = Label::new(&title, Font::plain(20, RED), width - 2 * margin, 4);
-        top = canvas.paragraph(&headline, (margin, margin)) + 14;
-    }
+    let title = scene.say(&run.summary);
+    let headline = Label::new(&title, Font::plain(20, RED), width - 2 * margin, 4);
+    let mut top = canvas.paragraph(&headline, (margin, margin)) + 14;
     top = scene.heading(&mut canvas, top) + 20;
     let share = if lanes.len() > 5 { 24 } else { 31 };
     let chart = Chart { scene: &scene, top, bottom: top + ((height - top) * share / 100).max(104) };
@@ -130,17 +70,7 @@ pub fn draw(
     let lanes = scene.lanes(&lanes, chart.bottom + 28, height - notes_height);
     let end = notes.iter().fold(lanes.bottom, |y, note| canvas.paragraph(note, (margin, y)) + 2);
     lanes.draw(&mut canvas);
-    let column = |step: u32| Column {
-        step,
-        x: scene.axis.x(step),
-        text: events.steps[step as usize - 1].text.clone(),
-    };
-    Picture {
-        markup: canvas.finish(end + if target == Target::File { margin } else { 2 }, &title),
-        top,
-        bottom: lanes.bottom,
-        columns: scene.axis.selectable().map(column).collect(),
-    }
+    canvas.finish(end + margin, &title)
 }
 
 impl Scene<'_> {

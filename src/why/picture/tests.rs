@@ -71,18 +71,15 @@ fn texts_stay_inside_and_apart_and_every_jump_is_named() {
     for (length, nodes) in [(0, 1), (1, 1), (16, 3), (90, 5), (400, 9), (5000, 40)] {
         for text in ["accepts 13", "节点接受了提案，并且回复了提议者", &"W".repeat(300)]
         {
-            for width in [320, 800, 1280] {
-                let (run, events) = sample(length, nodes, text);
-                let target = Target::Page { width, height: 480 };
-                let Picture { markup, .. } = draw(&run, &events, target, &str::to_owned);
-                assert!(markup.contains("jump50") && markup.contains("jump100"));
-                let texts = markup.lines().filter(|line| line.starts_with("<text"));
-                let boxes: Vec<_> = texts.map(|line| (text_box(line), line)).collect();
-                for (index, (rect, line)) in boxes.iter().enumerate() {
-                    assert!(rect.x >= 0 && rect.x + rect.width <= width as i32, "{line}");
-                    let other = boxes[..index].iter().find(|other| other.0.overlaps(*rect));
-                    assert!(other.is_none(), "{length} steps, {width} px: {line} and {other:?}");
-                }
+            let (run, events) = sample(length, nodes, text);
+            let markup = svg(&run, &events, &str::to_owned);
+            assert!(markup.contains("jump50") && markup.contains("jump100"));
+            let texts = markup.lines().filter(|line| line.starts_with("<text"));
+            let boxes: Vec<_> = texts.map(|line| (text_box(line), line)).collect();
+            for (index, (rect, line)) in boxes.iter().enumerate() {
+                assert!(rect.x >= 0 && rect.x + rect.width <= WIDTH, "{line}");
+                let other = boxes[..index].iter().find(|other| other.0.overlaps(*rect));
+                assert!(other.is_none(), "{length} steps: {line} and {other:?}");
             }
         }
     }
@@ -92,35 +89,35 @@ fn texts_stay_inside_and_apart_and_every_jump_is_named() {
 fn user_text_is_escaped() {
     let (run, mut events) = sample(8, 2, "<b>&\u{1}");
     events.lanes[0] = "<b>".to_owned();
-    let markup = svg(&run, &events);
+    let markup = svg(&run, &events, &str::to_owned);
     assert!(
         markup.contains("&lt;b&gt;&amp;␣") && !markup.contains("<b>") && !markup.contains('\u{1}')
     );
-    assert!(!markup.contains("var("), "a file has its own colours");
 }
 
 #[test]
 fn only_the_causal_past_is_in_ink() {
     let (run, events) = sample(8, 3, "x");
-    let picture = draw(&run, &events, Target::Page { width: 1280, height: 500 }, &str::to_owned);
-    let steps = |fill: &str| -> Vec<u32> {
-        let dots = picture.markup.lines().filter(|line| attribute(line, "fill") == fill);
-        let column =
-            |dot| picture.columns.iter().find(|it| it.x.to_string() == attribute(dot, "cx"));
-        dots.filter_map(column).map(|column| column.step).collect()
-    };
-    assert_eq!((steps("var(--grey)"), steps("var(--ink)")), (vec![3, 6], vec![1, 2, 4, 5, 7, 8]));
-    let arrows = picture.markup.lines().filter(|line| attribute(line, "d").contains('Q'));
-    assert_eq!(arrows.filter(|line| line.contains("--grey")).count(), 2);
+    let markup = svg(&run, &events, &str::to_owned);
+    let [grey, ink] = [canvas::GREY.0, INK.0];
+    let mut dots: Vec<(i32, bool)> = (markup.lines())
+        .filter(|line| [grey, ink].contains(&attribute(line, "fill")))
+        .filter_map(|dot| {
+            Some((attribute(dot, "cx").parse().ok()?, attribute(dot, "fill") == grey))
+        })
+        .collect();
+    dots.sort_unstable();
+    let grey_steps = (1..).zip(&dots).filter(|(_, dot)| dot.1).map(|(step, _)| step);
+    assert_eq!((dots.len(), Vec::from_iter(grey_steps)), (8, vec![3, 6]));
+    let arrows = markup.lines().filter(|line| attribute(line, "d").contains('Q'));
+    assert_eq!(arrows.filter(|line| line.contains(grey)).count(), 2);
 }
 
 #[test]
-fn a_long_run_makes_a_small_picture_that_keeps_its_decisive_steps_apart() {
+fn a_long_run_makes_a_small_picture() {
     let (run, events) = sample(100_000, 9, "appends");
-    let Picture { markup, columns, .. } = draw(&run, &events, Target::File, &str::to_owned);
-    assert!(markup.len() < 120_000 && columns.len() < 300, "{} bytes", markup.len());
-    let x = |step| columns.iter().find(|column| column.step == step).unwrap().x;
-    assert!(x(50_001) - x(50_000) >= 10);
+    let markup = svg(&run, &events, &str::to_owned);
+    assert!(markup.len() < 120_000, "{} bytes", markup.len());
 }
 
 #[test]
@@ -130,7 +127,7 @@ fn an_upper_bound_is_not_drawn_as_an_exact_distance() {
     run.distances = [(2, 33, false), (12, 27, true)]
         .map(|(step, steps, is_exact)| Distance { step, steps, is_exact })
         .to_vec();
-    let markup = svg(&run, &events);
+    let markup = svg(&run, &events, &str::to_owned);
     assert!(markup.contains("almost never") && markup.contains(">≤33<") && markup.contains(">27<"));
 }
 

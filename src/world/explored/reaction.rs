@@ -30,7 +30,6 @@ use std::sync::Arc;
 use super::renamed::{RenamedParts, RenamedSums};
 use super::split_world::{GhostState, SplitWorld};
 use crate::model::action::ActionKind;
-use crate::model::command::Command;
 use crate::model::ids::{ClientId, Endpoint, NodeId, RuleSet, TimerId};
 use crate::protocol::choice::Record;
 use crate::protocol::cluster::ClusterState;
@@ -68,11 +67,7 @@ impl NodeEvent<'_> {
             ActionKind::Crash(node) => Some(NodeEvent::Crash(node)),
             ActionKind::Restart(node) => Some(NodeEvent::Restart(node)),
             ActionKind::Fire { node, timer } => Some(NodeEvent::Timer(node, timer)),
-            ActionKind::Command { node, command, argument } => {
-                let is_of_node = Command::new(command, argument).site().is_none();
-                is_of_node.then_some(NodeEvent::Command(node, command, argument))
-            }
-            _ => None,
+            _ => kind.command_call().map(|it| NodeEvent::Command(it.node, it.command, it.argument)),
         }
     }
 

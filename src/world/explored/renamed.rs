@@ -4,12 +4,11 @@
 use std::hash::{Hash, Hasher};
 use std::slice;
 
-use crate::model::ids::{NodeId, NodeSet};
+use crate::model::ids::{EndpointSet, NodeId, NodeSet};
 use crate::model::operation::Text;
-use crate::protocol::Answer;
-use crate::protocol::Opaque;
 use crate::protocol::machine::{Machine, Renamer, Value};
 use crate::protocol::symmetry::Renaming;
+use crate::protocol::{Answer, Opaque};
 use crate::world::network::{Envelope, Payload};
 use crate::world::node::NodeSlot;
 use crate::world::{SplitWorld, World};
@@ -56,8 +55,8 @@ impl World {
     /// True if the scenario gives nodes initial disk contents, locations (*sites*, such as data centres) or
     /// fixed outcomes of choices. Symmetry reduction cannot permute those.
     pub(crate) fn has_presets(&self) -> bool {
-        self.config.initial_disks().next().is_some()
-            || !self.sites.is_empty()
+        !self.config.disks.is_empty()
+            || !self.sites().is_empty()
             || self.nodes.iter().any(|slot| !slot.outcomes.is_empty())
     }
 
@@ -83,7 +82,7 @@ impl World {
             |envelope| self.renamed_hash(envelope, &same) == self.renamed_hash(envelope, &other);
         let records = self.history.records();
         self.machine.is_like_others(value, &self.config.settings)
-            && self.config.initial_disks().all(|(_, disk)| !disk.contains(&**value))
+            && self.config.disks.values().all(|disk| !disk.contains(&**value))
             && hash_of(records) == hash_reading(records, other.texts())
             && self.network.in_flight().all(is_same)
             && core(&same) == core(&other)
@@ -147,11 +146,11 @@ impl World {
             return self.remainder_part(hasher);
         }
         let mut renamed = self.clone();
-        let all = NodeSet::all(self.config.nodes);
+        let all = NodeSet::all(self.config.nodes).into();
         renamed.network.set_cut(all, all, false);
         for (sender, unreachable) in (0..).map(NodeId).zip(self.network.cuts()) {
-            let sender = NodeSet::of(names.node(sender));
-            renamed.network.set_cut(sender, names.set(*unreachable), true);
+            let sender = EndpointSet::of(names.node(sender));
+            renamed.network.set_cut(sender, names.set(unreachable.nodes()).into(), true);
         }
         renamed.remainder_part(hasher)
     }

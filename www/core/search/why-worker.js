@@ -3,11 +3,11 @@
 import { RequestWorker } from "./request-worker.js";
 
 /** @import { Conclusion } from "../../../pkg/consensus_playground.js" */
-/** @import { WhyEscape, WhyPicture, WhyReport } from "../../../src/page/types.js" */
+/** @import { WhyEscape, WhyReport } from "../../../src/page/types.js" */
 /**
  * @typedef {{failure: Conclusion | null, start: WhyReport, advance: WhyReport, scenario: string,
  *   explain: [report: WhyReport, isDone: boolean], escape: WhyEscape | null,
- *   picture: [picture: WhyPicture, untranslated: string[]],
+ *   picture: [svg: string, untranslated: string[]],
  *   diagram: [diagram: import("../../../src/page/why.js").WhyDiagram, untranslated: string[]]}} Answers
  */
 

@@ -83,8 +83,7 @@ function inGrid(count, area) {
 function cohortsOf({ frame, t }) {
   /** @type {Map<string, Omit<Cohort, "style">>} */
   const byEntry = new Map();
-  frame.nodes.forEach(({ card: { cells } }, node) => {
-    const newest = cells.reduce((best, cell) => (cell.period >= best.period ? cell : best), cells[0]);
+  frame.nodes.forEach(({ newest }, node) => {
     const { text, period } = newest ?? { text: t("stage.nothing"), period: 0 };
     const key = `${period} ${text}`;
     if (!byEntry.has(key)) byEntry.set(key, { text, period, members: [] });

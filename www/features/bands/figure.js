@@ -149,7 +149,7 @@ function runControls(page, layout, run, valueNames) {
   const operations = calls.map((call, index) => {
     const [{ client, atMs }, { sentMs, answeredMs }] = [call, panel.operations[index]];
     const [fromMs, toMs] =
-      sentMs === null ? [atMs, atMs] : [sentMs, answeredMs ?? panel.replies?.[index].gaveUpMs ?? endMs];
+      sentMs === null ? [atMs, atMs] : [sentMs, answeredMs ?? panel.operations[index].gaveUpMs ?? endMs];
     return slider(page, layout, index, {
       box: grabbable(layout.during(rows.clients[client], fromMs, toMs)),
       name: callName(page, call),

@@ -53,7 +53,7 @@ export function callName(page, { client, isWrite, label }) {
 
 /** When a call is made, and what becomes of it in one run. @param {FigurePage} page @param {Panel} panel @param {number} index @param {string[][]} valueNames */
 export function outcome(page, panel, index, valueNames) {
-  const operation = { ...page.figure.calls[index], ...panel.operations[index], ...panel.replies?.[index] };
+  const operation = { ...page.figure.calls[index], ...panel.operations[index] };
   const { atMs, sentMs, answeredMs, staleAtMs } = operation;
   const { name } = namesOf({ t: page.t.bind(page), valueNames }, operation);
   const parts = [page.t("bands.say.at", { ms: atMs })];

@@ -25,7 +25,7 @@ export class Analysis {
   /** @param {string} text the run @param {string} property empty for the first violation @param {() => void} onChange */
   constructor(text, property, onChange) {
     this.onChange = onChange;
-    this.#worker.ask("start", { property, trace: true }, text).then((report) => {
+    this.#worker.ask("start", { property }, text).then((report) => {
       this.report = report;
       return this.#advance();
     }, this.fail);
@@ -85,7 +85,7 @@ export class Analysis {
    * The core joins and measures translated texts, so a request is repeated with the translations that the core lacked.
    * @template {"picture" | "diagram"} Request an SVG file, or the data for a scene
    * @param {Request} request
-   * @param {{run: number, width?: number, chart?: boolean, file?: true}} target
+   * @param {{run: number, width?: number, chart?: boolean}} target
    * @param {(english: string) => string} say
    * @returns {Promise<import("../../core/search/why-worker.js").Answers[Request][0]>}
    */

@@ -233,9 +233,7 @@ export class WhyView {
       this.#isDownloading = false;
       if (analysis.state !== "done" || !analysis.hasChart) return;
     }
-    const { markup } = await analysis.translated("picture", { run: this.runIndex, file: true }, (text) =>
-      say(app, text),
-    );
+    const markup = await analysis.translated("picture", { run: this.runIndex }, (text) => say(app, text));
     const name = fileName(app.words(app.run.about.title), app.run.sheet.id);
     saveFile(`${name}-why.svg`, new Blob([markup], { type: "image/svg+xml" }));
   }

@@ -68,8 +68,8 @@ export function createDetails(host, run) {
     const row = (type, name, words) =>
       html`<li>${button(name, () => choose({ type, name }))}<span>${words}</span></li>`;
     const nodes = recording.nodes.map((name, index) => {
-      const { card, status } = run.frame.nodes[index];
-      return row("node", name, status === "up" ? card.activity : run.t(`node.${status}`));
+      const { activity, status } = run.frame.nodes[index];
+      return row("node", name, status === "up" ? activity : run.t(`node.${status}`));
     });
     const clients = [...state.clients].map(([name, { open, last }]) =>
       row("client", name, open ? run.t("client.waiting", { what: inShort(open.body) }) : outcome(last?.told)),

@@ -337,7 +337,8 @@ export class OwnRun extends Page {
       clockRate: 1000,
       timers: [],
       view: { role: String(role), shape, period, badges: [], durable: [], volatile: [], logs: [], data: [] },
-      card: { activity, tally: null, cells: [], skipped: 0 },
+      newest: null,
+      activity,
     };
   }
 }

@@ -8,7 +8,7 @@ use super::graph::Kind;
 use super::inference::{NO_TRANSACTION, Observations, Read};
 use super::isolation::{Base, Isolation, Reach};
 use crate::history::label::client_phrase;
-use crate::history::{History, short};
+use crate::history::{History, Text, short};
 
 /// Values in explanations are shortened to this many characters.
 const VALUE_MAX: usize = 60;
@@ -27,6 +27,8 @@ pub struct Finding {
     pub circle: Vec<Dependency>,
     /// The record indices of the transactions involved, in call order.
     pub culprits: Vec<u32>,
+    /// The key that was read or written wrongly; `None` for a cycle.
+    pub key: Option<Text>,
     /// A sentence that explains the anomaly.
     pub explanation: String,
     /// The isolation levels that the anomaly violates.
@@ -192,6 +194,11 @@ pub(super) fn to_finding(
     Finding {
         anomaly,
         also: dirty.or(also(cycle)),
+        key: observed
+            .keys
+            .get(non_cycle.key as usize)
+            .filter(|_| cycle.is_empty())
+            .map(|it| it.name.clone()),
         explanation: phrase!("{0}: {1}.", name, why).english(),
         name,
         circle: dependencies,

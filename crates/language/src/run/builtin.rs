@@ -106,9 +106,7 @@ impl<O: Observer> Run<'_, O> {
     pub(super) fn sum_from(&mut self, call: &Call) -> Checked<Value> {
         let all = self.gathered(&call.arguments[0], call.spot)?;
         match self.value(&call.arguments[1])? {
-            start @ Value::Text(_) if !start.is_symbolic() => {
-                problem(call.spot, "texts are not added up: write “\"\".join(…)”")
-            }
+            Value::Text(_) => problem(call.spot, "texts are not added up: write “\"\".join(…)”"),
             start => all
                 .iter()
                 .try_fold(start, |sum, it| self.binary(Operator::Add, &sum, it, call.spot)),

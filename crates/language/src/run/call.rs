@@ -208,14 +208,11 @@ impl<O: Observer> Run<'_, O> {
             Now | IsUp if !self.sees_world => {
                 problem(spot, format!("only handlers and properties can call “{}”", call.name))
             }
-            Now => {
-                self.has_read_clock = true;
-                Ok(self
-                    .environment
-                    .symbolic_now
-                    .clone()
-                    .unwrap_or(Value::Int(self.environment.now_ms)))
-            }
+            Now => Ok(self
+                .environment
+                .symbolic_now
+                .clone()
+                .unwrap_or(Value::Int(self.environment.now_ms))),
             IsUp => {
                 Ok(Value::Bool(!self.environment.down.contains(&self.node_number(&first, spot)?)))
             }
@@ -264,9 +261,7 @@ impl<O: Observer> Run<'_, O> {
                 _ => problem(spot, "expected a text of one letter"),
             },
             Len => match &first {
-                Value::Text(_) if !first.is_symbolic() => {
-                    Ok(Value::Int(self.len_of(&first) as i64))
-                }
+                Value::Text(_) => Ok(Value::Int(self.len_of(&first) as i64)),
                 Value::Object(number) if !self.heap.object(*number).is_record() => {
                     Ok(Value::Int(self.len_of(&first) as i64))
                 }

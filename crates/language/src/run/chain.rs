@@ -125,7 +125,7 @@ impl<O: Observer> Run<'_, O> {
 
     pub(super) fn item(&mut self, of: &Value, place: &Value, spot: Spot) -> Checked<Value> {
         match of {
-            Value::Text(text) if !of.is_symbolic() => {
+            Value::Text(text) => {
                 let letters: Vec<char> = text.chars().collect();
                 self.spend(letters.len() / 8, spot)?;
                 let len = letters.len() as i64;

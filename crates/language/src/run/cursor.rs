@@ -120,7 +120,7 @@ impl<O: Observer> Run<'_, O> {
 
     pub(super) fn cursor_of(&mut self, value: &Value, spot: Spot) -> Checked<Cursor> {
         match value {
-            Value::Text(text) if !value.is_symbolic() => Ok(Cursor::Text(Arc::clone(text), 0)),
+            Value::Text(text) => Ok(Cursor::Text(Arc::clone(text), 0)),
             Value::Object(number) => {
                 let object = self.heap.object(*number);
                 let size = match object {

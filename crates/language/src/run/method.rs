@@ -97,9 +97,7 @@ impl<O: Observer> Run<'_, O> {
                 ),
             )
         };
-        if let Value::Text(text) = of
-            && !of.is_symbolic()
-        {
+        if let Value::Text(text) = of {
             return match self.method_of_text(text, method, &given, spot)? {
                 Some(value) => Ok(value),
                 None => unknown(self),
@@ -364,7 +362,7 @@ impl<O: Observer> Run<'_, O> {
                 let mut joined = String::new();
                 let mut is_first = true;
                 while let Some(part) = self.next(&mut cursor, spot)? {
-                    let (Value::Text(part), false) = (&part, part.is_symbolic()) else {
+                    let Value::Text(part) = &part else {
                         let text = format!(
                             "only texts can be joined, not {}: write “str(…)”",
                             self.kind(&part)

@@ -49,7 +49,7 @@ impl<O: Observer> Run<'_, O> {
     pub(super) fn slice(&mut self, of: &Value, ends: &Ends, spot: Spot) -> Checked<Value> {
         let places = self.places(of, ends, spot)?;
         let (number, make): (u32, fn(_) -> _) = match (of, self.object(of)) {
-            (Value::Text(text), _) if !of.is_symbolic() => {
+            (Value::Text(text), _) => {
                 let letters = text.chars();
                 let step = places.step.unsigned_abs().min(u32::MAX.into()) as usize;
                 let part: String = match places.step > 0 {

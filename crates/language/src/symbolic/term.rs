@@ -1,7 +1,5 @@
 //! Integer terms over variables: sums of multiples, and divisions by constants that round down.
 
-use std::fmt::Write;
-
 /// A constant plus multiples of atoms. Arithmetic saturates far beyond the 64 bits of a value.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Term {
@@ -184,31 +182,23 @@ impl Term {
         }
     }
 
-    /// Appends the term as numbers, each after a space.
-    pub(super) fn encode(&self, text: &mut String) {
-        let _ = write!(text, " {} {}", self.constant, self.multiples.len());
-        for (atom, factor) in &self.multiples {
-            match atom {
-                Atom::Variable(variable) => _ = write!(text, " {factor} 0 {variable}"),
-                Atom::Quotient(term, divisor) => {
-                    let _ = write!(text, " {factor} {divisor}");
-                    term.encode(text);
-                }
-            }
-        }
+    /// True if the term has few parts and its numbers fit 64 bits, so that arithmetic cannot overflow.
+    pub(super) fn is_small(&self) -> bool {
+        const PARTS_MAX: usize = 50;
+        self.size().is_some_and(|parts| parts <= PARTS_MAX)
     }
 
-    pub(super) fn decode(next: &mut dyn FnMut() -> Option<i64>) -> Option<Self> {
-        let mut term = Term::constant(next()?);
-        for _ in 0..next()? {
-            let factor = next()?.into();
-            let atom = match next()? {
-                divisor @ 2.. => Atom::Quotient(Term::decode(next)?, divisor.into()),
-                _ => Atom::Variable(next()?.try_into().ok()?),
-            };
-            term.multiples.push((atom, factor));
-        }
-        Some(term)
+    fn size(&self) -> Option<usize> {
+        i64::try_from(self.constant).ok()?;
+        self.multiples.iter().try_fold(1, |parts, (atom, factor)| {
+            i64::try_from(*factor).ok()?;
+            match atom {
+                Atom::Variable(_) => Some(parts + 1),
+                Atom::Quotient(term, divisor) => {
+                    i64::try_from(*divisor).ok().and(Some(parts + 1 + term.size()?))
+                }
+            }
+        })
     }
 }
 

@@ -166,10 +166,12 @@ impl Worlds {
     }
 
     fn event<'a>(&'a self, state: &'a SearchState, step: &Move) -> Option<Event<'a>> {
-        use ActionKind::{Command, Crash, Fire, LoseDisk, Restart};
+        use ActionKind::{Command, Crash, Fire, LoseDisk, NodeAction, PlainCommand, Restart};
         match step {
             Move::Act(
                 Command { node, .. }
+                | PlainCommand { node, .. }
+                | NodeAction { node, .. }
                 | Fire { node, .. }
                 | Restart(node)
                 | Crash(node)

@@ -6,7 +6,6 @@ use stdx::worded;
 
 use super::views::{CodeChange, CodeEffect, CodeRule, CodeView};
 use crate::model::action::{Action, ActionKind};
-use crate::model::command::Command;
 use crate::model::ids::{NodeId, RuleSet};
 use crate::model::view::{Field, LOG_CELLS_MAX, NodeView};
 use crate::world::bounds::ACTION_WORK_MAX;
@@ -82,8 +81,7 @@ pub(super) fn has_changed(
     node: NodeId,
     field: &str,
 ) -> bool {
-    let starts_anew =
-        matches!(action.and_then(|it| Command::of(&it.kind)), Some(Command::InitialChoice(_)));
+    let starts_anew = action.is_some_and(|it| matches!(it.kind, ActionKind::ChooseAtStart { .. }));
     if !starts_anew && !after.touched_nodes().any(|writer| can_write(writer, node, field)) {
         return false;
     }

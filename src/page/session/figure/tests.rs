@@ -1,7 +1,7 @@
 //! The figures of the built-in protocols at every step of every built-in scenario.
 
-use crate::model::figure::{Arrangement, CellState, Figure, Part, PartKind};
-use crate::model::ids::{Endpoint, NodeId};
+use crate::model::picture::listing::lines;
+use crate::model::picture::{Arrangement, Part, Picture, StepState};
 use crate::page::session::Session;
 use crate::scenario::presets;
 use crate::timeline::BranchId;
@@ -9,33 +9,28 @@ use crate::timeline::BranchId;
 /// Every so many steps, the figure is also made by a session that has just come there.
 const SEEK_STEPS: u64 = 37;
 
-fn figure_at(session: &mut Session, step: u64) -> Figure {
+fn figure_at(session: &mut Session, step: u64) -> Picture {
     session.timeline.seek(BranchId(0), step);
-    session.figure()
+    session.described_picture()
 }
 
 fn check_part(part: &Part, nodes: u16, place: &str) {
-    let is_ascending = part.cells.is_sorted_by(|one, next| one.at < next.at);
-    match part.kind {
-        PartKind::Tally | PartKind::Group => {
-            assert!(is_ascending, "{place}: a member twice in {part:?}");
-            assert!(part.cells.iter().all(|cell| cell.at < nodes.into()), "{place}: {part:?}");
+    let is_set = |members: &[u16]| {
+        members.is_sorted_by(|one, next| one < next) && members.iter().all(|node| *node < nodes)
+    };
+    let is_well_formed = match part {
+        Part::Tally(tally) => is_set(&tally.voters),
+        Part::Group(group) => is_set(&group.nodes),
+        Part::Track(track) => {
+            track.steps.iter().filter(|step| step.state == StepState::Current).count() <= 1
         }
-        PartKind::Track => {
-            let present = part.cells.iter().filter(|cell| cell.state == CellState::Now).count();
-            assert!(present <= 1, "{place}: two present steps in {part:?}");
-        }
-        PartKind::Log => {
-            assert!(
-                part.cells.iter().all(|cell| (1..=cell.to).contains(&cell.at)),
-                "{place}: {part:?}"
-            );
-        }
-        _ => {}
-    }
+        Part::Log(log) => log.entries.iter().all(|entry| (1..=entry.last).contains(&entry.first)),
+        _ => true,
+    };
+    assert!(is_well_formed, "{place}: {part:?}");
 }
 
-fn check(figure: &Figure, nodes: u16, kinds: usize, place: &str) {
+fn check(figure: &Picture, nodes: u16, kinds: usize, place: &str) {
     let firsts = figure.tiles.iter().take(nodes.into()).map(|tile| tile.node);
     assert!(firsts.eq(0..nodes), "{place}: the tiles are not in the order of the nodes");
     assert!(!figure.summary.is_empty(), "{place}: no summary");
@@ -43,28 +38,20 @@ fn check(figure: &Figure, nodes: u16, kinds: usize, place: &str) {
     let is_sorted = matches!(figure.arrangement, Arrangement::Rows | Arrangement::Lanes);
     let tiers = if is_sorted { 2 } else { figure.tiers.len().max(1) };
     let is_tier = |tier: &u16| usize::from(*tier) < tiers;
-    assert!(
-        figure
-            .routes
-            .iter()
-            .all(|route| (2..=3).contains(&route.len()) && route[..2].iter().all(is_tier)),
-        "{place}"
-    );
-    let has_routes =
-        figure.tiles.len() > nodes.into() || figure.routes.iter().any(|it| it.len() == 3);
-    assert_eq!(figure.routes.len(), if has_routes { kinds } else { 0 }, "{place}");
-    let count = |parts: &[Part], kind| parts.iter().filter(|part| part.kind == kind).count();
-    let is_drawn = |part: &&Part| part.kind == PartKind::Group && !part.name.is_empty();
+    let routes =
+        Vec::from_iter(figure.kinds.iter().filter_map(|it| it.sender_tier.zip(it.receiver_tier)));
+    assert!(routes.iter().all(|(from, to)| is_tier(from) && is_tier(to)), "{place}");
+    assert_eq!(routes.len(), if figure.tiles.len() > nodes.into() { kinds } else { 0 }, "{place}");
+    let is_drawn = |part: &&Part| matches!(part, Part::Group(group) if !group.name.is_empty());
     assert!(figure.parts.iter().filter(is_drawn).count() <= 2, "{place}");
     for (before, tile) in figure.tiles.iter().enumerate() {
         assert!(is_tier(&tile.tier) && tile.node < nodes, "{place}: {tile:?}");
         let mut others = figure.tiles[..before].iter();
         assert!(others.all(|it| (it.node, it.tier) != (tile.node, tile.tier)), "{place}: {tile:?}");
         // Total order has its logs in lanes too, for a reader who chooses the circle of nodes.
-        let logs = usize::from(
-            figure.arrangement == Arrangement::Rows || place.starts_with("total_order/"),
-        );
-        assert_eq!(count(&tile.parts, PartKind::Log), logs, "{place}");
+        let has_log = figure.arrangement == Arrangement::Rows || place.starts_with("total_order/");
+        let logs = tile.parts.iter().filter(|part| matches!(part, Part::Log(_))).count();
+        assert_eq!(logs, usize::from(has_log), "{place}");
     }
     for part in figure.tiles.iter().flat_map(|tile| &tile.parts).chain(&figure.parts) {
         check_part(part, nodes, place);
@@ -80,7 +67,7 @@ fn every_figure_is_well_formed_and_does_not_depend_on_the_way() {
         let (nodes, kinds) =
             (session.world().config().nodes, session.world().sheet().messages.len());
         if nodes > super::TILED_NODES_MAX {
-            assert_eq!(lines(session.figure()).len(), 1, "{}", preset.id);
+            assert_eq!(lines(session.described_picture()).len(), 1, "{}", preset.id);
             continue;
         }
         let length = session.timeline.own_length();
@@ -90,50 +77,12 @@ fn every_figure_is_well_formed_and_does_not_depend_on_the_way() {
             check(&figure, nodes, kinds, &place);
             if step % SEEK_STEPS == 0 || step == length {
                 session.recent = None;
-                assert_eq!(session.figure(), figure, "{place}");
+                assert_eq!(session.described_picture(), figure, "{place}");
             }
             checked += 1;
         }
     }
     assert!(checked > 5000, "{checked} figures");
-}
-
-/// A part in one line; a state other than settled stands in brackets.
-fn part_text(part: &Part) -> String {
-    let marked = |words: [&str; 2], state| {
-        let text = words.join(" ").trim().to_owned();
-        if state == CellState::Settled { text } else { format!("{text} ({state:?})") }
-    };
-    let is_of_nodes = matches!(part.kind, PartKind::Tally | PartKind::Group);
-    let cells = part.cells.iter().map(|cell| match is_of_nodes {
-        true => NodeId(cell.at as u16).to_string(),
-        false => marked([&cell.text, &cell.note], cell.state),
-    });
-    let needed =
-        if part.kind == PartKind::Tally { format!(" of {}", part.size) } else { String::new() };
-    let note = if part.kind == PartKind::Tally { "" } else { &part.note };
-    let name = marked([&part.name, note], part.state);
-    format!("{name}[{}]{needed}", cells.collect::<Vec<_>>().join(", "))
-}
-
-/// A line for each tile, one for each other part, and the summary.
-fn lines(figure: Figure) -> Vec<String> {
-    let mut lines = Vec::new();
-    for tile in figure.tiles {
-        let mut words = vec![NodeId(tile.node).to_string()];
-        words
-            .extend([tile.chip, tile.status].into_iter().flatten().filter(|text| !text.is_empty()));
-        let drawn = tile.parts.iter().filter(|part| part.kind != PartKind::Tally || part.size > 0);
-        words.extend(drawn.map(part_text));
-        lines.push(words.join(" | "));
-    }
-    lines.extend(figure.parts.iter().map(part_text));
-    for arrow in &figure.arrows {
-        let [from, to] = [arrow.at, arrow.to].map(|code| Endpoint::from_code(code as u16).unwrap());
-        lines.push(format!("{from} → {to} {} ({:?})", arrow.text, arrow.state));
-    }
-    lines.push(figure.summary);
-    lines
 }
 
 /// Asserts that a scenario's figure at a step has these lines.
@@ -175,14 +124,16 @@ fn a_large_cluster_has_a_summary_and_nothing_else() {
 fn of_two_candidates_in_one_term_the_first_has_won_the_race() {
     let text = "protocol raft\nnodes 9\nclients 0\nwithout pre-vote\nnetwork delay 60..60\nrun 230";
     let mut session = Session::from_text(text).unwrap();
-    let race =
-        |figure: Figure| figure.parts.into_iter().find(|it| it.kind == PartKind::Race).unwrap();
+    let race = |figure: Picture| {
+        let race = |part| if let Part::Race(race) = part { Some(race) } else { None };
+        figure.parts.into_iter().find_map(race).unwrap()
+    };
     let first = race(figure_at(&mut session, 1));
     assert!(first.name.starts_with("Why"), "{first:?}");
     let later = race(figure_at(&mut session, 8));
     let candidates = session.nodes().iter().filter(|it| it.view.role == "candidate").count();
     assert!(candidates > 1, "{candidates} candidates");
-    assert_eq!((later.name, &later.cells[..9]), (first.name, &first.cells[..]));
+    assert_eq!((later.name, later.timers), (first.name, first.timers));
 }
 
 #[test]
@@ -198,7 +149,7 @@ fn raft_shows_votes_conflicts_and_a_majority_that_does_not_commit() {
         &[
             "n1 | index[x=1 (Open), x=2 (Conflict)]",
             "n3 | follower | index[x=1 (Open)]",
-            "n5 | leader | votes (Now)[n3, n4, n5] of 5 | index 2 entries, commit index 0[x=1 (Open), \
+            "n5 | leader | votes (won)[n3, n4, n5] of 5 | index 2 entries, commit index 0[x=1 (Open), \
              x=3 (Open)]",
         ],
     );
@@ -210,8 +161,8 @@ fn paxos_shows_two_quorums_that_share_an_acceptor() {
         "paxos/chosen-but-nobody-knows",
         11,
         &[
-            "n1 | ballot 11 | crashed | [stopped in phase 2 (Missing)]",
-            "n2 |  (Now)[promised 13, accepted 11: tea (Open)]",
+            "n1 | ballot 11 | crashed | [stopped in phase 2 (Pending)]",
+            "n2 | Values[promised 13, accepted 11: tea (Open)]",
             "ballot 11 chose “tea” quorum of phase 2[n1, n2]",
             "promised ballot 13 quorum of phase 1[n2, n3]",
         ],
@@ -230,9 +181,9 @@ fn a_crashed_coordinator_shows_its_logged_decision() {
         "two_phase_commit/coordinator-crash-blocks",
         18,
         &[
-            "n1 | T1 | transfer 30 from a to b | yes votes[n2, n3] of 2 | [prepare, commit logged (Now), \
-             acks (Missing)]",
-            "n2 | T1 | a read is blocked | [prepared, voted yes, in doubt (Bad)] | [a = \
+            "n1 | T1 | transfer 30 from a to b | yes votes[n2, n3] of 2 | [prepare, commit logged (Current), \
+             acks (Pending)]",
+            "n2 | T1 | a read is blocked | [prepared, voted yes, in doubt (Stuck)] | [a = \
              100 locked by T1 (Locked)]",
         ],
     );
@@ -240,8 +191,9 @@ fn a_crashed_coordinator_shows_its_logged_decision() {
         "two_phase_commit/one-no-aborts",
         6,
         &[
-            "n1 | T1 | transfer 300 from a to b | yes votes[n3] of 2 | [prepare, abort, acks (Missing)]",
-            "n2 | T1 | participant | [voted no, aborted] | [a = 100 free]",
+            "n1 | T1 | transfer 300 from a to b | yes votes[n3] of 2 | [prepare, abort (Failed), \
+             acks (Pending)]",
+            "n2 | T1 | participant | [voted no (Failed), aborted (Failed)] | [a = 100 free]",
         ],
     );
 }
@@ -263,16 +215,16 @@ fn a_site_that_takes_over_goes_through_the_pre_commit() {
     shows(
         "three_phase_commit/crash-after-pre-commit",
         7,
-        &["n2 | T1 | participant |  (Now)[state pre-committed (Open)] | [a = 100 \
+        &["n2 | T1 | participant | Values[state pre-committed (Open)] | [a = 100 \
              locked by T1 (Locked)]"],
     );
     shows(
         "three_phase_commit/crash-after-pre-commit",
         13,
         &[
-            "n3 | T1 | took over |  (Now)[state committed] | [b = 80 free] | heard from[n2, n3] of 2",
+            "n3 | T1 | took over | Values[state committed] | [b = 80 free] | heard from[n2, n3] of 2",
             "[vote as in 2PC, pre-commit spreads that all voted yes, \
-             commit a decision is final (Now)]",
+             commit a decision is final (Current)]",
         ],
     );
 }
@@ -285,7 +237,7 @@ fn a_chosen_vote_stays_chosen_in_a_later_ballot() {
         &[
             "n3 | participant | vote[yes ballot 0 (Open), yes ballot 0 (Open)] | \
              [prepared T1 · b = 50, locked]",
-            "each vote needs a majority (Open)[dashed: not known to be chosen (Open)]",
+            "each vote needs a majority (Open)[dashed: not known to be chosen]",
         ],
     );
     shows(
@@ -304,8 +256,8 @@ fn a_chosen_vote_stays_chosen_in_a_later_ballot() {
 #[test]
 fn a_vote_that_acceptors_have_lost_is_not_said_to_be_chosen() {
     let id = "paxos_commit/forgetful-acceptor";
-    shows(id, 19, &["a chosen vote is forgotten (Bad)[dashed: not known to be chosen (Open)]"]);
-    shows(id, 27, &["both yes and no were chosen (Bad)[dashed: not known to be chosen (Open)]"]);
+    shows(id, 19, &["a chosen vote is forgotten (Bad)[dashed: not known to be chosen]"]);
+    shows(id, 27, &["both yes and no were chosen (Bad)[dashed: not known to be chosen]"]);
 }
 
 #[test]
@@ -317,7 +269,7 @@ fn a_leader_that_commits_too_early_has_no_chosen_vote() {
             "n1 | leader | vote[yes ballot 0 (Open), yes ballot 0 (Open)] | [committed T1]",
             "n2 | acceptor | vote[nothing (Missing), nothing (Missing)] | [– T1]",
             "n4 | participant | vote[] | [prepared T1 · c = 100, locked]",
-            "Paxos instance:[n4’s vote n4, n5’s vote n5]",
+            "Paxos instance:[n4’s vote, n5’s vote]",
         ],
     );
 }
@@ -332,7 +284,7 @@ fn the_primary_waits_for_a_backup_that_lacks_the_update() {
             "n2 | view 2 | primary | [v1: x=1, v2: x=5 ❸ executed (Open)] | acks[n3] of 2",
             "n4 | view 2 | backup | [v1: x=1 ❶ copied, v2 not here yet (Missing)]",
             "[❶ initialise backups get the state, ❷ detect is it a change?, ❸ update the primary \
-             executes, ❹ notify it sends the update, ❺ acknowledge all confirm, then it replies (Now)]",
+             executes, ❹ notify it sends the update, ❺ acknowledge all confirm, then it replies (Current)]",
         ],
     );
     shows(
@@ -432,7 +384,7 @@ fn a_slot_is_chosen_before_its_leader_knows() {
         &[
             "n1 | leader, in phase 2 | slot[x=1, x=2 (Open)]",
             "accepted by 2 of 3 a quorum: chosen[n1, n2]",
-            "executed up to slot 1[dashed: not learned by this node (Open)]",
+            "executed up to slot 1[dashed: not learned by this node]",
         ],
     );
 }
@@ -456,13 +408,13 @@ fn memory_shows_half_a_write_and_a_torn_read() {
     shows(
         "shared_memory/no-check-after",
         13,
-        &["n1 | x is half written |  (Open)[“new” x[0] (Open), “old” x[1] (Open)] | \
+        &["n1 | x is half written | Columns[“new” x[0] (Open), “old” x[1] (Open)] | \
              [counter 1, odd (Locked)]"],
     );
     shows(
         "shared_memory/early-release",
         16,
-        &["n3 | get x | [lock, load, unlock (Now)] | [x = new|old torn (Bad)]"],
+        &["n3 | get x | [lock, load, unlock (Current)] | [x = new|old torn (Bad)]"],
     );
 }
 

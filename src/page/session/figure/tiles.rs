@@ -2,9 +2,8 @@
 
 use std::sync::Arc;
 
-use crate::model::card::Card;
 use crate::model::ids::NodeId;
-use crate::model::picture::{CellState, Chip, Entry, Log, Part, Picture, Tally, Tile, shorter};
+use crate::model::picture::{CellState, Chip, NodePicture, Part, Picture, Tile, shorter};
 use crate::model::text::Excerpt;
 use crate::model::view::Shape;
 use crate::protocol::Opaque;
@@ -18,7 +17,7 @@ pub(super) struct TileDefaults {
     role: &'static str,
     shape: Shape,
     period: u64,
-    card: Card,
+    picture: NodePicture,
 }
 
 impl TileDefaults {
@@ -27,7 +26,7 @@ impl TileDefaults {
         if !state.zip(self.state.as_ref()).is_some_and(|(new, old)| Arc::ptr_eq(new, old)) {
             let view = world.node_view(id);
             (self.role, self.shape, self.period) = (view.role, view.shape, view.period);
-            (self.state, self.card) = (state.cloned(), world.node_card(id));
+            (self.state, self.picture) = (state.cloned(), world.node_picture(id));
         }
     }
 }
@@ -38,7 +37,7 @@ pub(super) fn resolve(picture: &mut Picture, world: &World, defaults: &mut Vec<T
     for (id, own) in (0..).map(NodeId).zip(defaults.iter_mut()) {
         own.update(world, id);
         if picture.tiles.len() == id.index() {
-            picture.tiles.push(Tile::of(id, parts_of_card(&own.card)));
+            picture.tiles.push(Tile::of(id, own.picture.default_parts()));
         }
     }
     let twins: Vec<u16> = picture.tiles[defaults.len()..].iter().map(|tile| tile.node).collect();
@@ -51,7 +50,7 @@ pub(super) fn resolve(picture: &mut Picture, world: &World, defaults: &mut Vec<T
         tile.is_candidate = is_running
             && tile.leads.is_none()
             && matches!(own.shape, Shape::Dashed | Shape::Dotted);
-        let activity = tile.activity.as_deref().unwrap_or(&own.card.activity);
+        let activity = tile.activity.as_deref().unwrap_or(&own.picture.activity);
         // The role of a node in several tiers does not describe each of its tiles.
         let has_role = !twins.contains(&tile.node) && tile.activity.as_deref() != Some("");
         let name = picture.names.get(usize::from(tile.node)).map_or("", String::as_str);
@@ -78,25 +77,6 @@ fn without_role<'a>(status: &'a str, name: &str) -> &'a str {
         _ if role == "node" && !name.is_empty() => rest,
         _ => status,
     }
-}
-
-fn parts_of_card(card: &Card) -> Vec<Part> {
-    let mut entries = Vec::new();
-    for (index, cell) in (card.skipped + 1..).zip(&card.cells) {
-        let is_hole = cell.text.is_empty() && cell.period == 0;
-        let state = if is_hole { CellState::Missing } else { CellState::Settled };
-        shorter::parse_entry(entries.push_mut(Entry::new(
-            index,
-            cell.text.clone(),
-            cell.period,
-            state,
-        )));
-    }
-    let mut parts = vec![Log::new("", entries).into()];
-    if let Some(tally) = card.tally {
-        parts.push(Tally { slots: tally.needed, count: tally.count, ..Tally::default() }.into());
-    }
-    parts
 }
 
 /// Gives each part its id, and finds the tiles of each group.

@@ -2,9 +2,9 @@
 //! cross where a delivery brings no progress.
 
 use super::{Session, fault, fields, span};
-use crate::model::figure::{Cell, CellState};
 use crate::model::ids::{MessageId, NodeId};
 use crate::model::lanes::{LaneEvent, LaneMark, LaneMarkKind};
+use crate::model::picture::{Cell, CellState};
 use crate::world::World;
 use crate::world::bounds::ACTION_WORK_MAX;
 use stdx::meter::Meter;

@@ -1,7 +1,7 @@
 //! The events and marks of built-in runs.
 
 use super::*;
-use crate::model::figure::Arrangement;
+use crate::model::picture::Arrangement;
 use crate::timeline::BranchId;
 use LaneMarkKind as Kind;
 
@@ -46,9 +46,9 @@ fn replicas_deliver_in_one_order_what_they_receive_in_two() {
     assert_eq!(notes[..2], ["waits for 1", "receives"]);
     let main = events.iter().flat_map(|it| &it.sent).filter(|it| it.is_main == Some(true));
     assert_eq!(main.map(|it| it.period).collect::<Vec<_>>(), [1, 1, 2, 2]);
-    assert_eq!(session("total_order/messages-overtake").figure().arrangement, Arrangement::Lanes);
+    assert_eq!(session("total_order/messages-overtake").picture().arrangement, Arrangement::Lanes);
     let mut timed = Session::from_text("protocol total_order").unwrap();
-    assert_eq!(timed.figure().arrangement, Arrangement::Rows);
+    assert_eq!(timed.picture().arrangement, Arrangement::Rows);
 }
 
 #[test]

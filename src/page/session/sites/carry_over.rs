@@ -2,8 +2,7 @@
 
 use super::links;
 use crate::model::action::{ActionKind, Input};
-use crate::model::command::Command;
-use crate::model::ids::{ClientId, Endpoint, NodeId, NodeSet};
+use crate::model::ids::{ClientId, Endpoint, EndpointSet, NodeId};
 use crate::model::sites::Sites;
 use crate::page::session::{ANSWER_WORK_MAX, SessionError};
 use crate::scenario::run::{StepError, Unfolding};
@@ -21,27 +20,31 @@ pub(super) struct Change<'a> {
     pub old: &'a Scenario,
     pub old_sites: Sites,
     pub sites: Sites,
-    pub members: NodeSet,
+    pub members: EndpointSet,
     pub removed_site: Option<usize>,
 }
 
 impl<'a> Change<'a> {
     pub fn of(old: &'a Scenario) -> Self {
-        let (sites, members) = (old.config.sites(), old.config.members());
+        let (sites, members) = (old.config.sites.clone(), old.config.members());
         Change { old, old_sites: sites.clone(), sites, members, removed_site: None }
     }
 
     /// `None` for a removed node or client.
-    fn renumbered(&self, member: NodeId) -> Option<NodeId> {
+    fn renumbered_endpoint(&self, member: Endpoint) -> Option<Endpoint> {
         let rank = self.members.iter().position(|it| it == member)? as u32;
         Some(match rank.checked_sub(self.members.nodes().len()) {
-            Some(client) => Endpoint::Client(ClientId(client as u8)).member(),
-            None => NodeId(rank as u16),
+            Some(client) => ClientId(client as u8).into(),
+            None => NodeId(rank as u16).into(),
         })
     }
 
-    fn renumbered_set(&self, set: NodeSet) -> NodeSet {
-        set.iter().filter_map(|member| self.renumbered(member)).collect()
+    fn renumbered(&self, node: NodeId) -> Option<NodeId> {
+        self.renumbered_endpoint(node.into())?.node()
+    }
+
+    fn renumbered_set(&self, set: EndpointSet) -> EndpointSet {
+        set.iter().filter_map(|member| self.renumbered_endpoint(member)).collect()
     }
 
     fn rekeyed<T: Clone>(&self, map: &SortedMap<NodeId, T>) -> SortedMap<NodeId, T> {
@@ -62,8 +65,8 @@ impl<'a> Change<'a> {
     }
 
     /// A whole site in a set stands for that site, whatever its members are now.
-    fn set(&self, old: NodeSet) -> NodeSet {
-        let (mut single, mut of_sites) = (old, NodeSet::default());
+    fn set(&self, old: EndpointSet) -> EndpointSet {
+        let (mut single, mut of_sites) = (old, EndpointSet::default());
         for (index, site) in self.old_sites.iter().enumerate() {
             if !site.members.is_empty() && site.members.without(old).is_empty() {
                 single = single.without(site.members);
@@ -85,40 +88,38 @@ impl<'a> Change<'a> {
         };
         // The text of a disk may name nodes, in a form that only its protocol knows.
         if config.nodes < old.nodes {
-            config.clear_initial_disks();
+            config.disks.clear();
         }
         let mut sites = self.sites.clone();
         sites.0.iter_mut().for_each(|site| site.members = self.renumbered_set(site.members));
-        config.set_sites(&sites);
-        config.links = self.links(&sites);
+        config.sites = sites;
+        config.links = self.links(&config);
         config
     }
 
     /// Conditions that all links between two sites share stay with those sites. A delay that came from a
     /// round trip follows the new round trip.
-    fn links(&self, sites: &Sites) -> SortedMap<(NodeId, NodeId), LinkConditions> {
+    fn links(&self, config: &Config) -> SortedMap<(Endpoint, Endpoint), LinkConditions> {
         let (old, mut new) = (&self.old.config, SortedMap::new());
-        let site_of = |member: NodeId| {
-            let site = self.old_sites.locate(member.endpoint());
-            site.map_or(NodeSet::of(member), |index| self.old_sites[index].members)
+        let site_of = |member: Endpoint| {
+            let site = self.old_sites.locate(member);
+            site.map_or(EndpointSet::of(member), |index| self.old_sites[index].members)
         };
         for (&(from, to), conditions) in old.links.iter() {
-            let is_shared = links(site_of(from), site_of(to)).all(|(one, other)| {
-                old.links.get(&(one.member(), other.member())) == Some(conditions)
-            });
+            let is_shared = links(site_of(from), site_of(to))
+                .all(|(one, other)| old.links.get(&(one, other)) == Some(conditions));
             let [senders, receivers] = [from, to].map(|end| match is_shared {
                 true => self.set(site_of(end)),
-                false => self.renumbered_set(NodeSet::of(end)),
+                false => self.renumbered_set(EndpointSet::of(end)),
             });
             let delay = |it: LinkConditions| (it.delay_min_ms, it.delay_max_ms);
-            let usual = old.default_link(&self.old_sites, from.endpoint(), to.endpoint());
+            let usual = old.default_link(from, to);
             for (from, to) in links(senders, receivers) {
                 let mut link = *conditions;
                 if delay(link) == delay(usual) {
-                    (link.delay_min_ms, link.delay_max_ms) =
-                        delay(old.default_link(sites, from, to));
+                    (link.delay_min_ms, link.delay_max_ms) = delay(config.default_link(from, to));
                 }
-                new.insert((from.member(), to.member()), link);
+                new.insert((from, to), link);
             }
         }
         new
@@ -146,7 +147,7 @@ impl<'a> Change<'a> {
             Step::Note(..) | Step::Expect(_) => return None,
             Step::Message(_, selector) => {
                 for end in [&mut selector.from, &mut selector.to].into_iter().flatten() {
-                    *end = self.renumbered(end.member())?.endpoint();
+                    *end = self.renumbered_endpoint(*end)?;
                 }
             }
             Step::Act(kind) => *kind = self.action(kind)?,
@@ -156,29 +157,23 @@ impl<'a> Change<'a> {
     }
 
     fn action(&self, kind: &ActionKind) -> Option<ActionKind> {
-        let (command, mut inputs) = (Command::of(kind), kind.inputs());
+        let mut inputs = kind.inputs();
         let site = |old: u8| self.site_index(old.into()).map(|index| index as u8);
-        let set = |old: NodeSet| Some(self.set(old)).filter(|it| !it.is_empty());
-        match command {
-            Some(Command::Fail(old)) => return Some(Command::Fail(site(old)?).at(inputs.node)),
-            Some(Command::Recover(old)) => {
-                return Some(Command::Recover(site(old)?).at(inputs.node));
-            }
-            Some(Command::Loop) => return None,
-            _ => {}
+        let set = |old: EndpointSet| Some(self.set(old)).filter(|it| !it.is_empty());
+        if *kind == ActionKind::Loop {
+            return None;
         }
         for input in kind.form().inputs {
             match (input, inputs.asked) {
                 (Input::node, _) => inputs.node = self.renumbered(inputs.node)?,
-                (Input::argument, _) if matches!(command, None | Some(Command::About(..))) => {
-                    inputs.argument = self.renumbered(inputs.argument)?;
-                }
+                (Input::argument, _) => inputs.argument = self.renumbered(inputs.argument)?,
+                (Input::site, _) => inputs.site = site(inputs.site)?,
                 (Input::asked, Some(node)) => inputs.asked = self.renumbered(node),
                 (Input::from, _) => *inputs.from = set(*inputs.from)?,
                 (Input::to, _) => *inputs.to = set(*inputs.to)?,
                 (Input::client, _) => {
-                    let member = self.renumbered(Endpoint::Client(inputs.client).member())?;
-                    let Endpoint::Client(client) = member.endpoint() else { return None };
+                    let member = self.renumbered_endpoint(inputs.client.into())?;
+                    let Endpoint::Client(client) = member else { return None };
                     inputs.client = client;
                 }
                 _ => {}

@@ -1,7 +1,7 @@
 //! Edits of a run's sites. An edit is no membership change: it gives a scenario that starts anew.
 
 use super::carry_over::{self, Change};
-use crate::model::ids::{CLIENTS_MAX, ClientId, Endpoint, NodeId, NodeSet};
+use crate::model::ids::{CLIENTS_MAX, ClientId, Endpoint, EndpointSet, NodeSet};
 use crate::model::sites::{SITES_MAX, Site};
 use crate::page::session::{Session, SessionError};
 use crate::scenario::line_reader::{Line, endpoint};
@@ -25,14 +25,14 @@ impl Change<'_> {
         index.ok_or_else(|| worded!("expected {0}", "a site"))
     }
 
-    fn member(&self, name: &str) -> Result<NodeId, String> {
-        let member = endpoint(name).map(Endpoint::member).filter(|it| self.members.contains(*it));
+    fn member(&self, name: &str) -> Result<Endpoint, String> {
+        let member = endpoint(name).filter(|it| self.members.contains(*it));
         member.ok_or_else(|| worded!("expected {0}", "a node such as n1 or a client such as A"))
     }
 
     fn apply(&mut self, edit: &str, value: &str) -> Result<(), String> {
         let (first, rest) = value.split_once(' ').unwrap_or((value, ""));
-        let nodes = self.members.nodes();
+        let nodes = self.members.nodes().into();
         let clients = self.members.without(nodes);
         match edit {
             "split" if self.sites.is_empty() => {
@@ -82,19 +82,23 @@ impl Change<'_> {
     fn resize_nodes(&mut self, count: &str, site: Option<usize>) -> Result<(), String> {
         let count = number(count, "a number of nodes", 0, u16::MAX.into())?;
         self.check_node_count(count)?;
-        self.replace(self.members.nodes(), NodeSet::all(count as u16), site);
+        self.replace(
+            self.members.nodes().into(),
+            EndpointSet::from(NodeSet::all(count as u16)),
+            site,
+        );
         Ok(())
     }
 
     fn resize_clients(&mut self, count: &str, site: Option<usize>) -> Result<(), String> {
         let count = number(count, "a number of clients", 0, CLIENTS_MAX.into())? as u8;
-        let wanted = (0..count).map(|id| Endpoint::Client(ClientId(id)).member()).collect();
-        self.replace(self.members.without(self.members.nodes()), wanted, site);
+        let wanted = (0..count).map(|id| Endpoint::Client(ClientId(id))).collect();
+        self.replace(self.members.without(self.members.nodes().into()), wanted, site);
         Ok(())
     }
 
     /// Without a site, each newcomer goes to the site that has the fewest of its kind.
-    fn replace(&mut self, present: NodeSet, wanted: NodeSet, site: Option<usize>) {
+    fn replace(&mut self, present: EndpointSet, wanted: EndpointSet, site: Option<usize>) {
         self.members = self.members.without(present).union(wanted);
         for member in wanted.without(present).iter() {
             let count = |index: &usize| self.sites[*index].members.intersection(wanted).len();
@@ -104,7 +108,7 @@ impl Change<'_> {
         }
     }
 
-    fn place(&mut self, member: NodeId, site: usize) {
+    fn place(&mut self, member: Endpoint, site: usize) {
         self.sites.0.iter_mut().for_each(|it| it.members.remove(member));
         self.sites.0[site].members.insert(member);
     }
@@ -122,7 +126,7 @@ impl Change<'_> {
         let round_trips = vec![between.max().copied().unwrap_or(ROUND_TRIP_MS); sites.len()];
         sites.push(Site {
             name: name.unwrap_or_default(),
-            members: NodeSet::default(),
+            members: EndpointSet::default(),
             round_trips,
         });
         Ok(())
@@ -180,7 +184,7 @@ impl Session {
         let mut change = Change::of(&old);
         change.apply(edit, value).map_err(SessionError::text)?;
         let mut new = Scenario { config: change.config(), open_at: 0, ..old.clone() };
-        if new.config.has_sites() != old.config.has_sites() {
+        if !new.config.sites.is_empty() != !old.config.sites.is_empty() {
             let (usual, own) = (default_network(&new.config), &mut new.config.network);
             (own.delay_min_ms, own.delay_max_ms) = (usual.delay_min_ms, usual.delay_max_ms);
         }

@@ -1,10 +1,12 @@
 //! Another protocol in the same sites.
 
 use super::carry_over::{self, Change};
+use crate::model::action::ActionKind;
 use crate::page::session::SessionError;
-use crate::scenario::transfer::{is_foreign, take_cluster};
-use crate::scenario::{Scenario, text};
+use crate::protocol::Sheet;
+use crate::scenario::{Scenario, Step, text};
 use crate::world::workload::WORKLOADS;
+use crate::world::{REPLY_KIND, REQUEST_KIND};
 
 /// `name` is the rest of a `protocol` line. Steps and a workload that this protocol cannot run are dropped.
 pub(super) fn replaced(old: &Scenario, name: &str) -> Result<Scenario, SessionError> {
@@ -52,5 +54,45 @@ mod tests {
         assert_eq!(replaced(&old, "multi_paxos").unwrap(), expected);
         let single = text::parse("protocol raft\nsite east n1\n").unwrap();
         assert!(replaced(&single, "two_phase_commit").is_err());
+    }
+}
+
+/// Copies the parts of a header that belong to no protocol.
+fn take_cluster(new: &mut Scenario, scenario: &Scenario) {
+    let config = &scenario.config;
+    new.pace = scenario.pace;
+    new.config.nodes = config.nodes;
+    new.config.clients = config.clients;
+    new.config.seed = config.seed;
+    new.config.network = config.network;
+    new.config.links.clone_from(&config.links);
+    new.config.sites.clone_from(&config.sites);
+    new.config.client = config.client;
+    new.config.workload = config.workload;
+    new.config.clocks.clone_from(&config.clocks);
+}
+
+/// True if a step of another protocol has no meaning in this one.
+fn is_foreign(step: &Step, sheet: &Sheet) -> bool {
+    match step {
+        Step::Message(_, selector) => {
+            selector.kind.is_some_and(|kind| ![REQUEST_KIND, REPLY_KIND].contains(&kind))
+        }
+        Step::Act(kind) => match kind {
+            ActionKind::Fire { .. }
+            | ActionKind::Command { .. }
+            | ActionKind::PlainCommand { .. }
+            | ActionKind::NodeAction { .. }
+            | ActionKind::Choose { .. }
+            | ActionKind::ChooseAtStart { .. }
+            | ActionKind::Loop
+            | ActionKind::Corrupt(_)
+            | ActionKind::Lie { .. }
+            | ActionKind::SetRule { .. }
+            | ActionKind::SetRuleAt { .. } => true,
+            ActionKind::Invoke { operation, .. } => !sheet.operations.contains(&operation.kind()),
+            _ => false,
+        },
+        _ => false,
     }
 }

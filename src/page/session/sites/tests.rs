@@ -115,7 +115,7 @@ fn a_lossy_link_stays_between_its_sites() {
     let moved = edited(TWO, "link a->b loss 10%", "site.move n3 1");
     let session = ended(&edited(&moved, "", "site.rtt 0 1 20"), "");
     let link = |from, to| {
-        let link = session.world().link(NodeId(from).endpoint(), NodeId(to).endpoint());
+        let link = session.world().link(NodeId(from).into(), NodeId(to).into());
         (link.loss_permille, link.delay_max_ms)
     };
     assert_eq!([link(0, 2), link(2, 3)], [(100, 10), (0, 1)]);

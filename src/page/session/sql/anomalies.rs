@@ -5,7 +5,7 @@ use sql::Run;
 use super::hermitage::{Schedule, TESTS, Test};
 use super::view::AnomalyRow;
 use super::{LEVEL_ORDER, Session, completed, node_of};
-use crate::model::figure::CellState;
+use crate::model::picture::CellState;
 use crate::page::session::versions::levels::AnomalyCell;
 use crate::protocol::Source;
 use crate::protocols::sql::LEVEL_NAMES;

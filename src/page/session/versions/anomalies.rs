@@ -5,8 +5,8 @@ use consistency::transactions::{Anomaly, Base, Isolation, Judged, Kind, Reach, T
 use stdx::worded;
 
 use crate::history::dependencies::{Dependencies, Edge};
-use crate::history::predicates::MEMBER_OF;
-use crate::model::figure::{Cell, CellState};
+use crate::history::predicates::source_row;
+use crate::model::picture::{Cell, CellState};
 use crate::model::schedule::{ScheduleStep, StepKind};
 
 pub(super) const CYCLE: &str = "A cycle: there is no equivalent serial order.";
@@ -59,7 +59,7 @@ const PATTERNS: [([Kind; 2], Condition, &str, &str); 11] = [
 ];
 
 fn row<'a>(edge: &Edge<'a>) -> &'a str {
-    edge.key.split_once(MEMBER_OF).map_or(edge.key, |(row, _)| row)
+    source_row(edge.key).unwrap_or(edge.key)
 }
 
 fn is_predicate(edge: &Edge<'_>) -> bool {
@@ -148,7 +148,8 @@ fn bad_read(history: &History) -> Option<Occurrence> {
         other => (other.name(), ""),
     };
     // The figure shows no derived rows, so an explanation must not name one.
-    let why = match (finding.anomaly, finding.explanation.contains(MEMBER_OF)) {
+    let is_derived = finding.key.as_deref().and_then(source_row).is_some();
+    let why = match (finding.anomaly, is_derived) {
         (Anomaly::G1a, true) => MISS_OF_ABORTED.to_owned(),
         (Anomaly::G1b, true) => MISS_OF_INTERMEDIATE.to_owned(),
         _ => finding.explanation,

@@ -2,12 +2,12 @@
 
 use std::collections::BTreeSet;
 
+use crate::model::action::ActionKind;
 use consistency::Model;
 
 use super::tests::{after, start};
 use super::{CellState, ScheduleStep, ScheduleVerdict, StepKind};
 use crate::history::judge_run;
-use crate::model::command::Command;
 use crate::model::ids::NodeId;
 use crate::world::World;
 
@@ -19,12 +19,14 @@ const ABORT: u16 = 5;
 /// The store after both transactions have begun.
 fn begun(setup: &str) -> World {
     let world = start(&format!("set example 4\nset statements 3\n{setup}"));
-    (0..2).fold(world, |world, session| after(&world, &Command::Action(session).at(NodeId(0))))
+    (0..2).fold(world, |world, session| {
+        after(&world, &ActionKind::NodeAction { node: NodeId(0), action: session })
+    })
 }
 
 fn send(world: &World, transaction: u8, statement: u16) -> World {
-    let chosen = after(world, &Command::Choice(statement).at(NodeId(0)));
-    after(&chosen, &Command::Action(transaction - 1).at(NodeId(0)))
+    let chosen = after(world, &ActionKind::Choose { node: NodeId(0), outcome: statement });
+    after(&chosen, &ActionKind::NodeAction { node: NodeId(0), action: transaction - 1 })
 }
 
 /// Visits the end of each run in which T1 goes first, and each sends one or two statements and commits.

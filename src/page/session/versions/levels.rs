@@ -6,9 +6,8 @@ use super::super::{ANSWER_WORK_MAX, Session, SessionError};
 use super::anomalies;
 use super::verdict::ScheduleVerdict;
 use crate::model::action::{Action, ActionKind};
-use crate::model::command::Command;
-use crate::model::figure::CellState;
 use crate::model::ids::NodeId;
+use crate::model::picture::CellState;
 use crate::model::schedule::{AnomalyTest, LevelName, Schedule};
 use crate::model::text;
 use crate::scenario::{Language, Pace, Scenario, Step};
@@ -68,7 +67,7 @@ pub(super) fn outcome(state: CellState) -> &'static str {
 }
 
 fn actions_of(test: &AnomalyTest) -> impl Iterator<Item = ActionKind> {
-    test.actions.iter().map(|index| Command::Action(*index).at(STORE))
+    test.actions.iter().map(|index| ActionKind::NodeAction { node: STORE, action: *index })
 }
 
 impl Session {

@@ -2,13 +2,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::model::action::ActionKind;
 use stdx::stable_hash::hash_of;
 
 use super::*;
-use crate::model::command::Command;
 use crate::model::ids::NodeId;
-use crate::scenario::presets;
-use crate::scenario::text;
+use crate::scenario::{presets, text};
 use crate::world::World;
 
 pub(super) fn start(header: &str) -> World {
@@ -83,9 +82,15 @@ fn random_transactions_satisfy_the_model_of_their_level_and_not_the_next() {
                     sent.iter().position(|it| *it == 5).map_or(draw as usize % 2, |it| 1 - it);
                 if sent[session] > 0 {
                     let outcome = (draw >> 8) % 4 / if sent[session] == 4 { 3 } else { 1 };
-                    world = after(&world, &Command::Choice(outcome as u16).at(NodeId(0)));
+                    world = after(
+                        &world,
+                        &ActionKind::Choose { node: NodeId(0), outcome: outcome as u16 },
+                    );
                 }
-                world = after(&world, &Command::Action(session as u8).at(NodeId(0)));
+                world = after(
+                    &world,
+                    &ActionKind::NodeAction { node: NodeId(0), action: session as u8 },
+                );
                 sent[session] += 1;
             }
             anomaly(&world);

@@ -9,7 +9,7 @@ use super::anomalies::{self, CYCLE, Occurrence};
 use crate::history::dependencies::Dependencies;
 use crate::history::from_schedule;
 use crate::history::predicates::as_items;
-use crate::model::figure::{Cell, CellState};
+use crate::model::picture::{Cell, CellState};
 use crate::model::schedule::{ScheduleStep, StepKind};
 use crate::model::text;
 

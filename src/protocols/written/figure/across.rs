@@ -49,7 +49,7 @@ fn step(datum: &Datum) -> Step {
         CellState::Gone => StepState::Lost,
         _ => StepState::Pending,
     };
-    Step { given: Some((cell.state, cell.colour)), ..parts::step(&cell.text, &cell.note, state) }
+    parts::step(&cell.text, &cell.note, state)
 }
 
 /// For each node, arrows from the last entries of its log to those that they name.

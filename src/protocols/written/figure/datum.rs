@@ -125,7 +125,7 @@ impl Datum {
     /// Collections that lie deeper are left out.
     pub fn words_within(&self, is_nodes: bool, depth: u8) -> String {
         match &self.value {
-            Value::None => String::new(),
+            Value::None | Value::Symbolic(_) => String::new(),
             Value::Bool(is_so) => if *is_so { "yes" } else { "no" }.to_owned(),
             Value::Int(number @ 0..=255) if is_nodes || self.is_node() => {
                 NodeId(*number as u16).to_string()

@@ -6,9 +6,9 @@ use super::super::Message;
 use super::datum::Datum;
 use super::sources::{Call, Seen, Sources};
 use super::tile::described;
-use crate::model::figure::{Cell, CellState};
 use crate::model::ids::{NodeId, TimerId};
-use crate::model::lanes::{BAND_SLOT, LaneAdditions, LaneMark, LaneMarkKind as Kind};
+use crate::model::lanes::{LaneAdditions, LaneMark, LaneMarkKind as Kind};
+use crate::model::picture::{Cell, CellState};
 use stdx::meter::Meter;
 use stdx::worded;
 
@@ -41,7 +41,9 @@ pub fn additions(seen: &Seen<'_>, sent: &[(NodeId, &Message)]) -> Option<LaneAdd
             (Kind::Tally, _) if mark.numbers.is_empty() && mark.cell.text.is_empty() => {
                 former.is_some_and(|it| it.cell.note != mark.cell.note && !it.numbers.is_empty())
             }
-            (Kind::Stamp | Kind::Span | Kind::Cut, None) => mark.cell.state != CellState::Missing,
+            (Kind::Stamp | Kind::Span | Kind::Band | Kind::Cut, None) => {
+                mark.cell.state != CellState::Missing
+            }
             (Kind::Stamp, _) if mark.cell.state == CellState::Missing => false,
             (Kind::Vector, Some(former)) => former.numbers != mark.numbers,
             _ => former != Some(mark),
@@ -98,12 +100,9 @@ fn phase(sources: &Sources<'_>, sender: NodeId, message: &Message) -> Option<Cel
 
 /// The stamps, spans and bands that are asked for, each with its slot.
 fn slots<'a>(sources: &Sources<'a>) -> impl Iterator<Item = (Kind, u64, Call<'a>, &'a str)> {
-    let kinds =
-        [(Kind::Stamp, "stamp", 0), (Kind::Span, "span", 0), (Kind::Span, "band", BAND_SLOT)];
-    kinds.into_iter().flat_map(move |(kind, word, first)| {
-        (first..)
-            .zip(sources.calls(word))
-            .map(move |(slot, (call, source))| (kind, slot, call, source))
+    let kinds = [(Kind::Stamp, "stamp"), (Kind::Span, "span"), (Kind::Band, "band")];
+    kinds.into_iter().flat_map(move |(kind, word)| {
+        (0..).zip(sources.calls(word)).map(move |(slot, (call, source))| (kind, slot, call, source))
     })
 }
 
@@ -115,9 +114,9 @@ fn mark_of(kind: Kind, id: NodeId, slot: u64, call: Call<'_>, datum: Option<Datu
         .filter(|it| it.value != Value::Bool(false))
         .map(|it| described(&it))
         .unwrap_or_default();
-    if cell.text.is_empty() && (kind == Kind::Span || cell.note.is_empty()) {
+    if cell.text.is_empty() && (kind.lasts() || cell.note.is_empty()) {
         cell = Cell::new(String::new(), 0, CellState::Missing);
-    } else if kind == Kind::Span && slot < BAND_SLOT && !name.is_empty() {
+    } else if kind == Kind::Span && !name.is_empty() {
         (cell.text, cell.note) = (name.clone(), String::new());
     }
     LaneMark { name, ..LaneMark::new(kind, id.0, slot, cell) }
@@ -138,7 +137,7 @@ fn receipt(before: &Sources<'_>, seen: &Seen<'_>, id: NodeId, marks: &mut Vec<La
                 before.value_for(source, id, Some((from, &message.held))),
             );
             marks.extend(
-                Some(mark).filter(|it| kind == Kind::Span || it.cell.state != CellState::Missing),
+                Some(mark).filter(|it| kind.lasts() || it.cell.state != CellState::Missing),
             );
         }
     }

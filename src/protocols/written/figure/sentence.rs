@@ -7,7 +7,6 @@ use language::{EventFields, Graph, Object, Problem, Program, SentenceInputs, Val
 use super::super::{Written, code_of, request_arguments};
 use super::datum::Datum;
 use super::sources::{Seen, Sources};
-use crate::model::command::Command;
 use crate::model::ids::{NodeId, RuleId};
 use crate::protocol::observation::RecentSteps;
 use crate::protocol::wording::{Event, Form, NodeStep, Wording, does, ignores, listed};
@@ -117,10 +116,10 @@ fn event<'a>(step: &NodeStep<'a>, program: &Program) -> EventFields<'a> {
             format!("client_{}", kind.name)
         }
         Event::Command(index, argument) => {
-            if let Command::About(_, node) = Command::new(index, argument) {
-                entries.push(("node", Value::Int(node.0.into())));
+            let is_action = program.is_action(index.into());
+            if !is_action && !program.commands[usize::from(index)].inputs.is_empty() {
+                entries.push(("node", Value::Int(argument.0.into())));
             }
-            let is_action = usize::from(index) + program.design().actions >= program.commands.len();
             let prefix = if is_action { "action" } else { "command" };
             format!("{prefix}_{}", program.commands[usize::from(index)].name)
         }

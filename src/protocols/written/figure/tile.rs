@@ -7,9 +7,10 @@ use language::{Object, Value};
 use super::super::{node_names, view};
 use super::datum::Datum;
 use super::sources::{Call, Sources, field_at};
-use crate::model::figure::{Cell, STAND_INS};
 use crate::model::ids::NodeId;
-use crate::model::picture::{CellState, Entry, Log, Outcome, Part, Row, Tally, shorter};
+use crate::model::picture::{
+    Cell, CellState, Entry, Log, Outcome, Part, Row, STAND_INS, Tally, shorter,
+};
 use crate::protocols::parts;
 use stdx::worded;
 

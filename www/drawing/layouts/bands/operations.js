@@ -33,7 +33,7 @@ export function addOperations(run) {
 /** An operation as far as the run has been played. @param {Run} run @param {number} index */
 function operationAt(run, index) {
   const { figure, panel, grid, rows, nowMs } = run;
-  const operation = { ...figure.calls[index], ...panel.operations[index], ...panel.replies?.[index] };
+  const operation = { ...figure.calls[index], ...panel.operations[index] };
   const { atMs, sentMs, answeredMs, gaveUpMs, staleAtMs, isWrite, client } = operation;
   const [fromMs, toMs] = [sentMs ?? figure.endMs, answeredMs ?? gaveUpMs ?? figure.endMs];
   const isAnswered = answeredMs !== null && answeredMs <= nowMs;

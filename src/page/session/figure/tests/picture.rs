@@ -3,11 +3,11 @@
 use std::collections::BTreeSet;
 
 use crate::model::action::ActionKind;
-use crate::model::card::Card;
 use crate::model::ids::NodeId;
 use crate::model::picture::StepState::{Done, Failed, Lost, Pending};
 use crate::model::picture::{
-    CellState, Entry, Outcome, Part, Picture, Row, StepState, Tile, TraceKind, shorter,
+    CellState, Entry, NodePicture, Outcome, Part, Picture, Row, StepState, Tile, TraceKind,
+    listing, shorter,
 };
 use crate::page::session::Session;
 use crate::protocol::observation::{Observed, RecentSteps};
@@ -210,7 +210,7 @@ fn a_step_of_one_node_settles_nothing_on_the_card_of_another() {
 }
 
 #[test]
-fn the_released_card_counts_as_the_tile_does() {
+fn a_node_counts_as_its_tile_does() {
     for preset in presets::all() {
         let protocol = preset.id.split('/').next().unwrap();
         if !["multi_paxos", "primary_backup", "three_phase_commit", "total_order"]
@@ -221,30 +221,34 @@ fn the_released_card_counts_as_the_tile_does() {
         let mut session = Session::from_text(preset.text).unwrap();
         for step in 0..30 {
             for tile in seek(&mut session, step).tiles {
-                let Some(card) = session.card(NodeId(tile.node)).tally else { continue };
+                let own = session.world().node_picture(NodeId(tile.node)).tally;
                 let is_equal = |part: &Part| match part {
-                    Part::Tally(it) => (it.count, it.slots) == (card.count, card.needed),
+                    Part::Tally(it) => (it.count, it.slots) == (own.count, own.needed),
                     _ => false,
                 };
-                assert!(tile.parts.iter().any(is_equal), "{} at {step}", preset.id);
+                assert!(
+                    own.needed == 0 || tile.parts.iter().any(is_equal),
+                    "{} at {step}",
+                    preset.id
+                );
             }
         }
     }
     let read = "protocol abd\nnodes 5\npace manual\nset read-quorum 4\ninvoke A get x to n1\ndeliver A->n1";
     let mut session = Session::from_text(read).unwrap();
     seek(&mut session, END);
-    assert_eq!(session.card(NodeId(0)).tally.unwrap().needed, 4);
+    assert_eq!(session.world().node_picture(NodeId(0)).tally.needed, 4);
 }
 
-fn card_after(text: &str, node: u16) -> Card {
+fn node_after(text: &str, node: u16) -> NodePicture {
     let mut session = Session::from_text(&format!("protocol {text}")).unwrap();
     seek(&mut session, END);
-    session.card(NodeId(node))
+    session.world().node_picture(NodeId(node))
 }
 
 #[test]
-fn a_card_counts_what_its_node_waits_for() {
-    let count = |text: &str| card_after(text, 0).tally.map(|it| (it.count, it.needed));
+fn a_node_counts_what_it_waits_for() {
+    let count = |text: &str| Some(node_after(text, 0).tally).map(|it| (it.count, it.needed));
     let read = "invoke A get x to n1\ndeliver A->n1";
     assert_eq!(count(&format!("abd\nnodes 6\npace manual\n{read}")), Some((1, 4)));
     assert_eq!(
@@ -283,18 +287,16 @@ fn a_tally_has_the_slots_of_the_quorum_that_decides() {
 }
 
 #[test]
-fn the_released_card_has_the_log_or_the_values_of_its_node() {
-    let cells = |card: &Card| -> Vec<_> {
-        card.cells.iter().map(|it| (it.index, it.period, it.text.clone(), it.committed)).collect()
-    };
+fn a_default_tile_has_the_log_or_the_values_of_its_node() {
+    let log = |node: &NodePicture| listing::line(&node.default_parts()[0]);
     let raft = "raft\npace manual\ndisk n1 term 2 snapshot 1 commit 2 log 1 1:x=a 2";
-    let card = card_after(raft, 0);
-    assert_eq!((&*card.activity, card.skipped), ("waits for a leader", 1));
-    assert_eq!(cells(&card), [(2, 1, "x=a".into(), true), (3, 2, "no-op".into(), false)]);
-    let card = card_after(&format!("{raft}\ncrash n1"), 0);
-    assert_eq!((&*card.activity, card.cells[0].committed), ("", false));
-    let card = card_after(&transfer("two_phase_commit", 30), 1);
-    assert_eq!(cells(&card), [(1, 1, "a=70".into(), true)]);
+    let node = node_after(raft, 0);
+    assert_eq!(node.activity, "waits for a leader");
+    assert_eq!((log(&node), node.last_entries()[0].first), ("[x=a, no-op (Open)]".into(), 2));
+    let node = node_after(&format!("{raft}\ncrash n1"), 0);
+    assert_eq!(node.activity, "");
+    assert_eq!(log(&node), "[x=a (Open), no-op (Open)]");
+    assert_eq!(log(&node_after(&transfer("two_phase_commit", 30), 1)), "[a=70]");
 }
 
 #[test]
