@@ -7,7 +7,7 @@ use std::env;
 use std::io::{self, Write};
 use std::process::{self, Command, ExitStatus, Stdio};
 
-use files::Diagnostic;
+use files::{Diagnostic, Position};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use stdx::conclusion::{Conclusion, INTERRUPTED, LIMIT};
@@ -151,11 +151,10 @@ async fn watch(mut child: Child, advice: &str) -> Result<Conclusion, Diagnostic>
                 so_far = Some((conclusion, is_final))
             }
             Ok(Message::Error { message, position, is_final }) => {
-                let mut error = Diagnostic::new(message);
-                if let Some((file, line, column, excerpt)) = position {
-                    error = error.at(&file, &excerpt, 1, column);
-                    error.position.iter_mut().for_each(|position| position.line = line);
-                }
+                let position = position.map(|(file, line, column, excerpt)| {
+                    Box::new(Position { file, line, column, excerpt })
+                });
+                let error = Diagnostic { message, position, kind: None };
                 if is_final {
                     let _ = child.wait().await;
                     return Err(error);

@@ -100,7 +100,7 @@ pub fn error(error: &Diagnostic) {
 
 fn render(level: Level<'_>, error: &Diagnostic) -> String {
     let mut group = Group::with_title(level.primary_title(shown(&error.message)));
-    if let Some(Position { file, line, column, excerpt, .. }) = error.position.as_deref() {
+    if let Some(Position { file, line, column, excerpt }) = error.position.as_deref() {
         // One character for each, so that the column stays right.
         let visible =
             |c: char| if shown(&c.to_string()).len() > c.len_utf8() { '\u{fffd}' } else { c };

@@ -6,7 +6,6 @@ use crate::Kind;
 
 /// Bad input, or an output that cannot be written.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Diagnostic {
     /// The fault, and what was expected.
     pub message: String,
@@ -18,7 +17,6 @@ pub struct Diagnostic {
 
 /// A position in a file.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Position {
     /// The file's name.
     pub file: String,

@@ -18,7 +18,6 @@ pub(crate) const HEAD_BYTES: usize = 1 << 18;
 
 /// What an input holds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Kind {
     /// The text of a scenario.
     Scenario,
@@ -126,7 +125,7 @@ fn by_name(name: &str) -> Option<Kind> {
     })
 }
 
-/// Recognises HTML and SVG. Released outputs name no generator, so their markup identifies them.
+/// Recognises HTML and SVG. Outputs that people stored name no generator, so their markup identifies them.
 fn markup(text: &str) -> Option<Kind> {
     let has_line = |start: &str, part: &str| {
         text.lines().any(|line| line.starts_with(start) && line.contains(part))

@@ -3,7 +3,7 @@
 use serde_json::{Map, Value, json};
 use stdx::wording::counted;
 
-use crate::host::Run;
+use crate::host::Report;
 use crate::workload::{Operation, Outcome, StableLatencies, Workload, of_clients};
 
 /// Later than this a message came too late for a latency that is judged.
@@ -30,8 +30,8 @@ fn ratio(count: u64, of: usize) -> Option<f64> {
 }
 
 /// The figures as fields of JSON, under Maelstrom's names.
-pub(crate) fn fields(workload: Workload, run: &Run) -> Value {
-    let (report, operations) = (&run.report, &run.report.operations);
+pub(crate) fn fields(workload: Workload, report: &Report) -> Value {
+    let operations = &report.operations;
     let [done, refused, open] = outcomes(operations.iter());
     let available = outcomes(of_clients(operations));
     let latencies = StableLatencies::of(workload, operations);
@@ -45,11 +45,11 @@ pub(crate) fn fields(workload: Workload, run: &Run) -> Value {
         "ok_fraction": ratio(available[0] as u64, available.iter().sum()),
         "messages": report.messages,
         "messages_between_nodes": report.between,
-        "messages_lost": run.lost,
+        "messages_lost": report.lost,
         "msgs_per_op": ratio(report.between, operations.len()),
         "all_msgs_per_op": ratio(report.messages, operations.len()),
         "stable_latencies": quantiles,
-        "faults": run.faults,
+        "faults": report.faults,
         "milliseconds": report.duration / 1000,
         "repeatable": report.is_repeatable,
         "late_milliseconds": report.late / 1000,
@@ -57,8 +57,8 @@ pub(crate) fn fields(workload: Workload, run: &Run) -> Value {
 }
 
 /// The figures in words. Exercises are graded by the first line, so it needs no `--verbose`.
-pub(crate) fn lines(run: &Run, is_verbose: bool) -> Vec<String> {
-    let Run { report, faults, lost, .. } = run;
+pub(crate) fn lines(report: &Report, is_verbose: bool) -> Vec<String> {
+    let Report { faults, lost, .. } = report;
     let [done, refused, open] = outcomes(report.operations.iter());
     let between = match ratio(report.between, report.operations.len()) {
         Some(each) if each > 0.0 => format!("; {each:.1} messages between nodes for each"),

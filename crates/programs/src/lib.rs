@@ -6,12 +6,11 @@
 pub mod command;
 #[cfg(unix)]
 mod executable;
-mod faults;
+pub mod faults;
 #[cfg(unix)]
 mod figures;
 #[cfg(unix)]
 pub mod host;
-mod options;
 mod outputs;
 #[cfg(unix)]
 mod runs;
@@ -21,4 +20,4 @@ pub mod settings;
 pub mod steps;
 pub mod workload;
 
-pub use traces::{message, trace};
+pub use traces::{TextError, message, trace};

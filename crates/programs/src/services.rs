@@ -1,6 +1,6 @@
 //! The services that programs may use as nodes of their own: `lin-kv`, `seq-kv`, `lww-kv` and `lin-tso`.
 //!
-//! They are as weak as they may be. A read of `seq-kv` may find an old state, though never one older than its
+//! They are as weak as they may be. A read of `seq-kv` may find an old state, though never one before its
 //! client has seen, and the first two after another's write do. `lww-kv` is five copies that tell each other
 //! now and then.
 

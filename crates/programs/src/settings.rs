@@ -2,9 +2,11 @@
 
 use std::ffi::OsString;
 
+use crate::faults::Fault;
+use crate::message::Name;
 use crate::steps::{Line, node_names};
 use crate::trace::{Header, VERSION};
-use crate::workload::{Request, Workload};
+use crate::workload::{Keys, Request, Workload};
 
 /// The most nodes of a run.
 pub const NODES_MAX: u16 = 64;
@@ -37,8 +39,12 @@ pub struct Settings {
     pub command: Vec<OsString>,
     /// The number of nodes.
     pub nodes: u16,
+    /// The names of the first nodes. A node without one is called by its number, as in `n0`.
+    pub names: Vec<Name>,
     /// The requests of clients, and what is checked.
     pub workload: Workload,
+    /// The keys that clients use.
+    pub keys: Keys,
     /// The consistency model that is asked for; the workload's own otherwise.
     pub model: Option<String>,
     /// The part of requests that must succeed.
@@ -67,6 +73,11 @@ pub struct Settings {
     pub steps: Vec<Line>,
     /// True if programs are offered the host's clock.
     pub offers_clock: bool,
+    /// The kinds of fault that were asked for. A run without one of them is no pass.
+    pub faults: Vec<Fault>,
+    /// True if Maelstrom's rule counts where it differs from ours: an answer has no further fields, and
+    /// a store need not answer in the end.
+    pub is_maelstrom: bool,
 }
 
 impl Settings {
@@ -75,7 +86,9 @@ impl Settings {
         Settings {
             command,
             nodes: if workload == Workload::Echo { 1 } else { 5 },
+            names: Vec::new(),
             workload,
+            keys: Keys::of(workload),
             model: None,
             availability: None,
             seed: 1,
@@ -90,7 +103,16 @@ impl Settings {
             topology: Topology::Grid,
             steps: Vec::new(),
             offers_clock: true,
+            faults: Vec::new(),
+            is_maelstrom: false,
         }
+    }
+
+    /// The names of all nodes.
+    pub fn node_names(&self) -> Vec<Name> {
+        let mut names = node_names(self.nodes);
+        names.iter_mut().zip(&self.names).for_each(|(name, given)| name.clone_from(given));
+        names
     }
 
     /// The first line of the run's recording.
@@ -101,7 +123,7 @@ impl Settings {
         Header {
             trace: VERSION,
             workload: self.workload.name().to_owned(),
-            nodes: node_names(self.nodes),
+            nodes: self.node_names(),
             seed: self.seed,
             clients: Some(self.clients),
             requests: self.workload.requests().iter().map(request).collect(),

@@ -1,10 +1,9 @@
 //! The steps of a run, a line each: the words of scenarios where both have a thing, and `until`, so that none
 //! depends on luck.
 
-use std::fmt;
-
 use serde_json::{Map, Value};
 
+use crate::TextError;
 use crate::settings::NODES_MAX;
 use crate::workload::{Request, Workload};
 use stdx::wording::counted;
@@ -93,21 +92,7 @@ pub struct Line {
     pub steps: Vec<Step>,
 }
 
-/// An error in the text of steps.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct StepError {
-    line: usize,
-    column: usize,
-    message: String,
-}
-
-impl fmt::Display for StepError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "line {}, column {}: {}", self.line, self.column, self.message)
-    }
-}
-
-type Parsed<T> = Result<T, StepError>;
+type Parsed<T> = Result<T, TextError>;
 
 /// Reads the steps of a run of so many nodes.
 ///
@@ -268,7 +253,7 @@ impl<'a> Words<'a> {
     fn error<T>(&self, message: String) -> Parsed<T> {
         let column =
             self.all.get(self.next.saturating_sub(1)).map_or(self.end, |(column, _)| *column);
-        Err(StepError { line: self.line, column, message })
+        Err(TextError { line: Some(self.line), column: Some(column), message })
     }
 
     fn peek(&self) -> Option<&'a str> {

@@ -42,7 +42,6 @@ pub(crate) enum Origin {
 
 /// The result of an input.
 #[derive(Clone)]
-#[non_exhaustive]
 pub struct Step {
     /// The next state and the output, or the reason for a trap.
     pub result: Result<(State, Vec<u8>), Phrase>,

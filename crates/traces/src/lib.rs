@@ -2,6 +2,7 @@
 //! sequence diagrams. The command `trace` and the page both use it; docs/programs.md is the manual.
 
 mod conclusion;
+mod error;
 pub mod message;
 pub mod picture;
 mod raft;
@@ -10,6 +11,5 @@ pub mod trace;
 #[cfg(target_arch = "wasm32")]
 mod wasm;
 
-pub use stdx::mermaid;
-
 pub use conclusion::conclude;
+pub use error::TextError;

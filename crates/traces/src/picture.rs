@@ -5,7 +5,8 @@ use std::ops::RangeInclusive;
 
 use stdx::conclusion::Outcome;
 
-use crate::mermaid::Diagram;
+use stdx::mermaid::Diagram;
+
 use crate::message::Name;
 use crate::trace::{Event, Kind, NOTE, Trace};
 

@@ -8,6 +8,7 @@ use std::io::{BufRead, Write};
 
 use serde::{Deserialize, Serialize};
 
+use crate::TextError;
 use crate::message::{Body, Name};
 
 /// The version in the first line of a recording.
@@ -283,13 +284,13 @@ pub fn line(of: &impl Serialize) -> String {
 ///
 /// # Errors
 /// The line, what was expected there and what was found.
-pub fn read(from: impl BufRead) -> Result<Trace, String> {
+pub fn read(from: impl BufRead) -> Result<Trace, TextError> {
     let mut lines = (1..)
         .zip(from.lines())
         .filter(|(_, line)| !line.as_ref().is_ok_and(|line| line.trim().is_empty()));
-    let wrong = |number: usize, why: &dyn std::fmt::Display| format!("line {number}: {why}");
+    let wrong = |number: usize, why: &dyn std::fmt::Display| TextError::at(number, why.to_string());
     let Some((_, first)) = lines.next() else {
-        return Err("the file is empty; expected a recorded run".to_owned());
+        return Err("the file is empty; expected a recorded run".to_owned().into());
     };
     let first = first.map_err(|error| wrong(1, &error))?;
     let header: Header = serde_json::from_str(first.trim_start_matches('\u{feff}')).map_err(|_| {
@@ -308,10 +309,8 @@ pub fn read(from: impl BufRead) -> Result<Trace, String> {
         if events.len() == EVENTS_MAX {
             return Err(wrong(number, &format!("a recorded run has at most {EVENTS_MAX} events")));
         }
-        let event = serde_json::from_str(&line).map_err(|error| {
-            let error = error.to_string().replace(" at line 1 column ", " at column ");
-            wrong(number, &format!("expected an event: {error}"))
-        })?;
+        let event = serde_json::from_str(&line)
+            .map_err(|error| TextError::in_json(number, &line, "an event", &error))?;
         events.push(event);
     }
     Ok(Trace { header, events })
@@ -375,13 +374,13 @@ mod tests {
 
     #[test]
     fn errors_name_the_line() {
-        let error = |text: &str| read(text.as_bytes()).unwrap_err();
+        let error = |text: &str| read(text.as_bytes()).unwrap_err().to_string();
         assert!(error("").contains("empty"));
         assert!(error("{}").starts_with("line 1: expected the first line of a recorded run"));
         assert!(error("{\"trace\":2,\"nodes\":[]}").contains("expected version 1"));
-        assert!(
-            error("{\"trace\":1,\"nodes\":[]}\n\n{\"at\":1}")
-                .starts_with("line 3: expected an event")
+        assert_eq!(
+            error("{\"trace\":1,\"nodes\":[]}\n\n{\"text\":\"余额\",\"at\":1}"),
+            "line 3, column 20: expected an event: missing field `do`"
         );
     }
 }

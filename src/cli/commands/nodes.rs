@@ -55,9 +55,7 @@ pub fn run_in_terminal(plan: Plan) -> Result<Ending, Diagnostic> {
 }
 
 /// A write error decides the exit status, but does not hide the verdict.
-fn finish(
-    Completion { conclusion, mut write_errors, .. }: Completion,
-) -> Result<Ending, Diagnostic> {
+fn finish(Completion { conclusion, mut write_errors }: Completion) -> Result<Ending, Diagnostic> {
     let Some(last) = write_errors.pop() else { return Ok(Ending::Concluded(conclusion)) };
     report::verdict(&conclusion);
     write_errors.iter().for_each(report::error);

@@ -4,6 +4,7 @@ use std::path::Path;
 
 use files::{Diagnostic, Input, Kind};
 
+use crate::TextError;
 use crate::steps::TEXT_BYTES_MAX;
 
 const RECORDING_BYTES_MAX: usize = 2 << 30;
@@ -30,7 +31,10 @@ impl Text {
         let text = Text { name, kind, content: String::new() };
         match input.log(RECORDING_BYTES_MAX, what) {
             Ok(content) => Ok(Text { content, ..text }),
-            Err(error) => Err(text.wrong_kind(what).unwrap_or(error)),
+            // A text of any kind may still be a log, once its encoding is given.
+            Err(error) => {
+                Err(text.wrong_kind(what).filter(|_| kind == Kind::Module).unwrap_or(error))
+            }
         }
     }
 
@@ -47,15 +51,14 @@ impl Text {
         is_other.then(|| format!("{}: {}", self.name, self.kind.refusal(expected)).into())
     }
 
-    /// Places an error of the released parsers, which give the position only in words.
-    pub(crate) fn locate(&self, error: &str) -> Diagnostic {
-        let located = || {
-            let (position, message) = error.strip_prefix("line ")?.split_once(": ")?;
-            let (line, column) = position.split_once(", column ").unwrap_or((position, "0"));
-            let (message, column) = message.rsplit_once(" at column ").unwrap_or((message, column));
-            let (line, column) = (line.parse().ok()?, column.parse().ok()?);
-            Some(Diagnostic::new(message).at(&self.name, &self.content, line, column))
-        };
-        located().unwrap_or_else(|| format!("{}: {error}", self.name).into())
+    /// Places an error in this file.
+    pub(crate) fn locate(&self, TextError { line, column, message }: &TextError) -> Diagnostic {
+        let Some(line) = *line else { return format!("{}: {message}", self.name).into() };
+        Diagnostic::new(message).at(
+            &self.name,
+            &self.content,
+            line as u32,
+            column.unwrap_or(0) as u32,
+        )
     }
 }

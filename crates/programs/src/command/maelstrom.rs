@@ -12,9 +12,8 @@ use super::values::{self, availability, fault, node_count, topology, workload};
 use super::{NodesArguments, Plan};
 use crate::faults::Fault;
 use crate::message::{Name, shortened};
-use crate::options::Options;
 use crate::services::SERVICES;
-use crate::settings::{NODES_MAX, Topology};
+use crate::settings::{NODES_MAX, Settings, Topology};
 use crate::steps::node_names;
 use crate::workload::{Keys, Workload};
 
@@ -292,22 +291,21 @@ impl TestArguments {
             json: self.json,
             command: self.arguments.clone(),
         };
-        let mut settings = arguments.settings()?;
+        let (mut settings, _) = arguments.read_settings()?;
         let is_store = workload == Workload::LinKv;
         if is_store {
             // Maelstrom's clients of a store wait for ten latencies, and at least for a second.
             let mean_ms = (settings.latency.low + settings.latency.high) / 2000;
             settings.patience_ms = (10 * mean_ms).max(1000);
         }
-        let usual = arguments.options(&settings);
         let keys = Keys {
-            count: self.key_count.unwrap_or(if is_store { usual.keys.count } else { 10 }),
+            count: self.key_count.unwrap_or(if is_store { settings.keys.count } else { 10 }),
             writes: self.max_writes_per_key.unwrap_or(16),
-            steps: self.max_txn_length.unwrap_or(usual.keys.steps),
+            steps: self.max_txn_length.unwrap_or(settings.keys.steps),
             is_skewed: !is_store,
         };
-        let notes = [usual.notes, self.notes()].concat();
-        let options = Options { names, keys, notes, is_maelstrom: true, ..usual };
-        Plan::new(arguments, settings, options, Some(self.clone()))
+        let notes = [arguments.notes(), self.notes()].concat();
+        let settings = Settings { names, keys, is_maelstrom: true, ..settings };
+        Plan::new(arguments, settings, notes, Some(self.clone()))
     }
 }

@@ -12,7 +12,6 @@ use super::values::{
     availability, clients, fault, latency, node_count, span, topology, unused, workload,
 };
 use crate::faults::{self, Fault};
-use crate::options::Options;
 use crate::settings::{Settings, Topology};
 use crate::steps;
 use crate::workload::Workload;
@@ -159,26 +158,17 @@ impl NodesArguments {
         self.live || is_terminal && !goes_by_itself
     }
 
-    /// The settings that the arguments ask for, with random faults where there are no steps.
-    ///
-    /// # Errors
-    /// The argument that is wrong, what was expected and what was found.
-    pub fn settings(&self) -> Result<Settings, String> {
-        self.read_settings().map(|(settings, _)| settings).map_err(|error| error.to_string())
-    }
-
     /// Reads the inputs and reserves the outputs, without starting a program or changing a file.
     ///
     /// # Errors
     /// An argument, an input or an output is wrong, or the program cannot be started.
     pub fn plan(&self) -> Result<Plan, Diagnostic> {
         let (settings, steps_file) = self.read_settings()?;
-        let options = self.options(&settings);
-        Ok(Plan { steps_file, ..Plan::new(self.clone(), settings, options, None)? })
+        Ok(Plan { steps_file, ..Plan::new(self.clone(), settings, self.notes(), None)? })
     }
 
     /// The settings, and the file of `--play`: standard input can be read only once.
-    fn read_settings(&self) -> Result<(Settings, Option<Text>), Diagnostic> {
+    pub(super) fn read_settings(&self) -> Result<(Settings, Option<Text>), Diagnostic> {
         let bin = self.bin.iter().map(|bin| bin.clone().into_os_string());
         let mut command: Vec<OsString> = bin.chain(self.command.iter().cloned()).collect();
         if command.is_empty() {
@@ -196,9 +186,8 @@ impl NodesArguments {
         let file =
             self.play.as_ref().map(|path| Text::read(path, "a file of steps")).transpose()?;
         let steps = match &file {
-            Some(file) => steps::parse(&file.content, self.workload, nodes).map_err(|error| {
-                file.wrong_kind("steps").unwrap_or_else(|| file.locate(&error.to_string()))
-            })?,
+            Some(file) => steps::parse(&file.content, self.workload, nodes)
+                .map_err(|error| file.wrong_kind("steps").unwrap_or_else(|| file.locate(&error)))?,
             None => Vec::new(),
         };
         let has_steps = self.play.is_some();
@@ -233,6 +222,7 @@ impl NodesArguments {
             topology: self.topology,
             steps,
             offers_clock: !self.real_time,
+            faults: self.faults(nodes).to_vec(),
             ..usual
         };
         settings
@@ -245,8 +235,8 @@ impl NodesArguments {
         Ok((settings, file))
     }
 
-    /// The options that the arguments ask for beside these settings.
-    pub(crate) fn options(&self, settings: &Settings) -> Options {
+    /// Sentences on the arguments that have no effect.
+    pub(super) fn notes(&self) -> Vec<String> {
         let workload = self.workload;
         let has_models = workload == Workload::LinKv || workload.has_transactions();
         let mut notes = Vec::new();
@@ -259,13 +249,13 @@ impl NodesArguments {
         if self.play.is_some() && !self.nemesis.is_empty() {
             notes.push("--nemesis adds no faults to those of --play.".to_owned());
         }
-        Options { faults: self.faults(settings).to_vec(), notes, ..Options::of(settings) }
+        notes
     }
 
     /// The kinds of fault that a run must have.
-    fn faults(&self, settings: &Settings) -> &[Fault] {
+    fn faults(&self, nodes: u16) -> &[Fault] {
         match self.nemesis.as_slice() {
-            [] if self.seeds.is_some() && settings.nodes > 1 => &[Fault::Partition],
+            [] if self.seeds.is_some() && nodes > 1 => &[Fault::Partition],
             faults => faults,
         }
     }
@@ -280,13 +270,8 @@ impl NodesArguments {
             true => faults::steps_to_the_end,
             false => faults::steps,
         };
-        let lines = draw(
-            self.faults(settings),
-            settings.seed,
-            settings.nodes,
-            interval,
-            settings.duration_ms,
-        );
+        let lines =
+            draw(&settings.faults, settings.seed, settings.nodes, interval, settings.duration_ms);
         settings.steps = steps::parse(&lines.join("\n"), settings.workload, settings.nodes)
             .map_err(|error| error.to_string())?;
         Ok(())

@@ -167,7 +167,7 @@ impl Host<'_> {
         refused: Option<Sentence>,
     ) -> Result<(), Stop> {
         match refused {
-            Some(what) if self.options.is_maelstrom => return Err(self.fault(node, what)),
+            Some(what) if self.settings.is_maelstrom => return Err(self.fault(node, what)),
             Some(what) => {
                 let what = what.with("node", &"").text();
                 self.remark(node, Oddity::BeyondMaelstrom, what.trim_start());

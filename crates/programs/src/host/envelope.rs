@@ -34,8 +34,9 @@ impl Host<'_> {
     }
 
     fn unknown_address(&self, Message { src, dest, .. }: &Message) -> Option<Sentence> {
-        let names = &self.options.names;
-        let is_server = |name: &Name| names.contains(name) || SERVICES.contains(&&**name);
+        let is_server = |name: &Name| {
+            self.nodes.iter().any(|node| node.name == *name) || SERVICES.contains(&&**name)
+        };
         if !is_server(src) && !self.clients.operations.iter().any(|it| it.client == *src) {
             return Some(sentence!(
                 "no-sender",
@@ -44,7 +45,7 @@ impl Host<'_> {
             ));
         }
         (!is_server(dest) && !is_client(dest)).then(|| {
-            let nodes = match names.as_slice() {
+            let nodes = match self.settings.node_names().as_slice() {
                 [first, .., last] => format!("{first} to {last}"),
                 only => only.concat(),
             };

@@ -49,7 +49,7 @@ impl Host<'_> {
         self.try_cas()?;
         let mut judgement = self.judge()?;
         if let Some(Silence { sentence, is_made_up_for }) = silence {
-            match is_made_up_for || self.options.is_maelstrom && !workload.must_agree() {
+            match is_made_up_for || self.settings.is_maelstrom && !workload.must_agree() {
                 true => judgement.notes.push(sentence),
                 false => judgement.fail(Some(sentence)),
             }
@@ -117,8 +117,9 @@ impl Host<'_> {
             let first = self.clients.operations.len();
             self.ask_in_turn(queues.clone(), u64::MAX, |_| None)?;
             let asked = &self.clients.operations[first..];
-            for (queue, name) in queues.iter_mut().zip(&self.options.names) {
-                let answered = || asked.iter().filter(|one| one.node == *name && one.is_answered());
+            for (queue, node) in queues.iter_mut().zip(&self.nodes) {
+                let answered =
+                    || asked.iter().filter(|one| one.node == node.name && one.is_answered());
                 queue.retain(|request| !answered().any(|one| one.request == *request));
             }
             let Some(silent) = asked.iter().find(|one| !one.is_answered()) else { return Ok(None) };
@@ -181,7 +182,7 @@ impl Host<'_> {
         let requests =
             [json!({ "type": "cas", "key": key, "from": from, "to": to }), read.request.clone()];
         let queue = |name: &Name| requests.iter().filter(|_| *name == read.node).cloned().collect();
-        self.ask_in_turn(self.options.names.iter().map(queue).collect(), u64::MAX, |_| None)
+        self.ask_in_turn(self.settings.node_names().iter().map(queue).collect(), u64::MAX, |_| None)
     }
 
     fn judge(&self) -> Result<Judgement, Stop> {
@@ -202,7 +203,7 @@ impl Host<'_> {
 
     /// Takes a pass away if a fault that was asked for never happened.
     fn weigh_faults(&self, judgement: &mut Judgement) {
-        for fault in self.options.faults.iter().filter(|fault| !self.injected.contains(fault)) {
+        for fault in self.settings.faults.iter().filter(|fault| !self.injected.contains(fault)) {
             judgement.doubt(Some(match (fault, self.nodes.len()) {
                 (Fault::Partition, 1) => {
                     sentence!("alone", "there was no partition: it takes two nodes.")
@@ -257,7 +258,7 @@ impl Host<'_> {
             Err(Stop::Limit(why)) => stop(why),
             // A replay interrupts the run before it, which has not ended by that.
             Err(Stop::Interrupted) if !(self.is_stopped)() => None,
-            Err(Stop::Interrupted | Stop::Input(_)) => Some(Judgement::new(
+            Err(Stop::Interrupted | Stop::Input(_) | Stop::Step(_)) => Some(Judgement::new(
                 None,
                 sentence!("stopped", "the run was stopped before its end"),
             )),

@@ -302,9 +302,7 @@ impl Host<'_> {
             let done = line.steps.iter().try_for_each(|step| self.step(begun, line, step));
             // There is but one line, which whoever wrote it has before them.
             done.map_err(|stop| match stop {
-                Stop::Input(why) => {
-                    Stop::Input(why.split_once(": ").map(|(_, why)| why.to_owned()).unwrap_or(why))
-                }
+                Stop::Step(error) => Stop::Input(error.message),
                 stop => stop,
             })?;
         }

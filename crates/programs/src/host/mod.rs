@@ -28,11 +28,9 @@ pub use self::live::{Asked, Deed, Order};
 use self::network::{Due, Network};
 use self::process::{Keeper, Output, Process};
 use self::replay::{Entry, Move};
-pub(crate) use self::report::Run;
 pub use self::report::{Fault, Report, Stop};
 use crate::faults;
 use crate::message::{Body, Message, Name};
-use crate::options::Options;
 use crate::sentence::{Sentence, sentence};
 use crate::services::Services;
 use crate::settings::Settings;
@@ -102,7 +100,6 @@ enum Clock {
 /// A run.
 struct Host<'a> {
     settings: &'a Settings,
-    options: &'a Options,
     nodes: Vec<Node>,
     /// Dropped after the nodes, which end their programs themselves.
     keeper: Keeper,
@@ -150,7 +147,7 @@ pub fn run(
     observe: &mut dyn FnMut(&Event),
     is_stopped: &dyn Fn() -> bool,
 ) -> Report {
-    run_with(settings, &Options::of(settings), None, observe, is_stopped).report
+    run_with(settings, None, observe, is_stopped)
 }
 
 /// The same, where somebody watches and says what happens until it shall end. An event `Replay` begins
@@ -161,25 +158,24 @@ pub fn live(
     observe: &mut dyn FnMut(&Event),
     is_stopped: &dyn Fn() -> bool,
 ) -> Report {
-    run_with(settings, &Options::of(settings), Some(orders), observe, is_stopped).report
+    run_with(settings, Some(orders), observe, is_stopped)
 }
 
-/// A run with options, which is watched if there are orders.
+/// A run, which is watched if there are orders.
 pub(crate) fn run_with(
     settings: &Settings,
-    options: &Options,
     orders: Option<&std::sync::mpsc::Receiver<Asked>>,
     observe: &mut dyn FnMut(&Event),
     is_stopped: &dyn Fn() -> bool,
-) -> Run {
+) -> Report {
     let mut script = None;
     loop {
-        let run = led(settings, options, observe, is_stopped, |host| match orders {
+        let report = led(settings, observe, is_stopped, |host| match orders {
             Some(orders) => host.attend(orders, &mut script),
             None => host.begin().and_then(|()| host.play()),
         });
         if script.is_none() {
-            return run;
+            return report;
         }
     }
 }
@@ -187,25 +183,24 @@ pub(crate) fn run_with(
 /// A run from its beginning to the verdict. `lead` says what happens between them.
 fn led(
     settings: &Settings,
-    options: &Options,
     observe: &mut dyn FnMut(&Event),
     is_stopped: &dyn Fn() -> bool,
     lead: impl FnOnce(&mut Host<'_>) -> Result<(), Stop>,
-) -> Run {
+) -> Report {
     let cannot = |error: std::io::Error| Stop::Input(format!("the run has no folder: {error}"));
     let folder = tempfile::Builder::new().prefix("consensus-playground-").tempdir().map_err(cannot);
     let begun = folder.and_then(|folder| {
-        let host = Host::new(settings, options, folder.path(), observe, is_stopped)?;
+        let host = Host::new(settings, folder.path(), observe, is_stopped)?;
         Ok((folder, host))
     });
     let (_folder, mut host) = match begun {
         Ok(begun) => begun,
-        Err(stop) => return Run::unbegun(stop),
+        Err(stop) => return Report::unbegun(stop),
     };
     let played = lead(&mut host).and_then(|()| host.finish());
     let (conclusion, notes) = host.conclude(&played);
     host.clients.operations.retain(Operation::is_of_workload);
-    let report = Report {
+    Report {
         verdict: played.as_ref().ok().map(Judgement::verdict),
         stop: played.err(),
         messages: host.messages,
@@ -214,8 +209,11 @@ fn led(
         late: host.late,
         duration: host.time(),
         operations: std::mem::take(&mut host.clients.operations),
-    };
-    Run { report, conclusion, notes, faults: host.injected.len(), lost: host.lost }
+        conclusion,
+        notes,
+        faults: host.injected.len(),
+        lost: host.lost,
+    }
 }
 
 /// The host's own client at a node, which sends `init`, `topology` and the last requests. Each node has one,
@@ -232,7 +230,6 @@ fn milliseconds(microseconds: u64) -> f64 {
 impl<'a> Host<'a> {
     fn new(
         settings: &'a Settings,
-        options: &'a Options,
         folder: &std::path::Path,
         observe: &'a mut dyn FnMut(&Event),
         is_stopped: &'a dyn Fn() -> bool,
@@ -255,12 +252,11 @@ impl<'a> Host<'a> {
         };
         Ok(Host {
             settings,
-            options,
-            nodes: options.names.iter().cloned().map(node).collect(),
+            nodes: settings.node_names().into_iter().map(node).collect(),
             keeper,
             network: Network::default(),
             services: Services::new(settings.seed),
-            clients: Clients::new(settings.workload, settings.seed, options.keys),
+            clients: Clients::new(settings.workload, settings.seed, settings.keys),
             clock: Clock::Unknown(None),
             started: 0,
             named: BTreeMap::new(),

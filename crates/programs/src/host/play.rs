@@ -3,6 +3,7 @@
 use super::network::{Due, Flight};
 use super::replay::{Move, Sent};
 use super::{Host, State, Stop};
+use crate::TextError;
 use crate::faults::Fault;
 use crate::message::Name;
 use crate::steps::{Line, Place, Selector, Step, node_names};
@@ -82,7 +83,7 @@ impl Host<'_> {
     }
 
     pub(super) fn step(&mut self, begun: u64, line: &Line, step: &Step) -> Result<(), Stop> {
-        let wrong = |what: String| Stop::Input(format!("steps, line {}: {what}", line.number));
+        let wrong = |what: String| Stop::Step(TextError::at(line.number, what));
         match step {
             Step::Run(span) => self.pass_until(self.now() + span * 1000),
             Step::At(moment) => self.pass_until(begun + moment * 1000),
@@ -179,11 +180,11 @@ impl Host<'_> {
             false => node_names(self.settings.nodes).iter().position(|name| **name == **place),
         };
         found.ok_or_else(|| {
-            Stop::Input(format!(
-                "steps, line {}: nobody is called {place} yet; `until message {place}->* KIND` before it \
-                 names the sender of such a message",
-                line.number
-            ))
+            let message = format!(
+                "nobody is called {place} yet; `until message {place}->* KIND` before it names the sender \
+                 of such a message"
+            );
+            Stop::Step(TextError::at(line.number, message))
         })
     }
 
@@ -262,11 +263,9 @@ impl Host<'_> {
             .take(if is_single { 1 } else { usize::MAX })
             .collect();
         if found.is_empty() {
-            return Err(Stop::Input(format!(
-                "steps, line {}: no such message is on its way; `until message LINK KIND` before it waits \
-                 for one",
-                line.number
-            )));
+            let message =
+                "no such message is on its way; `until message LINK KIND` before it waits for one";
+            return Err(Stop::Step(TextError::at(line.number, message)));
         }
         found.into_iter().try_for_each(|(number, flight)| act(self, number, flight))
     }

@@ -2,6 +2,7 @@
 
 use stdx::conclusion::{Conclusion, Findings};
 
+use crate::TextError;
 use crate::message::Name;
 use crate::workload::{Operation, Verdict};
 
@@ -14,8 +15,10 @@ pub enum Stop {
     Interrupted,
     /// A bound was reached, which is told.
     Limit(String),
-    /// A program could not be started, or a step not be done: what is wrong with the input.
+    /// What is wrong with the input, such as a program that could not be started.
     Input(String),
+    /// A step could not be done.
+    Step(TextError),
 }
 
 /// A mistake of a program.
@@ -36,6 +39,10 @@ pub struct Report {
     pub stop: Option<Stop>,
     /// The verdict on what clients were told, if it was played to its end.
     pub verdict: Option<Verdict>,
+    /// The conclusion on the whole run, also if it ended early.
+    pub conclusion: Conclusion,
+    /// What was not checked, and hints.
+    pub notes: Vec<String>,
     /// The clients' requests and answers.
     pub operations: Vec<Operation>,
     /// The number of messages that were sent.
@@ -48,37 +55,26 @@ pub struct Report {
     pub late: u64,
     /// The length of the run for the programs, in microseconds.
     pub duration: u64,
-}
-
-/// The result of a run, with what the released `Report` has no fields for.
-pub(crate) struct Run {
-    pub report: Report,
-    pub conclusion: Conclusion,
-    /// What was not checked, and hints.
-    pub notes: Vec<String>,
     /// The number of partitions, crashes and pauses.
     pub faults: usize,
     /// The number of messages that were lost.
     pub lost: u64,
 }
 
-impl Run {
+impl Report {
     /// A run that could not begin.
     pub(super) fn unbegun(stop: Stop) -> Self {
-        let report = Report {
+        Report {
             stop: Some(stop),
             verdict: None,
+            conclusion: Findings::default().conclude(),
+            notes: Vec::new(),
             operations: Vec::new(),
             messages: 0,
             between: 0,
             is_repeatable: false,
             late: 0,
             duration: 0,
-        };
-        Run {
-            report,
-            conclusion: Findings::default().conclude(),
-            notes: Vec::new(),
             faults: 0,
             lost: 0,
         }

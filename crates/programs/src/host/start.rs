@@ -69,7 +69,7 @@ impl Host<'_> {
     }
 
     fn init(&self, node: usize) -> Value {
-        let names = &self.options.names;
+        let names = self.settings.node_names();
         let mut request = json!({ "type": "init", "node_id": names[node], "node_ids": names });
         if self.nodes[node].has_clock_offer {
             let seed = draw(self.settings.seed, Purpose::Timer, [node as u64, self.now(), 0]) >> 32;

@@ -8,9 +8,7 @@ use std::collections::BTreeMap;
 use files::Diagnostic;
 use stdx::conclusion::{Findings, Outcome};
 
-use self::summary::Summary;
 use crate::command::{Audience, Completion, Console, Plan, TestArguments};
-use crate::options::Options;
 use crate::outputs::Recorder;
 use crate::settings::Settings;
 use crate::steps::node_names;
@@ -44,7 +42,7 @@ fn run_test(
         let seed = plan.arguments.seed.wrapping_add(number - 1);
         plan.settings.seed = seed;
         plan.arguments.add_faults(&mut plan.settings)?;
-        rename(&mut plan.settings, &plan.options);
+        rename(&mut plan.settings);
         if count > 1 && is_text {
             (console.say)(&format!("run {number} of {count}, with --seed {seed}:"));
         }
@@ -76,14 +74,11 @@ fn run_test(
 }
 
 /// Puts the names of the nodes into the texts of steps, which number them from n0.
-fn rename(settings: &mut Settings, options: &Options) {
-    let numbered = node_names(settings.nodes);
+fn rename(settings: &mut Settings) {
+    let (numbered, names) = (node_names(settings.nodes), settings.node_names());
     for line in &mut settings.steps {
         let words = line.text.split(' ').map(|word| {
-            numbered
-                .iter()
-                .position(|name| **name == *word)
-                .map_or(word, |node| &options.names[node])
+            numbered.iter().position(|name| **name == *word).map_or(word, |node| &names[node])
         });
         line.text = words.collect::<Vec<_>>().join(" ");
     }
@@ -122,8 +117,8 @@ fn once(
     mut traffic: Traffic,
     console: &mut Console<'_>,
 ) -> Result<Completion, Diagnostic> {
-    let Plan { arguments, settings, options, files, .. } = plan;
-    let header = options.header(settings);
+    let Plan { arguments, settings, files, .. } = plan;
+    let header = settings.header();
     let mut recorder = Recorder::new(files, &header);
     let Console { say, progress, is_stopped, audience } = console;
     let (orders, mut show) = match audience {
@@ -166,20 +161,20 @@ fn once(
             }
         }
     };
-    let run = host::run_with(settings, options, orders, &mut observe, *is_stopped);
-    let mut summary = Summary::of(run, plan)?;
-    summary.notes.extend(recorder.notes());
-    let operations = &summary.run.report.operations;
+    let run = host::run_with(settings, orders, &mut observe, *is_stopped);
+    let mut report = summary::completed(run, plan)?;
+    report.notes.extend(recorder.notes());
+    let operations = &report.operations;
     let write_errors = recorder.finish(|| settings.workload.history(operations));
     if arguments.json {
-        let mut object = summary.json(plan);
+        let mut object = summary::json(&report, plan);
         object["remarks"] = remarks.into();
         say(&object.to_string());
     } else {
         if !operations.is_empty() {
-            figures::lines(&summary.run, plan.is_verbose).iter().for_each(|line| say(line));
+            figures::lines(&report, plan.is_verbose).iter().for_each(|line| say(line));
         }
-        summary.print(say);
+        summary::print(&report, say);
     }
-    Ok(Completion { conclusion: summary.run.conclusion, write_errors })
+    Ok(Completion { conclusion: report.conclusion, write_errors })
 }

@@ -8,9 +8,9 @@ use stdx::conclusion::{Conclusion, Findings, INTERRUPTED};
 use stdx::delta_debugging::Chunks;
 use stdx::wording::counted;
 
-use super::summary::{Summary, print_details, with_conclusion};
+use super::summary::{self, print_details, with_conclusion};
 use crate::command::{Console, Plan};
-use crate::host::{self, Stop};
+use crate::host::{self, Report, Stop};
 use crate::settings::Settings;
 use crate::trace::Event;
 
@@ -30,12 +30,9 @@ fn run_silently(
     settings: &Settings,
     activity: &str,
     console: &mut Console<'_>,
-) -> Result<Summary, Diagnostic> {
+) -> Result<Report, Diagnostic> {
     let mut progress = |_: &Event| (console.progress)(activity);
-    Summary::of(
-        host::run_with(settings, &plan.options, None, &mut progress, console.is_stopped),
-        plan,
-    )
+    summary::completed(host::run(settings, &mut progress, console.is_stopped), plan)
 }
 
 pub(super) fn search(
@@ -50,11 +47,11 @@ pub(super) fn search(
         plan.arguments.add_faults(&mut plan.settings)?;
         let found =
             run_silently(&plan, &plan.settings, &format!("seed {seed} of {seeds}"), console)?;
-        let conclusion = &found.run.conclusion;
+        let conclusion = &found.conclusion;
         if conclusion.is_violated() {
             return report_failure(plan, found, console);
         }
-        if found.run.report.stop == Some(Stop::Interrupted) {
+        if found.stop == Some(Stop::Interrupted) {
             findings.gap(INTERRUPTED, format!("The search was stopped in seed {seed} of {seeds}."));
             break;
         }
@@ -69,7 +66,7 @@ pub(super) fn search(
         notes.retain(|note| found.notes.contains(note));
         count += 1;
         undecided += u64::from(!conclusion.holds());
-        faults += found.run.faults;
+        faults += found.faults;
     }
     let all = counted(count, "seed");
     findings.evidence(
@@ -93,25 +90,25 @@ pub(super) fn search(
 
 fn report_failure(
     mut plan: Plan,
-    mut found: Summary,
+    mut found: Report,
     console: &mut Console<'_>,
 ) -> Result<Conclusion, Diagnostic> {
-    let (all, is_repeatable) = (plan.settings.steps.len(), found.run.report.is_repeatable);
+    let (all, is_repeatable) = (plan.settings.steps.len(), found.is_repeatable);
     if is_repeatable {
         shorten(&mut plan, &mut found, console)?;
     }
-    let summary = format!("Seed {}: {}", plan.settings.seed, found.run.conclusion.summary());
-    found.run.conclusion = found.run.conclusion.with_summary(summary);
+    let summary = format!("Seed {}: {}", plan.settings.seed, found.conclusion.summary());
+    found.conclusion = found.conclusion.with_summary(summary);
     if plan.arguments.json {
-        let mut object = found.json(&plan);
+        let mut object = summary::json(&found, &plan);
         object["steps"] = plan.settings.steps.iter().map(|line| line.text.clone()).collect();
         (console.say)(&object.to_string());
     } else {
         (console.say)(&format!("seed {}:", plan.settings.seed));
-        found.print(console.say);
+        summary::print(&found, console.say);
         print_steps(&plan, all, is_repeatable, console.say);
     }
-    Ok(found.run.conclusion)
+    Ok(found.conclusion)
 }
 
 /// Prints the steps that break something, and how to play them again.
@@ -148,7 +145,7 @@ fn print_steps(
 /// Leaves out faults as long as something breaks without them.
 fn shorten(
     plan: &mut Plan,
-    found: &mut Summary,
+    found: &mut Report,
     console: &mut Console<'_>,
 ) -> Result<(), Diagnostic> {
     let begun = Instant::now();
@@ -164,10 +161,9 @@ fn shorten(
         let shorter = Settings { steps: without, ..settings.clone() };
         let again =
             run_silently(plan, &shorter, &format!("shortening seed {}", shorter.seed), console)?;
-        if again.run.conclusion.is_violated() {
-            // The released figures of `--json` are those of the seed's whole run.
-            (found.run.conclusion, found.run.report.stop) =
-                (again.run.conclusion, again.run.report.stop);
+        if again.conclusion.is_violated() {
+            // The figures of `--json` are those of the seed's whole run.
+            (found.conclusion, found.stop) = (again.conclusion, again.stop);
             (found.notes, plan.settings) = (again.notes, shorter);
             chunks.removed();
         }

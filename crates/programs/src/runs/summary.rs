@@ -6,52 +6,46 @@ use stdx::conclusion::{Conclusion, Outcome};
 
 use crate::command::Plan;
 use crate::figures;
-use crate::host::{Fault, Run, Stop};
+use crate::host::{Fault, Report, Stop};
 
-/// A run that has ended.
-pub(super) struct Summary {
-    pub run: Run,
-    pub notes: Vec<String>,
+/// Adds the plan's notes to a report. A run that bad input has stopped is an error.
+pub(super) fn completed(mut report: Report, plan: &Plan) -> Result<Report, Diagnostic> {
+    match (&report.stop, &plan.steps_file) {
+        (Some(Stop::Input(why)), _) => Err(Diagnostic::new(why)),
+        (Some(Stop::Step(error)), Some(file)) => Err(file.locate(error)),
+        (Some(Stop::Step(error)), None) => Err(format!("steps, {error}").into()),
+        _ => {
+            report.notes.extend_from_slice(&plan.notes);
+            Ok(report)
+        }
+    }
 }
 
-impl Summary {
-    /// A run that bad input has stopped is an error.
-    pub(super) fn of(run: Run, plan: &Plan) -> Result<Self, Diagnostic> {
-        if let Some(Stop::Input(error)) = &run.report.stop {
-            return Err(match plan.steps_file.as_ref().zip(error.strip_prefix("steps, ")) {
-                Some((file, error)) => file.locate(error),
-                None => Diagnostic::new(error),
-            });
-        }
-        Ok(Summary { notes: [&run.notes[..], &plan.options.notes].concat(), run })
+fn fault_of(report: &Report) -> Option<&Fault> {
+    match &report.stop {
+        Some(Stop::Fault(fault)) => Some(fault),
+        _ => None,
     }
+}
 
-    fn fault(&self) -> Option<&Fault> {
-        match &self.run.report.stop {
-            Some(Stop::Fault(fault)) => Some(fault),
-            _ => None,
-        }
-    }
+pub(super) fn json(report: &Report, Plan { settings, .. }: &Plan) -> Value {
+    let mut object = figures::fields(settings.workload, report);
+    object["workload"] = json!(settings.workload.name());
+    object["nodes"] = json!(settings.nodes);
+    object["seed"] = json!(settings.seed);
+    object["why"] = report.conclusion.reasons().iter().map(|it| &*it.text).collect();
+    object["notes"] = json!(report.notes);
+    object["log"] = fault_of(report).iter().flat_map(|fault| fault.log.clone()).collect();
+    with_conclusion(object, &report.conclusion)
+}
 
-    pub(super) fn json(&self, Plan { settings, .. }: &Plan) -> Value {
-        let mut object = figures::fields(settings.workload, &self.run);
-        object["workload"] = json!(settings.workload.name());
-        object["nodes"] = json!(settings.nodes);
-        object["seed"] = json!(settings.seed);
-        object["why"] = self.run.conclusion.reasons().iter().map(|it| &*it.text).collect();
-        object["notes"] = json!(self.notes);
-        object["log"] = self.fault().iter().flat_map(|fault| fault.log.clone()).collect();
-        with_conclusion(object, &self.run.conclusion)
+/// Prints the details that the line of the conclusion lacks.
+pub(super) fn print(report: &Report, say: &mut dyn FnMut(&str)) {
+    if let Some(Fault { node, log, .. }) = fault_of(report).filter(|it| !it.log.is_empty()) {
+        say(&format!("  the last lines that {node} logged:"));
+        log.iter().for_each(|line| say(&format!("  | {line}")));
     }
-
-    /// Prints the details that the line of the conclusion lacks.
-    pub(super) fn print(&self, say: &mut dyn FnMut(&str)) {
-        if let Some(Fault { node, log, .. }) = self.fault().filter(|it| !it.log.is_empty()) {
-            say(&format!("  the last lines that {node} logged:"));
-            log.iter().for_each(|line| say(&format!("  | {line}")));
-        }
-        print_details(&self.run.conclusion, &self.notes, say);
-    }
+    print_details(&report.conclusion, &report.notes, say);
 }
 
 pub(super) fn print_details(conclusion: &Conclusion, notes: &[String], say: &mut dyn FnMut(&str)) {
@@ -61,7 +55,7 @@ pub(super) fn print_details(conclusion: &Conclusion, notes: &[String], say: &mut
     notes.iter().for_each(|note| say(&format!("  note: {note}")));
 }
 
-/// Adds `conclusion`, and the released field `holds`.
+/// Adds the fields `conclusion` and `holds`.
 pub(super) fn with_conclusion(mut object: Value, conclusion: &Conclusion) -> Value {
     let is_decided = conclusion.outcome() != Outcome::Inconclusive;
     object["holds"] = json!(is_decided.then(|| conclusion.holds()));

@@ -18,7 +18,7 @@ pub(crate) use self::agreement::StableLatencies;
 pub(crate) use self::evidence::{available, of_clients};
 pub(crate) use self::judgement::Judgement;
 pub(crate) use self::log::Ends;
-pub(crate) use self::requests::Keys;
+pub use self::requests::Keys;
 pub use self::requests::Requests;
 use crate::message::{Body, Name, shortened};
 use crate::sentence::{Sentence, sentence};

@@ -10,7 +10,7 @@ use crate::message::{Body, Name};
 
 /// The keys of a store or a log, as clients use them.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Keys {
+pub struct Keys {
     /// The number of keys that are in use at once.
     pub count: u64,
     /// After so many writes a key gives way to a new one, so that lists and logs stay short.

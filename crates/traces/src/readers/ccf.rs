@@ -9,6 +9,7 @@ use serde_json::{Map, Value, json};
 
 use super::marked;
 use super::observation::{Action, Observation, Packet, STEP_MS, merge, name};
+use crate::TextError;
 use crate::message::Body;
 use crate::raft::{Violation, leaderless};
 use crate::trace::{Event, Kind, Trace};
@@ -26,10 +27,10 @@ struct Line {
 #[derive(Deserialize)]
 struct Step {
     function: Option<String>,
-    /// The older place of `function`.
+    /// Where some stored traces of CCF have `function`.
     #[serde(default)]
     event: Value,
-    /// The older place of the role.
+    /// Where some stored traces of CCF have the role.
     leadership: Option<String>,
     state: State,
     #[serde(alias = "paket")]
@@ -89,7 +90,7 @@ impl Step {
     }
 }
 
-pub(super) fn read(text: &str) -> Result<Trace, String> {
+pub(super) fn read(text: &str) -> Result<Trace, TextError> {
     let lines: Vec<(usize, Line)> = marked(text, MARK, SOURCE).collect::<Result<_, _>>()?;
     let all: Vec<_> = lines.iter().map(|(number, line)| line.msg.observation(*number)).collect();
     let mut merged = merge(SOURCE, &all)?;

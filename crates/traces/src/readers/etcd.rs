@@ -5,6 +5,7 @@ use serde_json::{Value, json};
 
 use super::observation::{Action, Observation, Packet, STEP_MS, merge, name};
 use super::{marked, omit};
+use crate::TextError;
 use crate::message::Body;
 use crate::raft::{Checker, Step};
 use crate::trace::Trace;
@@ -22,7 +23,7 @@ struct Line {
     event: Step,
 }
 
-pub(super) fn read(text: &str) -> Result<Trace, String> {
+pub(super) fn read(text: &str) -> Result<Trace, TextError> {
     let lines: Vec<(usize, Line)> = marked(text, MARK, SOURCE).collect::<Result<_, _>>()?;
     let timeless = lines.iter().find(|(_, line)| !line.ts.is_number());
     let untimed = timeless.is_some();

@@ -12,6 +12,7 @@ use std::fmt::Display;
 use serde::de::DeserializeOwned;
 use stdx::conclusion::IGNORED;
 
+use crate::TextError;
 use crate::message::shortened;
 use crate::trace::{self, Event, Kind, Trace};
 
@@ -23,7 +24,7 @@ const BYTES_MAX: usize = 128 << 20;
 ///
 /// # Errors
 /// The line, what was expected there and what was found.
-pub fn read(text: &str, expression: Option<&str>) -> Result<Trace, String> {
+pub fn read(text: &str, expression: Option<&str>) -> Result<Trace, TextError> {
     let text = text.trim_start_matches('\u{feff}');
     let is_cut = |last: &str| {
         last.starts_with('{')
@@ -46,9 +47,9 @@ pub fn read(text: &str, expression: Option<&str>) -> Result<Trace, String> {
     Ok(trace)
 }
 
-fn read_whole(text: &str, expression: Option<&str>) -> Result<Trace, String> {
+fn read_whole(text: &str, expression: Option<&str>) -> Result<Trace, TextError> {
     let Some(first) = text.lines().find(|line| !line.trim().is_empty()) else {
-        return Err("the file is empty; expected a recorded run".to_owned());
+        return Err("the file is empty; expected a recorded run".to_owned().into());
     };
     let is_ours = first.parse::<serde_json::Value>().is_ok_and(|line| line["trace"].is_number());
     let with_unmarked = |mut trace: Trace, mark: &str| {
@@ -58,7 +59,7 @@ fn read_whole(text: &str, expression: Option<&str>) -> Result<Trace, String> {
     if is_ours && expression.is_none() {
         trace::read(text.as_bytes())
     } else if text.len() > BYTES_MAX {
-        Err(format!("a trace of another program has at most {} MB", BYTES_MAX >> 20))
+        Err(format!("a trace of another program has at most {} MB", BYTES_MAX >> 20).into())
     } else if let Some(expression) = expression.or_else(|| shiviz::expression(text)) {
         // Before the others, whose marks may occur in the text of its events.
         shiviz::read(text, expression)
@@ -67,10 +68,13 @@ fn read_whole(text: &str, expression: Option<&str>) -> Result<Trace, String> {
     } else if text.contains(ccf::MARK) {
         ccf::read(text).map(|trace| with_unmarked(trace, ccf::MARK))
     } else {
-        Err(format!(
-            "line 1: expected the first line of a recorded run, a trace of etcd/raft or CCF, or a ShiViz \
+        Err(TextError::at(
+            1,
+            format!(
+                "expected the first line of a recorded run, a trace of etcd/raft or CCF, or a ShiViz \
              log with its expression; found {}",
-            shortened(first)
+                shortened(first)
+            ),
         ))
     }
 }
@@ -99,12 +103,11 @@ fn marked<'a, T: DeserializeOwned>(
     text: &'a str,
     mark: &'a str,
     source: &'a str,
-) -> impl Iterator<Item = Result<(usize, T), String>> {
+) -> impl Iterator<Item = Result<(usize, T), TextError>> {
     (1..).zip(text.lines()).filter(move |(_, line)| line.contains(mark)).map(
         move |(number, line)| {
             let read = serde_json::from_str(line).map_err(|error| {
-                let error = error.to_string().replace(" at line 1 column ", " at column ");
-                format!("line {number}: expected an event of {source}: {error}")
+                TextError::in_json(number, line, &format!("an event of {source}"), &error)
             });
             Ok((number, read?))
         },

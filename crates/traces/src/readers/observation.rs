@@ -115,7 +115,7 @@ fn sort(all: &[Observation]) -> (Vec<usize>, BTreeSet<usize>) {
             Action::Receive(packet) => {
                 let channel = channels.entry(packet.key()).or_default();
                 channel.receives -= 1;
-                // Equal messages cannot be told apart. If some never arrive, those are the older ones.
+                // Equal messages cannot be told apart. If some never arrive, those were sent first.
                 channel.flights.pop();
             }
             Action::Log(_) => {}

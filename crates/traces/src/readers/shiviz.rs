@@ -10,6 +10,7 @@ use serde_json::json;
 
 use super::observation::{Action, Observation, Packet, STEP_MS, check_nodes, merge, name};
 use super::{omit, omit_lines};
+use crate::TextError;
 use crate::message::{Body, shortened};
 use crate::trace::Trace;
 
@@ -92,7 +93,7 @@ fn compile_entry(expression: &str) -> Result<Regex, String> {
     Ok(regex)
 }
 
-fn entries(text: &str, expression: &str) -> Result<Vec<Entry>, String> {
+fn entries(text: &str, expression: &str) -> Result<Vec<Entry>, TextError> {
     let lines = text.lines().map(|line| if is_expression(line) { "" } else { line });
     let text: String = lines.flat_map(|line| [line, "\n"]).collect();
     let (mut entries, mut line, mut counted) = (Vec::new(), 1, 0);
@@ -106,11 +107,10 @@ fn entries(text: &str, expression: &str) -> Result<Vec<Entry>, String> {
         let clock = serde_json::from_str::<Clock>(written)
             .or_else(|_| serde_json::from_str(&written.replace("\\\"", "\"")));
         let clock = clock.ok().filter(|clock| clock.contains_key(host)).ok_or_else(|| {
-            format!(
-                "line {line}: expected a vector clock with a number for {}, found {}",
-                shortened(host),
-                shortened(written)
-            )
+            let (host, found) = (shortened(host), shortened(written));
+            let message =
+                format!("expected a vector clock with a number for {host}, found {found}");
+            TextError::at(line, message)
         })?;
         let whole = found.get(0).map_or(start..start, |whole| whole.range());
         let breaks = |part: Option<&str>| part.unwrap_or_default().matches('\n').count();
@@ -120,21 +120,22 @@ fn entries(text: &str, expression: &str) -> Result<Vec<Entry>, String> {
         entries.push(Entry { line, lines, host: host.to_owned(), clock, text });
     }
     if entries.is_empty() {
-        return Err(format!("the expression {} matches nothing", shortened(expression)));
+        return Err(format!("the expression {} matches nothing", shortened(expression)).into());
     }
     Ok(entries)
 }
 
 /// For each entry, the entries of other hosts that it heard of directly. Causes must stand before effects.
-fn senders(entries: &[Entry]) -> Result<Vec<Vec<usize>>, String> {
+fn senders(entries: &[Entry]) -> Result<Vec<Vec<usize>>, TextError> {
     let mut places = BTreeMap::new();
     for (place, entry) in entries.iter().enumerate() {
         if let Some(other) = places.insert(entry.id(), place) {
             let ((host, count), line, other) = (entry.id(), entry.line, entries[other].line);
-            return Err(format!(
-                "line {line}: event {count} of {host} is also on line {other}; expected one execution, in \
+            let message = format!(
+                "event {count} of {host} is also on line {other}; expected one execution, in \
                  which a host's own number grows with each event"
-            ));
+            );
+            return Err(TextError::at(line, message));
         }
     }
     let senders_of = |(place, entry): (usize, &Entry)| {
@@ -146,10 +147,11 @@ fn senders(entries: &[Entry]) -> Result<Vec<Vec<usize>>, String> {
             .filter_map(|(host, count)| places.get(&(host.as_str(), *count)).copied())
             .collect();
         if let Some(cause) = news.iter().chain(&before).find(|cause| **cause > place) {
-            return Err(format!(
-                "line {}: this event follows that of line {}; expected a clock that is later than that one",
-                entry.line, entries[*cause].line
-            ));
+            let message = format!(
+                "this event follows that of line {}; expected a clock that is later than that one",
+                entries[*cause].line
+            );
+            return Err(TextError::at(entry.line, message));
         }
         let is_direct = |one: &usize| {
             let (host, count) = entries[*one].id();
@@ -185,7 +187,7 @@ fn keep_first_execution(text: &str, entries: &mut Vec<Entry>) -> Result<usize, S
     Ok(executions.len())
 }
 
-pub(super) fn read(text: &str, expression: &str) -> Result<Trace, String> {
+pub(super) fn read(text: &str, expression: &str) -> Result<Trace, TextError> {
     let mut entries = entries(text, expression)?;
     let matched: BTreeSet<usize> = entries.iter().flat_map(|entry| entry.lines.clone()).collect();
     let executions = keep_first_execution(text, &mut entries)?;

@@ -50,7 +50,8 @@ fn etcd_messages_are_matched_though_clocks_differ() {
     let broken = "violated: Election Safety is violated on line 6: nodes 1 and 3 both lead term 2.";
     assert_eq!(told(&text, None)[2], broken);
     let error = read(&text.replace("\"log\":0,", ""), None).unwrap_err();
-    assert!(error.starts_with("line 2: expected an event of etcd/raft: missing field `log`"));
+    assert!(error.line == Some(2) && error.column.is_some());
+    assert_eq!(error.message, "expected an event of etcd/raft: missing field `log`");
 }
 
 #[test]
@@ -129,7 +130,7 @@ fn wrong_logs_are_told_with_their_line() {
         ("x\na {\"a\":1}\ny\na {\"a\":1}", None, "line 4: event 1 of a is also on line 2"),
         ("x\na {\"a\":1,\"b\":1}\ny\nb {\"a\":1,\"b\":1}", None, "line 2: this event follows"),
     ] {
-        let error = read(text, expression).unwrap_err();
+        let error = read(text, expression).unwrap_err().to_string();
         assert!(error.contains(words), "{text}: {error}");
     }
 }
@@ -152,7 +153,8 @@ fn the_whole_lines_of_a_file_that_is_cut_off_are_read() {
     }
     assert_eq!(read(&[ours, last].concat(), None).unwrap().verdict(), None);
     let in_the_middle = [ours, &last[..9], "\n", last].concat();
-    assert!(read(&in_the_middle, None).unwrap_err().starts_with("line 3: expected an event"));
+    let error = read(&in_the_middle, None).unwrap_err();
+    assert!(error.line == Some(3) && error.message.starts_with("expected an event"));
     let leader = etcd(1.0, "BecomeLeader", "1", "StateLeader", None);
     let cut = read(&[&leader, &leader[..60]].concat(), None).unwrap();
     assert_eq!(cut.verdict().unwrap().result(), None);

@@ -2,10 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use programs::command::Ending::{Failed, Held};
 use programs::message::Body;
 use programs::services::{SERVICES, Services};
 use serde_json::json;
+use stdx::conclusion::Outcome::{Holds, Violated};
 
 use super::{command, ends, objects, recorded};
 
@@ -27,7 +27,7 @@ fn the_known_command_lines_are_understood() {
         "-w txn-list-append --node-count=2 --key-count 4 --max-txn-length 2 --max-writes-per-key 8",
         "--concurrency 10n -n a -n b --nemesis partition --nemesis-interval 3 --test-count 10 --no-ssh",
     ] {
-        ends(Failed, &format!("test --bin false {options}"), "ended with exit code 1");
+        ends(Violated, &format!("test --bin false {options}"), "ended with exit code 1");
     }
 }
 
@@ -49,12 +49,12 @@ fn bad_arguments_say_what_was_expected() {
 #[test]
 fn the_defaults_are_maelstroms() {
     let line = test("-w echo --time-limit 0.5 --record TMP/defaults.jsonl", "plain.py strict");
-    ends(Held, &line, "Everything looks good!");
+    ends(Holds, &line, "Everything looks good!");
     assert_eq!(recorded("defaults.jsonl")[0]["nodes"].to_string(), r#"["n1","n2","n3","n4","n5"]"#);
     // A minute at five a second, and messages that take no time.
     let line =
         test("-w lin-kv --nodes a,b --clock --json --record TMP/defaults.jsonl", "central.py");
-    let result = &objects(&ends(Held, &line, ""))[0];
+    let result = &objects(&ends(Holds, &line, ""))[0];
     assert!((250..350).contains(&result["requests"].as_u64().unwrap()), "{result}");
     assert!(
         result["ok_fraction"].as_f64().is_some_and(|part| part > 0.5 && part < 1.0),
@@ -68,7 +68,7 @@ fn the_defaults_are_maelstroms() {
 fn keys_and_transactions_have_the_sizes_that_are_asked_for() {
     let options = "-w txn-list-append --node-count 1 --clock --time-limit 2 --rate 100 --key-count 2 \
         --max-txn-length 3 --max-writes-per-key 5 --record TMP/sizes.jsonl";
-    ends(Held, &test(options, "central.py"), "are strict-serializable");
+    ends(Holds, &test(options, "central.py"), "are strict-serializable");
     let (mut writes, mut lengths) = (BTreeMap::new(), BTreeSet::new());
     let events = recorded("sizes.jsonl");
     for event in events.iter().filter(|event| event["do"] == "call" && event["node"] == "c1") {
@@ -89,32 +89,32 @@ fn a_store_is_read_at_every_node_in_the_end() {
     for workload in ["lin-kv", "txn-list-append"] {
         let options =
             format!("-w {workload} --node-count 2 --concurrency 1 --clock --time-limit 10");
-        ends(Failed, &test(&options, "central.py each"), "Analysis invalid!");
+        ends(Violated, &test(&options, "central.py each"), "Analysis invalid!");
     }
 }
 
 #[test]
 fn each_of_several_runs_has_its_own_seed_and_faults() {
     let options = "-w echo --nodes a,b --clock --time-limit 2 --nemesis partition --test-count 2";
-    let results = objects(&ends(Held, &test(&format!("{options} --json"), "central.py"), ""));
+    let results = objects(&ends(Holds, &test(&format!("{options} --json"), "central.py"), ""));
     let told: Vec<String> =
         results.iter().map(|it| format!("{} {}", it["seed"], it["faults"])).collect();
     assert_eq!(told, ["1 1", "2 1"]);
     let printed =
-        ends(Held, &test(&format!("{options} --log-net-recv"), "central.py"), "run 2 of 2");
+        ends(Holds, &test(&format!("{options} --log-net-recv"), "central.py"), "run 2 of 2");
     assert!(printed.contains("recv c1 -> a {") && !printed.contains(" n0"), "{printed}");
 }
 
 #[test]
 fn a_further_field_in_an_answer_fails_only_as_in_maelstrom() {
     let words = "n0 answered `echo` with a `by` that Maelstrom does not allow";
-    ends(Failed, &test("-w echo --node-count 1 --rate 100", "plain.py wordy"), words);
-    ends(Held, "nodes -w echo --time-limit 0 -- plain.py wordy", words);
+    ends(Violated, &test("-w echo --node-count 1 --rate 100", "plain.py wordy"), words);
+    ends(Holds, "nodes -w echo --time-limit 0 -- plain.py wordy", words);
 }
 
 #[test]
 fn an_argument_without_effect_is_named() {
-    let printed = ends(Failed, "test -w echo --bin false --key-count 3 –-nemesis partition", "");
+    let printed = ends(Violated, "test -w echo --bin false --key-count 3 –-nemesis partition", "");
     assert!(printed.contains("--key-count has no effect on echo"), "{printed}");
     assert!(printed.contains("“–-nemesis” begins with a dash"), "{printed}");
 }
@@ -122,13 +122,13 @@ fn an_argument_without_effect_is_named() {
 #[test]
 fn the_envelope_is_validated() {
     for (field, in_test, in_nodes, words) in [
-        (r#"src="""#, Failed, Failed, "with the `src` “”"),
-        (r#"src="c77""#, Failed, Failed, "with the `src` “c77”"),
-        ("src=0", Failed, Failed, "no message"),
-        (r#"dest="""#, Failed, Failed, "which does not exist"),
-        (r#"id="a""#, Failed, Held, "an integer `id`"),
-        ("more=1", Failed, Held, "`more` “1” beside its body"),
-        ("id=7", Held, Held, "The only answer"),
+        (r#"src="""#, Violated, Violated, "with the `src` “”"),
+        (r#"src="c77""#, Violated, Violated, "with the `src` “c77”"),
+        ("src=0", Violated, Violated, "no message"),
+        (r#"dest="""#, Violated, Violated, "which does not exist"),
+        (r#"id="a""#, Violated, Holds, "an integer `id`"),
+        ("more=1", Violated, Holds, "`more` “1” beside its body"),
+        ("id=7", Holds, Holds, "The only answer"),
     ] {
         let (options, program) =
             ("-w echo --nodes 1 --rate 0 --time-limit 0", format!("faulty.py {field}"));
@@ -139,7 +139,7 @@ fn the_envelope_is_validated() {
 
 #[test]
 fn a_number_after_nodes_is_the_size_of_the_cluster() {
-    assert_eq!(objects(&ends(Failed, "test --nodes 3 --json --bin false", ""))[0]["nodes"], 3);
+    assert_eq!(objects(&ends(Violated, "test --nodes 3 --json --bin false", ""))[0]["nodes"], 3);
 }
 
 #[test]

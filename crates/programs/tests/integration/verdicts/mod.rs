@@ -8,8 +8,9 @@ mod runs;
 use std::path::Path;
 
 use clap::Parser;
-use programs::command::{self, Console, Ending, NodesArguments, TestArguments, TraceArguments};
+use programs::command::{Completion, Console, NodesArguments, Plan, TestArguments, TraceArguments};
 use serde_json::Value;
+use stdx::conclusion::Outcome;
 
 use crate::python;
 
@@ -20,8 +21,8 @@ enum Command {
     Trace(TraceArguments),
 }
 
-/// The ending of a command line, and what it printed. A word `FILE.py` stands for the program in that file.
-fn command(line: &str) -> Result<(Ending, String), String> {
+/// The outcome of a command line, and what it printed. A word `FILE.py` stands for the program in that file.
+fn command(line: &str) -> Result<(Outcome, String), String> {
     let words = line.split_whitespace().flat_map(|word| match word.ends_with(".py") {
         true => python::program(word),
         false => vec![word.replace("TMP", env!("CARGO_TARGET_TMPDIR")).into()],
@@ -34,19 +35,27 @@ fn command(line: &str) -> Result<(Ending, String), String> {
         is_stopped: &|| false,
         audience: None,
     };
-    let ending = match Command::try_parse_from(words).map_err(|error| error.to_string())? {
-        Command::Nodes(arguments) => command::nodes(&arguments, &mut console),
-        Command::Test(arguments) => command::test(&arguments, &mut console),
-        Command::Trace(arguments) => command::trace(&arguments, console.say),
+    let mut run = |plan: Plan| {
+        let Completion { conclusion, write_errors } = plan.verbose(true).run(&mut console)?;
+        write_errors.into_iter().next().map_or(Ok(conclusion), Err)
     };
-    Ok((ending?, printed))
+    let conclusion = match Command::try_parse_from(words).map_err(|error| error.to_string())? {
+        Command::Nodes(arguments) => arguments.plan().and_then(&mut run),
+        Command::Test(arguments) => arguments.plan().and_then(&mut run),
+        Command::Trace(arguments) => arguments.print(console.say),
+    };
+    let conclusion = conclusion.map_err(|error| error.to_string())?;
+    if !line.contains("--json") {
+        printed += &format!("{conclusion}\n");
+    }
+    Ok((conclusion.outcome(), printed))
 }
 
 /// Fails unless a command line ends so, and prints these words; all that it printed.
 #[track_caller]
-fn ends(ending: Ending, line: &str, words: &str) -> String {
+fn ends(outcome: Outcome, line: &str, words: &str) -> String {
     let (found, printed) = command(line).unwrap();
-    assert!(found == ending && printed.contains(words), "{line}\n{found:?}\n{printed}");
+    assert!(found == outcome && printed.contains(words), "{line}\n{found:?}\n{printed}");
     printed
 }
 

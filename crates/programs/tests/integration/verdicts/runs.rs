@@ -3,11 +3,11 @@
 use std::collections::BTreeMap;
 use std::process::Command;
 
-use programs::command::Ending::{Failed, Held, Undecided};
 use programs::host::{Stop, run};
 use programs::settings::Settings;
 use programs::trace::{Event, Kind};
 use programs::workload::Workload;
+use stdx::conclusion::Outcome::{Holds, Inconclusive, Violated};
 
 use super::{ends, objects, recorded};
 
@@ -38,7 +38,7 @@ fn wrong_programs_fail() {
         (weakest, "misses-own", "misses its own write: it wrote "),
         ("lin-kv --node-count 3 --availability 0.5", "leader-only", "did not succeed"),
     ] {
-        ends(Failed, &case(options, name), words);
+        ends(Violated, &case(options, name), words);
     }
 }
 
@@ -47,7 +47,11 @@ fn a_run_that_shows_nothing_is_no_pass() {
     for (workload, kind) in
         [("broadcast", "broadcast"), ("g-counter", "add"), ("lin-kv", "write"), ("kafka", "send")]
     {
-        ends(Undecided, &case(workload, "never-acknowledges"), &format!("No `{kind}` succeeded"));
+        ends(
+            Inconclusive,
+            &case(workload, "never-acknowledges"),
+            &format!("No `{kind}` succeeded"),
+        );
     }
     for (options, name, words) in [
         ("lin-kv", "never-swaps", "No `cas` succeeded"),
@@ -63,10 +67,10 @@ fn a_run_that_shows_nothing_is_no_pass() {
         ("echo --nemesis kill --play /dev/null", "right", "the run had no such fault"),
         ("lin-kv --seeds 1..1", "never-swaps", "seed 1: No `cas` succeeded"),
     ] {
-        ends(Undecided, &case(options, name), words);
+        ends(Inconclusive, &case(options, name), words);
     }
     let silent = "nodes -w echo --node-count 2 --loss 50 --time-limit 1 -- plain.py wordy";
-    ends(Undecided, silent, "was lost (0 sent)");
+    ends(Inconclusive, silent, "was lost (0 sent)");
 }
 
 #[test]
@@ -79,7 +83,7 @@ fn right_programs_pass() {
         ("echo --nemesis pause,kill --rate 100", "right", "that a fault left without an answer"),
         ("echo --consistency-models causal", "right", "--consistency-model has no effect on echo"),
     ] {
-        ends(Held, &case(options, name), words);
+        ends(Holds, &case(options, name), words);
     }
 }
 
@@ -87,34 +91,34 @@ fn right_programs_pass() {
 fn a_fault_happens_though_its_interval_is_as_long_as_the_run() {
     let line = "nodes -w broadcast --node-count 3 --time-limit 10 --nemesis partition \
         --nemesis-interval 10 -- forgetful_broadcast.py";
-    ends(Failed, line, "faults injected: 1; messages lost: ");
+    ends(Violated, line, "faults injected: 1; messages lost: ");
 }
 
 #[test]
 fn later_requests_do_not_repair_what_the_last_fault_lost() {
     let options = "g-set --node-count 3 --rate 100";
-    ends(Held, &case(options, "tells-once"), "All 3 nodes hold all");
+    ends(Holds, &case(options, "tells-once"), "All 3 nodes hold all");
     let cut = case(&format!("{options} --nemesis partition"), "tells-once");
-    assert!(ends(Failed, &cut, "never heard of").contains("at 2000 heal"));
+    assert!(ends(Violated, &cut, "never heard of").contains("at 2000 heal"));
 }
 
 #[test]
 fn a_partition_that_no_message_met_is_named() {
     let (options, words) = ("echo --node-count 2 --nemesis partition", "sent across a partition");
-    ends(Held, &case(options, "right each"), words);
-    assert!(!ends(Held, &case(options, "right"), "").contains(words));
+    ends(Holds, &case(options, "right each"), words);
+    assert!(!ends(Holds, &case(options, "right"), "").contains(words));
 }
 
 #[test]
 fn nodes_that_share_nothing_are_named_where_the_level_allows_it() {
     let options = "txn-rw-register --node-count 2 --consistency-models read-committed";
-    ends(Held, &case(options, "right each"), "the nodes may share nothing");
-    assert!(!ends(Held, &case(options, "right"), "").contains("share nothing"));
+    ends(Holds, &case(options, "right each"), "the nodes may share nothing");
+    assert!(!ends(Holds, &case(options, "right"), "").contains("share nothing"));
 }
 
 #[test]
 fn messages_are_counted_through_the_quiet_period() {
-    let printed = ends(Held, &case("broadcast --json", "gossips"), "");
+    let printed = ends(Holds, &case("broadcast --json", "gossips"), "");
     let result = &objects(&printed)[0];
     // One at the start, and five a second for two seconds and ten more.
     assert_eq!(result["messages_between_nodes"], 61);
@@ -124,7 +128,7 @@ fn messages_are_counted_through_the_quiet_period() {
 
 #[test]
 fn each_client_has_one_open_request_and_numbers_its_own() {
-    ends(Held, &case("lin-kv --node-count 3 --record TMP/clients.jsonl", "right"), "");
+    ends(Holds, &case("lin-kv --node-count 3 --record TMP/clients.jsonl", "right"), "");
     let mut clients: BTreeMap<String, (bool, u64)> = BTreeMap::new();
     for event in recorded("clients.jsonl") {
         let Some(name) = event["node"].as_str().filter(|name| name.starts_with('c')) else {
@@ -146,7 +150,7 @@ fn each_client_has_one_open_request_and_numbers_its_own() {
 fn nodes_start_together_and_talk_before_they_are_ready() {
     std::fs::write(concat!(env!("CARGO_TARGET_TMPDIR"), "/all-crash.txt"), "crash n0 n1").unwrap();
     ends(
-        Held,
+        Holds,
         "nodes -w echo --node-count 2 --play TMP/all-crash.txt -- plain.py talks",
         "All 2 answers",
     );
@@ -154,8 +158,8 @@ fn nodes_start_together_and_talk_before_they_are_ready() {
 
 #[test]
 fn a_start_that_fails_is_told_with_its_likely_cause() {
-    ends(Failed, "nodes -w echo -- plain.py strict", "pass --real-time");
-    ends(Failed, "nodes -w echo -- plain.py refuses", "n0 refused `init`");
+    ends(Violated, "nodes -w echo -- plain.py strict", "pass --real-time");
+    ends(Violated, "nodes -w echo -- plain.py refuses", "n0 refused `init`");
     let folder = tempfile::tempdir().unwrap();
     let pipe = folder.path().join("written");
     assert!(Command::new("mkfifo").arg(&pipe).status().unwrap().success());
@@ -174,7 +178,7 @@ fn a_start_that_fails_is_told_with_its_likely_cause() {
 
 #[test]
 fn a_long_line_of_a_log_is_cut() {
-    let printed = ends(Held, &case("echo --rate 0 --log-stderr", "long-log"), "xxx…\n");
+    let printed = ends(Holds, &case("echo --rate 0 --log-stderr", "long-log"), "xxx…\n");
     assert!(printed.len() < 5_000);
 }
 
@@ -182,10 +186,10 @@ fn a_long_line_of_a_log_is_cut() {
 fn a_recording_ends_as_its_run_did() {
     let options = "txn-rw-register --consistency-models read-committed --record TMP/ends.jsonl";
     for (ending, name, words) in [
-        (Held, "right", "holds: "),
-        (Failed, "zero-for-missing", "violated: c1 read 0"),
-        (Failed, "empty-transaction", "violated: n0 answered"),
-        (Undecided, "keeps-nothing", "inconclusive: No transaction read"),
+        (Holds, "right", "holds: "),
+        (Violated, "zero-for-missing", "violated: c1 read 0"),
+        (Violated, "empty-transaction", "violated: n0 answered"),
+        (Inconclusive, "keeps-nothing", "inconclusive: No transaction read"),
     ] {
         ends(ending, &case(options, name), words);
         ends(ending, "trace TMP/ends.jsonl", words);
@@ -195,11 +199,23 @@ fn a_recording_ends_as_its_run_did() {
     let cut = "{\"trace\":1,\"nodes\":[\"n0\"]}\n{\"at\":0,\"do\":\"start\",\"node\":\"n0\"}\n{\"text\":\"é";
     let file = concat!(env!("CARGO_TARGET_TMPDIR"), "/cut.jsonl");
     std::fs::write(file, &cut.as_bytes()[..cut.len() - 1]).unwrap();
-    ends(Undecided, "trace TMP/cut.jsonl", "start n0\n");
+    ends(Inconclusive, "trace TMP/cut.jsonl", "start n0\n");
     // The same where the file ends between two lines.
     let lines: Vec<String> = recorded("ends.jsonl")[..9].iter().map(ToString::to_string).collect();
     std::fs::write(file, lines.join("\n")).unwrap();
-    ends(Undecided, "trace TMP/cut.jsonl", "nothing was checked");
+    ends(Inconclusive, "trace TMP/cut.jsonl", "nothing was checked");
     std::fs::write(file, "a {\"a\":1}\nsent\nb {\"a\":1,\"b\":1}\ngot\n").unwrap();
-    ends(Held, "trace TMP/cut.jsonl", "nothing was checked");
+    ends(Inconclusive, "trace TMP/cut.jsonl", "no known properties");
+}
+
+#[test]
+fn a_wrong_or_impossible_step_has_its_position() {
+    for (steps, words) in [
+        ("run 1\ncrash n7\n", "wrong-steps.txt:2:7: there is no n7"),
+        ("run 1\n\n  crash $leader\n", "wrong-steps.txt:3:3: nobody is called $leader"),
+    ] {
+        std::fs::write(concat!(env!("CARGO_TARGET_TMPDIR"), "/wrong-steps.txt"), steps).unwrap();
+        let error = super::command(&case("echo --play TMP/wrong-steps.txt", "right")).unwrap_err();
+        assert!(error.contains(words), "{error}");
+    }
 }
