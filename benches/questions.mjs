@@ -21,7 +21,9 @@ function readQuestions(path, heading) {
   } catch (error) {
     fail(`cannot read ${path}: ${error.message}`);
   }
-  const lines = decode(bytes).text.split(/\r\n?|\n/);
+  const { text, damage } = decode(bytes);
+  if (damage) fail(`${path}:${damage.line}:${damage.column}: the file is not UTF-8; save it as UTF-8`);
+  const lines = text.split(/\r\n?|\n/);
   const rows = lines.filter((line) => line.trim()).map((line) => line.split("\t"));
   const column = rows[0]?.findIndex((cell) => cell.trim().toLowerCase() === heading) ?? -1;
   if (column < 0 && rows.some((row) => row.length > 1)) fail(`${path}:1: expected a column called “${heading}”`);

@@ -1,7 +1,7 @@
 // The files that the command writes for a Markdown file: its pictures, and a signed copy in the same encoding.
 
 import { basename } from "node:path";
-import { decodeAs } from "../../www/lib/file-text.js";
+import { decode } from "../../www/lib/file-text.js";
 import { SITE } from "../../www/lib/root.js";
 import { warn } from "./errors.js";
 import { convertMarkdown } from "./markdown.js";
@@ -36,11 +36,11 @@ export async function copyWithPictures(markdown, options) {
   else if (site === LOCAL_SITE) warn(`the pictures link to ${site}; name a public playground with \`--site URL\``);
   const files = pictures.map(({ content }, index) => ({ path: numbered(output, index + 1, format), content }));
   const copy = edited(markdown, edits);
-  const signature = encoded(documentSignature(decodeAs(copy, markdown.encoding)), markdown.encoding);
+  const signature = encoded(documentSignature(decode(copy, { chosen: options.encoding }).text), markdown.encoding);
   return [...files, { path: output, content: Buffer.concat([copy, signature]), isDocument: true }];
 }
 
-/** Applies edits to the file's own bytes, so that its encoding and any damaged bytes stay. @param {Markdown} markdown @param {Edit[]} edits */
+/** Applies edits to the file's own bytes, so that its encoding stays. @param {Markdown} markdown @param {Edit[]} edits */
 function edited({ bytes, encoding }, edits) {
   const decoder = new TextDecoder(encoding);
   let [offset, units] = [0, 0];
@@ -55,7 +55,7 @@ function edited({ bytes, encoding }, edits) {
   const parts = [];
   let kept = 0;
   for (const { start, end, text } of edits) {
-    // Markup starts with ASCII. Counting back from there keeps a byte-order mark or a damaged byte before it.
+    // Markup starts with ASCII. Counting back from there keeps a byte-order mark before it.
     const from = offsetOf(start + 1) - asciiBytes;
     parts.push(bytes.subarray(kept, from), encoded(text, encoding));
     kept = offsetOf(end);

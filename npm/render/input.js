@@ -16,8 +16,20 @@ import { InputError, warn } from "./errors.js";
 const BYTES_MAX = 256 << 20;
 const HEAD_BYTES = 1 << 18;
 
-/** @param {string} argument @returns {Promise<{subject: Subject} | Markdown>} */
-export async function readInput(argument) {
+/** @type {Record<import("../../www/lib/file-text.js").Cause, (encoding: string) => string>} */
+const REFUSALS = {
+  unknown: () =>
+    "the file is not UTF-8; save it as UTF-8, or name its encoding, such as --encoding gbk or --encoding windows-1252",
+  binary: () =>
+    "the file is not UTF-8 text, and may be binary data; for UTF-16 without a byte-order mark, give --encoding utf-16le",
+  marked: (encoding) =>
+    `the file has the byte-order mark of ${encoding}, but this character is damaged; save the file again`,
+  chosen: (encoding) =>
+    `the file is not valid ${encoding}; save it as UTF-8, or give --encoding the encoding that it has`,
+};
+
+/** @param {string} argument @param {string} [chosen] an encoding @returns {Promise<{subject: Subject} | Markdown>} */
+export async function readInput(argument, chosen) {
   if (argument !== "-" && !existsSync(argument)) return readName(argument);
   // A folder or a program may have the name of a protocol.
   const builtIn = () => readName(argument).catch(() => null);
@@ -29,23 +41,17 @@ export async function readInput(argument) {
   if (kind === "spreadsheet") throw new InputError("expected a run, a protocol or Markdown, found a spreadsheet");
   const named = kind === "unknown" ? await builtIn() : null;
   if (named) return named;
-  if (kind !== "module") return readText(name, bytes);
+  if (kind !== "module") return readText(name, bytes, chosen);
   const scenario = await addModuleBytes(bytes);
   return { ...(await callCoreAsync(() => renderFile(name, scenario, true))), bytes, encoding: "utf-8", text: scenario };
 }
 
-/** @param {string} name @param {Buffer} bytes @returns {Promise<{subject: Subject} | Markdown>} */
-async function readText(name, bytes) {
-  const { text, encoding, guess, damage } = decode(bytes);
-  const found = damage?.isBinary ? "binary data" : "a damaged character; save the file as UTF-8";
-  const refusal = damage && Object.assign(new InputError(`expected UTF-8 text, found ${found}`), damage);
-  if (refusal?.isBinary) throw refusal;
-  if (guess) warn(`${name} is not UTF-8, and was read as ${guess}; if letters look wrong, save it as UTF-8`);
-  const input = await callCoreAsync(() => renderFile(name, text, false));
-  if (refusal && !("document" in input)) throw refusal;
-  // The copy of a document keeps the damaged bytes.
-  if (refusal) warn(`${name}:${refusal.line}:${refusal.column}: ${refusal.message}`);
-  return { ...input, bytes, encoding, text };
+/** @param {string} name @param {Buffer} bytes @param {string} [chosen] @returns {Promise<{subject: Subject} | Markdown>} */
+async function readText(name, bytes, chosen) {
+  const { text, encoding, isAmbiguous, damage } = decode(bytes, { chosen });
+  if (damage) throw Object.assign(new InputError(REFUSALS[damage.cause](encoding.toUpperCase())), damage);
+  if (isAmbiguous) warn(`${name} is valid UTF-8, and was read as UTF-8, not as ${chosen?.toUpperCase()}`);
+  return { ...(await callCoreAsync(() => renderFile(name, text, false))), bytes, encoding, text };
 }
 
 /** @param {string} name @returns {Promise<{subject: Subject}>} */

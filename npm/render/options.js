@@ -2,6 +2,7 @@
 
 import { extname } from "node:path";
 import { readAttributes } from "../../www/embed/attributes.js";
+import { encodingOf } from "../../www/lib/file-text.js";
 import expectations from "../../www/locale/en.embed.js";
 import { readArguments } from "../command.js";
 import { InputError } from "./errors.js";
@@ -27,6 +28,7 @@ Usage: npx consensus-playground render INPUT -o FILE [OPTIONS]
       --animate        Writes an SVG that plays without scripts
       --slides         Writes a PDF page, or a numbered picture, for each note
       --module FILE    A WebAssembly module that the run names
+      --encoding NAME  Of a file that is not UTF-8, such as gbk or windows-1252
       --font FILE      A font for PNG and PDF, used before the installed ones
       --format FORMAT  Of a Markdown file's pictures: svg, png or pdf
       --site URL       The playground that a Markdown file's pictures link to
@@ -52,6 +54,7 @@ const OPTIONS = /** @type {const} */ ({
   width: TEXT,
   format: TEXT,
   site: TEXT,
+  encoding: TEXT,
   module: { ...TEXT, multiple: true },
   font: { ...TEXT, multiple: true },
   animate: { type: "boolean" },
@@ -89,6 +92,7 @@ export function readOptions(words) {
     attributes,
     width,
     site,
+    encoding: readEncoding(values.encoding),
     animate,
     slides,
     modules,
@@ -129,6 +133,16 @@ function readWidth(text) {
   const width = Number(/^(\d+)(px)?$/.exec(text)?.[1]);
   if (width >= WIDTH.least && width <= WIDTH.most) return width;
   throw unexpected("--width", `${WIDTH.least} to ${WIDTH.most} pixels`, text);
+}
+
+/** @param {string} [label] */
+function readEncoding(label) {
+  try {
+    return label && encodingOf(label);
+  } catch {
+    const expected = "an encoding such as gbk, big5, shift_jis, euc-kr, windows-1251, windows-1252 or utf-16le";
+    throw unexpected("--encoding", expected, String(label));
+  }
 }
 
 /** @param {string} text */

@@ -3,6 +3,7 @@
 import { randomUUID } from "node:crypto";
 import * as fs from "node:fs";
 import { basename, dirname, extname, join, resolve } from "node:path";
+import { decode } from "../../www/lib/file-text.js";
 import { keepMode } from "../command.js";
 import { InputError, located } from "./errors.js";
 import { kindOf } from "./input.js";
@@ -13,15 +14,19 @@ import { isSigned, isUneditedCopy } from "./signature.js";
 /** `talk-01.png` beside `talk.png`. @param {string} path @param {string | number} number @param {string} extension */
 export const numbered = (path, number, extension) => `${path.slice(0, -extname(path).length)}-${number}.${extension}`;
 
-/** @param {OutputFile[]} files @param {string[]} inputs `-` is standard input; a word that names no file is ignored */
-export async function writeAll(files, inputs) {
+/**
+ * @param {OutputFile[]} files
+ * @param {string[]} inputs `-` is standard input; a word that names no file is ignored
+ * @param {string} [encoding] of an earlier copy that is not UTF-8
+ */
+export async function writeAll(files, inputs, encoding) {
   const taken = new Map(inputs.map((input) => [identity(input), "is an input of the command"]));
   const staged = [];
   try {
     for (const file of files) {
       await located(file.path, async () => {
         const target = followed(file.path);
-        const why = taken.get(identity(target)) ?? (await conflict(target, file));
+        const why = taken.get(identity(target)) ?? (await conflict(target, file, encoding));
         if (why) throw new InputError(`this file ${why}; choose another path`);
         taken.set(identity(target), `is the same as ${file.path}`);
         const temporary = join(dirname(target), `.${randomUUID()}.tmp`);
@@ -54,14 +59,20 @@ function followed(path) {
   return isLink ? followed(resolve(folder, fs.readlinkSync(path))) : join(folder, basename(path));
 }
 
-/** Why an existing file must not be replaced. @param {string} target @param {OutputFile} file */
-async function conflict(target, { isDocument }) {
+/** Why an existing file must not be replaced. @param {string} target @param {OutputFile} file @param {string} [chosen] */
+async function conflict(target, { isDocument }, chosen) {
   if (!fs.existsSync(target)) return null;
   if (!fs.statSync(target).isFile()) return "is a folder or a device";
   fs.accessSync(target, fs.constants.W_OK);
   const bytes = fs.readFileSync(target);
   if (bytes.length === 0) return null;
-  if (isDocument) return isUneditedCopy(bytes) ? null : "has text that this command did not write";
+  if (isDocument) {
+    const { text, damage } = decode(bytes, { chosen });
+    if (isUneditedCopy(text)) return null;
+    return damage
+      ? "is not UTF-8, and needs its --encoding to be recognised as a copy that this command wrote"
+      : "has text that this command did not write";
+  }
   const kind = await kindOf(target, bytes);
   return kind === "picture" || isSigned(bytes) ? null : "exists, and is no picture that this command drew";
 }

@@ -38,7 +38,7 @@ export async function render(words) {
   await startCore();
   for (const path of options.modules) await located(path, () => readModule(path));
   const files = await filesOf(options);
-  await writeAll(files, [options.input, ...options.modules, ...options.fonts]);
+  await writeAll(files, [options.input, ...options.modules, ...options.fonts], options.encoding);
   return files.map(({ path }) => path);
 }
 
@@ -46,7 +46,7 @@ export async function render(words) {
 async function filesOf(options) {
   const { input, output, isDocument } = options;
   const name = input.length > NAME_CHARS_MAX ? `${input.slice(0, NAME_CHARS_MAX / 5)}…` : input;
-  const found = await located(name, () => readInput(input));
+  const found = await located(name, () => readInput(input, options.encoding));
   if ("document" in found) {
     if (isDocument) return copyWithPictures(found, options);
     throw new InputError(`${name} is a document; expected -o with a .md file, and --format for its pictures`);

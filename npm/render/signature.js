@@ -1,7 +1,6 @@
 // Marks our PNG, PDF and Markdown files, so that the command can tell them from the user's other files.
 
 import { createHash } from "node:crypto";
-import { decode, decodeAs, LEGACY_ENCODINGS } from "../../www/lib/file-text.js";
 
 export const CREATOR = "Consensus Playground";
 /** A PNG chunk: length, type and content, and their CRC-32. */
@@ -38,13 +37,9 @@ export function documentSignature(text) {
   return text.includes("\r\n") ? lines.replaceAll("\n", "\r\n") : lines;
 }
 
-/** @param {Buffer} file */
-export function isUneditedCopy(file) {
-  // A copy is signed in its source's encoding, which may not be the guess for the copy. Earlier versions had Latin-1.
-  const others = ["utf-8", ...Object.keys(LEGACY_ENCODINGS)].map((encoding) => decodeAs(file, encoding));
-  return [decode(file).text, ...others, file.toString("latin1")].some((whole) => {
-    const text = whole.trimEnd();
-    const lastLine = text.lastIndexOf("\n") + 1;
-    return text.slice(lastLine) === markOf(text.slice(0, lastLine));
-  });
+/** @param {string} copy the text of a Markdown file */
+export function isUneditedCopy(copy) {
+  const text = copy.trimEnd();
+  const lastLine = text.lastIndexOf("\n") + 1;
+  return text.slice(lastLine) === markOf(text.slice(0, lastLine));
 }

@@ -4,6 +4,7 @@ mod child;
 mod columns;
 mod commands;
 mod embedded;
+mod encoding;
 mod input;
 mod mapping;
 mod memory;
@@ -69,7 +70,7 @@ fn command() -> clap::Command {
     let root = Arguments::command().styles(styles).max_term_width(HELP_COLUMNS);
     with_styled_headings(root).mut_subcommands(|command| {
         with_styled_headings(completions::with_completers(output::with_options(
-            modules::with_option(command),
+            encoding::with_option(modules::with_option(command)),
         )))
     })
 }
@@ -101,7 +102,7 @@ fn execute() -> Result<u8, clap::Error> {
     let (name, command) =
         (matches.subcommand_name().unwrap_or_default(), command.unwrap_or(Command::Serve(serve)));
     output::configure(&matches);
-    files::report_guesses(report::warning);
+    encoding::configure(&matches);
     Ok(match modules::load_named(&matches).and_then(|()| command.execute()) {
         Ok(Ending::Done) => 0,
         Ok(Ending::Delegated(status)) => status,

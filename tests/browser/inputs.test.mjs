@@ -111,9 +111,7 @@ test("histories open from spreadsheets, arrays and gzip, and recordings on their
   const table = (value) => [...Buffer.from(`client;call;return;do;key;found\r\nA;1;2;read;x;${value}\r\n`, "latin1")];
   const array = JSON.stringify([{ client: "A", call: 1, return: 2, do: "read", key: "x", found: "oolong" }]);
   for (const [name, content, value] of [
-    ["western.csv", table("Müsli"), "Müsli"],
-    ["chinese.csv", table("\xc2\xcc\xb2\xe8"), "绿茶"],
-    ["japanese.csv", table("\x97\xce\x92\x83"), "緑茶"],
+    ["western.csv", table("M\xc3\xbcsli"), "Müsli"],
     ["array.json.gz", [...gzipSync(array)], "oolong"],
   ]) {
     await drop(page, name, content);
@@ -126,11 +124,10 @@ test("histories open from spreadsheets, arrays and gzip, and recordings on their
   await page.close();
 });
 
-test("a guessed encoding, damaged text and a rounded round trip are named, in both languages", async () => {
+test("binary data and a rounded round trip are named, in both languages", async () => {
   const scenario = (rest) => [...Buffer.from(`protocol raft\n${rest}\n`, "latin1")];
   const cases = [
-    ["title \xd3\xe0\xb6\xee", { en: "was read as GBK", zh: "已按 GBK 读取" }],
-    ["title \xc3\xa9\xe9", { en: "line 2, column 8: expected UTF-8", zh: "第 2 行第 8 列" }],
+    ["title \xc3\xa9\0", { en: "line 2, column 8: expected UTF-8", zh: "第 2 行第 8 列" }],
     ["site a n1\nsite b n2 n3\nrtt a b 1.5", { en: "from 1.5 to 2 ms", zh: "从 1.5 毫秒取整为 2 毫秒" }],
   ];
   for (const language of ["en", "zh"]) {

@@ -265,8 +265,8 @@ fn a_file_that_is_no_text_is_bad_input() {
     assert!(complains(&["run", folder], b"").contains(folder));
     let scratch = Scratch::new("bytes.txt", b"protocol raft\nnote \xff\n");
     let error = complains(&["link", scratch.path()], b"");
-    assert!(error.contains(":2:6: expected UTF-8 text"), "{error}");
-    assert!(complains(&["run", "-"], b"\xff").contains(":1:1: expected UTF-8"));
+    assert!(error.contains(":2:6: the file is not UTF-8"), "{error}");
+    assert!(complains(&["run", "-"], b"\xff").contains(":1:1: the file is not UTF-8"));
     let long = "protocol raft\n".to_owned() + &"# x\n".repeat(100_000);
     assert!(complains(&["run", "-"], long.as_bytes()).contains("at most 262144 bytes"));
     // A character that the bound cuts in two must not hide that the text is too long.

@@ -274,14 +274,15 @@ fn text_json_and_the_api_have_one_conclusion() {
 }
 
 #[test]
-fn a_table_may_be_gzipped_or_in_a_legacy_code_page() {
+fn a_table_in_a_code_page_may_be_gzipped() {
     for (letter, status) in [(0xe9, 0), (0xe8, 1)] {
         let start = b"client;call;return;do;value;found\r\nA;1;2;write;caf\xe9;\r\nB;3;4;read;;caf";
         let table = [&start[..], &[letter]].concat();
         let mut gzip = flate2::write::GzEncoder::new(Vec::new(), flate2::Compression::fast());
         gzip.write_all(&table).unwrap();
         for bytes in [table, gzip.finish().unwrap()] {
-            assert_eq!(playground(&["history", "-"], Some(&bytes)).status.code(), Some(status));
+            let output = playground(&["history", "-", "--encoding=windows-1252"], Some(&bytes));
+            assert_eq!(output.status.code(), Some(status));
         }
     }
 }

@@ -63,7 +63,7 @@ fn a_text_is_the_same_in_whichever_way_it_was_saved() {
             assert_eq!(steady(&output.stdout), expected, "{command:?} {way}");
         }
     }
-    let long = "protocol raft\n".to_owned() + &"# x\n".repeat(60_000);
+    let long = "\u{feff}protocol raft\n".to_owned() + &"# x\n".repeat(60_000);
     let wide = long.encode_utf16().flat_map(u16::to_le_bytes).collect::<Vec<u8>>();
     assert_eq!(playground(&["link", "-"], Some(&wide)).status.code(), Some(0), "240 KB of text");
 }

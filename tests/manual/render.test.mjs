@@ -67,7 +67,7 @@ test("every form of one run gives the same picture", (context) => {
   const files = {
     "replay.html": replayPage({ steps: [] }, { ...page, link: `https://example.org/${link}` }),
     "wide.txt": Buffer.from(`\ufeff${RUN.replaceAll("\n", "\r\n")}`, "utf16le"),
-    "western.txt.gz": gzipSync(Buffer.from(RUN, "latin1")),
+    "packed.txt.gz": gzipSync(RUN),
     "link.txt": `https://example.org/${link}\n`,
     "run.json": JSON.stringify(Playground.fromText(RUN).json(null), null, 1),
   };
@@ -168,43 +168,45 @@ test("a picture in Markdown links to the run that it shows @short", (context) =>
 });
 
 test("a copy keeps all other bytes in each encoding", (context) => {
-  for (const [mark, encoding] of [
-    ["\ufeff", "utf8"],
-    ["\ufeff", "utf16le"],
-    ["", "latin1"],
+  for (const [mark, encoding, label] of [
+    ["\ufeff", "utf8", "gbk"],
+    ["\ufeff", "utf16le", "gbk"],
+    ["", "utf8", "gbk"],
+    ["", "utf16le", "utf-16le"],
+    ["", "latin1", "windows-1252"],
   ]) {
     const around = (run) => `${mark}${run}\n\nété  \n\n${run}`.replaceAll("\n", "\r\n");
     const { render, read } = folderWith(context, { "a.md": Buffer.from(around(BLOCK), encoding) });
-    render(`a.md -o b.md ${SITE}`);
-    render(`a.md -o b.md ${SITE}`);
+    render(`a.md -o b.md ${SITE} --encoding ${label}`);
+    render(`a.md -o b.md ${SITE} --encoding ${label}`);
     const copy = read("b.md", encoding).replace(/\r\n\r\n\[render-.*\r\n$/, "");
     assert.equal(copy.replaceAll(/<span>.*\[!\[Caf(é|&#233;).*<\/span>/g, "X"), around("X"));
   }
 });
 
-test("a guessed encoding and damage are named, and a copy keeps their bytes", (context) => {
+test("a file that is not UTF-8 needs its encoding, and a copy keeps its bytes", (context) => {
   const bytes = (text) => Buffer.from(text, "latin1");
-  const [japanese, damaged] = ["\x83\x5c\x8e\x63\x8d\x82", "caf\xc3\xa9 caf\xe9"];
+  const japanese = "\x83\x5c\x8e\x63\x8d\x82";
   const { ends, read, refuses, svg } = folderWith(context, {
     "japanese.md": bytes(`${japanese}\n\n~~~consensus\nprotocol raft\ntitle ${japanese}\n~~~\n${japanese}\n`),
-    "damaged.md": bytes(`${damaged}\n\n~~~consensus\nprotocol raft\n~~~\n${damaged}\n`),
-    "western.txt": bytes("protocol raft\ntitle it\x92s\n"),
-    "damaged.txt": bytes(`protocol raft\ntitle ${damaged}\n`),
+    "unicode.md": "café\n",
+    "western.txt": bytes("protocol raft\ntitle it\x92s caf\xe9\n"),
     "a.xlsx": "PK\x03\x04",
   });
-  for (const [name, kept, warning] of [
-    ["japanese", japanese, /read as Shift_JIS/],
-    ["damaged", damaged, /damaged.md:1:9: expected UTF-8/],
-  ]) {
-    ends(0, `${name}.md -o copy.md`);
-    assert.match(ends(0, `${name}.md -o copy.md`).stderr, warning);
-    const [first, , image, last] = read("copy.md", "latin1")
-      .split("\n")
-      .filter((line, index) => line || index === 1);
-    assert.deepEqual([first, image.slice(0, 6), last], [kept, "<span>", kept]);
-  }
-  assert.match(svg("western.txt"), /it’s/);
-  refuses("damaged.txt -o a.svg", /damaged.txt:2:15: expected UTF-8/);
+  refuses("japanese.md -o copy.md", /japanese.md:1:1: the file is not UTF-8; .* --encoding gbk/);
+  ends(0, "japanese.md -o copy.md --encoding sjis");
+  ends(0, "japanese.md -o copy.md --encoding sjis");
+  const [first, , image, last] = read("copy.md", "latin1")
+    .split("\n")
+    .filter((line, index) => line || index === 1);
+  assert.deepEqual([first, image.slice(0, 6), last], [japanese, "<span>", japanese]);
+  assert.match(read("copy-1.svg"), /ソ残高/);
+  refuses("unicode.md -o copy.md", /copy.md: this file is not UTF-8, and needs its --encoding/);
+  refuses("unicode.md -o japanese.md --encoding sjis", /has text that this command did not write/);
+  assert.match(ends(0, "unicode.md -o copy.md --encoding sjis").stderr, /was read as UTF-8, not as SHIFT_JIS/);
+  assert.match(svg("western.txt --encoding latin1"), /it’s café/);
+  refuses("western.txt -o a.svg --encoding gbk", /western.txt:2:14: the file is not valid GB18030/);
+  refuses("western.txt -o a.svg --encoding cp936", /--encoding: expected an encoding such as gbk/);
   refuses("a.xlsx -o a.svg", /found a spreadsheet/);
 });
 

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { decode } from "../../www/lib/file-text.js";
+import { decode, encodingOf } from "../../www/lib/file-text.js";
 
 const CASES = new URL("../../crates/files/src/decode/cases.txt", import.meta.url);
 
@@ -15,23 +15,20 @@ const bytesOf = (escaped) =>
 
 test("each case has its text or its position", () => {
   for (const line of readFileSync(CASES, "utf8").match(/^[^#\n].*/gm) ?? []) {
-    const [escaped, expected] = line.split(" => ");
-    const { text, guess, damage } = decode(bytesOf(escaped));
-    const found = damage
-      ? `${damage.isBinary ? "binary" : "damaged"} ${damage.line}:${damage.column}`
-      : `${guess ?? "Unicode"} ${text.trimEnd()}`;
-    assert.equal(found, expected, escaped);
+    const [input, expected] = line.split(" => ");
+    const [, label, escaped] = /(\S+) (.*)/.exec(input) ?? [];
+    const { text, damage } = decode(bytesOf(escaped), { chosen: label === "-" ? undefined : encodingOf(label) });
+    const found = damage ? `refused ${damage.line}:${damage.column}` : text.trimEnd().replaceAll("\0", "%00");
+    assert.equal(found, expected, input);
   }
 });
 
-test("two spellings of a character stay different", () => {
-  const [, one, other] = decode(bytesOf("%D3%E0%B6%EE,%A1%A1,%A3%A0,")).text.split(",");
-  assert.notEqual(one, other);
-  // Windows-1252 lacks one of these bytes of Shift JIS.
-  assert.ok(decode(bytesOf("%81%E0,%87%90,%82%A0")).damage);
+test("only a file with two possible readings is ambiguous", () => {
+  const isAmbiguous = (escaped) => decode(bytesOf(escaped), { chosen: "gb18030" }).isAmbiguous;
+  assert.deepEqual(["%D2%BB", "abc", "%EF%BB%BF%D2%BB", "%D3%E0"].map(isAmbiguous), [true, false, false, false]);
 });
 
 test("a recording may end within a character", () => {
-  const { text, damage } = decode(bytesOf("a%0A%E9%A2"), { mayBeCut: true });
-  assert.deepEqual([text, damage], ["a\n", null]);
+  const cut = (escaped) => decode(bytesOf(escaped), { chosen: "gb18030", mayBeCut: true }).text;
+  assert.deepEqual(["a%0A%E9%A2", "%D3%E0%B6"].map(cut), ["a\n", "余"]);
 });

@@ -1,34 +1,15 @@
-// Reads the user's files as programs and editors save them. The rules are those of crates/files/src/decode.rs, which
-// also knows more legacy encodings; crates/files/src/decode/cases.txt tests both.
+// Reads the user's files. Nothing is guessed: a byte-order mark decides, valid UTF-8 is UTF-8, and any other file has
+// the encoding that the user chose. crates/files/src/decode.rs has the same rules, and decode/cases.txt beside it tests both.
 
 /**
- * @typedef {{line: number, column: number, isBinary: boolean}} Damage
+ * @typedef {"marked" | "binary" | "unknown" | "chosen"} Cause the file has a byte-order mark; has NUL bytes; needs an
+ *   encoding; or is not in the chosen one
  * @typedef {object} Decoded
- * @property {string} text with U+FFFD for damaged bytes
+ * @property {string} text with U+FFFD for invalid bytes
  * @property {string} encoding a label for `TextDecoder`
- * @property {string | null} guess the encoding's name, if it is not Unicode
- * @property {Damage | null} damage the first place that is no text
+ * @property {boolean} isAmbiguous true if the file was read as UTF-8, but the chosen encoding would give another text
+ * @property {{line: number, column: number, cause: Cause} | null} damage the first invalid byte
  */
-
-/** The names of the encodings that are guessed. */
-export const LEGACY_ENCODINGS = { gb18030: "GBK", shift_jis: "Shift_JIS", "windows-1252": "windows-1252" };
-/** The part of a file, from its first non-ASCII byte, that decides the encoding. */
-const SAMPLE_BYTES = 1 << 18;
-/** Matches a two-byte character. It includes a preceding ASCII letter, which hints at Western text. */
-const PAIR = /[A-Za-z]?[\x80-\xff][^]?/g;
-/** The characters of GB 2312. */
-const COMMON_CHINESE = /[\xa1-\xa9\xb0-\xf7][\xa1-\xfe]/;
-/** Kana and common kanji. After a letter, the same bytes are more often Western, as in “it’s”. */
-const COMMON_JAPANESE = /^[\x81-\x83\x88-\x98][\x40-\xfc]/;
-/** A run of non-ASCII bytes, and the ASCII letters beside it. */
-const RUN = /[A-Za-z]?[\x80-\xff]+(?=([A-Za-z]?))/g;
-const WESTERN_RUN =
-  /^([A-Za-z]?[\xc0-\xff]\w?|[A-Za-z].\w?|[A-Za-z][\xc0-\xff][\xdf-\xff]\w?|[\xc0-\xff][\xdf-\xff]\w)$/;
-/** @type {Record<string, RegExp>} */
-const CHARACTER = {
-  gb18030: /\x80|[\x81-\xff](?:\d[^]{2}|[^])/g,
-  shift_jis: /[\x81-\x9f\xe0-\xfc][^]|[\x80-\xff]/g,
-};
 
 /**
  * The content of a gzipped file, or any other file itself. Unpacking stops soon after `bytesMax` bytes.
@@ -50,24 +31,63 @@ export async function unpacked(file, bytesMax) {
   return new File(parts, file.name.replace(/\.gz$/i, ""));
 }
 
-/** @param {Uint8Array} bytes @param {{mayBeCut?: boolean}} [options] @returns {Decoded} */
-export function decode(bytes, { mayBeCut = false } = {}) {
-  const encoding = unicodeOf(bytes);
-  const unicode = strictly(bytes, encoding, mayBeCut);
-  if (unicode !== null) return { text: unicode, encoding, guess: null, damage: null };
-  const isUtf8 = encoding === "utf-8";
-  const isBinary = isUtf8 && bytes.some((byte) => byte <= 6 || (byte >= 0x0e && byte <= 0x19));
-  const legacy = isUtf8 && !isBinary ? decodeLegacy(bytes) : null;
-  if (legacy) return legacy;
-  const damage = { ...firstDamage(bytes, encoding), isBinary };
-  return { text: decodeAs(bytes, encoding), encoding, guess: null, damage };
+/**
+ * The name of the encoding that has this label.
+ * @param {string} label
+ * @throws {RangeError} for an unknown label
+ */
+export function encodingOf(label) {
+  const { encoding } = new TextDecoder(label);
+  // The standard gives both one decoder, but Node.js does not.
+  return encoding === "gbk" ? "gb18030" : encoding;
+}
+
+/**
+ * @param {Uint8Array} bytes
+ * @param {{chosen?: string, mayBeCut?: boolean}} [options] `chosen` is a result of `encodingOf`; `mayBeCut` leaves out
+ *   half a character at the end
+ * @returns {Decoded}
+ */
+export function decode(bytes, { chosen, mayBeCut = false } = {}) {
+  const marked = markedEncoding(bytes);
+  const utf8 = marked || !mayBeUtf8(bytes, chosen) ? null : strictly(bytes, "utf-8", mayBeCut);
+  if (utf8 !== null) {
+    const isAmbiguous = Boolean(chosen) && chosen !== "utf-8" && !isAscii(bytes);
+    return { text: utf8, encoding: "utf-8", isAmbiguous, damage: null };
+  }
+  const encoding = marked ?? chosen;
+  if (!encoding) {
+    const nul = bytes.indexOf(0);
+    const position = firstDamage(nul < 0 ? bytes : bytes.subarray(0, nul), "utf-8");
+    return damaged(bytes, "utf-8", { ...position, cause: nul < 0 ? "unknown" : "binary" });
+  }
+  const text = strictly(bytes, encoding, mayBeCut);
+  if (text !== null) return { text, encoding, isAmbiguous: false, damage: null };
+  return damaged(bytes, encoding, { ...firstDamage(bytes, encoding), cause: marked ? "marked" : "chosen" });
+}
+
+/** @type {(bytes: Uint8Array, encoding: string, damage: Decoded["damage"]) => Decoded} */
+const damaged = (bytes, encoding, damage) => ({
+  text: decodeAs(bytes, encoding),
+  encoding,
+  isAmbiguous: false,
+  damage,
+});
+
+/** @param {Uint8Array} bytes */
+const isAscii = (bytes) => bytes.every((byte) => byte < 0x80);
+
+/** Text in UTF-16 or ISO-2022-JP is often valid UTF-8 too. @param {Uint8Array} bytes @param {string} [chosen] */
+function mayBeUtf8(bytes, chosen) {
+  if (chosen === "iso-2022-jp") return !isAscii(bytes);
+  return Boolean(chosen && !chosen.startsWith("utf-16")) || !bytes.includes(0);
 }
 
 /**
  * Decodes as a stream, because Node.js otherwise takes windows-1252 for Latin-1.
  * @param {Uint8Array} bytes @param {string} encoding @param {{fatal?: boolean, mayBeCut?: boolean}} [options]
  */
-export function decodeAs(bytes, encoding, { fatal = false, mayBeCut = false } = {}) {
+function decodeAs(bytes, encoding, { fatal = false, mayBeCut = false } = {}) {
   const decoder = new TextDecoder(encoding, { fatal });
   return decoder.decode(bytes, { stream: true }) + (mayBeCut ? "" : decoder.decode());
 }
@@ -83,10 +103,10 @@ function strictly(bytes, encoding, mayBeCut = false) {
 }
 
 /** @param {Uint8Array} bytes */
-function unicodeOf([first, second]) {
-  if ((first === 0xff && second === 0xfe) || (first && second === 0)) return "utf-16le";
-  if ((first === 0xfe && second === 0xff) || (first === 0 && second)) return "utf-16be";
-  return "utf-8";
+function markedEncoding([first, second, third]) {
+  if (first === 0xff && second === 0xfe) return "utf-16le";
+  if (first === 0xfe && second === 0xff) return "utf-16be";
+  return first === 0xef && second === 0xbb && third === 0xbf ? "utf-8" : null;
 }
 
 /** Bisects, because a valid text may hold U+FFFD itself. @param {Uint8Array} bytes @param {string} encoding */
@@ -98,66 +118,6 @@ function firstDamage(bytes, encoding) {
     if (text === null) bad = middle;
     else [good, before] = [middle, text];
   }
-  const lines = before.split("\n");
+  const lines = before.split(before.includes("\n") ? "\n" : "\r");
   return { line: lines.length, column: Array.from(lines.at(-1) ?? "").length + 1 };
-}
-
-/** @param {Uint8Array} bytes @returns {Decoded | null} */
-function decodeLegacy(bytes) {
-  const raw = oneCharacterPerByte(bytes);
-  if (isDamagedUtf8(bytes, raw)) return null;
-  const start = Math.max(0, raw.search(/[\x80-\xff]/) - 1);
-  for (const encoding of candidates(raw.slice(start, start + SAMPLE_BYTES))) {
-    const text = strictly(bytes, encoding);
-    // The bytes that a code page leaves undefined become these control characters.
-    if (text !== null && !/[\x80-\x9f]/.test(text) && keepsCharactersApart(raw, encoding))
-      return { text, encoding, guess: LEGACY_ENCODINGS[encoding], damage: null };
-  }
-  return null;
-}
-
-/** @param {Uint8Array} bytes */
-function oneCharacterPerByte(bytes) {
-  return new TextDecoder("utf-16le").decode(new Uint16Array(bytes));
-}
-
-/** True for UTF-8 that was cut off, has stray bytes, or was joined with other text. @param {Uint8Array} bytes @param {string} raw */
-function isDamagedUtf8(bytes, raw) {
-  if (raw.startsWith("\xef\xbb\xbf") || !/[\x80-\xfd]/.test(raw) || strictly(bytes, "utf-8", true) !== null)
-    return true;
-  const text = decodeAs(bytes, "utf-8");
-  const count = (/** @type {RegExp} */ characters) => text.length - text.replace(characters, "").length;
-  const written = raw.split("\xef\xbf\xbd").length - 1;
-  if (count(/[\u0080-\ufffc]+/g) + written < count(/\ufffd+/g) - written) return false;
-  // Many Chinese and Japanese characters are valid UTF-8 by chance.
-  return [COMMON_CHINESE, COMMON_JAPANESE].every((common) => {
-    for (const [pair] of raw.matchAll(PAIR)) if (!common.test(pair)) return true;
-    return false;
-  });
-}
-
-/**
- * The encoding whose common characters make up most of the non-ASCII bytes, then the one that takes any byte.
- * @param {string} raw
- * @returns {(keyof typeof LEGACY_ENCODINGS)[]}
- */
-function candidates(raw) {
-  const isMost = (/** @type {string[]} */ all, /** @type {RegExp} */ common) =>
-    2 * all.filter((one) => common.test(one)).length > all.length;
-  const runs = Array.from(raw.matchAll(RUN), ([run, after]) => run + after);
-  const pairs = raw.match(PAIR) ?? [];
-  if (isMost(pairs, COMMON_JAPANESE)) return ["shift_jis", "windows-1252"];
-  if (isMost(runs, WESTERN_RUN)) return ["windows-1252"];
-  if (isMost(pairs, COMMON_CHINESE)) return ["gb18030", "windows-1252"];
-  // Rare characters, or half-width katakana.
-  return /[\x80-\xff]{2}/.test(raw) ? ["gb18030", "shift_jis", "windows-1252"] : ["windows-1252"];
-}
-
-/** False if one character is spelt in two ways: a checker would take two values for equal. @param {string} raw @param {string} encoding */
-function keepsCharactersApart(raw, encoding) {
-  if (!CHARACTER[encoding]) return true;
-  const spellings = new Set();
-  for (const [spelling] of raw.matchAll(CHARACTER[encoding])) spellings.add(spelling);
-  const bytesOf = (/** @type {string} */ spelling) => Uint8Array.from(spelling, (byte) => byte.charCodeAt(0));
-  return new Set(Array.from(spellings, (spelling) => decodeAs(bytesOf(spelling), encoding))).size === spellings.size;
 }

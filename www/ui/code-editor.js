@@ -124,6 +124,9 @@ const typingOver = EditorView.domEventHandlers({
   },
 });
 
+/** The page opens a dropped file. CodeMirror would insert it too, with U+FFFD for all that is not UTF-8. */
+const leavingFiles = EditorView.domEventHandlers({ drop: ({ dataTransfer }) => Boolean(dataTransfer?.files.length) });
+
 export class CodeEditor {
   #label = new Compartment();
   /** True while the page sets a text that nobody has typed. */
@@ -150,6 +153,7 @@ export class CodeEditor {
         history(),
         problems,
         typingOver,
+        leavingFiles,
         extensions,
         keymap.of([...defaultKeymap, ...historyKeymap]),
         this.#label.of([]),

@@ -1,162 +1,128 @@
-//! Turns a file's bytes into text: Unicode, or else a guessed legacy encoding.
+//! Turns a file's bytes into text. Nothing is guessed, because a wrong guess can change a verdict.
 //!
-//! `www/lib/file-text.js` follows the same rules with the browser's tables. `decode/cases.txt` tests both.
+//! A byte-order mark decides. Without one, valid UTF-8 is UTF-8, and any other file has the encoding that the
+//! user chose. So one choice serves a folder in which only some files are UTF-8.
+//!
+//! `www/lib/file-text.js` follows the same rules. `decode/cases.txt` tests both.
 
 #[cfg(test)]
 mod tests;
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::borrow::Cow;
+use std::str::FromStr;
 
-use chardetng::{EncodingDetector, Iso2022JpDetection, Utf8Detection};
-use encoding_rs::{Encoding, GBK, SHIFT_JIS, WINDOWS_1252};
+use encoding_rs::{DecoderResult, ISO_2022_JP, UTF_8, UTF_16BE, UTF_16LE};
 use stdx::text_file;
 
 use crate::Diagnostic;
 
-/// With fewer different non-ASCII bytes, chardetng often takes Chinese for Korean, or French for Polish.
-const DETECTOR_BYTES_MIN: usize = 24;
-/// The part of a file, from its first non-ASCII byte, that decides the encoding.
-const SAMPLE_BYTES: usize = 1 << 18;
-/// The sample begins this much earlier, since the first non-ASCII byte may be in the middle of a word.
-const CONTEXT_BYTES: usize = 16;
-const CHARACTER_BYTES_MAX: usize = 4;
+/// An encoding of the WHATWG standard, parsed from any of its labels.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Encoding(&'static encoding_rs::Encoding);
 
-/// A file's text, and the name of its encoding if that is a guess.
+impl FromStr for Encoding {
+    type Err = &'static str;
+
+    fn from_str(label: &str) -> Result<Self, Self::Err> {
+        encoding_rs::Encoding::for_label_no_replacement(label.as_bytes()).map(Encoding).ok_or(
+            "expected an encoding such as gbk, big5, shift_jis, euc-kr, windows-1251, windows-1252 or \
+             utf-16le",
+        )
+    }
+}
+
+/// A file's text, and a warning if the chosen encoding would have given another.
 pub(crate) struct Decoded {
     pub text: String,
-    pub guess: Option<&'static str>,
+    pub warning: Option<String>,
 }
 
-/// Decodes a file. A guessed encoding is used only if `accepts` returns true for the decoded text.
+fn is_utf8(bytes: &[u8], may_be_cut: bool) -> bool {
+    !str::from_utf8(bytes).is_err_and(|error| !may_be_cut || error.error_len().is_some())
+}
+
+/// `None` for a file that has no mark, is not UTF-8, and has no chosen encoding.
+fn encoding_of(
+    bytes: &[u8],
+    chosen: Option<Encoding>,
+    may_be_cut: bool,
+) -> Option<&'static encoding_rs::Encoding> {
+    let chosen = chosen.map(|chosen| chosen.0);
+    // UTF-16 without its mark is often valid UTF-8 too, and only its NUL bytes tell.
+    let may_be_utf16 = chosen.is_none_or(|chosen| chosen == UTF_16LE || chosen == UTF_16BE);
+    match encoding_rs::Encoding::for_bom(bytes) {
+        Some((marked, _)) => Some(marked),
+        None if may_be_utf16 && bytes.contains(&0) => chosen,
+        // This encoding spells every character in ASCII.
+        None if chosen == Some(ISO_2022_JP) && bytes.is_ascii() => chosen,
+        None if is_utf8(bytes, may_be_cut) => Some(UTF_8),
+        None => chosen,
+    }
+}
+
+/// The start of a file, to classify it. U+FFFD replaces what cannot be decoded.
+pub(crate) fn preview(head: &[u8], chosen: Option<Encoding>) -> Cow<'_, str> {
+    encoding_of(head, chosen, true).unwrap_or(UTF_8).decode(head).0
+}
+
+/// Decodes a file. With `may_be_cut`, half a character at the end is left out.
 pub(crate) fn decode(
     name: &str,
-    bytes: Vec<u8>,
-    accepts: fn(&str) -> bool,
+    mut bytes: Vec<u8>,
+    chosen: Option<Encoding>,
+    may_be_cut: bool,
 ) -> Result<Decoded, Diagnostic> {
-    let is_utf16 =
-        matches!(bytes[..], [0xff, 0xfe, ..] | [0xfe, 0xff, ..] | [0, _, ..] | [_, 0, ..]);
-    let unicode = |text| Decoded { text, guess: None };
-    if !is_utf16 && str::from_utf8(&bytes).is_ok() {
-        return Ok(unicode(text_file::decode(bytes).expect("it is UTF-8")));
+    let encoding = encoding_of(&bytes, chosen, may_be_cut);
+    let is_marked = encoding_rs::Encoding::for_bom(&bytes).is_some();
+    if encoding == Some(UTF_8) && !is_marked && is_utf8(&bytes, may_be_cut) {
+        let warning =
+            chosen.filter(|chosen| chosen.0 != UTF_8 && !bytes.is_ascii()).map(|chosen| {
+                format!("{name} is valid UTF-8, and was read as UTF-8, not as {}", chosen.0.name())
+            });
+        // The usual case keeps its buffer, since a recording may have gigabytes.
+        bytes.truncate(encoding_rs::Encoding::utf8_valid_up_to(&bytes));
+        let text = String::from_utf8(bytes).expect("the valid part remains");
+        return Ok(Decoded { text: plain(text), warning });
     }
-    let line = match text_file::decode(bytes.clone()) {
-        Ok(text) => return Ok(unicode(text)),
-        Err(line) => line,
+    let mut decoder = encoding.unwrap_or(UTF_8).new_decoder_with_bom_removal();
+    let capacity = decoder.max_utf8_buffer_length_without_replacement(bytes.len());
+    let mut text = String::with_capacity(capacity.expect("the size of an input is limited"));
+    let (result, _) = decoder.decode_to_string_without_replacement(&bytes, &mut text, !may_be_cut);
+    let message = match encoding {
+        Some(_) if result == DecoderResult::InputEmpty => {
+            return Ok(Decoded { text: plain(text), warning: None });
+        }
+        Some(marked) if is_marked => format!(
+            "the file has the byte-order mark of {}, but this character is damaged; save the file again",
+            marked.name()
+        ),
+        Some(chosen) => format!(
+            "the file is not valid {}; save it as UTF-8, or give --encoding the encoding that it has",
+            chosen.name()
+        ),
+        None if bytes.contains(&0) => {
+            text.truncate(text.find('\0').unwrap_or(text.len()));
+            "the file is not UTF-8 text, and may be binary data; for UTF-16 without a byte-order mark, \
+             give --encoding utf-16le"
+                .to_owned()
+        }
+        None => {
+            "the file is not UTF-8; save it as UTF-8, or name its encoding, such as --encoding gbk \
+                 or --encoding windows-1252"
+                .to_owned()
+        }
     };
-    let is_binary = bytes.iter().any(|byte| matches!(byte, 0..=6 | 0x0e..=0x19));
-    let legacy = (!is_utf16 && !is_binary).then(|| decode_legacy(&bytes)).flatten();
-    if let Some(decoded) = legacy.filter(|decoded| accepts(&decoded.text)) {
-        return Ok(decoded);
-    }
-    let text = text_file::decode_lossy(&bytes);
-    let wrong = text.lines().nth(line as usize - 1).unwrap_or_default();
-    let column = text_file::plain(wrong).chars().take_while(|c| *c != '\u{fffd}').count();
-    let message = match is_binary && !is_utf16 {
-        true => "expected UTF-8 text, found binary data",
-        false => "expected UTF-8 text, found a damaged character; save the file as UTF-8",
-    };
-    Err(Diagnostic::new(message).at(name, &text_file::plain(&text), line, column as u32 + 1))
+    let before = plain(text);
+    let line = before.split('\n').count() as u32;
+    let column = before.chars().rev().take_while(|c| *c != '\n').count() as u32 + 1;
+    let whole = encoding.unwrap_or(UTF_8).decode(&bytes).0;
+    Err(Diagnostic::new(message).at(name, &text_file::plain(&whole), line, column))
 }
 
-fn decode_legacy(bytes: &[u8]) -> Option<Decoded> {
-    if is_damaged_utf8(bytes) {
-        return None;
+/// [`text_file::plain`], without a copy if nothing changes.
+fn plain(text: String) -> String {
+    match text_file::plain(&text) {
+        Cow::Borrowed(plain) if plain.len() == text.len() => text,
+        plain => plain.into_owned(),
     }
-    let start = bytes.iter().position(|byte| !byte.is_ascii())?.saturating_sub(CONTEXT_BYTES);
-    let sample = &bytes[start..bytes.len().min(start + SAMPLE_BYTES)];
-    let mut detector = EncodingDetector::new(Iso2022JpDetection::Deny);
-    detector.feed(sample, start + sample.len() == bytes.len());
-    let different: BTreeSet<&u8> = sample.iter().filter(|byte| !byte.is_ascii()).collect();
-    let patterned = by_pattern(sample).filter(|_| different.len() < DETECTOR_BYTES_MIN);
-    let detected = detector.guess(None, Utf8Detection::Deny);
-    patterned.into_iter().chain([detected, WINDOWS_1252]).find_map(|encoding| {
-        let text = encoding.decode_without_bom_handling_and_without_replacement(bytes)?;
-        // The bytes that a code page leaves undefined become these control characters.
-        let is_text = !text.contains(|c| ('\u{80}'..='\u{9f}').contains(&c));
-        (is_text && keeps_characters_apart(encoding, bytes)).then(|| Decoded {
-            text: text_file::plain(&text).into_owned(),
-            guess: Some(encoding.name()),
-        })
-    })
-}
-
-/// True for UTF-8 that was cut off, has stray bytes, or was joined with text in another encoding.
-fn is_damaged_utf8(bytes: &[u8]) -> bool {
-    let (mut valid, mut invalid) = (0, 0);
-    for chunk in bytes.utf8_chunks() {
-        valid += chunk.valid().chars().filter(|c| !c.is_ascii()).count();
-        invalid += usize::from(!chunk.invalid().is_empty());
-    }
-    // Many Chinese and Japanese characters are valid UTF-8 by chance.
-    let is_legacy = || pairs(bytes).all(is_common_chinese) || pairs(bytes).all(is_common_japanese);
-    bytes.starts_with("\u{feff}".as_bytes())
-        || bytes.iter().all(|byte| !(0x80..0xfe).contains(byte))
-        || str::from_utf8(bytes).is_err_and(|error| error.error_len().is_none())
-        || valid >= invalid && !is_legacy()
-}
-
-/// The encoding whose common characters make up most of the non-ASCII bytes.
-fn by_pattern(bytes: &[u8]) -> Option<&'static Encoding> {
-    fn is_most(votes: impl Iterator<Item = bool>) -> bool {
-        votes.map(|vote| if vote { 1 } else { -1 }).sum::<i64>() > 0
-    }
-    let is_letter = |at: Option<&u8>| at.is_some_and(u8::is_ascii_alphabetic);
-    let mut end = 0;
-    let western = bytes.chunk_by(|a, b| a.is_ascii() == b.is_ascii()).filter_map(|run| {
-        let before = is_letter(bytes[..end].last());
-        end += run.len();
-        (!run.is_ascii()).then(|| match run {
-            [0xc0..=0xff] => true,
-            [_] => before,
-            [0xc0..=0xff, 0xdf..=0xff] => before || is_letter(bytes.get(end)),
-            _ => false,
-        })
-    });
-    if is_most(pairs(bytes).map(is_common_japanese)) {
-        Some(SHIFT_JIS)
-    } else if is_most(western) {
-        Some(WINDOWS_1252)
-    } else {
-        is_most(pairs(bytes).map(is_common_chinese)).then_some(GBK)
-    }
-}
-
-/// The non-ASCII characters of a text in a two-byte encoding, each after the ASCII byte before it, or 0.
-fn pairs(bytes: &[u8]) -> impl Iterator<Item = [u8; 3]> {
-    let mut rest = bytes;
-    std::iter::from_fn(move || {
-        let (ascii, pair) = rest.split_at(rest.iter().position(|byte| !byte.is_ascii())?);
-        rest = pair.get(2..).unwrap_or_default();
-        Some([ascii.last(), pair.first(), pair.get(1)].map(|byte| byte.copied().unwrap_or(0)))
-    })
-}
-
-/// True for kana and common kanji. After a letter, the same bytes are more often Western, as in “it’s”.
-fn is_common_japanese([before, pair @ ..]: [u8; 3]) -> bool {
-    !before.is_ascii_alphabetic() && matches!(pair, [0x81..=0x83 | 0x88..=0x98, 0x40..=0xfc])
-}
-
-/// True for the characters of GB 2312.
-fn is_common_chinese([_, pair @ ..]: [u8; 3]) -> bool {
-    matches!(pair, [0xa1..=0xa9 | 0xb0..=0xf7, 0xa1..=0xfe])
-}
-
-/// False if the bytes spell one character in two ways, as GBK and Shift JIS allow. A checker would then take
-/// two different values for equal.
-fn keeps_characters_apart(encoding: &'static Encoding, mut bytes: &[u8]) -> bool {
-    if encoding.is_single_byte() {
-        return true;
-    }
-    let mut characters = BTreeMap::new();
-    while let Some(start) = bytes.iter().position(|byte| !byte.is_ascii()) {
-        let rest = &bytes[start..];
-        let length = (1..=CHARACTER_BYTES_MAX.min(rest.len())).find(|length| {
-            let spelling = &rest[..*length];
-            let decode = || encoding.decode_without_bom_handling_and_without_replacement(spelling);
-            characters.entry(spelling).or_insert_with(decode).is_some()
-        });
-        bytes = &rest[length.unwrap_or(1)..];
-    }
-    let mut seen = BTreeSet::new();
-    characters.values().flatten().all(|character| seen.insert(character))
 }

@@ -15,6 +15,7 @@ pub use office::is_spreadsheet;
 
 /// The part of an input that decides its kind.
 pub(crate) const HEAD_BYTES: usize = 1 << 18;
+pub(crate) const MODULE_START: &[u8] = b"\0asm";
 
 /// What an input holds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -83,7 +84,7 @@ impl Kind {
 /// Classifies an input by the start of its content, which may be cut anywhere. The name, which may be empty,
 /// decides only if the content is ambiguous or damaged.
 pub fn classify(name: &str, head: &[u8]) -> Kind {
-    if head.starts_with(b"\0asm") {
+    if head.starts_with(MODULE_START) {
         return Kind::Module;
     }
     let decoded = text_file::decode_lossy(&head[..head.len().min(HEAD_BYTES)]);

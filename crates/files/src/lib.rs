@@ -13,10 +13,12 @@ mod scratch;
 #[cfg(not(target_arch = "wasm32"))]
 mod write;
 
+#[cfg(not(target_arch = "wasm32"))]
+pub use decode::Encoding;
 pub use diagnostic::{Diagnostic, Position};
 pub use kind::{Kind, classify, has_task_directive, is_packed_run, is_spreadsheet, opens_scenario};
 #[cfg(not(target_arch = "wasm32"))]
-pub use read::{Input, kind_of, report_guesses};
+pub use read::{Input, choose_encoding, kind_of};
 #[cfg(not(target_arch = "wasm32"))]
 pub use scratch::Scratch;
 #[cfg(not(target_arch = "wasm32"))]

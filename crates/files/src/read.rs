@@ -1,5 +1,6 @@
 //! Reads a file or standard input: decompressed, classified, decoded, and within a limit.
 
+use std::borrow::Cow;
 use std::fs::File;
 use std::io::{self, Cursor, ErrorKind, Read};
 use std::path::Path;
@@ -7,8 +8,8 @@ use std::sync::OnceLock;
 
 use flate2::read::MultiGzDecoder;
 
-use crate::decode::{Decoded, decode};
-use crate::kind::office;
+use crate::decode::{Decoded, Encoding, decode, preview};
+use crate::kind::{MODULE_START, office};
 use crate::{Diagnostic, Kind, classify};
 
 /// The part of an input that is read before its kind, and so its limit, is known.
@@ -22,11 +23,21 @@ const OTHER_COMPRESSIONS: [(&[u8], &str); 5] = [
     (b"7z\xbc\xaf", "7z"),
 ];
 
-static GUESS_REPORTER: OnceLock<fn(&str)> = OnceLock::new();
+struct Choice {
+    encoding: Encoding,
+    warn: fn(&str),
+}
 
-/// Names the function that gets a message whenever an encoding is guessed, so that no reader can omit it.
-pub fn report_guesses(report: fn(&str)) {
-    GUESS_REPORTER.get_or_init(|| report);
+static CHOICE: OnceLock<Choice> = OnceLock::new();
+
+/// Sets the encoding of all inputs that have no byte-order mark and are not UTF-8. Text in another encoding
+/// can be valid UTF-8 by chance, so `warn` gets a message for each input that this may have happened to.
+pub fn choose_encoding(encoding: Encoding, warn: fn(&str)) {
+    CHOICE.get_or_init(|| Choice { encoding, warn });
+}
+
+fn chosen_encoding() -> Option<Encoding> {
+    CHOICE.get().map(|choice| choice.encoding)
 }
 
 /// An open input whose kind is known.
@@ -67,7 +78,10 @@ impl Input {
                 format!("{name}: expected text or gzip, found {method}; unpack it first").into()
             );
         }
-        let kind = classify(&name, &head);
+        let kind = match head.starts_with(MODULE_START) {
+            true => Kind::Module,
+            false => classify(&name, preview(&head, chosen_encoding()).as_bytes()),
+        };
         Ok(Input { name, kind, head, rest })
     }
 
@@ -79,6 +93,11 @@ impl Input {
     /// The kind of the content.
     pub fn kind(&self) -> Kind {
         self.kind
+    }
+
+    /// The start of the content as text. U+FFFD replaces what cannot be decoded.
+    pub fn preview(&self) -> Cow<'_, str> {
+        preview(&self.head, chosen_encoding())
     }
 
     /// The content, cut off after `limit` bytes.
@@ -96,26 +115,12 @@ impl Input {
         Ok(bytes)
     }
 
-    /// The content as text. `what` names it in the error about the limit, as in "a scenario". The
-    /// encoding of content that is not Unicode is guessed; different characters stay different.
+    /// The content as text. `what` names it in the error about the limit, as in "a scenario".
     ///
     /// # Errors
     /// The file cannot be read or decoded, or has more than `bytes_max` bytes in UTF-8.
     pub fn text(self, bytes_max: usize, what: &str) -> Result<String, Diagnostic> {
-        self.text_or_legacy(bytes_max, what, |_| true)
-    }
-
-    /// Like [`Input::text`], but a guessed encoding counts only if `accepts` says so of the result.
-    ///
-    /// # Errors
-    /// As for [`Input::text`].
-    pub fn text_or_legacy(
-        self,
-        bytes_max: usize,
-        what: &str,
-        accepts: fn(&str) -> bool,
-    ) -> Result<String, Diagnostic> {
-        self.decoded(bytes_max, what, |name, bytes| decode(name, bytes, accepts))
+        self.decoded(bytes_max, what, false)
     }
 
     /// Like [`Input::text`], for a log whose writer may have been stopped within a character.
@@ -123,20 +128,10 @@ impl Input {
     /// # Errors
     /// As for [`Input::text`].
     pub fn log(self, bytes_max: usize, what: &str) -> Result<String, Diagnostic> {
-        self.decoded(bytes_max, what, |name, mut bytes| {
-            if let Some(cut) = str::from_utf8(&bytes).err().filter(|it| it.error_len().is_none()) {
-                bytes.truncate(cut.valid_up_to());
-            }
-            decode(name, bytes, |_| true)
-        })
+        self.decoded(bytes_max, what, true)
     }
 
-    fn decoded(
-        self,
-        bytes_max: usize,
-        what: &str,
-        decode: impl FnOnce(&str, Vec<u8>) -> Result<Decoded, Diagnostic>,
-    ) -> Result<String, Diagnostic> {
+    fn decoded(self, bytes_max: usize, what: &str, may_be_cut: bool) -> Result<String, Diagnostic> {
         // UTF-16 takes twice the bytes, and a byte-order mark. One more byte shows that the file is too long.
         let limit = 2 * bytes_max as u64 + 3;
         let name = self.name.clone();
@@ -145,14 +140,12 @@ impl Input {
         if bytes.len() as u64 == limit {
             return Err(too_long());
         }
-        let Decoded { text, guess } = decode(&name, bytes)?;
+        let Decoded { text, warning } = decode(&name, bytes, chosen_encoding(), may_be_cut)?;
         if text.len() > bytes_max {
             return Err(too_long());
         }
-        if let Some((report, encoding)) = GUESS_REPORTER.get().zip(guess) {
-            report(&format!(
-                "{name} is not UTF-8, and was read as {encoding}; if letters look wrong, save it as UTF-8"
-            ));
+        if let Some((choice, warning)) = CHOICE.get().zip(warning) {
+            (choice.warn)(&warning);
         }
         Ok(text)
     }

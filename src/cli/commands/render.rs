@@ -50,6 +50,9 @@ pub struct RenderArguments {
     /// The file of a WebAssembly module that the run names.
     #[arg(long = "module", value_name = "FILE")]
     modules: Vec<OsString>,
+    /// The encoding of a file that is not UTF-8, such as gbk or windows-1252.
+    #[arg(long, value_name = "NAME")]
+    encoding: Option<OsString>,
     /// A font for PNG and PDF, used before the installed ones.
     #[arg(long = "font", value_name = "FILE")]
     fonts: Vec<OsString>,
@@ -82,6 +85,7 @@ impl RenderArguments {
             ("--height=", self.height.as_slice()),
             ("--format=", self.format.as_slice()),
             ("--site=", self.site.as_slice()),
+            ("--encoding=", self.encoding.as_slice()),
             ("--module=", &self.modules),
             ("--font=", &self.fonts),
         ];

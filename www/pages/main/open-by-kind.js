@@ -35,8 +35,9 @@ export async function openByKind(app, dropped) {
     const head = new Uint8Array(await file.slice(0, HEAD_BYTES).arrayBuffer());
     const kind = await callCoreAsync(() => fileKind(file.name, head));
     const isSmall = file.size <= FILE_BYTES_MAX;
-    const text = isSmall && TEXT_KINDS.has(kind) ? await readText(app, file) : null;
-    if (ticket !== opened) return;
+    const isText = isSmall && TEXT_KINDS.has(kind);
+    const text = isText ? await readText(app, file) : null;
+    if (ticket !== opened || (isText && text === null)) return;
     if (kind === "module") await (await import("./modules.js")).openModule(app, file);
     else if (kind === "recording") await openRecording(app, packed);
     else if (kind === "history") openHistory(app, file.name, text, omitted);
@@ -61,7 +62,7 @@ function refuse(app, kind, file) {
   // The history's reader names the line at which a damaged file goes wrong.
   const run = () =>
     readText(app, file)
-      .then((text) => openHistory(app, name, text))
+      .then((text) => text !== null && openHistory(app, name, text))
       .catch((error) => reportUnreadable(app, name, error));
   app.toast(app.t("file.unknown", { name }), "bad", { words: app.t("file.asHistory"), run });
 }

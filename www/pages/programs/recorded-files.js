@@ -43,6 +43,7 @@ export async function openFile(run, file, expression) {
   const recording = new Recording();
   const ticket = ++opened;
   const isObsolete = () => ticket !== opened;
+  let decoded = "";
   try {
     const [{ unpacked }, { readText }] = await Promise.all([
       import("../../lib/file-text.js"),
@@ -51,6 +52,8 @@ export async function openFile(run, file, expression) {
     const content = await unpacked(file, BYTES_MAX);
     if (content.size > BYTES_MAX) return run.toast(run.t("programs.tooLarge", { name, most: BYTES_MAX >> 20 }), "bad");
     const text = await readText(run, content, { mayBeCut: true });
+    if (text === null) return;
+    decoded = text;
     if (!/\S/.test(text)) return run.toast(run.t("programs.empty", { name }), "bad");
     const isOurs = /^\s*\{\s*"trace":\s*\d/.test(text);
     const lines = isOurs ? withWholeLines(text) : await traces({ name: "convert", text, option: expression });
@@ -64,7 +67,8 @@ export async function openFile(run, file, expression) {
     };
     if (!(await inSlices(run, piece, isObsolete)) || isObsolete()) return;
   } catch (error) {
-    if (typeof error === "string") return askForExpression(run, file, error, expression);
+    // As UTF-8, so that the next attempt does not ask for the encoding again.
+    if (typeof error === "string") return askForExpression(run, new File([decoded], name), error, expression);
     if (!(error instanceof WrongLine))
       return run.toast(`${run.t("programs.unread", { name })}: ${whyOf(run, error)}`, "bad");
     return run.toast(

@@ -40,7 +40,7 @@ fn encodings(text: &str) -> [Vec<u8>; 5] {
     [
         text.into(),
         text.replace('\n', "\r").into(),
-        text.encode_utf16().flat_map(u16::to_be_bytes).collect(),
+        format!("\u{feff}{text}").encode_utf16().flat_map(u16::to_be_bytes).collect(),
         windows.encode_utf16().flat_map(u16::to_le_bytes).collect(),
         windows.into(),
     ]

@@ -75,13 +75,15 @@ fn why_not_opened(entry: &DirEntry) -> Option<&'static str> {
 /// `None` also for a file that cannot be read, which is reported later.
 fn why_foreign(file: &Path) -> Option<&'static str> {
     let Ok(input) = Input::open(file) else { return why_packed(file) };
-    let (kind, head) = (input.kind(), input.bytes(TEXT_BYTES_MAX as u64).ok()?);
+    let kind = input.kind();
     match kind {
-        Kind::Source if !is_protocol(&stdx::text_file::decode_lossy(&head)) => {
+        Kind::Source if !is_protocol(&input.preview()) => {
             Some("Skipped (Python that is no protocol).")
         }
         // The ending .edn or .jsonl alone is no reason.
-        Kind::ForeignHistory if classify("", &head) != kind => Some(OTHER_KIND),
+        Kind::ForeignHistory if classify("", input.preview().as_bytes()) != kind => {
+            Some(OTHER_KIND)
+        }
         Kind::Module | Kind::ForeignRecording => {
             Some("Skipped (modules and other programs' traces are checked only if named).")
         }

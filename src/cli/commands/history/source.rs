@@ -82,7 +82,9 @@ impl Source {
             let input = Input::open(file)?;
             // The kind only words the error, so a readable history is never refused for its name.
             misplaced = other_command(&input).filter(|_| arguments.format.is_none());
-            let part = text_of(input, arguments).map_err(|it| misplaced.clone().unwrap_or(it))?;
+            // A text of any kind may still be a history, once its encoding is given.
+            let instead = misplaced.clone().filter(|_| input.kind() == Kind::Module);
+            let part = text_of(input, arguments).map_err(|error| instead.unwrap_or(error))?;
             if files.len() == 1 {
                 text = part;
             } else {

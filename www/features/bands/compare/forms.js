@@ -15,7 +15,7 @@ import { nameOf, said, titleOf } from "./words.js";
  * @import { Content } from "../../../ui/html.js"
  * @import { Anchor } from "../../../ui/popover.js"
  * @import { ComparisonPage } from "./comparison.js"
- * @typedef {(edit: string | Promise<string>, undo?: string) => Promise<void>} Apply
+ * @typedef {(edit: string | Promise<string | null>, undo?: string) => Promise<void>} Apply null changes nothing
  */
 
 /** More than any scenario may have, so that the core names its limit. */
@@ -33,12 +33,15 @@ function openForm(page, anchor, title, fields) {
   const apply = async (edit, undo) => {
     try {
       const text = await edit;
+      if (text === null) return;
       await page.change(page.figure.script, text, undo);
       if (text.startsWith("cluster ")) await noteRounding(page, text.slice("cluster ".length));
       problem = "";
     } catch (error) {
       if (error instanceof WebAssembly.RuntimeError) page.fail(error);
       problem = sentence(isCoreError(error) ? reasonWords(page, error) : whyOf(page, error));
+      // A click in the dialog about a file's encoding has closed the form.
+      if (!panel.isConnected) page.toast(problem, "bad");
     }
     show(panel);
   };
@@ -80,9 +83,9 @@ export function openSideForm(page, anchor, index) {
       .map(({ name, subjects }) => ({ name, subjects: subjects.filter((it) => side.choices.includes(wordsOf(it))) }))
       .filter(({ subjects }) => subjects.length > 0);
     const isListed = offered.some(({ subjects }) => subjects.some((subject) => wordsOf(subject) === side.subject));
-    const replace = (/** @type {string | Promise<string>} */ line) =>
+    const replace = (/** @type {string | Promise<string | null>} */ line) =>
       apply(
-        Promise.resolve(line).then((text) => `side ${index} ${text}`),
+        Promise.resolve(line).then((text) => text && `side ${index} ${text}`),
         isListed ? "" : page.t("compare.sideReplaced"),
       );
     const groups = offered.map(({ name, subjects }) => {
@@ -97,9 +100,13 @@ export function openSideForm(page, anchor, index) {
       field(page.t("compare.protocol"), chooser),
       buttons(
         button(page.t("compare.same"), () => replace("same")),
-        fileButton(page.t("compare.file"), (file) => replace(textOf(page, file).then((text) => `file ${text}`)), {
-          title: page.t("compare.fileHint"),
-        }),
+        fileButton(
+          page.t("compare.file"),
+          (file) => replace(textOf(page, file).then((text) => (text === null ? null : `file ${text}`))),
+          {
+            title: page.t("compare.fileHint"),
+          },
+        ),
       ),
       settingFields(page, side, (line) => apply(`side ${index} ${line}`)),
     ];

@@ -43,7 +43,7 @@ fn saved(text: &str, random: &mut Random) -> String {
         2 => format!("\u{feff}{text}").into_bytes(),
         _ => text.into_bytes(),
     };
-    stdx::text_file::decode(bytes).unwrap()
+    stdx::text_file::plain(&stdx::text_file::decode_lossy(&bytes)).into_owned()
 }
 
 fn respell(histories: u64) {
