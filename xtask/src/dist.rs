@@ -13,7 +13,7 @@ use xshell::cmd;
 use crate::pkg::is_crate_file;
 use crate::project::Project;
 use crate::subjects::Subjects;
-use crate::{lessons, manual, npm, scenarios, setup};
+use crate::{manual, npm, scenarios, setup};
 
 /// The folder where nobody names another.
 pub const FOLDER: &str = "dist";
@@ -154,7 +154,7 @@ fn make(
     let mut files = version::bind(parts, &pages)?;
     let main = String::from_utf8(files["index.html"].clone())?;
     let pictures = pictures(project, pictured)?;
-    let shown = [(Kind::Scenario, scenarios(project)?), (Kind::Lesson, lessons::list(project)?)];
+    let shown = [(Kind::Scenario, scenarios(project)?), (Kind::Lesson, lessons(project)?)];
     for (kind, entry) in shown.iter().flat_map(|(kind, all)| all.iter().map(|one| (*kind, one))) {
         for language in page::LANGUAGES {
             let page = Page { kind, entry, language };
@@ -244,6 +244,10 @@ fn single(project: &Project, site: Option<&Site>) -> Result<Vec<u8>> {
 
 fn scenarios(project: &Project) -> Result<Vec<Value>> {
     Ok(serde_json::from_str(&scenarios::list(project, &Subjects::read(&project.shell)?)?)?)
+}
+
+fn lessons(project: &Project) -> Result<Vec<Value>> {
+    Ok(serde_json::from_str(&cmd!(project.shell, "node xtask/lessons.mjs").read()?)?)
 }
 
 fn files_below(project: &Project, folder: &Path) -> Result<Vec<PathBuf>> {

@@ -8,7 +8,6 @@ mod bench;
 mod dist;
 mod explore_all;
 mod install;
-mod lessons;
 mod manual;
 mod modules;
 mod npm;
