@@ -4,6 +4,9 @@
 use std::fs::read_to_string;
 use std::path::Path;
 
+#[cfg(target_os = "linux")]
+use rustix::process::{Resource, getrlimit};
+
 use super::report;
 
 /// One part in this many stays free, for reallocating a growing list and for printing the result.
@@ -33,15 +36,14 @@ impl MemoryLimit {
         row(status, "VmRSS:")?;
         let asked = megabytes.map(|megabytes| megabytes.saturating_mul(1_000_000));
         let most = asked.or_else(|| available().map(most_of));
-        let mut limits: Vec<_> = most.map(|most| ("VmRSS:", most)).into_iter().collect();
-        let allowed = read_to_string("/proc/self/limits").unwrap_or_default();
-        for (name, used) in [("Max address space", "VmSize:"), ("Max data size", "VmData:")] {
-            // The first number is the soft limit; `unlimited` is none.
-            let row = allowed.lines().find_map(|line| line.strip_prefix(name));
-            let bytes = row.and_then(|row| row.split_whitespace().next()?.parse().ok());
-            limits.extend(bytes.map(|bytes| (used, most_of(bytes))));
-        }
-        Some(MemoryLimit(limits))
+        let limits = most.map(|most| ("VmRSS:", most)).into_iter();
+        #[cfg(target_os = "linux")]
+        let limits = limits.chain(
+            [(Resource::As, "VmSize:"), (Resource::Data, "VmData:")]
+                .into_iter()
+                .filter_map(|(resource, used)| Some((used, most_of(getrlimit(resource).current?)))),
+        );
+        Some(MemoryLimit(limits.collect()))
     }
 
     /// The least of what may be used, in bytes.
@@ -92,11 +94,12 @@ fn available() -> Option<u64> {
     let root = Path::new("/sys/fs/cgroup");
     // Each group is within those above it.
     let own = groups.lines().filter_map(|line| line.strip_prefix("0::/")).flat_map(|group| {
-        let folders = Path::new(group).ancestors().map(|folder| root.join(folder));
-        folders.map(|folder| ["memory.max", "memory.current"].map(|name| folder.join(name)))
+        let fcgroup_v1s = Path::new(group).ancestors().map(|fcgroup_v1| root.join(fcgroup_v1));
+        fcgroup_v1s
+            .map(|fcgroup_v1| ["memory.max", "memory.current"].map(|name| fcgroup_v1.join(name)))
     });
-    let older = ["memory.limit_in_bytes", "memory.usage_in_bytes"];
-    let all = own.chain([older.map(|name| root.join("memory").join(name))]);
+    let cgroup_v1 = ["memory.limit_in_bytes", "memory.usage_in_bytes"];
+    let all = own.chain([cgroup_v1.map(|name| root.join("memory").join(name))]);
     let free = all.filter_map(|[most, used]| {
         Some(number(&most)?.saturating_sub(number(&used).unwrap_or_default()))
     });

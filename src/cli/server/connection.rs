@@ -1,85 +1,36 @@
 //! Connections that end when nothing has moved on them for a while, so that those who forget theirs do not
 //! keep others out.
 
-use std::io::{Error, ErrorKind, Result};
+use std::io::Result;
 use std::net::SocketAddr;
 use std::pin::Pin;
-use std::task::{Context, Poll, ready};
 use std::time::Duration;
 
 use axum::serve::Listener;
-use tokio::io::{AsyncRead, AsyncWrite, ReadBuf};
 use tokio::net::{TcpListener, TcpStream};
-use tokio::time::{Instant, Sleep, sleep};
+use tokio_io_timeout::TimeoutStream;
 
-/// A listener whose connections end after so long without a byte in either direction. While the system has no
-/// room for another one, it waits and tries again.
+/// A listener whose connections end when a read or a write has waited so long. While the system has no room
+/// for another one, it waits and tries again.
 pub struct Patient {
     pub listener: TcpListener,
     pub idle: Duration,
 }
 
 impl Listener for Patient {
-    type Io = Connection;
+    type Io = Pin<Box<TimeoutStream<TcpStream>>>;
     type Addr = SocketAddr;
 
-    async fn accept(&mut self) -> (Connection, SocketAddr) {
+    async fn accept(&mut self) -> (Self::Io, SocketAddr) {
         let (stream, address) = Listener::accept(&mut self.listener).await;
-        let end = Box::pin(sleep(self.idle));
-        (Connection { stream, idle: self.idle, end }, address)
+        let mut stream = TimeoutStream::new(stream);
+        stream.set_read_timeout(Some(self.idle));
+        stream.set_write_timeout(Some(self.idle));
+        (Box::pin(stream), address)
     }
 
     fn local_addr(&self) -> Result<SocketAddr> {
         self.listener.local_addr()
-    }
-}
-
-/// A connection, and when it ends if nothing moves.
-pub struct Connection {
-    stream: TcpStream,
-    idle: Duration,
-    end: Pin<Box<Sleep>>,
-}
-
-impl Connection {
-    /// Passes on what the stream said, unless it has said nothing for too long.
-    fn watched<T>(&mut self, context: &mut Context<'_>, said: Poll<Result<T>>) -> Poll<Result<T>> {
-        if said.is_ready() {
-            self.end.as_mut().reset(Instant::now() + self.idle);
-            return said;
-        }
-        ready!(self.end.as_mut().poll(context));
-        Poll::Ready(Err(Error::from(ErrorKind::TimedOut)))
-    }
-}
-
-impl AsyncRead for Connection {
-    fn poll_read(
-        mut self: Pin<&mut Self>,
-        context: &mut Context<'_>,
-        buffer: &mut ReadBuf<'_>,
-    ) -> Poll<Result<()>> {
-        let said = Pin::new(&mut self.stream).poll_read(context, buffer);
-        self.watched(context, said)
-    }
-}
-
-impl AsyncWrite for Connection {
-    fn poll_write(
-        mut self: Pin<&mut Self>,
-        context: &mut Context<'_>,
-        bytes: &[u8],
-    ) -> Poll<Result<usize>> {
-        let said = Pin::new(&mut self.stream).poll_write(context, bytes);
-        self.watched(context, said)
-    }
-
-    fn poll_flush(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Result<()>> {
-        Pin::new(&mut self.stream).poll_flush(context)
-    }
-
-    fn poll_shutdown(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Result<()>> {
-        Pin::new(&mut self.stream).poll_shutdown(context)
     }
 }
 

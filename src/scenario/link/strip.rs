@@ -61,22 +61,9 @@ pub(super) fn fully_decoded(text: &str) -> String {
 
 /// Replaces each `%` and two hexadecimal digits by the byte they stand for; any other `%` stays.
 pub(super) fn percent_decode(text: &str) -> String {
-    let bytes = text.as_bytes();
-    let digit = |place: usize| bytes.get(place).and_then(|byte| char::from(*byte).to_digit(16));
-    let mut decoded = Vec::with_capacity(bytes.len());
-    let mut place = 0;
-    while let Some(byte) = bytes.get(place) {
-        match (byte, digit(place + 1), digit(place + 2)) {
-            (b'%', Some(high), Some(low)) => {
-                decoded.push((high * 16 + low) as u8);
-                place += 3;
-            }
-            _ => {
-                decoded.push(*byte);
-                place += 1;
-            }
-        }
-    }
+    // `decode_utf8_lossy` would add 400 bytes to the first load.
+    let mut decoded = Vec::with_capacity(text.len());
+    percent_encoding::percent_decode_str(text).for_each(|byte| decoded.push(byte));
     String::from_utf8_lossy(&decoded).into_owned()
 }
 
