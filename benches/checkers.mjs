@@ -17,7 +17,7 @@ process.on("exit", () => rmSync(folder, { recursive: true }));
 /** Searches a scenario, and throws unless the verdict is “holds”. @param {string} text */
 export function explore(text) {
   const binary = /** @type {string} */ (process.env.PLAYGROUND_BINARY);
-  const { output, seconds } = timed([binary, "explore", "-", "--json", "--memory"], { input: text });
+  const { output, seconds } = timed([binary, "explore", "-", "--json", "--report-memory"], { input: text });
   const { distinct, memoryBytes } = JSON.parse(output);
   return { states: distinct, bytes: memoryBytes, seconds };
 }

@@ -25,7 +25,7 @@ for (const name of Object.keys(WORKLOADS)) {
 /** Milliseconds; throws unless the history holds. @param {string} input @param {string} model @param {string} [guarantee] */
 function asCommand(input, model, guarantee) {
   const binary = /** @type {string} */ (process.env.PLAYGROUND_BINARY);
-  const command = [binary, "history", "-", "--model", model, ...(guarantee ? ["--guarantee", guarantee] : [])];
+  const command = [binary, "history", "-", "--model", model, ...(guarantee ? ["--consistency-model", guarantee] : [])];
   const timed = 'TIMEFORMAT="%3U %3S"; { time "$0" "$@" > /dev/null; } 2>&1';
   const [user, system] = execFileSync("bash", ["-c", timed, ...command], {
     input,

@@ -62,7 +62,7 @@ function sameCounts(one, other) {
 
 /** @param {string[]} words @param {string} input @returns {Result} */
 function native(words, input) {
-  const command = ["explore", ...words, "--json", "--memory"];
+  const command = ["explore", ...words, "--json", "--report-memory"];
   return JSON.parse(spawnSync(String(process.env.PLAYGROUND_BINARY), command, { input, encoding: "utf8" }).stdout);
 }
 

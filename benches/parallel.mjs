@@ -45,7 +45,7 @@ for (const { name, rounds, search } of SPACES.filter(({ name }) => !wanted.lengt
 
 /** @param {string} search @param {string} [input] @returns {Promise<Result>} */
 function explore(search, input) {
-  const words = ["explore", ...search.split(" "), "--json", "--memory"];
+  const words = ["explore", ...search.split(" "), "--json", "--report-memory"];
   return new Promise((resolve, reject) => {
     const binary = /** @type {string} */ (process.env.PLAYGROUND_BINARY);
     execFile(binary, words, (error, output) => (output ? resolve(JSON.parse(output)) : reject(error))).stdin?.end(
@@ -60,5 +60,5 @@ async function together(search) {
   await Promise.all(servers.map((server) => once(server, "listening")));
   const hosts = servers.map((server) => `127.0.0.1:${/** @type {{port: number}} */ (server.address()).port}`);
   await Promise.all(servers.map((server) => once(server.close(), "close")));
-  return Promise.all(hosts.map((_, at) => explore(`${search} -n ${WORKERS} -p ${at} --hostfile -`, hosts.join("\n"))));
+  return Promise.all(hosts.map((_, at) => explore(`${search} --processes ${WORKERS} --process ${at} --hostfile -`, hosts.join("\n"))));
 }

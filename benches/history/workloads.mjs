@@ -56,7 +56,7 @@ const transactions = (write, hasSnapshots) => (draw) => {
   };
 };
 
-/** By `--model`, and after a blank the `--guarantee` of a store that is not linearizable. @type {Record<string, Workload>} */
+/** By `--model`, and after a blank the `--consistency-model` of a store that is not linearizable. @type {Record<string, Workload>} */
 export const WORKLOADS = {
   "cas-register": (draw) => {
     let held = /** @type {number | null} */ (null);

@@ -59,7 +59,7 @@ impl Search<'_> {
     }
 
     /// Sets an option as `consensus-playground explore --NAME VALUE` does: `property`, `goal`, `allow`,
-    /// `silent`, `search`, `seed`, `depth`, `wait`, `no`, `reduce`, or, with an empty value, `only`,
+    /// `silent`, `search`, `seed`, `depth`, `wait`, `no`, or, with an empty value, `only`,
     /// `ask-leaders` and `drop-stale`. `docs/search-reference.md` in the repository explains them.
     pub fn option(mut self, name: &str, value: &str) -> Self {
         self.options.push(format!("{name} {value}"));

@@ -29,11 +29,11 @@ pub fn hint_request(start: &str, solution: &str, goals: &str) -> Result<String, 
     for action in places.filter_map(|place| solved.action(BranchId(0), place)) {
         let cost = match &action.kind {
             ActionKind::Invoke { operation, .. } => {
-                lines.push(format!("offer {operation}"));
+                lines.push(format!("allow {operation}"));
                 Some(BudgetedEvent::Operation)
             }
             kind if budgeted_event_of(kind) == Some(BudgetedEvent::Command) => {
-                lines.push(format!("offer {}", solved.world().describe(kind)));
+                lines.push(format!("allow {}", solved.world().describe(kind)));
                 Some(BudgetedEvent::Command)
             }
             ActionKind::Drop(_) => Some(BudgetedEvent::Drop),

@@ -133,7 +133,7 @@ impl SearchForm {
             budget: options.budget.clone(),
             offers: options.offers.join("\n"),
             silent: Vec::new(),
-            off: owned(&options.unusual),
+            off: Vec::new(),
             asks_leaders: false,
             is_timely: false,
             is_only: false,
@@ -202,7 +202,6 @@ impl SearchForm {
                 "allow" | "offer" => form.offers = allowed(lines).join("\n"),
                 "silent" => form.silent.push(value),
                 "no" => form.off.push(value),
-                "reduce" => form.off.retain(|name| *name != value),
                 "ask-leaders" => form.asks_leaders = true,
                 "drop-stale" | "timely" => form.is_timely = true,
                 "only" => form.is_only = true,
@@ -259,13 +258,9 @@ impl SearchForm {
         }
     }
 
-    /// The reductions that are off, or on, against their default.
-    fn switched(&self, options: &SearchOptions, to_off: bool) -> Vec<&'static str> {
-        let is_switched = |name: &&str| {
-            self.off.iter().any(|off| off == name) == to_off
-                && options.unusual.contains(name) != to_off
-        };
-        options.reductions.iter().copied().filter(is_switched).collect()
+    fn switched_off(&self, options: &SearchOptions) -> Vec<&'static str> {
+        let is_off = |name: &&str| self.off.iter().any(|off| off == name);
+        options.reductions.iter().copied().filter(is_off).collect()
     }
 
     /// The request's lines other than goals and budget.
@@ -281,8 +276,7 @@ impl SearchForm {
             changed("seed", if self.is_seeded() { &self.seed } else { "" }, &usual.seed),
             prefixed("allow", &self.offers),
             prefixed("silent", &self.silent.join("\n")),
-            prefixed("no", &self.switched(options, true).join("\n")),
-            prefixed("reduce", &self.switched(options, false).join("\n")),
+            prefixed("no", &self.switched_off(options).join("\n")),
             flag("ask-leaders", self.asks_leaders),
             flag("drop-stale", self.is_timely),
             flag("only", self.is_only),
@@ -329,10 +323,9 @@ impl SearchForm {
                 covers: covered.map(|(index, _)| index).collect(),
             }
         };
-        let off = self.switched(options, true).into_iter();
         SearchPlan {
             levels: searches.iter().map(level).collect(),
-            off: off.map(|name| if name == "dead" { "obsolete" } else { name }).collect(),
+            off: self.switched_off(options),
             is_seeded: self.is_seeded(),
             has_details,
         }

@@ -2061,10 +2061,6 @@ properties: Array<string>,
  * The reductions.
  */
 reductions: Array<string>,
-/**
- * Those of them that are off when nothing is said.
- */
-unusual: Array<string>,
 };
 
 /**

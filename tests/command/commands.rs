@@ -139,7 +139,7 @@ fn history_judges_files_and_ends_by_the_verdict() {
     );
     let output = ends(1, &["history", good.path(), bad.path()], None);
     assert!(output.contains(": linearizable.\n") && output.contains(": not linearizable: "));
-    let guarantees = ["--guarantee", "writes-follow-reads", "--guarantee", "monotonic-reads"];
+    let guarantees = ["--consistency-model", "writes-follow-reads", "--consistency-model", "monotonic-reads"];
     let output = ends(1, &[&["history", "-"], &guarantees[..]].concat(), Some(STEPS_BACK));
     assert!(output.starts_with("-: writes-follow-reads.\n-: not monotonic-reads: "), "{output}");
     assert_eq!(
@@ -150,7 +150,7 @@ fn history_judges_files_and_ends_by_the_verdict() {
 
 #[test]
 fn history_prints_one_json_object_a_file() {
-    let arguments = ["history", "-", "--json", "--guarantee", "linearizable"];
+    let arguments = ["history", "-", "--json", "--consistency-model", "linearizable"];
     let value = json(&ends(0, &arguments, Some(IN_ORDER)));
     assert_eq!((&value["format"], &value["object"]), (&"edn".into(), &"register".into()));
     assert_eq!((&value["operations"], &value["clients"]), (&2.into(), &2.into()));
@@ -165,7 +165,7 @@ fn history_prints_one_json_object_a_file() {
 
 #[test]
 fn history_that_is_not_decided_never_holds() {
-    for arguments in [&["--limit", "0"][..], &["--guarantee", "read-committed"]] {
+    for arguments in [&["--limit", "0"][..], &["--consistency-model", "read-committed"]] {
         let output =
             playground(&[&["history", "-"], arguments].concat(), Some(IN_ORDER.as_bytes()));
         let text = String::from_utf8(output.stdout).unwrap();
@@ -237,7 +237,7 @@ fn history_names_file_and_line_of_bad_input() {
         (&["history"][..], "required"),
         (&["history", "-", "--model", "tree"], "expected one of: register, kv, set"),
         (&["history", "-", "--format", "xml"], "expected one of: etcd, kv, edn, jsonl"),
-        (&["history", "-", "--guarantee", "luck"], "expected one of: linearizable, sequential"),
+        (&["history", "-", "--consistency-model", "luck"], "expected one of: linearizable, sequential"),
         (&["history", "-", "--model", "queue"], "expected enqueue or dequeue"),
         (&["history", "-", "--format", "jsonl"], "expected a value, found “:process 0"),
     ] {

@@ -109,7 +109,7 @@ fn a_plain_search_checks_all_that_is_declared_and_a_property_adds_to_it() {
 fn the_default_budget_has_each_kind_with_a_handler_and_an_offer_brings_its_own() {
     assert_eq!(design(1, "coins", "")["budget"], "crashes=1,commands=2");
     let offers =
-        "--nodes 4 --without leases --offer command~n3~read~n1 --offer command~n4~write~n1";
+        "--nodes 4 --without leases --allow command~n3~read~n1 --allow command~n4~write~n1";
     let found = design(1, "cache_lease_by_index", &format!("{offers} --budget timers=1"));
     assert_eq!(found["budget"], "timers=1,commands=2");
     let named = design(3, "cache_lease_by_index", &format!("{offers} --budget commands=0"));
@@ -174,7 +174,7 @@ fn the_nodes_that_make_a_property_false_are_blamed() {
         blamed(design(1, "chord", "--nodes 4 --without copy-list --budget commands=2,timers=1")),
         "n2"
     );
-    assert_eq!(blamed(design(1, "coins", "--offer command~n2~go~n1 --budget timers=0")), "n2");
+    assert_eq!(blamed(design(1, "coins", "--allow command~n2~go~n1 --budget timers=0")), "n2");
     // No single change would do: two nodes work.
     let two = "memory(active = False, done = False)\ndef on_start():\n    my.active = me in (1, 3)\n    \
                my.done = me == 0\ndef always_quiet(nodes):\n    \

@@ -150,7 +150,7 @@ fn each_field_that_explore_prints_is_in_the_manual() {
     let outputs = [
         (0, &["spec_two_phase_commit", "--nodes", "5"][..]),
         (0, &["spec_paxos", "--nodes", "3", "--ballots", "2"]),
-        (1, &["primary_backup", "--counterexample", "higher-view-only", "--memory"]),
+        (1, &["primary_backup", "--counterexample", "higher-view-only", "--report-memory"]),
         (1, &["gossip", "--property", "linearizable"]),
         (1, &["raft", "--nodes", "3", "--goal", "leaders 1", "--budget", "timers=1"]),
     ]
@@ -252,25 +252,6 @@ fn interrupted(arguments: &[&str]) -> serde_json::Value {
     let output = child.wait_with_output().unwrap();
     assert_eq!(output.status.code(), Some(3), "{:?}", output.status);
     json(&String::from_utf8(output.stdout).unwrap())
-}
-
-#[test]
-fn a_reduction_that_is_gone_is_accepted_and_changes_nothing() {
-    let counts = |extra: &[&str]| {
-        let arguments = ["explore", "paxos", "--budget", "operations=1", "--json"];
-        let output = playground(&[&arguments[..], extra].concat(), None);
-        let mut value: serde_json::Value = serde_json::from_slice(&output.stdout).unwrap();
-        value.as_object_mut().unwrap().remove("seconds");
-        (output.status.code(), value, String::from_utf8(output.stderr).unwrap())
-    };
-    let (code, value, silence) = counts(&[]);
-    let (same_code, same_value, note) = counts(&["--reduce", "sleep"]);
-    assert_eq!((code, &value["distinct"]), (same_code, &same_value["distinct"]));
-    assert_eq!(value["generated"], same_value["generated"]);
-    assert!(
-        !silence.contains("sleep") && note.contains("--reduce sleep changes nothing"),
-        "{note}"
-    );
 }
 
 #[test]

@@ -175,27 +175,24 @@ fn counts(code: i32, arguments: &[&str], input: Option<&str>) -> [serde_json::Va
 }
 
 #[test]
-fn a_released_option_searches_as_its_new_name_does() {
+fn the_options_of_a_search_have_the_terms_of_the_glossary() {
     let raft = ["raft", "--nodes", "3", "--clients", "0", "--budget", "timers=2"];
     let raft = [&raft[..], &["--without", "pre-vote", "--silent", "heartbeat"]].concat();
     let with = |more: &[&str]| counts(0, &[&raft[..], more].concat(), None);
     let usual = with(&[]);
-    for (new, released) in [
-        (&["--allow", "timeout n1 election"][..], &["--offer", "timeout n1 election"][..]),
-        (&["--drop-stale"], &["--timely"]),
-        (&["--no", "obsolete"], &["--no", "dead"]),
-    ] {
-        let counted = with(new);
-        assert_eq!(counted, with(released), "{new:?}");
-        assert_ne!(counted, usual, "{new:?} changes nothing here");
+    for option in [&["--allow", "timeout n1 election"][..], &["--drop-stale"], &["--no", "obsolete"]]
+    {
+        assert_ne!(with(option), usual, "{option:?} changes nothing here");
     }
-    let known = |option| counts(1, &["primary_backup", option, "higher-view-only"], None);
-    assert_eq!(known("--counterexample"), known("--hunt"));
-    let generals = |budget| {
-        counts(1, &["-", "--nodes", "3", "--budget", budget], Some("protocol written generals"))
-    };
-    assert_eq!(generals("commands=1,byzantine=1"), generals("commands=1,liars=1"));
-    assert!(complains(&["explore", "raft", "--no", "luck"], b"").contains("(obsolete, idle, "));
+    for (option, complaint) in [
+        ("--hunt=pre-vote", "unexpected argument '--hunt'"),
+        ("--offer=crash", "unexpected argument '--offer'"),
+        ("--timely", "unexpected argument '--timely'"),
+        ("--no=dead", "expected a reduction (obsolete, idle, "),
+        ("--budget=liars=1", "expected byzantine"),
+    ] {
+        assert!(complains(&["explore", "raft", option], b"").contains(complaint), "{option}");
+    }
 }
 
 #[test]

@@ -139,7 +139,7 @@ fn the_page_of_a_verdict_draws_the_circle_of_transactions() {
     let skew = include_str!("../history_files/write-skew.edn");
     let page = Folder::new("page", &[("skew.edn", skew)]);
     let (file, html) = (page.path("skew.edn"), page.path("skew.html"));
-    ends(1, &["history", &file, "--guarantee", "serializable", "--html", &html], None);
+    ends(1, &["history", &file, "--consistency-model", "serializable", "--html", &html], None);
     let html = std::fs::read_to_string(html).unwrap();
     let cycle = html.lines().find(|line| line.starts_with("<div class=\"cycle\">")).unwrap();
     assert_eq!(cycle.matches("class=\"card\"").count(), 2, "{cycle}");
@@ -178,7 +178,7 @@ fn a_long_history_keeps_within_the_memory_that_it_may_take() {
     let output = std::process::Command::new("sh")
         .args([
             "-c",
-            "ulimit -v 250000 && exec \"$0\" history \"$1\" --memory 16 --guarantee \"$2\"",
+            "ulimit -v 250000 && exec \"$0\" history \"$1\" --memory-limit 16 --consistency-model \"$2\"",
         ])
         .args([env!("CARGO_BIN_EXE_consensus-playground"), &files.path("long.jsonl"), models])
         .output()
@@ -205,7 +205,7 @@ fn a_test_is_passed_or_failed_by_its_name() {
 #[test]
 fn a_verdict_names_what_does_hold_and_needs_evidence() {
     let skew = Some(include_str!("../history_files/write-skew.edn"));
-    let output = ends(1, &["history", "-", "--guarantee", "repeatable-read"], skew);
+    let output = ends(1, &["history", "-", "--consistency-model", "repeatable-read"], skew);
     assert!(output.contains("  snapshot-isolation holds, which is what PostgreSQL"), "{output}");
     let stale = passed(1, 1).replace(":ok, :f :read, :value 1", ":ok, :f :read, :value nil");
     let value = json(&ends(1, &["history", "-", "--json"], Some(&stale)));

@@ -10,7 +10,7 @@ fn run_explore_and_sweep_take_a_module() {
     assert!(ends(0, &["run", ELECTION], None).contains("timeout n"));
     assert_eq!(json(&ends(0, &["sweep", ELECTION, "--seeds", "1..3", "--json"], None))["seeds"], 3);
     let [one, two] =
-        ["1", "2"].map(|it| json(&ends(0, &["explore", ELECTION, "--json", "-w", it], None)));
+        ["1", "2"].map(|it| json(&ends(0, &["explore", ELECTION, "--json", "-j", it], None)));
     assert_eq!(one["distinct"], two["distinct"]);
     assert!(two["caveats"].to_string().contains("by the module's digest"));
 }

@@ -31,7 +31,7 @@ impl Cluster {
         let hosts = Scratch::new(&format!("hosts-{}", addresses[0].port()), lines.as_bytes());
         let processes = searches.iter().enumerate().map(|(index, search)| {
             Command::new(env!("CARGO_BIN_EXE_consensus-playground"))
-                .args(arguments(&format!("{search} -n {} -p {index}", searches.len())))
+                .args(arguments(&format!("{search} --processes {} --process {index}", searches.len())))
                 .args(["--hostfile", hosts.path()])
                 .stdout(Stdio::piped())
                 .stderr(Stdio::piped())
@@ -85,7 +85,7 @@ fn agree(search: &str, code: i32, fields: &[&str]) -> Vec<Value> {
     let expected = json(&ends(code, &arguments(search), None));
     assert!(expected["frontierMax"].as_u64() > Some(2_500), "too small to be shared: {expected}");
     let mut results = vec![json(&ends(code, &arguments(&format!("{search} --threads 3")), None))];
-    for searches in [&[&*format!("{search} -w 2"); 2][..], &[search; 3]] {
+    for searches in [&[&*format!("{search} -j 2"); 2][..], &[search; 3]] {
         results.extend(Cluster::start(searches).ends(code).iter().map(|(output, _)| json(output)));
     }
     for result in &results {
@@ -103,8 +103,8 @@ fn workers_agree_on_designs() {
     let fields = ["distinct", "generated", "depth", "report", "caveats"];
     agree(&design("termination", "--nodes 4 --depth 8"), 3, &fields);
     agree(&design("kip101", "--depth 11"), 3, &fields);
-    ends(1, &arguments(&design("duelling", "--without one-proposer -w 2")), None);
-    ends(0, &arguments(&design("duelling", "-w 2")), None);
+    ends(1, &arguments(&design("duelling", "--without one-proposer -j 2")), None);
+    ends(0, &arguments(&design("duelling", "-j 2")), None);
 }
 
 #[test]
@@ -187,9 +187,9 @@ fn a_wrong_cluster_is_bad_input() {
         (0, format!("{address}\n{address}"), "-:2:1: expected another address"),
         (0, format!("{address}\nlocalhost:{}", address.port()), "process 0 cannot listen at"),
     ] {
-        let search = format!("raft -n 2 -p {process} --hostfile -");
+        let search = format!("raft --processes 2 --process {process} --hostfile -");
         let error = complains(&arguments(&search), hosts.as_bytes());
         assert!(error.contains(words), "{error}");
     }
-    assert_eq!(playground(&arguments("raft -n 2"), None).status.code(), Some(2));
+    assert_eq!(playground(&arguments("raft --processes 2"), None).status.code(), Some(2));
 }

@@ -96,7 +96,7 @@ fn check_run(search: &dyn Exploration, case: &str) {
 fn compare(dice: &mut Dice, source: &str, request: &str, properties: &[&str]) -> Vec<Progress> {
     let scenario = text::parse(source).unwrap_or_else(|error| panic!("{error} in\n{source}"));
     let none = Reductions::NAMES.map(|name| format!("no {name}\n")).concat();
-    let one = format!("{none}reduce {}\n", dice.pick(&Reductions::NAMES[..5]));
+    let one = none.replace(&format!("no {}\n", dice.pick(&Reductions::NAMES[..5])), "");
     let verdict = |property: &&str| {
         let verdicts = [&none, &one, ""].map(|reductions| {
             let request =

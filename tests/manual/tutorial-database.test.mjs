@@ -58,7 +58,7 @@ test("check your own database", { skip }, async (context) => {
     const impatient = "PGOPTIONS='-c idle_in_transaction_session_timeout=2'";
     assert.equal(reader.run(`${impatient} venv/bin/python record.py "$DB" serializable > lost.jsonl`).status, 1);
     assert.match(reader.read("lost.jsonl"), /"call": \d+}/);
-    const { status, output } = reader.run("consensus-playground history lost.jsonl --guarantee serializable");
+    const { status, output } = reader.run("consensus-playground history lost.jsonl --consistency-model serializable");
     // The first failure may cancel a client that has not started yet.
     const recorded = reader.read("lost.jsonl").trim().split("\n").length;
     assert.match(output, new RegExp(` ${recorded} operations? by `));

@@ -33,7 +33,7 @@ export default {
     "One a line; an empty field allows the usual ones. You can also allow actions, such as “crash n1” or “command n1 add-server n4”; then no other action of that kind happens, and it gets a budget if it has none.",
   "explore.timersFire": "Timers that may fire",
   "explore.reductions": "Skip redundant states and steps",
-  "explore.reduction.dead": "obsolete messages, which will be ignored",
+  "explore.reduction.obsolete": "obsolete messages, which will be ignored",
   "explore.reduction.idle": "steps without effect",
   "explore.reduction.equal": "the same message twice",
   "explore.reduction.clients": "clients that are alike",

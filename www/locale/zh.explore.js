@@ -34,7 +34,7 @@ export default {
     "每行一个。留空则使用常用操作。也可以写动作，如“crash n1”或“command n1 add-server n4”：同类动作便只发生所列的；若该类没有预算，会自动获得。",
   "explore.timersFire": "可以触发的定时器",
   "explore.reductions": "略去不会有影响的内容",
-  "explore.reduction.dead": "过时的消息（会被忽略）",
+  "explore.reduction.obsolete": "过时的消息（会被忽略）",
   "explore.reduction.idle": "什么也不改变的步骤",
   "explore.reduction.equal": "重复的相同消息",
   "explore.reduction.clients": "彼此相同的客户端",

@@ -10,7 +10,7 @@ use stdx::{text_file, worded};
 /// Directives that become lines of the scenario's header.
 pub const OF_SCENARIO: [&str; 8] =
     ["task", "task.zh", "title", "title.zh", "nodes", "clients", "network", "set"];
-/// Directives that become options of each search; `offer` is the released name of `allow`.
+/// Directives that become options of each search. Stored tasks have `offer` for `allow`.
 pub const OF_SEARCH: [&str; 4] = ["allow", "offer", "silent", "states"];
 const OTHERS: [&str; 6] = ["budget", "always", "reach", "readonly", "id", "checksum"];
 const REPEATABLE: [&str; 7] = ["set", "allow", "offer", "silent", "always", "reach", "readonly"];

@@ -3,9 +3,8 @@
 //!
 //! One option a line, its value behind it: `budget timers=3,crashes=1`, `allow put x 1`,
 //! `allow command n1 add-server n4`, `silent election`, `ask-leaders`, `drop-stale`, `wait 1000`,
-//! `goal leaders 2`, `property linearizable`, `only`, `no equal`, `reduce symmetry`, `search deepening`,
+//! `goal leaders 2`, `property linearizable`, `only`, `no equal`, `search deepening`,
 //! `seed 7`, `depth 20`, `states 100000`. What is not said is as [`Request::usual`] has it.
-//! `offer`, `timely` and `no dead` are the released names of `allow`, `drop-stale` and `no obsolete`.
 //!
 //! What is allowed happens once. It is either an operation, which some client may call, or an action as a
 //! scenario writes it (`timeout n1 election`, `crash n1 n2`, `command n1 add-server n4`), which excludes
@@ -186,6 +185,12 @@ impl Request {
         let mut request = Request::usual(scenario);
         for line in lines.lines().map(str::trim).filter(|line| !line.is_empty()) {
             let (option, value) = line.split_once(' ').unwrap_or((line, ""));
+            // Stored tasks and tables of counterexamples have these words.
+            let option = match option {
+                "offer" => "allow",
+                "timely" => "drop-stale",
+                option => option,
+            };
             request.set(scenario, option, value.trim())?;
         }
         if request.plan.properties.has_models() {
@@ -194,8 +199,8 @@ impl Request {
         Ok(request)
     }
 
-    /// Sets one option. Offers, goals, properties, silent timers and reductions to do with and
-    /// without add up.
+    /// Sets one option. Offers, goals, properties, silent timers and reductions to do without
+    /// add up.
     ///
     /// # Errors
     /// The option, with what was expected and what was found.
@@ -207,11 +212,6 @@ impl Request {
         if plan.properties != self.derived.1 {
             (self.named, self.is_only) = (plan.properties, true);
         }
-        let option = match option {
-            "offer" => "allow",
-            "timely" => "drop-stale",
-            option => option,
-        };
         let done = match option {
             "budget" => {
                 self.set_budget(value).map_err(|expected| phrase!("expected {0}", expected))
@@ -250,16 +250,12 @@ impl Request {
                 self.is_only = true;
                 Ok(())
             }
-            "no" | "reduce" => match plan.reductions.switch(value) {
+            "no" => match plan.reductions.switch(value) {
                 Some(switch) => {
-                    *switch = option == "reduce";
+                    *switch = false;
                     Ok(())
                 }
-                None => {
-                    let names = Reductions::NAMES
-                        .map(|name| if name == "dead" { "obsolete" } else { name });
-                    Err(unknown("a reduction", &names, value))
-                }
+                None => Err(unknown("a reduction", &Reductions::NAMES, value)),
             },
             "search" => match Strategy::of_word(value) {
                 Some(strategy) => {
@@ -279,7 +275,7 @@ impl Request {
 }
 
 /// The options.
-const OPTIONS: [&str; 16] = [
+const OPTIONS: [&str; 15] = [
     "budget",
     "widen",
     "allow",
@@ -291,7 +287,6 @@ const OPTIONS: [&str; 16] = [
     "property",
     "only",
     "no",
-    "reduce",
     "search",
     "seed",
     "depth",
@@ -444,7 +439,7 @@ mod tests {
     fn options_are_read_one_a_line() {
         let lines = "budget timers=3,crashes=1\noffer put x 1\n\n offer get x\nsilent heartbeat\n\
                      ask-leaders\nwait 500\ngoal leaders 2\ngoal leader n1\nno equal\ndepth 9\nstates 77\n\
-                     reduce symmetry\nsearch swarm\nseed 7\nproperty answered\nproperty linearizable\n";
+                     search swarm\nseed 7\nproperty answered\nproperty linearizable\n";
         let Request { plan, way, limits, .. } = Request::parse(&raft(), lines).unwrap();
         assert_eq!(plan.budget.of(BudgetedEvent::Timer), 3);
         let offers: Vec<String> = plan.offers.iter().map(ToString::to_string).collect();

@@ -62,8 +62,6 @@ pub struct Reductions {
     pub symmetry: bool,
     /// States that differ in which value is which are one, where values are alike.
     pub values: bool,
-    /// Accepted and without effect: sleep sets made no search faster.
-    pub sleep: bool,
 }
 
 impl Reductions {
@@ -76,10 +74,7 @@ impl Reductions {
         prompt: true,
         symmetry: true,
         values: true,
-        sleep: true,
     };
-    /// Those that searches use when nothing is said.
-    pub const USUAL: Self = Reductions { sleep: false, ..Reductions::ALL };
     /// None of them.
     pub const NONE: Self = Reductions {
         dead: false,
@@ -89,24 +84,22 @@ impl Reductions {
         prompt: false,
         symmetry: false,
         values: false,
-        sleep: false,
     };
 
     /// Their names.
     pub const NAMES: [&'static str; 7] =
-        ["dead", "idle", "equal", "clients", "prompt", "symmetry", "values"];
+        ["obsolete", "idle", "equal", "clients", "prompt", "symmetry", "values"];
 
     /// The switch of that name.
     pub fn switch(&mut self, name: &str) -> Option<&mut bool> {
         match name {
-            "obsolete" | "dead" => Some(&mut self.dead),
+            "obsolete" => Some(&mut self.dead),
             "idle" => Some(&mut self.idle),
             "equal" => Some(&mut self.equal),
             "clients" => Some(&mut self.clients),
             "prompt" => Some(&mut self.prompt),
             "symmetry" => Some(&mut self.symmetry),
             "values" => Some(&mut self.values),
-            "sleep" => Some(&mut self.sleep),
             _ => None,
         }
     }
@@ -257,7 +250,7 @@ impl Plan {
             asks_leaders: false,
             is_timely: false,
             wait_ms: WAIT_MS,
-            reductions: Reductions::USUAL,
+            reductions: Reductions::ALL,
             goal: Vec::new(),
             properties: Properties::USUAL,
         }

@@ -88,12 +88,12 @@ fn a_form_prints_what_differs_from_the_defaults() {
 #[test]
 fn the_fields_of_the_page_are_read() {
     let fields = "goal=expect\0goalText=leader n1\n\n leaders 2 \0budget=timers,2\0budget=operations,1\0\
-                  offers=get x\0silent=heartbeat\0off=dead\0asksLeaders=true\0isTimely=false\0\
+                  offers=get x\0silent=heartbeat\0off=obsolete\0asksLeaders=true\0isTimely=false\0\
                   waitMs=5\0search=depth\0seed=3\0states=9\0depth=";
     let plan = SearchForm::from_fields(Fields(fields)).plan(&raft(), false, 2);
     let request: Vec<&str> =
-        plan.levels[0].request.lines().filter(|it| !it.starts_with("reduce ")).collect();
-    let expected = "goal leader n1; goal leaders 2; search depth; allow get x; silent heartbeat; no dead; \
+        plan.levels[0].request.lines().collect();
+    let expected = "goal leader n1; goal leaders 2; search depth; allow get x; silent heartbeat; no obsolete; \
                     ask-leaders; wait 5; states 9; budget operations=1,timers=2; widen";
     assert_eq!((plan.levels.len(), request.join("; ")), (1, expected.to_owned()));
 }

@@ -57,7 +57,7 @@ impl Mark {
         &self.conclusion.reasons()[0].kind
     }
 
-    /// The released word of the field `verdict` in JSON and CSV.
+    /// The word of the field `verdict` in JSON and CSV.
     pub fn word(&self) -> &str {
         match self.conclusion.outcome() {
             _ if self.is_refusal() => self.kind(),

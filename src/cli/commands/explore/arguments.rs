@@ -46,14 +46,14 @@ pub struct ExploreArguments {
     ///
     /// The default for source code is its budget(…), or else has each kind that it has a handler for.
     /// COUNTS replaces the default; +COUNTS, such as +crashes=1, adds to it.
-    #[arg(long, value_name = "COUNTS", help_heading = EVENTS)]
+    #[arg(long, value_name = "COUNTS", value_parser = budget, help_heading = EVENTS)]
     budget: Option<String>,
     /// An event that may happen once, such as "put x 1".
     ///
     /// A client operation replaces the default operations. A scenario action, such as "crash n1 n2" or
     /// "timeout n1 election", excludes all other actions of the same kind. The event brings its budget,
     /// unless --budget names that kind.
-    #[arg(long, alias = "offer", value_name = "EVENT", help_heading = EVENTS)]
+    #[arg(long, value_name = "EVENT", help_heading = EVENTS)]
     allow: Vec<String>,
     /// A timer that never fires.
     #[arg(long, value_name = "TIMER", help_heading = EVENTS)]
@@ -64,7 +64,7 @@ pub struct ExploreArguments {
     /// Drop messages from an older term than the receiver's.
     ///
     /// Ballots, views and epochs count as terms.
-    #[arg(long, alias = "timely", help_heading = EVENTS)]
+    #[arg(long, help_heading = EVENTS)]
     drop_stale: bool,
     /// The length of a wait; for source code, the longest clock jump.
     #[arg(long, value_name = "MS", help_heading = EVENTS)]
@@ -91,7 +91,7 @@ pub struct ExploreArguments {
     /// Find the known run that this rule prevents.
     ///
     /// The search starts from an empty scenario without the rule, and has stored options.
-    #[arg(long, alias = "hunt", value_name = "RULE", conflicts_with_all = [
+    #[arg(long, value_name = "RULE", conflicts_with_all = [
         "nodes", "clients", "without", "set", "budget", "allow", "silent", "ask_leaders", "drop_stale",
         "wait", "goal", "property", "only", "search", "seed",
     ], help_heading = AIM)]
@@ -136,9 +136,6 @@ pub struct ExploreArguments {
     /// The reductions are obsolete, idle, equal, clients, prompt, symmetry and values.
     #[arg(long, value_name = "REDUCTION", help_heading = METHOD)]
     no: Vec<String>,
-    /// Switch a reduction on. All are on by default.
-    #[arg(long, value_name = "REDUCTION", hide_short_help = true, help_heading = METHOD)]
-    reduce: Vec<String>,
     #[command(flatten)]
     pub(super) workers: WorkerArguments,
     /// The number of ballots in spec_paxos [default: 2].
@@ -158,8 +155,16 @@ pub struct ExploreArguments {
         help_heading = output::HEADING)]
     pub site: String,
     /// Add the peak memory use to the JSON.
-    #[arg(long, alias = "memory", help_heading = output::HEADING)]
+    #[arg(long, help_heading = output::HEADING)]
     pub report_memory: bool,
+}
+
+/// The parser of budgets also reads `liars`, but only for the sake of stored scenarios, designs and tasks.
+fn budget(counts: &str) -> Result<String, &'static str> {
+    match counts.contains("liars") {
+        true => Err("expected byzantine, found “liars”"),
+        false => Ok(counts.to_owned()),
+    }
 }
 
 impl ExploreArguments {
@@ -191,7 +196,6 @@ impl ExploreArguments {
             ("property", !self.property.is_empty()),
             ("only", self.only),
             ("no", !self.no.is_empty()),
-            ("reduce", !self.reduce.is_empty()),
         ];
         let wrong =
             |options: &[(&'static str, bool)]| options.iter().find(|(_, given)| *given).copied();
@@ -229,7 +233,6 @@ impl ExploreArguments {
             ("silent", &self.silent),
             ("allow", &self.allow),
             ("no", &self.no),
-            ("reduce", &self.reduce),
             ("goal", &self.goal),
             ("property", &self.property),
         ] {
@@ -294,11 +297,6 @@ pub fn query(arguments: &ExploreArguments) -> Result<Query, Diagnostic> {
     };
     let mut request = request_of(arguments, &scenario, &lines)?;
     request.way = arguments.way(request.way)?;
-    if arguments.reduce.iter().any(|name| name == "sleep") {
-        report::warning(
-            "--reduce sleep changes nothing: sleep sets made no search faster and are gone",
-        );
-    }
     Ok(Query { scenario, request, hunt })
 }
 

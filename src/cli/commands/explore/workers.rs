@@ -31,17 +31,17 @@ pub(super) struct WorkerArguments {
     ///
     /// Only a breadth-first search is parallel. A complete search gives the same counts with any number of
     /// threads, but the shortest run that is found may differ.
-    #[arg(short = 'j', short_alias = 'w', long, value_name = "N", default_value_t = 1)]
+    #[arg(short = 'j', long, value_name = "N", default_value_t = 1)]
     #[arg(value_parser = value_parser!(u16).range(1..=WORKERS_MAX))]
     pub threads: u16,
     /// The number of processes that search together.
     ///
     /// Start each with the same options and its own --process.
-    #[arg(short_alias = 'n', long, value_name = "N", requires = "process")]
+    #[arg(long, value_name = "N", requires = "process")]
     #[arg(value_parser = value_parser!(u16).range(1..=WORKERS_MAX))]
     pub processes: Option<u16>,
     /// The index of this process, from 0.
-    #[arg(short_alias = 'p', long, value_name = "INDEX", requires = "processes")]
+    #[arg(long, value_name = "INDEX", requires = "processes")]
     process: Option<u16>,
     /// A file with a line HOST:PORT for each process.
     ///

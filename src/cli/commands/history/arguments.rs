@@ -43,7 +43,7 @@ pub struct HistoryArguments {
     /// Such as sequential, causal, serializable or snapshot-isolation. Levels also take the prefixes
     /// strong- and strong-session-. Repeat the option or use commas to check several.
     #[arg(long, value_name = "MODEL", value_parser = guarantee, value_delimiter = ',')]
-    #[arg(aliases = ["guarantee", "consistency-models", "property"], help_heading = CHECK)]
+    #[arg(aliases = ["consistency-models", "property"], help_heading = CHECK)]
     consistency_model: Vec<Guarantee>,
     /// The object type, or the test that was recorded [default: guessed]
     ///
@@ -66,7 +66,7 @@ pub struct HistoryArguments {
     #[arg(long, value_name = "AMOUNT", allow_negative_numbers = true, help_heading = TESTS)]
     total_amount: Option<i64>,
     /// bank: allow negative balances
-    #[arg(long, alias = "negative-balances", help_heading = TESTS)]
+    #[arg(long, help_heading = TESTS)]
     allow_negative_balances: bool,
     /// long-fork: the number of keys that are read together
     #[arg(long, value_name = "KEYS", help_heading = TESTS)]
@@ -75,7 +75,7 @@ pub struct HistoryArguments {
     #[arg(long, value_name = "STEPS", default_value_t = Limits::default().steps, help_heading = LIMITS)]
     limit: u64,
     /// The most memory for the search of one check
-    #[arg(long, value_name = "MIB", alias = "memory", help_heading = LIMITS)]
+    #[arg(long, value_name = "MIB", help_heading = LIMITS)]
     #[arg(default_value_t = Limits::default().memory_bytes >> 20)]
     memory_limit: u64,
     /// The largest history, after decompression
