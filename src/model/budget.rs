@@ -89,7 +89,7 @@ impl BudgetedEvent {
 
     /// The kind of this word.
     pub fn of_word(word: &str) -> Option<BudgetedEvent> {
-        // Budgets are printed with the released name, which stored scenarios have.
+        // Stored scenarios and the output of `--json` have `liars`.
         let word = if word == "byzantine" { "liars" } else { word };
         KINDS.iter().find(|(_, known)| *known == word).map(|(kind, _)| *kind)
     }

@@ -47,11 +47,8 @@ pub(super) fn header<'a>(
         "seed" => config.seed = line.number("a seed", 0, u64::MAX)?,
         "pace" => {
             const WORDS: &str = "by-time, manual or at-random";
-            let word = match line.word(WORDS)? {
-                "manual" => Pace::ByHand.word(),
-                word => word,
-            };
-            match Pace::ALL.into_iter().find(|pace| pace.word() == word) {
+            let word = line.word(WORDS)?;
+            match Pace::ALL.into_iter().find(|pace| pace.keyword() == word || pace.word() == word) {
                 Some(pace) => scenario.pace = pace,
                 None => return line.unexpected(WORDS),
             }
@@ -248,7 +245,7 @@ fn each_part<'a>(
 pub(crate) fn budget(line: &mut Line<'_>) -> Parsed<Budget> {
     let mut budget = Budget::default();
     loop {
-        let kinds = || Budget::words().collect::<Vec<_>>().join(", ");
+        let kinds = || BudgetedEvent::all().map(BudgetedEvent::name).collect::<Vec<_>>().join(", ");
         let word = line.word("a kind of event, such as timers, and how many")?;
         let Some(kind) = BudgetedEvent::of_word(word) else {
             return line.unexpected(phrase!("a kind of event ({0})", kinds()));

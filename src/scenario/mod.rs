@@ -106,6 +106,11 @@ impl Pace {
     pub const ALL: [Pace; 3] = [Pace::ByTime, Pace::ByHand, Pace::AtRandom];
 
     /// The word in a scenario.
+    pub(crate) fn keyword(self) -> &'static str {
+        if self == Pace::ByHand { "manual" } else { self.word() }
+    }
+
+    /// The word in JSON and in the page's requests. Stored scenarios have it too.
     pub fn word(self) -> &'static str {
         match self {
             Pace::ByTime => "by-time",

@@ -5,6 +5,7 @@ use std::fmt::Write;
 use super::expect::{Expectation, status_word};
 use super::program;
 use super::{MessageVerb, Pace, Scenario, Selector, Step, default_network};
+use crate::model::action::{ActionForm, ActionKind};
 use crate::model::ids::{Endpoint, NodeSet, RuleSet};
 use crate::model::sites::Sites;
 use crate::protocol::Sheet;
@@ -53,13 +54,13 @@ fn header(scenario: &Scenario, sheet: &Sheet, sites: &Sites) -> Vec<String> {
         line(format!("seed {}", config.seed));
     }
     if scenario.pace != Pace::ByTime {
-        line(format!("pace {}", scenario.pace.word()));
+        line(format!("pace {}", scenario.pace.keyword()));
     }
     if scenario.open_at > 0 {
         line(format!("open-at {}", scenario.open_at));
     }
     if let Some(budget) = scenario.budget {
-        line(format!("budget {}", budget.to_string().replace([',', '='], " ")));
+        line(format!("budget {}", budget.in_words().replace(", ", " ").replace('=', " ")));
     }
     super::sites::print(sites).into_iter().for_each(&mut line);
     let network = default_network(config);
@@ -190,6 +191,11 @@ fn step_line(sheet: &Sheet, sites: &Sites, step: &Step) -> String {
                 MessageVerb::Delay(by_ms) => worded!("delay {0} by {1}", message, by_ms),
                 _ => worded!("{0} {1}", verb.word(), message),
             }
+        }
+        // Transcripts say `lie`, and so do stored scenarios.
+        Step::Act(kind @ ActionKind::Lie { .. }) => {
+            let form = ActionForm { line: "forge {node} {argument} {claim}", ..*kind.form() };
+            action_line(sheet, sites, &form, &kind.inputs(), "")
         }
         // Never about a message: steps name these by link and kind.
         Step::Act(kind) => action_line(sheet, sites, kind.form(), &kind.inputs(), ""),

@@ -139,7 +139,8 @@ fn history_judges_files_and_ends_by_the_verdict() {
     );
     let output = ends(1, &["history", good.path(), bad.path()], None);
     assert!(output.contains(": linearizable.\n") && output.contains(": not linearizable: "));
-    let guarantees = ["--consistency-model", "writes-follow-reads", "--consistency-model", "monotonic-reads"];
+    let guarantees =
+        ["--consistency-model", "writes-follow-reads", "--consistency-model", "monotonic-reads"];
     let output = ends(1, &[&["history", "-"], &guarantees[..]].concat(), Some(STEPS_BACK));
     assert!(output.starts_with("-: writes-follow-reads.\n-: not monotonic-reads: "), "{output}");
     assert_eq!(
@@ -237,7 +238,10 @@ fn history_names_file_and_line_of_bad_input() {
         (&["history"][..], "required"),
         (&["history", "-", "--model", "tree"], "expected one of: register, kv, set"),
         (&["history", "-", "--format", "xml"], "expected one of: etcd, kv, edn, jsonl"),
-        (&["history", "-", "--consistency-model", "luck"], "expected one of: linearizable, sequential"),
+        (
+            &["history", "-", "--consistency-model", "luck"],
+            "expected one of: linearizable, sequential",
+        ),
         (&["history", "-", "--model", "queue"], "expected enqueue or dequeue"),
         (&["history", "-", "--format", "jsonl"], "expected a value, found “:process 0"),
     ] {

@@ -1,7 +1,9 @@
-//! What users read uses the field's terms, and the names of earlier versions stay valid beside them.
+//! What users read uses the field's terms.
 
 use std::fs;
 use std::path::Path;
+
+use consensus_playground::scenario::text;
 
 use crate::common::command::{complains, ends, json};
 
@@ -180,7 +182,8 @@ fn the_options_of_a_search_have_the_terms_of_the_glossary() {
     let raft = [&raft[..], &["--without", "pre-vote", "--silent", "heartbeat"]].concat();
     let with = |more: &[&str]| counts(0, &[&raft[..], more].concat(), None);
     let usual = with(&[]);
-    for option in [&["--allow", "timeout n1 election"][..], &["--drop-stale"], &["--no", "obsolete"]]
+    for option in
+        [&["--allow", "timeout n1 election"][..], &["--drop-stale"], &["--no", "obsolete"]]
     {
         assert_ne!(with(option), usual, "{option:?} changes nothing here");
     }
@@ -196,7 +199,7 @@ fn the_options_of_a_search_have_the_terms_of_the_glossary() {
 }
 
 #[test]
-fn a_released_keyword_gives_the_same_link_as_its_new_name() {
+fn a_stored_keyword_gives_the_same_link_and_is_printed_by_its_present_name() {
     let link = |pace: &str, kind: &str, verb: &str| {
         let text = format!(
             "protocol written generals\npace {pace}\nbudget {kind} 1\n\
@@ -205,4 +208,10 @@ fn a_released_keyword_gives_the_same_link_as_its_new_name() {
         ends(0, &["link", "-"], Some(&text))
     };
     assert_eq!(link("manual", "byzantine", "forge"), link("by-hand", "liars", "lie"));
+    let stored = text::parse(include_str!("../stored/files/forged.txt")).unwrap();
+    let printed = text::print(&stored);
+    for line in ["\npace manual\n", "\nbudget byzantine 1\n", "\nforge n"] {
+        assert!(printed.contains(line), "{printed}");
+    }
+    assert_eq!(text::parse(&printed).unwrap(), stored);
 }

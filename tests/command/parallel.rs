@@ -31,7 +31,10 @@ impl Cluster {
         let hosts = Scratch::new(&format!("hosts-{}", addresses[0].port()), lines.as_bytes());
         let processes = searches.iter().enumerate().map(|(index, search)| {
             Command::new(env!("CARGO_BIN_EXE_consensus-playground"))
-                .args(arguments(&format!("{search} --processes {} --process {index}", searches.len())))
+                .args(arguments(&format!(
+                    "{search} --processes {} --process {index}",
+                    searches.len()
+                )))
                 .args(["--hostfile", hosts.path()])
                 .stdout(Stdio::piped())
                 .stderr(Stdio::piped())

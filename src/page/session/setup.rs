@@ -182,7 +182,7 @@ impl Session {
         }
         match form.get("network") {
             "" => {}
-            pace if pace == Pace::ByHand.word() => lines.push(format!("pace {pace}")),
+            pace if pace == Pace::ByHand.word() => lines.push("pace manual".to_owned()),
             conditions => lines.push(format!("network {conditions}")),
         }
         let mut setup = Setup { workload: form.get("workload").to_owned(), ..self.setup() };
@@ -281,7 +281,7 @@ mod tests {
         let session = Session::from_text(RUN).unwrap();
         let form = "protocol=raft\0title.zh=新\0nodes=3\0seed=7\0network=by-hand\0\
                     workload=database\0settings=reads,lease\0rulesOff=vote-once-per-term";
-        let expected = "protocol raft\ntitle.zh 新\nnodes 3\nseed 7\npace by-hand\n\
+        let expected = "protocol raft\ntitle.zh 新\nnodes 3\nseed 7\npace manual\n\
                         workload database every 50..70\nset reads lease\nwithout vote-once-per-term\n";
         assert_eq!(session.new_run(Fields(form)).unwrap(), expected);
     }

@@ -186,7 +186,7 @@ pub fn to_query(scenario: &Scenario) -> Option<String> {
     add("nodes", config.nodes.to_string(), config.nodes == default.nodes);
     add("clients", config.clients.to_string(), config.clients == default.clients);
     add("seed", config.seed.to_string(), config.seed == default.seed);
-    add("pace", pace.word().to_owned(), *pace == Pace::ByTime);
+    add("pace", pace.keyword().to_owned(), *pace == Pace::ByTime);
     if let Some(budget) = budget {
         add("budget", budget.to_string(), false);
     }
