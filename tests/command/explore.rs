@@ -3,7 +3,7 @@
 
 use std::process::{Command, Stdio};
 
-use crate::common::command::{complains, ends, json, playground};
+use crate::common::command::{complains, ends, json};
 use crate::common::scratch::Scratch;
 use serde_json::json as object;
 

@@ -287,7 +287,7 @@ fn a_query_says_what_it_can_and_what_is_wrong() {
     assert_eq!(scenario, text::parse(said).unwrap());
     assert_eq!(
         to_query(&scenario).unwrap(),
-        "protocol=raft&nodes=3&clients=2&seed=42&pace=by-hand&without=pre-vote,check-quorum\
+        "protocol=raft&nodes=3&clients=2&seed=42&pace=manual&without=pre-vote,check-quorum\
          &set.reads=lease&delay=10..40&loss=5%25&duplicate=0.5%25&ordered=yes&retry=200&give-up=900"
     );
     assert_eq!(from_query(""), Ok(None));

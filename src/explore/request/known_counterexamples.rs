@@ -5,7 +5,7 @@
 //! that stays silent and late messages lost: nobody finds all that by trying.
 //!
 //! **Method.** Each subject has a `counterexamples.txt`, a rule a line. The tests search for each line, the
-//! command line takes one with `--counterexample`, and the page opens its scenario and fills its form with it.
+//! command line takes one with `--counterexample`, and the page opens its scenario and fills its form.
 //!
 //! **Properties and goals.** Most rules protect an invariant, or that clients are answered: what a line looks
 //! for is then what breaks. A few protect what no invariant says (a leader from a server that cannot win).

@@ -92,8 +92,8 @@ fn the_fields_of_the_page_are_read() {
                   waitMs=5\0search=depth\0seed=3\0states=9\0depth=";
     let plan = SearchForm::from_fields(Fields(fields)).plan(&raft(), false, 2);
     let request: Vec<&str> = plan.levels[0].request.lines().collect();
-    let expected = "goal leader n1; goal leaders 2; search depth; allow get x; silent heartbeat; no obsolete; \
-                    ask-leaders; wait 5; states 9; budget operations=1,timers=2; widen";
+    let expected = "goal leader n1; goal leaders 2; search depth; allow get x; silent heartbeat; \
+                    no obsolete; ask-leaders; wait 5; states 9; budget operations=1,timers=2; widen";
     assert_eq!((plan.levels.len(), request.join("; ")), (1, expected.to_owned()));
 }
 
