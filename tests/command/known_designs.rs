@@ -1,14 +1,19 @@
 //! The designs that ship, and what each command makes of a design.
 
-use consensus_playground::protocols::written::DESIGNS;
+use consensus_playground::protocols::written::{EXAMPLES, Listing};
 use consensus_playground::scenario::program;
 use serde_json::{Value, json as object};
 
 use crate::common::command::{complains, ends, json, playground};
 use crate::common::scratch::Scratch;
 
+/// The name and the source code of each design.
+fn designs() -> impl Iterator<Item = (&'static str, &'static str)> {
+    EXAMPLES.iter().filter(|it| it.listing == Listing::Design).map(|it| (it.name, it.source))
+}
+
 fn shipped(name: &str) -> &'static str {
-    DESIGNS.iter().find(|(known, _)| *known == name).unwrap().1
+    designs().find(|(known, _)| *known == name).unwrap().1
 }
 
 /// The output of a command with its options, on source code.
@@ -34,7 +39,7 @@ fn has_in_order(text: &str, parts: &[&str]) {
 
 #[test]
 fn each_design_passes_with_its_rules() {
-    for (name, source) in DESIGNS {
+    for (name, source) in designs() {
         let result = json(&output(0, "explore --json", source));
         assert!(with_verdict(&result, "undecided").is_empty(), "{name}: {result}");
     }
@@ -43,7 +48,7 @@ fn each_design_passes_with_its_rules() {
 #[test]
 fn each_design_fails_without_each_rule_and_its_link_replays() {
     let mut failures = Vec::new();
-    for (_, source) in DESIGNS {
+    for (_, source) in designs() {
         for rule in program::read(source).unwrap().sheet().rules {
             let found = json(&output(1, &format!("explore --json --without {}", rule.id), source));
             failures.push(format!("{}: {}", rule.id, with_verdict(&found, "violated").join(" ")));
@@ -141,7 +146,7 @@ fn runs_and_sweeps_take_actions_and_keep_to_the_assumptions() {
         &output(0, "run", shipped("termination")),
         &[" action n", "announced False → True", "search of 4907 states"],
     );
-    for (name, source) in DESIGNS {
+    for (name, source) in designs() {
         let swept = output(if name == "chord" { 3 } else { 0 }, "sweep --seeds 1..3", source);
         assert!(!swept.contains("action_"), "{swept}");
     }

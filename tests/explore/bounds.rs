@@ -30,7 +30,7 @@ fn liveness_follows_the_whole_graph_without_faults() {
 fn an_example_keeps_its_pass_and_names_its_default() {
     for source in [
         include_str!("../../subjects/logical-clocks/model.py"),
-        include_str!("../../subjects/commit-wait/model.py"),
+        include_str!("../../subjects/archive/commit-wait/model.py"),
     ] {
         let passed = search(source, "").conclusion;
         assert!(

@@ -1,22 +1,28 @@
 //! The example protocols under random faults, and alone.
 
 use consensus_playground::experiments::sweep::sweep_seed_of;
-use consensus_playground::protocols::written::{EXAMPLES, UNLISTED};
+use consensus_playground::protocols::written::{EXAMPLES, Example, Listing};
 use consensus_playground::scenario::{presets, text, transcript};
 
 use crate::common::tier::sample;
 
+/// Designs have their own tests, in `tests/command/known_designs.rs`.
+fn examples() -> impl Iterator<Item = &'static Example> {
+    EXAMPLES.iter().filter(|example| example.listing != Listing::Design)
+}
+
 /// The content of an example's `subject.json`.
 fn declaration(name: &str) -> serde_json::Value {
-    let path = format!("{}/subjects/{name}/subject.json", env!("CARGO_MANIFEST_DIR"));
-    serde_json::from_str(&stdx::text_file::plain(&std::fs::read_to_string(path).unwrap())).unwrap()
+    let read = |home| std::fs::read_to_string(format!("{home}/{name}/subject.json"));
+    let text = read("subjects").or_else(|_| read("subjects/archive")).unwrap();
+    serde_json::from_str(&stdx::text_file::plain(&text)).unwrap()
 }
 
 #[test]
 fn every_example_survives_the_faults_that_it_tolerates() {
     // A sweep breaks synchrony.
     let is_asynchronous = |name| declaration(name)["assumesSynchrony"] != true;
-    for (name, _) in EXAMPLES.iter().chain(UNLISTED).filter(|(name, _)| is_asynchronous(name)) {
+    for Example { name, .. } in examples().filter(|example| is_asynchronous(example.name)) {
         let scenario = text::parse(&format!("protocol written {name}\n")).unwrap();
         for seed in sample(1..=8) {
             assert_eq!(
@@ -30,8 +36,7 @@ fn every_example_survives_the_faults_that_it_tolerates() {
 
 #[test]
 fn a_sweep_finds_what_a_rule_prevents() {
-    let sweeps =
-        EXAMPLES.iter().chain(UNLISTED).map(|(name, _)| (name, declaration(name)["sweep"].clone()));
+    let sweeps = examples().map(|it| (it.name, declaration(it.name)["sweep"].clone()));
     let sweeps = Vec::from_iter(sweeps.filter(|(_, sweep)| !sweep.is_null()));
     assert!(sweeps.len() >= 27);
     for (name, sweep) in sweeps {
@@ -47,7 +52,7 @@ fn a_sweep_finds_what_a_rule_prevents() {
 /// `tests/regressions/written/` has runs in which a lone node does its work.
 #[test]
 fn every_example_starts_with_one_node_or_gives_its_own_reason() {
-    for (name, source) in EXAMPLES.iter().chain(UNLISTED) {
+    for Example { name, source, .. } in examples() {
         match text::parse(&format!("protocol written {name}\nnodes 1\nrun 2000\nexpect all hold")) {
             Ok(scenario) => assert_eq!(transcript::report(&scenario).failures, [""; 0], "{name}"),
             Err(error) => assert!(source.contains(&error.message), "{name}: {error}"),
@@ -59,10 +64,11 @@ fn every_example_starts_with_one_node_or_gives_its_own_reason() {
 fn a_scenario_is_listed_if_its_example_is_and_the_manual_has_every_example() {
     for preset in presets::all() {
         let is_its =
-            |(name, _): &(&str, &str)| preset.text.contains(&format!("protocol written {name}\n"));
-        assert_eq!(preset.is_listed(), !UNLISTED.iter().any(is_its), "{}", preset.id);
+            |it: &Example| preset.text.contains(&format!("protocol written {}\n", it.name));
+        let is_unlisted = examples().any(|it| it.listing == Listing::Unlisted && is_its(it));
+        assert_eq!(preset.is_listed(), !is_unlisted, "{}", preset.id);
     }
-    for (name, _) in EXAMPLES.iter().chain(UNLISTED) {
+    for Example { name, .. } in examples() {
         let page = std::fs::read_to_string("docs/example-protocols.md").unwrap();
         assert!(page.contains(&format!("`{name}`")), "{name}");
     }

@@ -6,7 +6,9 @@ import { Playground } from "../../pkg/node.js";
 import { inEnglish } from "../../www/core/phrase.js";
 import { IS_ALL } from "./tier.mjs";
 
-const SUBJECTS = new URL("../../subjects/", import.meta.url);
+const SUBJECTS = ["subjects", "subjects/archive"].flatMap((home) =>
+  readdirSync(home).filter((name) => existsSync(`${home}/${name}/model.py`)),
+);
 const [SIZES, STEPS] = IS_ALL ? [[1, 2, 3], 150] : [[1], 20];
 const NOUNS = `answers calls coins copies echoes entries logs markers messages nodes ops proposals records replicas
   replies reports rows tags things transactions votes`.split(/\s+/);
@@ -46,7 +48,7 @@ test("a count of one has the singular in the smallest clusters", () => {
   assert.match("has 0 of the 1 matching replies", ONE_WITH_PLURAL);
   assert.doesNotMatch("n1 votes with 11 votes of 2f + 1 nodes", ONE_WITH_PLURAL);
   const [wrong, played] = [new Set(), new Set()];
-  for (const subject of readdirSync(SUBJECTS).filter((name) => existsSync(new URL(`${name}/model.py`, SUBJECTS)))) {
+  for (const subject of SUBJECTS) {
     for (const playground of SIZES.flatMap((nodes) => exercised(subject, nodes) ?? [])) {
       for (let step = 1; step <= STEPS && playground.forward(); step++) {
         const shown = `${inEnglish(playground.sentence(step).text)} ${JSON.stringify(playground.picture())}`;

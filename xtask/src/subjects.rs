@@ -20,6 +20,8 @@ pub use examples::FETCHED;
 
 /// The protocol that runs Python models.
 const WRITTEN: &str = "written";
+/// The models that have a successor. Stored scenarios still name them.
+const ARCHIVE: &str = "subjects/archive";
 const GALLERY: &str = "subjects/gallery.json";
 /// The generated tables of counterexamples: of the models in Rust, and of those in Python.
 pub const COUNTEREXAMPLES: [&str; 2] =
@@ -111,11 +113,6 @@ impl Subjects {
         examples::for_page(shell, self)
     }
 
-    /// The same content, by the names that the core asks for.
-    pub fn core_files(&self, shell: &Shell) -> Result<Vec<(String, String)>> {
-        examples::core_files(shell, self)
-    }
-
     /// The subjects' tables as one, with the subject as a first column.
     fn counterexamples(&self, shell: &Shell, of_python: bool) -> Result<String> {
         let mut subjects = Vec::from_iter(self.all.iter().filter(|it| it.is_python() == of_python));
@@ -148,7 +145,12 @@ impl Subjects {
 }
 
 fn discover(shell: &Shell) -> Result<Vec<Subject>> {
-    let homes = [("src/protocols", None), ("modules", Some("wasm")), ("subjects", Some(WRITTEN))];
+    let homes = [
+        ("src/protocols", None),
+        ("modules", Some("wasm")),
+        ("subjects", Some(WRITTEN)),
+        (ARCHIVE, Some(WRITTEN)),
+    ];
     let mut taken = BTreeSet::from([WRITTEN, "wasm", examples::INDEX].map(str::to_owned));
     let mut all = Vec::new();
     for (home, protocol) in homes {

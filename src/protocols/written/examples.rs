@@ -6,31 +6,44 @@
 #[cfg(test)]
 mod tests;
 
-/// The examples. The first is that of a scenario that names none.
-pub const EXAMPLES: &[(&str, &str)] = &include!("../../../subjects/generated/examples.rs");
+/// A Python model that a scenario can name.
+#[derive(Clone, Copy, Debug)]
+pub struct Example {
+    /// Its name in scenarios.
+    pub name: &'static str,
+    /// Where it is offered.
+    pub listing: Listing,
+    /// Its source code.
+    pub source: &'static str,
+}
 
-/// Examples that scenarios can name, but that the gallery does not offer: released ones that have a
-/// successor, and the model of the course's first chapter.
-pub const UNLISTED: &[(&str, &str)] = &include!("../../../subjects/generated/unlisted.rs");
+/// Where an example is offered.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Listing {
+    /// As a subject of the gallery, or a part of one.
+    Gallery,
+    /// As a design to start from. It declares its cluster and budget, and fails without any of its rules.
+    Design,
+    /// Nowhere: the models of `subjects/archive/`, and that of the course's first chapter.
+    Unlisted,
+}
 
-/// Designs to start from. Each declares its cluster and budget, and fails without any of its rules.
-pub const DESIGNS: [(&str, &str); 8] = include!("../../../subjects/generated/designs.rs");
+/// All examples. The first is the default.
+pub const EXAMPLES: &[Example] = &include!("../../../subjects/generated/examples.rs");
 
 /// The example of a scenario that names none.
 pub(super) const DEFAULT: &str = "lock-server";
 
 #[cfg(not(target_arch = "wasm32"))]
 fn file(name: &str) -> Option<&'static str> {
-    const LATER_DESIGNS: &[(&str, &str)] =
-        &include!("../../../subjects/generated/later_designs.rs");
     match name {
         "versions.txt" => Some(include_str!("../../../subjects/generated/versions.txt")),
         "counterexamples.txt" => {
             Some(include_str!("../../../subjects/generated/counterexamples.txt"))
         }
         _ => {
-            let mut models = [EXAMPLES, UNLISTED, &DESIGNS, LATER_DESIGNS].into_iter().flatten();
-            models.find(|(id, _)| name.strip_suffix(".py") == Some(id)).map(|(_, source)| *source)
+            let name = name.strip_suffix(".py")?;
+            EXAMPLES.iter().find(|example| example.name == name).map(|example| example.source)
         }
     }
 }

@@ -41,7 +41,7 @@ use stdx::{Phrase, phrase};
 use check::Checked;
 pub(crate) use check::blamed_in;
 use event::happen;
-pub use examples::{DESIGNS, EXAMPLES, UNLISTED};
+pub use examples::{EXAMPLES, Example, Listing};
 pub use read::faults;
 pub(crate) use sheet::ID;
 

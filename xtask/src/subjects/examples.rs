@@ -8,17 +8,14 @@ use super::declaration::{DESIGNS, UNLISTED};
 use super::{Subject, Subjects, notice};
 use crate::pkg::Files;
 
-/// The folder of pkg/ from which the page fetches the models and their interpreter.
+/// The folder of pkg/ from which the page fetches the models.
 pub const FETCHED: &str = "subjects";
 /// The file that the page fetches with the interpreter: the two tables, and the default model.
 pub const INDEX: &str = "index";
-/// A name and a checksum for each model of each release.
+/// A name and a checksum for each model of each release. Stored links carry those versions' source code.
 const RELEASED: &str = "subjects/released.txt";
-/// The length of `DESIGNS` is part of its released type.
-const RELEASED_DESIGNS: usize = 8;
 
-/// The Python subjects in the order of their first release, which the public lists keep.
-/// The first is the default.
+/// The Python subjects in the order of that record. Stored scenarios that name no model mean its first.
 fn models<'a>(released: &str, subjects: &'a Subjects) -> Vec<&'a Subject> {
     let mut models = Vec::from_iter(subjects.all.iter().filter(|subject| subject.is_python()));
     models.sort_by_cached_key(|model| {
@@ -29,7 +26,7 @@ fn models<'a>(released: &str, subjects: &'a Subjects) -> Vec<&'a Subject> {
 }
 
 /// The models, each as `NAME.py`, and then the two tables.
-pub fn core_files(shell: &Shell, subjects: &Subjects) -> Result<Vec<(String, String)>> {
+fn core_files(shell: &Shell, subjects: &Subjects) -> Result<Vec<(String, String)>> {
     let released = shell.read_file(RELEASED)?;
     let (mut files, mut versions) = (Vec::new(), String::new());
     for model in models(&released, subjects) {
@@ -69,24 +66,21 @@ pub fn for_page(shell: &Shell, subjects: &Subjects) -> Result<Files> {
 /// The files of subjects/generated/.
 pub fn for_native(shell: &Shell, subjects: &Subjects) -> Result<Files> {
     let models = models(&shell.read_file(RELEASED)?, subjects);
-    let rows = |is_member: fn(&str) -> bool| {
-        let members = models.iter().filter(|model| is_member(&model.declaration.family));
-        let row = |id| format!("    (\"{id}\", include_str!(\"../{id}/model.py\")),\n");
-        Vec::from_iter(members.map(|model| row(&model.id)))
+    let row = |Subject { id, folder, declaration, .. }: &Subject| {
+        let listing = match declaration.family.as_str() {
+            DESIGNS => "Design",
+            UNLISTED => "Unlisted",
+            _ => "Gallery",
+        };
+        let source = format!("include_str!(\"../../{folder}/model.py\")");
+        format!(
+            "    Example {{ name: \"{id}\", listing: Listing::{listing}, source: {source} }},\n"
+        )
     };
-    let mut designs = rows(|family| family == DESIGNS);
-    let later_designs = designs.split_off(designs.len().min(RELEASED_DESIGNS));
-    let lists = [
-        ("examples.rs", rows(|family| family != DESIGNS && family != UNLISTED)),
-        ("unlisted.rs", rows(|family| family == UNLISTED)),
-        ("designs.rs", designs),
-        ("later_designs.rs", later_designs),
-    ];
-    let notice = notice("the folders of subjects/");
-    let arrays = lists
-        .map(|(name, rows)| (name.to_owned(), format!("// {notice}\n[\n{}]\n", rows.concat())));
+    let rows = String::from_iter(models.into_iter().map(row));
+    let examples = format!("// {}\n[\n{rows}]\n", notice("the folders of subjects/"));
     let tables =
         core_files(shell, subjects)?.into_iter().filter(|(name, _)| name.ends_with(".txt"));
     let file = |(name, text): (String, String)| (format!("subjects/generated/{name}"), text.into());
-    Ok(tables.chain(arrays).map(file).collect())
+    Ok(tables.chain([("examples.rs".to_owned(), examples)]).map(file).collect())
 }

@@ -15,8 +15,8 @@ const CHECKOUT: [(&str, &str); 15] = [
     ("words/zh/common.json", r#"{"words": {"yes": "是"}}"#),
     ("src/protocols/written/zh.json", r#"{"words": {"line": "行"}}"#),
     ("subjects/released.txt", "old 00000001\n"),
-    ("subjects/old/model.py", "memory(a = 0)\n"),
-    ("subjects/old/subject.json", "\u{feff}{\"family\": \"unlisted\"}\r\n"),
+    ("subjects/archive/old/model.py", "memory(a = 0)\n"),
+    ("subjects/archive/old/subject.json", "\u{feff}{\"family\": \"unlisted\"}\r\n"),
     ("subjects/echo/model.py", "123456789\n"),
     ("subjects/echo/subject.json", ECHO),
     ("subjects/echo/zh.json", r#"{"words": {"repeats": "重复", "yes": "是"}}"#),
@@ -53,7 +53,9 @@ fn a_folder_and_its_runs_reach_every_list() {
         json("words/zh/written.json")["words"].to_string(),
         r#"{"line":"行","repeats":"重复"}"#
     );
-    assert!(text("subjects/generated/examples.rs").contains("../echo/model.py"));
+    let examples = text("subjects/generated/examples.rs");
+    assert!(examples.contains(r#"Gallery, source: include_str!("../../subjects/echo/model.py")"#));
+    assert!(examples.contains(r#"Unlisted, source: include_str!("../../subjects/archive/old/"#));
     assert!(text("subjects/generated/versions.txt").ends_with(" 00000001\necho listed cbf43926\n"));
     let rows = "written echo | r | h | q | p | 2\n== larger\nwritten echo | s | h | q | p | 9\n";
     assert!(text(COUNTEREXAMPLES[1]).ends_with(rows));

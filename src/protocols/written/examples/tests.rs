@@ -8,8 +8,8 @@ const RELEASED: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/subjects/released.t
 
 #[test]
 fn an_example_is_recognised_by_its_source_until_that_is_edited() {
-    assert_eq!(EXAMPLES[0].0, DEFAULT);
-    for (name, text) in EXAMPLES.iter().chain(UNLISTED).chain(&DESIGNS) {
+    assert_eq!(EXAMPLES[0].name, DEFAULT);
+    for Example { name, source: text, .. } in EXAMPLES {
         assert_eq!(source(name), Some(*text));
         assert_eq!(name_of(text), Some(*name), "run `cargo xtask update`");
         assert_eq!(name_of(&format!("{text}limit = 1\n")), None);
@@ -33,6 +33,6 @@ fn every_released_version_is_known() {
     assert!(record.lines().count() > 100);
     for (name, checksum) in record.lines().map(|line| line.split_once(' ').unwrap()) {
         let is_known = versions().any(|(known, rest)| known == name && rest.contains(checksum));
-        assert!(is_known, "subjects/{name}/ is released, and must keep its name");
+        assert!(is_known, "stored scenarios name the model {name}, so it must keep its name");
     }
 }
