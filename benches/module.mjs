@@ -3,6 +3,8 @@ import { execFileSync } from "node:child_process";
 import { readFileSync, readdirSync } from "node:fs";
 import { gzipSync } from "node:zlib";
 import { Explorer, coreExports, initSync, judgeLoaded, protocolLoaded } from "../pkg/consensus_playground.js";
+import * as glue from "../pkg/consensus_playground.js";
+import { addPythonModels } from "../tests/wasm/python-models.mjs";
 
 const folder = new URL("../pkg/", import.meta.url);
 /** States expanded between two returns from the module, as a worker does it. */
@@ -24,6 +26,7 @@ export function start() {
     if (name.startsWith("protocol_")) protocolLoaded(name.slice("protocol_".length));
     if (name === "part_judge") judgeLoaded();
   }
+  addPythonModels(glue);
   return core;
 }
 

@@ -60,5 +60,7 @@ async function together(search) {
   await Promise.all(servers.map((server) => once(server, "listening")));
   const hosts = servers.map((server) => `127.0.0.1:${/** @type {{port: number}} */ (server.address()).port}`);
   await Promise.all(servers.map((server) => once(server.close(), "close")));
-  return Promise.all(hosts.map((_, at) => explore(`${search} --processes ${WORKERS} --process ${at} --hostfile -`, hosts.join("\n"))));
+  return Promise.all(
+    hosts.map((_, at) => explore(`${search} --processes ${WORKERS} --process ${at} --hostfile -`, hosts.join("\n"))),
+  );
 }

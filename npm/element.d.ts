@@ -14,7 +14,7 @@ export interface RunState {
   title: string;
   /** The sentence below the picture, in the reader's language. */
   words: string;
-  /** The last action in one line, such as `crash n1`, translated likewise; empty at step 0. Since 0.4.0. */
+  /** The last action in one line, such as `crash n1`, translated likewise; empty at step 0. */
   action?: string;
   /** The invariants that are violated. */
   violated: string[];

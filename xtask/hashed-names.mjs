@@ -123,9 +123,7 @@ const tableOfHashes = (hashes) =>
  */
 function announcement(identity, table, isGuest) {
   const fields = `${JSON.stringify({ ...identity, isGuest }).slice(1, -1)},entry:import.meta.url,${table}`;
-  // A cache may hold a page of version 0.2.0, which does not name refresh.js.
-  const refresh = `document.querySelector('[src$="refresh.js"]')||import("../page/refresh.js");`;
-  return `$build.id||Object.assign($build,{${fields}});${isGuest ? "" : refresh}`;
+  return `$build.id||Object.assign($build,{${fields}});`;
 }
 
 /** A library's licence stays first. @param {string} prologue @param {string} text */

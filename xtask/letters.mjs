@@ -29,10 +29,8 @@ export const wordTables = () => files("words/zh", ".json");
 /** Everything that www/single-file/files.js can be asked for. @param {(path: string) => boolean} [isWanted] */
 export function packedFiles(isWanted = () => true) {
   // The page of people's own programs and `render` are not among them, and the built-in node module is inside its
-  // protocol's code. The page has its own interpreter, in pkg/subjects/.
-  const modules = files("pkg", ".wasm").filter(
-    (path) => !/^pkg\/(programs\/|modules\/|part_render|protocol_written)/.test(path),
-  );
+  // protocol's code.
+  const modules = files("pkg", ".wasm").filter((path) => !/^pkg\/(programs\/|modules\/|part_render)/.test(path));
   const packed = new Map(modules.filter(isWanted).map((path) => [path, readFileSync(join(root, path))]));
   const lists = ["words/terms.json", ...LISTS.map((name) => `pkg/${name}`)];
   const others = [

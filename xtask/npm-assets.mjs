@@ -1,7 +1,8 @@
-// What makes the element fit for bundlers: it names each file that it may fetch as `new URL("…", import.meta.url)`,
+// What makes the element and the core fit for bundlers: they name each file that they may fetch as `new URL("…", import.meta.url)`,
 // which they follow. The addresses are relative to pkg/npm/.
 
 import { readFileSync, readdirSync } from "node:fs";
+import { basename } from "node:path";
 import { frozenRuns, scenarioTexts, wordTables } from "./letters.mjs";
 import { linksTo } from "./replace.mjs";
 
@@ -15,10 +16,8 @@ export const isEmbedded = (path) => !/part_(explore|course|render)|^pkg\/(search
  */
 export function forBundlers(folder, site) {
   const fetched = readdirSync(`${folder}/subjects`).sort();
-  // A module of subjects/ takes the place of its self-contained namesake.
   const modules = readdirSync(folder)
     .filter((name) => name.endsWith(".wasm") && isEmbedded(name))
-    .map((name) => (fetched.includes(name) ? `subjects/${name}` : name))
     .sort();
   // A file for each protocol: bundlers would put hundreds of small ones into the script.
   /** @type {Map<string, Record<string, string>>} */
@@ -42,6 +41,10 @@ export function forBundlers(folder, site) {
     export const MODULES = {${table(modules.map((name) => [`pkg/${name}`, `../${name}`]))}};
     export const SCENARIOS = {${table([...scenarios.keys()].map((protocol) => [protocol, `./${protocol}.json`]))}};
     export const WORDS = {${table(words)}};`;
+  const protocols = modules.flatMap((name) => /^protocol_(\w+)/.exec(name)?.[1] ?? []);
+  const coreFiles = `// The files that npm/core.js fetches by name.
+export const PROTOCOLS = {${table(protocols.map((id) => [id, `../protocol_${id}.wasm`]))}};
+export const FROZEN = {${table(frozenRuns().map((path) => [basename(path, ".json"), `../../${path}`]))}};\n`;
   return {
     replacements: {
       "www/lib/root.js": () => linksTo(site),
@@ -49,6 +52,7 @@ export function forBundlers(folder, site) {
       "www/single-file/assets.js": () => assets,
     },
     files: [
+      ["core-files.js", coreFiles],
       ["terms.json", `${subjects}\n`],
       ...[...scenarios].map(([protocol, texts]) => [`${protocol}.json`, `${JSON.stringify(texts, null, 1)}\n`]),
     ],

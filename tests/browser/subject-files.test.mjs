@@ -7,7 +7,7 @@ import { browser, server, showPanel, useBrowser } from "./lib.mjs";
 
 useBrowser();
 
-const COUNTER_FILES = new Set(["subjects/counter.json", "subjects/index.json", "subjects/protocol_written.wasm"]);
+const COUNTER_FILES = new Set(["subjects/counter.json", "subjects/index.json", "protocol_written.wasm"]);
 
 /** Opens the page, and lists the names of the files of interpreter and subjects that it requests. */
 async function visit(query, prepare) {

@@ -156,8 +156,8 @@ test("an application made by Vite from the npm package: from its own origin alon
   await page.close();
 });
 
-test("the package keeps its released exports", async () => {
-  assertGolden("npm-tarball", await exportsOf(join(BUILT, "vite/node_modules/consensus-playground")));
+test("the package has the documented exports", async () => {
+  assertGolden("npm-exports", await exportsOf(join(BUILT, "vite/node_modules/consensus-playground")));
 });
 
 test("every door of the package opens where there is no document", async () => {
@@ -166,7 +166,7 @@ test("every door of the package opens where there is no document", async () => {
   const of = (name) => pathToFileURL(join(installed, exports[name].default)).href;
   for (const [name, value] of Object.entries(exports)) {
     for (const path of typeof value === "string" ? [value] : Object.values(value)) {
-      if (!path.includes("*")) assert.ok(existsSync(join(installed, path)), `${name}: ${path}`);
+      assert.ok(existsSync(join(installed, path)), `${name}: ${path}`);
     }
   }
   for (const name of ["./element", "./inline"]) {
@@ -175,11 +175,7 @@ test("every door of the package opens where there is no document", async () => {
     assert.ok(ConsensusPlayground.observedAttributes.includes("scenario"), name);
   }
   await import(of("./auto"));
-  const { initSync, Playground, coreExports, protocolLoaded } = await import(of("."));
-  initSync({ module: readFileSync(join(installed, exports["./engine.wasm"].default)) });
-  const protocol = readFileSync(join(installed, exports["./protocols/*"].default.replace("*", "raft")));
-  new WebAssembly.Instance(new WebAssembly.Module(protocol), { core: coreExports() });
-  protocolLoaded("raft");
+  const { Playground } = await import(pathToFileURL(join(installed, exports["."].node)).href);
   const playground = Playground.fromText(readFileSync(join(installed, "scenarios/raft/leader-election.txt"), "utf8"));
   assert.ok(playground.cursor().length > 5);
 });

@@ -1,8 +1,8 @@
 // An interface as a list of facts, one a line, which is compared with its file in golden/.
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
-import { existsSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 
 /** Fails unless the golden file has exactly these facts. `UPDATE_GOLDENS=1` rewrites it. */
@@ -67,12 +67,7 @@ export async function exportsOf(folder) {
   for (const [entry, targets] of Object.entries(exports)) {
     for (const [condition, target] of Object.entries(typeof targets === "string" ? { default: targets } : targets)) {
       const file = join(folder, target);
-      if (target.includes("*")) {
-        const [before, after] = file.split("*");
-        const files = readdirSync(dirname(file)).map((name) => join(dirname(file), name));
-        const fitting = files.filter((path) => path.startsWith(before) && path.endsWith(after));
-        facts.push(...fitting.map((path) => `${entry.replace("*", path.slice(before.length, -after.length))} exists`));
-      } else if (existsSync(file)) {
+      if (existsSync(file)) {
         facts.push(`${entry} (${condition}) exists`);
         // The loader is a classic script, which needs a document.
         if (!target.endsWith(".js") || entry === "./loader") continue;
@@ -85,11 +80,10 @@ export async function exportsOf(folder) {
 }
 
 function namesOf([name, value]) {
-  if (name.startsWith("__")) return [];
   if (typeof value !== "function") return [`${name} = ${value}`];
   const members = (owner, prefix) =>
     Object.getOwnPropertyNames(owner ?? {})
-      .filter((member) => !/^(__|(constructor|length|name|prototype)$)|Callback$/.test(member))
+      .filter((member) => !/^(constructor|length|name|prototype)$|Callback$/.test(member))
       .map((member) => prefix + member);
   const attributes = (value.observedAttributes ?? []).map((attribute) => `${name} with the attribute ${attribute}`);
   return [name, ...members(value, `${name}.`), ...members(value.prototype, `${name}#`), ...attributes];

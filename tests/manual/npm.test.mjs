@@ -11,18 +11,8 @@ const { bin, exports, name, version } = JSON.parse(readFileSync("package.json", 
 const PAGE = readFileSync("docs/npm-api.md", "utf8");
 const node = (...values) => spawnSync(process.execPath, values, { encoding: "utf8" });
 
-test("the examples print what the page says", () => {
-  const examples = [...PAGE.matchAll(/```js\n((?:(?!```)[^])*)```\n\n```text\n([^]*?)```/g)];
-  assert.equal(examples.length, 2);
-  for (const [, code, printed] of examples) {
-    const { stdout, stderr } = node("--input-type=module", "--eval", code);
-    assert.equal(stdout + stderr, printed);
-  }
-});
-
 test("the page lists every entry point", () => {
-  for (const entry of Object.keys(exports))
-    assert.ok(PAGE.includes(`\`${name}${entry.slice(1).replace("*", "NAME")}\``), entry);
+  for (const entry of Object.keys(exports)) assert.ok(PAGE.includes(`\`${name}${entry.slice(1)}\``), entry);
 });
 
 test("the package has the build and the manual, without the files of their crates", () => {
@@ -82,10 +72,4 @@ test("the command explains itself, and refuses what it cannot do", () => {
     assert.equal(status, 2);
     assert.match(stderr, message);
   }
-});
-
-test("the path that npx has cached from a release still runs the command", async (context) => {
-  const { address, stop } = await startServer("npm/serve.js", ["--port", "0"]);
-  context.after(stop);
-  assert.equal((await fetch(address)).status, 200);
 });

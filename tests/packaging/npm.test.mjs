@@ -2,7 +2,7 @@
 // `cargo xtask test --packaging` runs this (xtask/src/install.rs).
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { cpSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { after, before, test } from "node:test";
@@ -10,13 +10,14 @@ import { ELEMENT, opened } from "../browser/host.mjs";
 import { STILL, launch, open } from "../browser/lib.mjs";
 import { fileServer, startServer } from "../browser/servers.mjs";
 import { assertGolden, exportsOf } from "../interfaces/golden.mjs";
+import { blockWith, firstLogOf } from "../manual/code-blocks.mjs";
 
 const { PLAYGROUND_REPOSITORY, PLAYGROUND_PACKAGE } = process.env;
 const home = mkdtempSync(join(tmpdir(), "playground-npm-"));
 const VITE = join(home, "node_modules/vite/bin/vite.js");
 const INSTALLED = "node_modules/consensus-playground";
-const CORE = `import { transcriptOf } from "consensus-playground";
-console.log(transcriptOf("protocol raft\\nnodes 3\\nrun 400\\nexpect leader n2"));`;
+const CORE = blockWith("npm/README.md", "js", "transcriptOf").code;
+const example = (words) => blockWith("docs/npm-api.md", "js", words);
 const run = (cwd, program, ...values) => execFileSync(program, values, { cwd, encoding: "utf8" });
 
 let browser;
@@ -52,10 +53,10 @@ async function assertRuns(address, count) {
   await page.close();
 }
 
-test("both packages export the same names, the released ones among them", async () => {
+test("both packages export the same, documented names", async () => {
   const fromGit = await exportsOf(join(home, "git", INSTALLED));
   assert.deepEqual(fromGit, await exportsOf(join(home, "packed", INSTALLED)));
-  for (const facts of ["npm-repository", "npm-tarball"]) assertGolden(facts, fromGit);
+  assertGolden("npm-exports", fromGit);
 });
 
 for (const [kind, loaders] of Object.entries({ git: ["pkg/npm", "pkg/embed"], packed: ["pkg/npm", "embed"] })) {
@@ -81,7 +82,32 @@ for (const [kind, loaders] of Object.entries({ git: ["pkg/npm", "pkg/embed"], pa
     }
   });
 
-  test(`${kind}: a page without a bundler loads the element, also by its released path`, async (context) => {
+  test(`${kind}: the manual's element and core work with Vite, as the manual configures it`, async (context) => {
+    const application = join(folder, "manual");
+    const { code, printed } = example("await load(");
+    mkdirSync(application);
+    for (const [name, text] of Object.entries({
+      "vite.config.js": example("optimizeDeps").code,
+      "element.js": example("define()").code,
+      "core.js": code,
+      "index.html": `<!doctype html><link rel="icon" href="data:,"><script type="module" src="element.js"></script>
+        <script type="module" src="core.js"></script><${ELEMENT} scenario="raft/leader-election"></${ELEMENT}>`,
+    }))
+      writeFileSync(join(application, name), text);
+    run(application, process.execPath, VITE, "build");
+    for (const command of ["preview", "dev"]) {
+      const { address, stop } = await startServer(
+        process.execPath,
+        [VITE, command, "--host", "127.0.0.1"],
+        application,
+      );
+      context.after(stop);
+      assert.equal(await firstLogOf(browser, address), printed.trim());
+      await assertRuns(address, 1);
+    }
+  });
+
+  test(`${kind}: a page without a bundler loads the element, also by the path in embed/`, async (context) => {
     const { address, stop } = await fileServer(folder);
     context.after(stop);
     for (const path of loaders) {

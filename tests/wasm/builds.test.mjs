@@ -26,7 +26,6 @@ test("the glue refuses another build's core, and the core each of its modules", 
     assert.throws(() => link(foreign(name)), WebAssembly.LinkError, name);
     link(own(name));
   }
-  assert.ok(!("table" in coreExports()), "the released modules import this name");
 });
 
 test("bundling fails if a rewrite of the glue no longer matches", () => {

@@ -13,6 +13,8 @@ import {
   protocolLoaded,
   transcriptOf,
 } from "../../pkg/consensus_playground.js";
+import * as glue from "../../pkg/consensus_playground.js";
+import { addPythonModels } from "./python-models.mjs";
 
 const file = (name) => readFileSync(new URL(`../../pkg/${name}`, import.meta.url));
 initSync({ module: file("consensus_playground_bg.wasm") });
@@ -98,6 +100,7 @@ test("what is known to find a run goes into the form's fields and out of them ag
     install(`protocol_${id}`);
     protocolLoaded(id);
   }
+  addPythonModels(glue);
   install("part_judge");
   judgeLoaded();
   let runs = 0;

@@ -13,6 +13,8 @@ import {
   protocolLoaded,
   sitesLoaded,
 } from "../../pkg/consensus_playground.js";
+import * as glue from "../../pkg/consensus_playground.js";
+import { addPythonModels } from "./python-models.mjs";
 
 const folder = new URL("../../pkg/", import.meta.url);
 const scenarios = new URL("../../scenarios/", import.meta.url);
@@ -102,6 +104,7 @@ test("what scenarios expect of their histories is what the page finds", () => {
     new WebAssembly.Instance(compiled(name), { core: coreExports() });
     protocolLoaded(id);
   }
+  addPythonModels(glue);
   new WebAssembly.Instance(compiled("part_sites.wasm"), { core: coreExports() });
   sitesLoaded();
   let judged = 0;

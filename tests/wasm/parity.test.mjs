@@ -3,17 +3,9 @@
 import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { test } from "node:test";
-import {
-  Playground,
-  benchmarkActions,
-  coreExports,
-  initSync,
-  judgeLoaded,
-  lastPanic,
-  protocolLoaded,
-  sitesLoaded,
-  transcriptOf,
-} from "../../pkg/consensus_playground.js";
+import { Playground, benchmarkActions, initSync, lastPanic, transcriptOf } from "../../pkg/consensus_playground.js";
+import * as glue from "../../pkg/consensus_playground.js";
+import { addPythonModels } from "./python-models.mjs";
 import { sample } from "./tier.mjs";
 
 const root = new URL("../../", import.meta.url);
@@ -34,10 +26,11 @@ function install(core, id) {
   const { kind, module } = modules.get(id);
   new WebAssembly.Instance(module, { core: core.coreExports() });
   if (kind === "protocol") core.protocolLoaded(id);
+  if (id === "written") addPythonModels(core);
   if (id === "judge") core.judgeLoaded();
   if (id === "sites") core.sitesLoaded();
 }
-for (const id of modules.keys()) install({ coreExports, judgeLoaded, protocolLoaded, sitesLoaded }, id);
+for (const id of modules.keys()) install(glue, id);
 
 /** Calls everything of a playground that shows something, as a page does that plays a scenario. */
 function show(playground) {

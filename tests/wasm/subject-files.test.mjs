@@ -1,21 +1,19 @@
-// npm's interpreter needs no further file: the build appends every Python model to it.
+// The files of pkg/subjects/, from which every core outside the native program reads the Python models.
 import assert from "node:assert/strict";
 import { existsSync, readFileSync, readdirSync } from "node:fs";
 import { test } from "node:test";
-import { coreExports, initSync, protocolLoaded, protocolText, shippedText } from "../../pkg/consensus_playground.js";
+import { protocolText, shippedText } from "../../pkg/node.js";
 
-test("protocol_written.wasm holds every model as it is on disk", () => {
-  initSync({ module: readFileSync("pkg/consensus_playground_bg.wasm") });
-  for (const name of ["protocol_written", "part_more"])
-    new WebAssembly.Instance(new WebAssembly.Module(readFileSync(`pkg/${name}.wasm`)), { core: coreExports() });
-  protocolLoaded("written");
-  const names = readdirSync("subjects").filter((name) => existsSync(`subjects/${name}/model.py`));
-  assert.ok(names.length >= 49);
-  for (const name of names) assert.equal(shippedText(name), readFileSync(`subjects/${name}/model.py`, "utf8"), name);
+test("the core has every model as it is on disk, also the archived ones", () => {
+  for (const home of ["subjects", "subjects/archive"]) {
+    const names = readdirSync(home).filter((name) => existsSync(`${home}/${name}/model.py`));
+    assert.ok(names.length >= 12);
+    for (const name of names) assert.equal(shippedText(name), readFileSync(`${home}/${name}/model.py`, "utf8"), name);
+  }
   assert.throws(() => shippedText("kafak"), { kind: "text", message: /no example “kafak”.*kafka/ });
 });
 
-test("protocol_written.wasm checks a symmetric design without a further module", () => {
+test("the core checks a symmetric design", () => {
   const source = readFileSync("benches/designs/symmetric.py", "utf8");
   assert.equal(protocolText(source).problem, null);
   assert.match(

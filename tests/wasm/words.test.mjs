@@ -5,35 +5,13 @@ import { readFileSync, readdirSync } from "node:fs";
 import { test } from "node:test";
 import { Translator, filled, tableOf } from "../../www/i18n/messages.js";
 import zh from "../../www/locale/zh.history.js";
-import {
-  Judging,
-  Playground,
-  coreExports,
-  initSync,
-  judgeLoaded,
-  protocolLoaded,
-  sitesLoaded,
-  wordingOf,
-} from "../../pkg/consensus_playground.js";
+import { Judging, Playground, wordingOf } from "../../pkg/node.js";
 import { keepPrevious } from "./keep-previous.mjs";
 import { IS_ALL, sample, scaled } from "./tier.mjs";
 
 const root = new URL("../../", import.meta.url);
 const read = (path) => readFileSync(new URL(path, root));
-initSync({ module: read("pkg/consensus_playground_bg.wasm") });
-const protocols = [];
-for (const name of readdirSync(new URL("pkg/", root))) {
-  const [, kind, id] = /^(protocol|part)_(\w+)\.wasm$/.exec(name) ?? [];
-  if (!kind) continue;
-  new WebAssembly.Instance(new WebAssembly.Module(read(`pkg/${name}`)), { core: coreExports() });
-  if (kind === "part") {
-    if (id === "judge") judgeLoaded();
-    if (id === "sites") sitesLoaded();
-    continue;
-  }
-  protocolLoaded(id);
-  protocols.push(id);
-}
+const protocols = readdirSync(new URL("pkg/", root)).flatMap((name) => /^protocol_(\w+)\.wasm$/.exec(name)?.[1] ?? []);
 
 const COMMON = "common";
 const HOLE = /\{(\d+)\}/g;

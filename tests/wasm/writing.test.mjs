@@ -3,20 +3,9 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { Translator } from "../../www/i18n/messages.js";
-import {
-  coreExports,
-  initSync,
-  protocolLoaded,
-  protocolText,
-  shippedText,
-  wordingOf,
-} from "../../pkg/consensus_playground.js";
+import { protocolText, shippedText, wordingOf } from "../../pkg/node.js";
 
 const read = (path) => readFileSync(new URL(`../../${path}`, import.meta.url));
-initSync({ module: read("pkg/consensus_playground_bg.wasm") });
-for (const name of ["part_more", "protocol_written"])
-  new WebAssembly.Instance(new WebAssembly.Module(read(`pkg/${name}.wasm`)), { core: coreExports() });
-protocolLoaded("written");
 const translator = new Translator(
   wordingOf,
   ...["written", "common"].map((name) => JSON.parse(read(`words/zh/${name}.json`))),

@@ -54,7 +54,7 @@ export async function fetchAhead({ id, text = null, link }) {
 }
 
 const MORE = "part_more";
-/** The module that runs the subjects of pkg/subjects/. It lies there too, and needs their index. */
+/** The module that runs the subjects of pkg/subjects/. It needs their index. */
 const INTERPRETER = "protocol_written";
 
 /** @param {string} name */
@@ -97,10 +97,8 @@ export function isMoreThere() {
 function fetchModule(name) {
   let module = fetching.get(name);
   if (!module) {
-    module =
-      name === INTERPRETER
-        ? Promise.all([compiled(`pkg/subjects/${name}.wasm`), fetchSubject("index")]).then(([code]) => code)
-        : compiled(`pkg/${name}.wasm`);
+    module = compiled(`pkg/${name}.wasm`);
+    if (name === INTERPRETER) module = Promise.all([module, fetchSubject("index")]).then(([code]) => code);
     module.then(
       (done) => modules.set(name, done),
       () => fetching.delete(name),

@@ -31,11 +31,8 @@ else {
   ahead("preload", new URL("pkg/consensus_playground_bg.wasm", root));
   if (/^#?v\d+\./.test(location.hash || scenario)) ahead("preload", new URL("pkg/part_link.wasm", root));
   else if (folder) {
-    // The same addresses as in core/engine.js, which a classic script cannot import.
-    const module = `protocol_${folder}`;
-    const home = module === "protocol_written" ? "pkg/subjects" : "pkg";
     // With a hyphen it is named after a node module, not after a protocol.
-    if (!folder.includes("-")) ahead("preload", new URL(`${home}/${module}.wasm`, root));
+    if (!folder.includes("-")) ahead("preload", new URL(`pkg/protocol_${folder}.wasm`, root));
     ahead("preload", new URL(`scenarios/${scenario}.txt${version}`, root));
   }
 }

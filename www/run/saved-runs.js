@@ -16,7 +16,7 @@ import { recall, recallNames, remember } from "../lib/storage.js";
  */
 
 const PREFIX = "work.";
-/** Earlier versions kept a protocol's draft under a name of its own, which tabs shared. */
+/** Drafts that people stored with earlier versions have this prefix, and are shared by all tabs. */
 const OLD_DRAFT = "text.";
 /** Opening another run must not cost the user the former. Beyond so many, only source code is kept. */
 const SAVED_MAX = 20;

@@ -32,13 +32,8 @@ use page::{Kind, Page};
 type Files = BTreeMap<String, Vec<u8>>;
 
 /// The files that programs import, and no page fetches.
-const FOR_PROGRAMS: [&str; 5] = [
-    "pkg/package.json",
-    "pkg/protocol_written.wasm",
-    "pkg/consensus_playground.js",
-    "pkg/node.js",
-    "pkg/part_render.wasm",
-];
+const FOR_PROGRAMS: [&str; 4] =
+    ["pkg/package.json", "pkg/consensus_playground.js", "pkg/node.js", "pkg/part_render.wasm"];
 
 /// The playground as one file.
 const SINGLE: &str = "consensus-playground.html";

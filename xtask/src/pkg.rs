@@ -6,7 +6,6 @@
 //! package-lock.json.
 
 pub mod freshness;
-mod self_contained;
 
 use anyhow::{Context, Result, bail};
 use std::collections::BTreeMap;
@@ -36,7 +35,7 @@ const GLUE: [&str; 3] =
 
 /// The manifest that Node needs to import the glue. The npm package has the one at the root.
 const PACKAGE: &str = "{\n  \"private\": true,\n  \"type\": \"module\"\n}\n";
-/// The core as Node imports it, with all its modules.
+/// The whole core for Node, with all its modules.
 const NODE: &str = include_str!("../../npm/node.js");
 
 /// The folders in the package with the bundled page, with what is embedded elsewhere, with the page of
@@ -45,10 +44,6 @@ const NODE: &str = include_str!("../../npm/node.js");
 const BUNDLES: [&str; 5] = ["page", "embed", "programs", "consistency", "render"];
 /// The folder with the element for bundlers, which the npm package exports. It names every module.
 const FOR_BUNDLERS: &str = "npm";
-
-/// The interpreter of Python models. npm's has the models and the check of symmetry inside; the page's, in
-/// pkg/subjects/, has neither.
-const INTERPRETER: &str = "protocol_written.wasm";
 
 /// The files that xtask/gallery.mjs writes.
 const LISTS: [&str; 5] =
@@ -89,7 +84,7 @@ pub fn write_subjects(project: &Project) -> Result<()> {
 fn make_page(project: &Project) -> Result<Files> {
     setup::npm_packages(project)?;
     let mut files = read(project)?;
-    files.retain(|name, _| is_compiled(name) || name == CHECKSUM || name == INTERPRETER);
+    files.retain(|name, _| is_compiled(name) || name == CHECKSUM);
     files.extend(plain(project)?);
     files.extend(derived(project, &files)?);
     Ok(files)
@@ -97,7 +92,7 @@ fn make_page(project: &Project) -> Result<Files> {
 
 /// True if the Rust compiler alone decides this file of the package.
 fn is_compiled(name: &str) -> bool {
-    name.ends_with(".wasm") && name != INTERPRETER
+    name.ends_with(".wasm")
         || name.starts_with("modules/")
         || GLUE.contains(&name)
         || name.strip_prefix("programs/") == Some(TRACES_GLUE)
@@ -186,11 +181,6 @@ fn make(project: &Project) -> Result<Files> {
     files.insert(glue.to_owned(), shell.read_binary_file(bound.join(glue))?);
     split::stamp(&mut files)?;
     files.extend(traces);
-    let interpreter = files.remove(INTERPRETER).context("the interpreter's module is missing")?;
-    files.insert(format!("{FETCHED}/{INTERPRETER}"), interpreter);
-    let joined = files.remove(&format!("{}.wasm", split::JOINED));
-    let joined = joined.context("the interpreter was not joined with the check of symmetry")?;
-    files.insert(INTERPRETER.to_owned(), self_contained::with_start(&joined)?);
     for name in types {
         let text = shell.read_file(bound.join(name))?;
         let lines = text.lines().filter(|line| !split::is_for_modules(line));
@@ -227,8 +217,8 @@ fn plain(project: &Project) -> Result<Files> {
     Ok(files)
 }
 
-/// What is made from the modules in `package`, which pkg/ need not hold yet: npm's interpreter, the gallery's
-/// lists, and then the bundles, whose identity covers those files.
+/// What is made from the modules in `package`, which pkg/ need not hold yet: the gallery's lists, and then
+/// the bundles, whose identity covers those files.
 fn derived(project: &Project, package: &Files) -> Result<Files> {
     let shell = &project.shell;
     let work = shell.create_temp_dir()?;
@@ -236,14 +226,9 @@ fn derived(project: &Project, package: &Files) -> Result<Files> {
     for (name, content) in package {
         shell.write_file(folder.join(name), content)?;
     }
-    let interpreter = shell.read_binary_file(folder.join(INTERPRETER))?;
-    let models = Subjects::read(shell)?.core_files(shell)?;
-    shell
-        .write_file(folder.join(INTERPRETER), self_contained::with_files(&interpreter, &models)?)?;
     cmd!(shell, "node xtask/gallery.mjs {folder}").env("PLAYGROUND_PKG", folder).quiet().run()?;
     let read = |name: &str| Ok((name.to_owned(), shell.read_binary_file(folder.join(name))?));
-    let mut files: Files =
-        [INTERPRETER].into_iter().chain(LISTS).map(read).collect::<Result<_>>()?;
+    let mut files: Files = LISTS.into_iter().map(read).collect::<Result<_>>()?;
     for name in BUNDLES.into_iter().chain([FOR_BUNDLERS]) {
         files.extend(bundle(project, folder, &folder.join("bundle"), name)?);
     }

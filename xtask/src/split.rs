@@ -37,10 +37,7 @@ pub use report::Question;
 pub use stamp::stamp;
 
 /// The name under which a part's module imports everything.
-pub const CORE: &str = "core";
-/// The interpreter and the check of symmetry in one module, as programs know it from npm.
-pub const JOINED: &str = "joined";
-const JOINED_IDS: [&str; 2] = ["written", "symmetry"];
+const CORE: &str = "core";
 /// The table through which functions are called indirectly.
 const TABLE: u32 = 0;
 
@@ -64,10 +61,6 @@ pub fn split(module: &[u8], parts: &[Part]) -> Result<Split> {
     for (id, own) in &owned {
         let kind = if registry.protocols.contains_key(id) { "protocol" } else { "part" };
         others.insert(format!("{kind}_{id}"), write::part(&linked, own, &late, &shared)?);
-    }
-    if let [Some(protocol), Some(part)] = JOINED_IDS.map(|id| owned.get(id)) {
-        let joined = write::part(&linked, &protocol.union(part), &late, &shared)?;
-        others.insert(JOINED.to_owned(), joined);
     }
     Ok(Split { core: write::core(&linked, &owned, &late)?, others })
 }

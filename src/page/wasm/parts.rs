@@ -69,7 +69,7 @@ pub(crate) const PARTS: &[Part] = &[
             "transcriptOf",
         ],
     },
-    // A subset of `more`, whose exports are released: a link's first picture needs only these.
+    // A subset of `more`: a link's first picture needs only these.
     Part { id: "link", exports: &["addFrozen", "playground_beginLink", "playground_divergence"] },
     Part {
         id: "judge",

@@ -7,7 +7,7 @@ const ROOT = new URL("./", self.location.href);
 /** Others of this origin have caches, too, and some of them are playgrounds. */
 const MINE = `consensus-playground ${ROOT.pathname} `;
 const CACHE = MINE + VERSION;
-/** As version 0.1.0 called them, of whichever folder. */
+/** The names, without a folder, of offline copies that visitors stored with version 0.1.0. */
 const FORMER = /^consensus-playground-[0-9a-f]{16}$/;
 
 /** An entry of a cache whose user has not asked for all files. */

@@ -21,13 +21,6 @@ pub struct Own {
     pub values: BTreeMap<u32, u32>,
 }
 
-impl Own {
-    pub fn union(&self, other: &Own) -> Own {
-        let values = self.values.iter().chain(&other.values).map(|(start, end)| (*start, *end));
-        Own { functions: &self.functions | &other.functions, values: values.collect() }
-    }
-}
-
 /// Everything reached by some module, each with the modules, `None` for the core, and what each reaches it
 /// through.
 pub type Reached<'p> = BTreeMap<Thing, BTreeMap<Option<&'p str>, Thing>>;
