@@ -149,7 +149,7 @@ export declare class Explorer {
   /** Expands that many states. Returns `running` until the search ends. */
   advance(states: number): string;
   view(): ExplorationView;
-  /** Null while the search is running. */
+  /** The verdicts so far, and what they rest on. */
   report(): SearchReport | null;
   /** The run to what was found, or null. */
   story(): Story | null;

@@ -26,7 +26,7 @@ export function errorOf(call) {
   throw new Error(`${call} did not throw`);
 }
 
-/** The inputs give every optional field a value. @param {Core} core @returns {Promise<Results>} */
+/** @param {Core} core @returns {Promise<Results>} */
 export async function resultsOf(core) {
   await core.load("raft", "paxos", "quorum", "abd", "written", "wasm", "search", "history");
   /** @type {Results} */
