@@ -252,7 +252,9 @@ test("after the release and a pull, one reload heals the cache of Python's serve
   await go(`?scenario=${COMMIT}`, address).then(() => runsNext(page));
   assert.equal(await page.evaluate(() => probe.about.protocol), "two_phase_commit");
   // The cache still has the release's HTML for this address, and now the new script.
-  await go("", address).then(() => runsNext(page));
+  await go("", address);
+  await page.reload({ waitUntil: "commit" });
+  await runsNext(page);
   // Here it has both from the release, so no new code runs before a reload.
   await go("consistency.html", address);
   await page.getByRole("alert").waitFor();

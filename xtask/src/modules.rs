@@ -15,7 +15,7 @@ const RELEASED: [(&str, &str); 2] = [("omnipaxos", "2c4dc16f"), ("election", "2e
 
 /// The modules, by their names in the package.
 pub fn make(project: &Project, remap: &Remap) -> Result<Files> {
-    // The released modules are built too, which shows that these examples still link.
+    // The modules that stored links name are built too, which shows that these examples still link.
     // A search restores the whole memory for most steps, and the usual stack takes 1 MiB of it.
     cargo_build(project, remap, "module", &packages(), &["-Clink-arg=-zstack-size=32768"])?;
     let folder = project.target.join(WASM).join("module");
