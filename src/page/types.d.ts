@@ -1924,10 +1924,6 @@ properties: Array<string>,
  * The reductions.
  */
 reductions: Array<string>,
-/**
- * Those of them that are off when nothing is said.
- */
-unusual: Array<string>,
 };
 
 /**
